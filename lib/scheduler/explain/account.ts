@@ -1,8 +1,9 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
+import { groupOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
-import { addScores, parseScore } from '../../../cib/number/score.js';
+import { addScores, INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import type { NodeAccount, Part } from './explanation.js';
@@ -19,11 +20,26 @@ export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccoun
     known.set(primitive, entries);
     return entries;
   };
+  const unplaced = subject.primitives.filter((each) => groupOf(each) === subject.resource && !each.assigned);
   return nodes.flatMap((node) => {
-    const primitive = representative(subject, node);
-    return primitive ? [accountOf(primitive, node, entriesOf(primitive))] : [];
+    const first = representative(subject, node);
+    if (!first) return [];
+    // A group's first member ignores the bans of a later one that can run nowhere, so its score would mislead.
+    const isBanned = (member: Primitive): boolean =>
+      entriesOf(member).some((entry) => entry.node === node && isOwnBan(entry));
+    const primitive = (scoreOn(first, node) >= 0 && unplaced.find(isBanned)) || first;
+    return [accountOf(primitive, node, entriesOf(primitive))];
   });
 }
+
+const isOwnBan = ({ source, score }: Contribution): boolean =>
+  score <= -INFINITY_SCORE && (source === 'failure' || source === 'location');
+
+/** One failure can ban a resource twice, by its exit status and by its fail count. Keeps the fuller description. */
+export const withoutRepeats = (parts: readonly Part[]): Part[] =>
+  parts.filter(
+    ({ source, text }) => source !== 'failure' || !parts.some((other) => other.text.startsWith(`${text}: `)),
+  );
 
 /** The primitive whose score explains a node: the first that will have no instance there. */
 function representative({ primitives }: Subject, node: Node): Primitive | undefined {

@@ -2,10 +2,10 @@
 import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { accountsOf } from './account.js';
+import { accountsOf, withoutRepeats } from './account.js';
 import { dependenciesOf } from './chain.js';
 import type { NodeAccount } from './explanation.js';
-import { obstaclesOf } from './obstacles.js';
+import { inactivePrerequisites, obstaclesOf } from './obstacles.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 
 const MAX_NAMED_NODES = 4;
@@ -26,12 +26,12 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): s
   const obstacles = all.filter(({ kind }) => kind !== 'no-node');
   const isUnplaced = node !== undefined || all.length > obstacles.length;
   const nodes = cluster.nodes.filter(({ name }) => name === (node ?? name));
+  const awaited = new Set(subject.primitives.flatMap(inactivePrerequisites));
   const inherited = dependenciesOf(subject).flatMap(({ on, promoted, kind, text }) => {
     const primary = subjectNamed(cluster, on.id);
     if (!primary) return [];
-    // An obstacle already describes the ordering.
-    if (kind === 'after') return trace(primary, undefined, seen);
-    if (kind !== 'with' || !isUnplaced) return [];
+    // An obstacle already describes the ordering, which may accompany a colocation.
+    if (kind !== 'with' || !isUnplaced) return awaited.has(on) ? trace(primary, undefined, seen) : [];
     if (!(promoted ? isPromoted(primary, node) : isUp(primary, node))) return [...trace(primary, node, seen), text];
     // The primary runs where the subject cannot, perhaps because it is banned from the other nodes.
     const bans = nodeCauses(accountsOf(primary, nodes), true);
@@ -66,6 +66,6 @@ function reasonsOn({ score, contributions, unavailable }: NodeAccount, hasOtherC
   const bans = score >= 0 ? [] : infinite.length > 0 || unavailable.length > 0 ? infinite : negative;
   // These sources pass on a ban that has another origin.
   const own = bans.filter(({ source }) => !['colocation', 'dependent', 'limit', 'ticket'].includes(source));
-  const direct = [...unavailable, ...own.map(({ text }) => text)];
+  const direct = [...unavailable, ...withoutRepeats(own).map(({ text }) => text)];
   return [...new Set(direct.length > 0 || hasOtherCause ? direct : bans.map(({ text }) => text))];
 }

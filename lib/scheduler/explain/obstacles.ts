@@ -16,7 +16,7 @@ import { promotionScores } from '../kinds/clone/promotion-score.js';
 import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
 import { blockingFailureText } from './failure.js';
-import { blockedStopOf, destinationOf, type Subject, withAncestors } from './subject.js';
+import { blockedStopOf, destinationOf, isUp, type Subject, withAncestors } from './subject.js';
 
 /** Conditions other than node scores that keep a resource from running or being managed. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
@@ -174,7 +174,8 @@ function* startObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   const absent = [...prerequisiteObstacles(primitive)];
   yield* absent;
   if (absent.length > 0) return;
-  const text = `${id} cannot be started on ${assigned.name}${start.reason === undefined ? '' : ` (${start.reason})`}`;
+  const reason = requirementOf(start) ?? start.reason;
+  const text = `${id} cannot be started on ${assigned.name}${reason === undefined ? '' : ` (${reason})`}`;
   yield { kind: 'ordering', resource: id, text };
 }
 
@@ -196,16 +197,31 @@ function rootsOf(action: Action, seen: Set<Action>): Action[] {
 function* prerequisiteObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   for (const first of inactivePrerequisites(primitive)) {
     const why = targetRole(first) === Role.stopped ? ': its target-role is Stopped' : '';
-    const text = `${primitive.id} is ordered after ${first.id}, which will not run${why}`;
+    const state = staysDown(first) ? 'will not run' : 'will run only in part';
+    const text = `${primitive.id} is ordered after ${first.id}, which ${state}${why}`;
     yield { kind: 'ordering', resource: primitive.id, text };
   }
 }
 
-/** The resources that it is ordered after and that will not run. */
+/** The resources that it is ordered after and that will not run, or only in part. */
 export const inactivePrerequisites = (primitive: Primitive): Resource[] =>
-  requiredBefore(primitive).filter((first) =>
-    [...within(first)].every((each) => each.children.length > 0 || !destinationOf(each)),
-  );
+  requiredBefore(primitive).filter((first) => staysDown(first) || staysIncomplete(first));
+
+const staysDown = (resource: Resource): boolean =>
+  [...within(resource)].every((each) => each.children.length > 0 || !destinationOf(each));
+
+/** Whether a missing member keeps a collective resource from counting as running. */
+function staysIncomplete(resource: Resource): boolean {
+  if (!resource.actions.some(({ task, runnable }) => task === 'running' && !runnable)) return false;
+  return !isUp({ id: resource.id, resource, primitives: [...within(resource)].filter(isPrimitive) });
+}
+
+/** Rewords the scheduler's reason `unrunnable RESOURCE TASK`. */
+function requirementOf({ reason = '' }: Action): string | undefined {
+  const [, id, task = ''] = /^unrunnable (\S+) (\S+)$/.exec(reason) ?? [];
+  if (id === undefined) return undefined;
+  return /^running$|ed$/.test(task) ? `it needs ${id} to be ${task}` : `it needs the ${task} of ${id}`;
+}
 
 /** The resources that must start or be promoted before it. */
 export function requiredBefore(primitive: Primitive): Resource[] {
@@ -230,11 +246,12 @@ function orderingObstacle({ id, cluster }: Primitive, root: Action): Obstacle {
     return { kind: 'joining', resource: id, text };
   }
   const target = root.resource ? ` of ${root.resource.id}` : root.node ? ` of ${root.node.name}` : '';
-  const why = whyUnrunnable(root);
+  const requirement = root.node?.online === false ? undefined : requirementOf(root);
+  const state = requirement ? `blocked: ${requirement}` : `unrunnable${whyUnrunnable(root)}`;
   return {
     kind: 'ordering',
     resource: id,
-    text: `${id} is ordered after ${root.task}${target}, which is unrunnable${why}`,
+    text: `${id} is ordered after ${root.task}${target}, which is ${state}`,
   };
 }
 
