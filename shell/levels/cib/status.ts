@@ -75,7 +75,7 @@ function statusText(status: Status, { console, isOnTerminal }: Session): string 
 export const STATUS = command({
   name: 'status',
   summary: 'Show what changed in a shadow copy, and in the cluster, since the copy was made',
-  help: 'Defaults to the copy in use. Also lists the conflicts that `commit` or `rebase` would report.',
+  help: 'Defaults to the copy in use. Also lists the conflicts that `commit` or `rebase` would report. After a commit, the base is the revision shown plus the committed edits, until `rebase` or `reset`.',
   examples: ['status', 'status test'],
   grammar: optional(word(SHADOW)),
   run: async (name, session) => ({ value: await statusOf(session, name) }),

@@ -19,7 +19,7 @@ const nodeCommand = (
 
 export const KILL = nodeCommand('kill', 'is powered off', {
   summary: 'Power off a node',
-  help: 'Kills all its processes and keeps its files. `start` boots it again.',
+  help: 'Kills all its processes and keeps its files. If the other nodes fence it with a reboot, the default action, it is back within seconds. Otherwise `start` boots it again. To keep a node down, use `stop`, or set `fencing-action=off` first.',
 });
 
 export const FREEZE = nodeCommand('freeze', 'is frozen', { summary: 'Freeze a node to simulate a hang' });
