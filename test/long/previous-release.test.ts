@@ -1,9 +1,11 @@
-/** A cluster of the previous release upgrades node by node and goes back, with a failover in each mixed state. */
+/** A cluster of the previous release upgrades and goes back while a client writes, with a failover in each mixed state. */
+
 import t, { type Test } from 'tap';
 import { buildPackage, formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { hasReleasedCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
+import { whileWriting } from '../harness/debian/writer.js';
 
 /** It is "not installed" unless /usr/local/bin is in its PATH. */
 const AGENT = `#!/bin/sh
@@ -15,6 +17,7 @@ location app-start app 100: node3
 location app-next app 50: node2
 primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
 clone dbs db meta promotable=true
+${Array.from({ length: 30 }, (_, index) => `primitive r${index} ocf:pacemaker:Dummy op monitor interval=5s`).join('\n')}
 commit`;
 
 /** What 0.5.0-dev.2 leaves on a node that has gone back and upgraded again. */
@@ -38,7 +41,7 @@ async function upgrade(t: Test, hosts: DebianHosts, words: string, old: readonly
   ];
   await hosts.run('node1', 'crm_resource --wait');
   const before = await traces();
-  await crm(hosts, `cluster upgrade -y ${words}`);
+  await whileWriting(t, hosts, () => crm(hosts, `cluster upgrade -y ${words}`));
   t.same(await traces(), before, 'no resource was restarted and no node fenced');
   t.notMatch(await hosts.run('node1', 'cibadmin -Q -o crm_config'), /maintenance-mode|migration/);
   const status = await crm(hosts, 'cluster upgrade --status');

@@ -1,5 +1,5 @@
 /** The commands of docs/upgrade-and-backup.md: from release 0.1.0 to this build, to a future one, and back. */
-import { setTimeout as sleep } from 'node:timers/promises';
+
 import t, { type Test } from 'tap';
 import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
 import { buildPackage, formCluster, waitForNodes } from '../harness/debian/cluster.js';
@@ -7,9 +7,9 @@ import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { followManual } from '../harness/debian/manual.js';
 import { futurePackage, hasReleasedCommit, RELEASED_COMMIT, releasedBuild } from '../harness/debian/releases.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
+import { acknowledged, whileWriting } from '../harness/debian/writer.js';
 
 const PAGE = 'upgrade-and-backup';
-const WRITE_INTERVAL_MS = 200;
 const { max: VERSION } = PROTOCOL_VERSIONS;
 
 const RESOURCES = `primitive vip IPaddr2 params ip=192.168.1.100 cidr_netmask=24 op monitor interval=10s
@@ -23,39 +23,6 @@ commit`;
 /** Changes when a resource is started, stopped, promoted or demoted. */
 const RESOURCE_TRACES = `systemctl show -p InvocationID sleeper; stat -c '%i %z' /run/Stateful-*; ip -o -4 address
   grep -E 'Result of (start|stop|promote|demote) operation for (vip|service|db)' /var/log/pacemaker/pacemaker.log`;
-
-/** Shows whether a node ever had a change, and when its CIB manager stopped, started and took another CIB. */
-const historyAround = (name: string): string => `journalctl -q -o short-iso-precise -t pacemaker-based
-  crm cib log 10000 | grep -w -C 5 ${name}`;
-
-/** The node and the time of each acknowledged change, by property name. */
-const acknowledged = new Map<string, string>();
-let writes = 0;
-
-/**
- * Runs a task while a client sets cluster properties through each node in turn. Node attributes would not do: a node
- * without quorum accepts them provisionally.
- */
-async function whileWriting(t: Test, hosts: DebianHosts, task: () => Promise<unknown>): Promise<void> {
-  const before = acknowledged.size;
-  let isDone = false;
-  const write = async () => {
-    for (; !isDone; await sleep(WRITE_INTERVAL_MS)) {
-      const name = `write-${writes++}`;
-      const host = `node${(writes % 3) + 1}`;
-      const { status } = await hosts.attempt(host, `crm_attribute -n ${name} -v 1`);
-      if (status === 0) acknowledged.set(name, `${host} at ${new Date().toISOString()}`);
-    }
-  };
-  await Promise.all([write(), task().finally(() => (isDone = true))]);
-  t.ok(acknowledged.size > before, `${acknowledged.size - before} changes were acknowledged`);
-  await hosts.each(async (host) => {
-    const cib = await hosts.run(host, 'crm_resource --wait; cibadmin -Q');
-    const lost = [...acknowledged].filter(([name]) => !cib.includes(`name="${name}"`));
-    t.same(lost, [], `no change is lost on ${host}`);
-    if (lost[0]) t.comment((await hosts.attempt(host, historyAround(lost[0][0]))).output);
-  });
-}
 
 async function unnoticed(t: Test, hosts: DebianHosts, task: () => Promise<unknown>): Promise<void> {
   const traces = async () => [...hosts.fenced, ...(await hosts.each((host) => hosts.run(host, RESOURCE_TRACES)))];
