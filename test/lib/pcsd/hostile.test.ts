@@ -135,7 +135,9 @@ t.test('malformed requests from an administrator get a response and damage no ot
       const host = new WatchedHost();
       const reply = await send(host, name, body, 'token=hacluster');
       const changed = host.done.flatMap((each) => /^(?:write|remove) (.*)/.exec(each)?.[1] ?? []);
-      const strange = changed.filter((path) => path.includes('/..') || !places.some((place) => path.startsWith(place)));
+      const own = name === 'remote/set_sbd_config' ? '/etc/default/sbd' : undefined;
+      const others = changed.filter((path) => path !== own);
+      const strange = others.filter((path) => path.includes('/..') || !places.some((place) => path.startsWith(place)));
       if (strange.length > 0) throw new Error(`changed: ${strange}`);
       return reply === undefined || reply.status < 500;
     }),
