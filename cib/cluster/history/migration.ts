@@ -156,9 +156,11 @@ export function addArriving(resource: Resource, target: Node, source: Node): voi
 export function stopArrivalsFromLostNodes(node: Node): void {
   for (const [resource, sources] of node.arriving) {
     if (isCleanlyDown(node) || !sources.some(({ unclean, remoteReset }) => unclean || remoteReset)) continue;
-    if (node.remote && !node.online && !node.remoteReset && resource.managed) {
+    // A guest whose connection has not failed is reconnected for the stop.
+    const isReconnected = isGuest(node) && !node.remote.failed;
+    if (node.remote && !node.online && !node.remoteReset && resource.managed && !isReconnected) {
       // As for an active resource, a remote node is spared if its connection can start again.
-      if (!isGuest(node) && !node.remote.failed) node.seen = false;
+      if (!node.remote.failed) node.seen = false;
       requireFencing(resource.cluster, node, `${resource.id} may have migrated there`);
     }
     requireStop(resource, node);

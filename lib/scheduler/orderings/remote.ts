@@ -160,7 +160,11 @@ function orderOnGuest(action: Action, node: Node, connection: Resource, containe
     case 'stop':
     case 'demote':
       // Stopping a failed container implies this action.
-      if (!container.failed) beforeStop(action, connection, OrderingFlag.none);
+      if (container.failed) break;
+      // A resource may have migrated to a guest that is not connected now.
+      if (connection.activeNodes.length === 0 && node.arriving.has(action.resource as Resource))
+        afterStart(connection, action, OrderingFlag.none);
+      else beforeStop(action, connection, OrderingFlag.none);
       break;
     default:
       if (!isRecurring(action)) afterStart(connection, action, OrderingFlag.none);

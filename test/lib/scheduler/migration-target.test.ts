@@ -83,7 +83,7 @@ t.test("a migration's target is stopped or fenced only if it may run the resourc
     ['a stopped guest', guest, far(DOWN, [STOPPED], STOPPED), 'nothing'],
     ['a guest that boots', guest, far(DOWN, [STOPPED], STARTED), 'nothing'],
     ['a failed guest', guest, far(UP, [STARTED], STARTED, FAILED), 'fence'],
-    ['a guest whose connection is gone', guest, far(UP, [], STARTED), 'fence'],
+    ['a guest whose connection is gone', guest, far(UP, [], STARTED), 'stop'],
   ];
   for (const [from, source] of Object.entries(sources))
     for (const [to, resources, states, expected] of targets) {
@@ -93,6 +93,7 @@ t.test("a migration's target is stopped or fenced only if it may run the resourc
       const title = `from ${from} to ${to}`;
       t.equal(done.has(`stonith ${target}`) ? 'fence' : stop ? 'stop' : 'nothing', expected, title);
       t.equal(done.get('start vm n3')?.includes(`stop vm ${target}`), expected !== 'nothing', `${title}: recovery`);
+      if (/is gone|host was fenced/.test(to)) t.match(stop?.join(), /start far/, `${title}: after the reconnection`);
       if (expected === 'stop') t.match(stop?.join(), /stonith (guest|n1)/, `${title}: after the source's fencing`);
     }
 });
