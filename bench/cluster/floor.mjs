@@ -20,6 +20,11 @@ function timeOf(nodes) {
       return `for id in ${ids.join(' ')}; do OCF_RESOURCE_INSTANCE=${node}-$id ./agent ${action}; done &`;
     }),
   );
+  for (const [node, [action, count]] of nodes.entries())
+    for (let id = 0; id < count; id++) {
+      if (action === 'stop') writeFileSync(`${directory}/${node}-${id}`, '');
+      else rmSync(`${directory}/${node}-${id}`, { force: true });
+    }
   const begun = performance.now();
   execFileSync('sh', ['-c', `${loops.join(' ')} wait`], { cwd: directory, env: { PATH: '/usr/bin:/bin' } });
   return (performance.now() - begun) / 1000;
