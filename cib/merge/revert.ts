@@ -1,5 +1,6 @@
 import { booleanValue } from '../options/boolean.js';
 import { targetsOf } from '../references/names.js';
+import { unusedId } from '../view/view.js';
 import { Element } from '../xml/element.js';
 import { differs } from './aspects.js';
 import type { Conflict, Side } from './conflict.js';
@@ -93,12 +94,12 @@ function propagateRestrictions({ alignment }: Decisions, draft: Draft): void {
 const isPlainMeta = (set: Element | undefined): boolean => set?.name === 'meta_attributes' && isWrapper(set);
 
 function setMeta(cib: Element, resource: Element, name: string, value: string): void {
-  const freeId = (id: string): string => (cib.some((element) => element.id === id) ? freeId(`${id}-0`) : id);
   const sets = resource.elements().filter(isPlainMeta);
   const pairs = sets.flatMap((set) => set.elements('nvpair')).filter((pair) => pair.get('name') === name);
   for (const pair of pairs) pair.set('value', value);
   if (pairs.length > 0) return;
   const set =
-    sets[0] ?? resource.append(new Element('meta_attributes', { id: freeId(`${resource.id}-meta_attributes`) }));
-  set.append(new Element('nvpair', { id: freeId(`${set.id}-${name}`), name, value }));
+    sets[0] ??
+    resource.append(new Element('meta_attributes', { id: unusedId([cib], `${resource.id}-meta_attributes`) }));
+  set.append(new Element('nvpair', { id: unusedId([cib], `${set.id}-${name}`), name, value }));
 }

@@ -171,7 +171,7 @@ export function withoutRuleBased(owner: Element | undefined, matches: readonly E
   return plain.length === 0 && matches.length > 1 ? matches : plain;
 }
 
-/** An id for a new element of a `modify` request, which would overwrite an element that already has it. */
+/** An id for a new element, with a numeric suffix if the usual one is taken. */
 export function unusedId(trees: readonly Element[], usualId: string): string {
   const isTaken = (id: string): boolean => trees.some((tree) => tree.some((each) => each.id === id));
   let id = usualId;

@@ -9,7 +9,7 @@ import {
   watchdogSeconds,
   withMargin,
 } from '../../../cib/options/watchdog.js';
-import { assign, optionValue } from '../../../cib/view/view.js';
+import { assign, optionValue, unusedId } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { SbdSetup } from '../../clients/sbd/description.js';
 import { remove, updateThrough } from '../../editing/edits.js';
@@ -38,9 +38,6 @@ export const DELAY_ALLOWANCE_SECONDS = 30;
 
 const put = (cib: Element, draft: DraftObject): unknown =>
   updateThrough(new ConfigurationEditor(cib), [{ ...draft, line: 1 }], [], { method: 'add' });
-
-const unusedId = (cib: Element, id: string): string =>
-  cib.some((element) => element.id === id) ? unusedId(cib, `${id}-0`) : id;
 
 /** sbd reports success once a majority of the disks hold the message, so each node must read half of them. */
 function disksToWrite({ target, former, readable }: SbdFit): readonly string[] | undefined {
@@ -91,7 +88,10 @@ export function updateSbdFencing(cib: Element, change: SbdChange, fit: SbdFit): 
     if (fenceDevices(cib).length === fenceDevices(cib, SBD_AGENTS).length) set('enabled', 'false');
   } else if (change.fences) {
     if (disks && devices.length === 0)
-      put(cib, primitive(unusedId(cib, 'stonith-sbd'), 'stonith:fence_sbd', { parameters: { devices: disks.join() } }));
+      put(
+        cib,
+        primitive(unusedId([cib], 'stonith-sbd'), 'stonith:fence_sbd', { parameters: { devices: disks.join() } }),
+      );
     set('enabled', 'true');
   }
   const longest = (setups: readonly SbdSetup[]): number => Math.max(1, ...setups.map(({ watchdog }) => watchdog));

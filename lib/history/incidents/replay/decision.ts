@@ -100,10 +100,10 @@ export class Decision {
     const own = [...this.changes.values()].find(({ primitive, change }) => {
       return loggedName(primitive) === resource && (change.origin === node || change.destination === node);
     });
-    const paths = new Map<Change, string[]>(own ? [[own, []]] : []);
-    for (const [next, links] of paths) {
+    const paths: [Change, string[]][] = [];
+    for (const [next, links] of this.chainsTo(own)) {
       if (lineage(next.primitive).some(({ id }) => ids.includes(id) || ids.includes(withoutInstance(id)))) return links;
-      for (const [other, text] of this.possibleCauses(next)) if (!paths.has(other)) paths.set(other, [text, ...links]);
+      paths.push([next, links]);
     }
     for (const [{ primitive, change }, links] of mayBeExcluded ? paths : []) {
       const exclusion = change.origin !== undefined && exclusionOf(primitive, change.origin);
@@ -126,15 +126,21 @@ export class Decision {
     const own = [...this.changes.values()].find(
       ({ primitive }) => loggedName(primitive) === resource && primitive.activeNodes.some(({ name }) => name === node),
     );
-    const paths = new Map<Change, string[]>(own ? [[own, []]] : []);
-    for (const [next, links] of paths) {
-      if (hasExtraCopies(next.primitive)) {
-        const nodes = next.primitive.activeNodes.map(({ name }) => name).sort();
-        return [`${loggedName(next.primitive)} was active on ${nodes.length} nodes: ${nodes.join(', ')}`, ...links];
-      }
-      for (const [other, text] of this.possibleCauses(next)) if (!paths.has(other)) paths.set(other, [text, ...links]);
+    for (const [{ primitive }, links] of this.chainsTo(own)) {
+      if (!hasExtraCopies(primitive)) continue;
+      const nodes = primitive.activeNodes.map(({ name }) => name).sort();
+      return [`${loggedName(primitive)} was active on ${nodes.length} nodes: ${nodes.join(', ')}`, ...links];
     }
     return [];
+  }
+
+  /** A change and all that can have led to it, nearest first, each with its dependency chain. */
+  private *chainsTo(change: Change | undefined): Generator<[Change, string[]]> {
+    const paths = new Map<Change, string[]>(change ? [[change, []]] : []);
+    for (const [next, links] of paths) {
+      yield [next, links];
+      for (const [other, text] of this.possibleCauses(next)) if (!paths.has(other)) paths.set(other, [text, ...links]);
+    }
   }
 
   /** The changes that can have forced this one: promoted instances first, then those on the same node. */
