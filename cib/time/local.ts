@@ -21,8 +21,13 @@ export function localTime(date: Date): DateTime {
 
 /** Converts seconds since 1970 to local time. */
 export function localFromEpoch(seconds: number): DateTime {
+  return fromEpoch(seconds, localOffset(seconds));
+}
+
+/** Seconds east of UTC at a time. */
+export function localOffset(seconds: number): number {
   cachedZone ??= findZone() ?? runtimeZone;
-  return fromEpoch(seconds, cachedZone(seconds));
+  return cachedZone(seconds);
 }
 
 /** The local zone's abbreviation for an offset; undefined if it has none. */

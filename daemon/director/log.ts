@@ -1,5 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
+import { ctime } from '../../cib/time/ctime.js';
 import { replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { startProgram } from '../../lib/os/processes/program.js';
 import { writeAll } from '../../lib/os/stdio.js';
@@ -9,12 +10,7 @@ export type Write = (text: string) => void;
 const COMMAND_TIMEOUT_MS = 10_000;
 
 /** Local time in the format of C's `ctime`. */
-export function formatTime(now: number): string {
-  const date = new Date(now);
-  const [weekday, month] = date.toString().split(' ');
-  const time = [date.getHours(), date.getMinutes(), date.getSeconds()].map((part) => String(part).padStart(2, '0'));
-  return `${weekday} ${month} ${String(date.getDate()).padStart(2)} ${time.join(':')} ${date.getFullYear()}`;
-}
+export const formatTime = (now: number): string => ctime(Math.floor(now / 1000));
 
 /**
  * Open a log in the Perl program's format.

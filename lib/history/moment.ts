@@ -1,5 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { parseSpan } from '../../cib/time/span.js';
+import { fromWallClock, wallClock } from '../../cib/time/wall-clock.js';
 import { stampText } from './timeline/time.js';
 
 /** Parses the time arguments of `crm report` and `crm history`. */
@@ -55,8 +56,8 @@ function parseAbsoluteTime(text: string, now: Date): number | undefined {
   const day = words === '' || words === 'today' ? today(now) : parseDay(words, now);
   if (!day) return undefined;
   const [hour, minute, second] = clock ?? [0, 0, 0];
-  const parts = [day.year, day.month, day.date, hour, minute, second] as const;
-  return offset === undefined ? new Date(...parts).getTime() : Date.UTC(...parts) - offset;
+  const shown = Date.UTC(day.year, day.month, day.date, hour, minute, second);
+  return offset === undefined ? fromWallClock(shown) : shown - offset;
 }
 
 type Clock = readonly [hour: number, minute: number, second: number];
@@ -92,7 +93,10 @@ interface Day {
   readonly date: number;
 }
 
-const today = (now: Date): Day => ({ year: now.getFullYear(), month: now.getMonth(), date: now.getDate() });
+function today(now: Date): Day {
+  const clock = wallClock(now.getTime());
+  return { year: clock.getUTCFullYear(), month: clock.getUTCMonth(), date: clock.getUTCDate() };
+}
 
 function parseDay(text: string, now: Date): Day | undefined {
   const [, y, m, d] = /^(\d{4})([-/.]?)(\d{1,2})\2(\d{1,2})$/.exec(text)?.toSpliced(2, 1) ?? [];
@@ -116,16 +120,16 @@ function parseDay(text: string, now: Date): Day | undefined {
   const at = MONTHS.findIndex((each) => month?.toLowerCase().startsWith(each));
   if (at < 0) return undefined;
   if (yearText !== undefined) return validDay(fullYear(yearText), at, Number(date));
-  const thisYear = now.getFullYear();
-  const isAhead = new Date(thisYear, at, Number(date)).getTime() > now.getTime();
+  const thisYear = today(now).year;
+  const isAhead = fromWallClock(Date.UTC(thisYear, at, Number(date))) > now.getTime();
   return validDay(isAhead ? thisYear - 1 : thisYear, at, Number(date));
 }
 
 const fullYear = (text: string): number => (text.length === 2 ? 2000 + Number(text) : Number(text));
 
 function validDay(year: number, month: number, date: number): Day | undefined {
-  const day = new Date(year, month, date);
-  return day.getMonth() === month && day.getDate() === date ? { year, month, date } : undefined;
+  const day = new Date(Date.UTC(year, month, date));
+  return day.getUTCMonth() === month && day.getUTCDate() === date ? { year, month, date } : undefined;
 }
 
 /** `2026-11-22 16:00:00`, local. */

@@ -1,7 +1,9 @@
 /** The option `--at`: the time for which rules are evaluated. */
+
 import { tryOrUndefined } from '../../cib/result/error.js';
 import { parseSpan } from '../../cib/time/span.js';
 import { DAY_NAMES } from '../../cib/time/strftime.js';
+import { fromWallClock, wallClock } from '../../cib/time/wall-clock.js';
 import { parseMoment } from '../../lib/history/moment.js';
 import { free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
@@ -25,11 +27,13 @@ export function parseRuleTime(given: string, now: Date): number | undefined {
   if (/^\d{4}-/.test(text)) return tryOrUndefined(() => parseMoment(given, now));
   const [, day, clock] = /^([a-z]{3,})? *(\d\d?(?::\d\d){1,2}|\d\d?(?::\d\d)? ?[ap]m)?$/.exec(text) ?? [];
   if (!day && !clock) return undefined;
+  const today = wallClock(now.getTime());
   for (let ahead = 0; ahead <= DAY_NAMES.length; ahead++) {
-    const date = new Date(now.getFullYear(), now.getMonth(), now.getDate() + ahead, 12);
-    const time = tryOrUndefined(() => parseMoment(clock ?? '00:00', date));
+    const noon = Date.UTC(today.getUTCFullYear(), today.getUTCMonth(), today.getUTCDate() + ahead, 12);
+    const time = tryOrUndefined(() => parseMoment(clock ?? '00:00', new Date(fromWallClock(noon))));
     if (time === undefined || (day && day === ['today', 'tomorrow'][ahead])) return time;
-    if (time >= now.getTime() && DAY_NAMES[date.getDay()]?.toLowerCase().startsWith(day ?? '')) return time;
+    if (time >= now.getTime() && DAY_NAMES[new Date(noon).getUTCDay()]?.toLowerCase().startsWith(day ?? ''))
+      return time;
   }
   return undefined;
 }
@@ -37,6 +41,6 @@ export function parseRuleTime(given: string, now: Date): number | undefined {
 /** Reads the value that follows `--at`. */
 export function readRuleTime(reader: Reader, session: Session): number {
   const time = parseRuleTime(reader.any(free('<time>')), session.now());
-  if (time !== undefined && new Date(time).getFullYear() <= LAST_YEAR) return time;
+  if (time !== undefined && wallClock(time).getUTCFullYear() <= LAST_YEAR) return time;
   return reader.fail(`Expected a time such as ${FORMS}`, reader.at - 1);
 }

@@ -1,6 +1,8 @@
 /** The text of the prompt and of the notices above it. */
+
 import type { FailedRollback, Trial } from '../../cib/document/trial.js';
 import { secondsLeft } from '../../cib/time/left.js';
+import { wallClock } from '../../cib/time/wall-clock.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { Paint } from '../syntax/paint.js';
 import { placeAfter } from './editor/width.js';
@@ -53,8 +55,7 @@ const twoDigits = (value: number): string => String(value).padStart(2, '0');
 const countdown = (seconds: number): string => `${Math.floor(seconds / 60)}:${twoDigits(seconds % 60)}`;
 
 /** Local time of day. */
-export const clockText = (time: Date): string =>
-  [time.getHours(), time.getMinutes(), time.getSeconds()].map(twoDigits).join(':');
+export const clockText = (time: Date): string => wallClock(time.getTime()).toISOString().slice(11, 19);
 
 export function fencingText({ target, action, state, delegate, reason }: FencingAction): string {
   if (state === 'success') return `${target} was fenced (${action})${delegate ? ` by ${delegate}` : ''}`;

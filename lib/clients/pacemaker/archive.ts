@@ -1,4 +1,5 @@
 /** A journal made from the CIBs that Pacemaker archives. It writes them asynchronously, and can skip revisions. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clientOf } from '../../../cib/document/release.js';
@@ -7,6 +8,7 @@ import { diff } from '../../../cib/patch/diff.js';
 import { writePatchset } from '../../../cib/patch/patchset.js';
 import { CibError, fromFileError } from '../../../cib/result/error.js';
 import { backupsNewestFirst, CIB_DIRECTORY, CIB_FILE, readSeries, SERIES_FILE } from '../../../cib/store/disk.js';
+import { parseLocalTime } from '../../../cib/time/wall-clock.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
@@ -85,7 +87,7 @@ function entryOf(before: Element, after: Element): JournalEntry {
   const missing = from.adminEpoch === to.adminEpoch ? to.epoch - from.epoch - 1 : 0;
   const node = after.get('update-origin');
   return {
-    time: Date.parse(after.get('cib-last-written') ?? '') || 0,
+    time: parseLocalTime(after.get('cib-last-written') ?? '') || 0,
     user: after.get('update-user') ?? '',
     client: clientOf(after),
     ...(node !== undefined && { node }),

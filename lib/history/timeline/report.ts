@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync,
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
+import { parseLocalTime } from '../../../cib/time/wall-clock.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { statUnlessPlanted } from '../../os/fs/link.js';
@@ -88,7 +89,7 @@ export function openReport(source: string, name = source): Report {
 function parseDate(text: string): Date | undefined {
   const isEnglish = /^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b.*\b\d{4}\b/.test(text);
   const time =
-    isEnglish || /^\d{4}-\d\d-\d\d/.test(text) ? Date.parse(text.replace(/ [A-Z]{3,5}(?= |$)/, '')) : Number.NaN;
+    isEnglish || /^\d{4}-\d\d-\d\d/.test(text) ? parseLocalTime(text.replace(/ [A-Z]{3,5}(?= |$)/, '')) : Number.NaN;
   return Number.isNaN(time) ? undefined : new Date(time);
 }
 

@@ -1,3 +1,5 @@
+import { parseLocalTime, wallClock } from '../../../cib/time/wall-clock.js';
+
 /** Where and when a line of a log was written. */
 export interface Stamp {
   /** Seconds since 1970. */
@@ -34,13 +36,14 @@ export function stampOf(line: string, now: Date): Stamp | undefined {
 const MAX_AHEAD_MS = 24 * 3_600_000;
 
 function withInferredYear(text: string, node: string | undefined, now: Date): Stamp | undefined {
-  const latest = new Date(now.getTime() + MAX_AHEAD_MS);
-  const found = stamp(`${text} ${latest.getFullYear()}`, node);
-  return found && found.time * 1000 <= latest.getTime() ? found : stamp(`${text} ${latest.getFullYear() - 1}`, node);
+  const latest = now.getTime() + MAX_AHEAD_MS;
+  const year = wallClock(latest).getUTCFullYear();
+  const found = stamp(`${text} ${year}`, node);
+  return found && found.time * 1000 <= latest ? found : stamp(`${text} ${year - 1}`, node);
 }
 
 function stamp(text: string, node: string | undefined): Stamp | undefined {
-  const milliseconds = new Date(text).getTime();
+  const milliseconds = parseLocalTime(text);
   return Number.isNaN(milliseconds) ? undefined : { time: milliseconds / 1000, node };
 }
 
@@ -48,14 +51,14 @@ const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 /** `2019-03-22`, local. */
 export function dateText(seconds: number): string {
-  const date = new Date(seconds * 1000);
-  return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
+  const date = wallClock(seconds * 1000);
+  return `${date.getUTCFullYear()}-${twoDigits(date.getUTCMonth() + 1)}-${twoDigits(date.getUTCDate())}`;
 }
 
 /** `15:07:37`, local. */
 export function clockText(seconds: number): string {
-  const date = new Date(seconds * 1000);
-  return [date.getHours(), date.getMinutes(), date.getSeconds()].map(twoDigits).join(':');
+  const date = wallClock(seconds * 1000);
+  return [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(twoDigits).join(':');
 }
 
 export const stampText = (seconds: number): string => `${dateText(seconds)} ${clockText(seconds)}`;

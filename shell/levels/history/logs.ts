@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseMoment } from '../../../lib/history/moment.js';
 import { numberOf } from '../../../lib/history/timeline/explorer.js';
 import { LIVE } from '../../../lib/history/timeline/report.js';
-import { clockText, dateText } from '../../../lib/history/timeline/time.js';
+import { stampText } from '../../../lib/history/timeline/time.js';
 import { flag, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
 import { choice, flags, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE, free, orAnyName } from '../../grammar/expectation.js';
@@ -60,7 +60,7 @@ export const INFO = command({
     const { report } = explorer;
     const boundField = (side: 'from' | 'to') => {
       const time = explorer.limit(side);
-      return time === undefined ? {} : { [side]: `${dateText(time)} ${clockText(time)}` };
+      return time === undefined ? {} : { [side]: stampText(time) };
     };
     const value: Info = {
       source: report.source,

@@ -4,7 +4,7 @@ import { ShadowStore } from '../../../lib/editing/shadow.js';
 import { eventLine } from '../../../lib/history/timeline/describe.js';
 import { type Explorer, numberOf } from '../../../lib/history/timeline/explorer.js';
 import { attributesOf, shortName, type Transition } from '../../../lib/history/timeline/scan.js';
-import { clockText, dateText } from '../../../lib/history/timeline/time.js';
+import { stampText } from '../../../lib/history/timeline/time.js';
 import { readText } from '../../../lib/os/fs/text.js';
 import { Elements } from '../../answer/elements.js';
 import { byName, either, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
@@ -33,8 +33,6 @@ interface Summary {
   readonly end?: string;
   readonly tags: readonly string[];
 }
-
-const stampText = (time: number): string => `${dateText(time)} ${clockText(time)}`;
 
 const summaryOf = ({ file, node, path, start, end, tags }: Transition): Summary => ({
   name: shortName(file),

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { formatInterval } from '../../../cib/time/interval.js';
 import type { LoggedFailure, ResourceLogs } from '../../../lib/history/live/resource-logs.js';
-import { clockText, dateText } from '../../../lib/history/timeline/time.js';
+import { stampText } from '../../../lib/history/timeline/time.js';
 import { list, maybe, number, object, text } from '../../answer/shape.js';
 import { optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -35,7 +35,7 @@ function failureLines({
   const what = interval_ms > 0 ? `${operation} (every ${formatInterval(interval_ms)})` : once;
   const lines = output?.length === 0 ? ['(no output)'] : (output ?? ['(output not available)']);
   return [
-    `${dateText(seconds)} ${clockText(seconds)} ${what} of ${resource} on ${node} failed: ${result}${reason ? ` (${reason})` : ''}`,
+    `${stampText(seconds)} ${what} of ${resource} on ${node} failed: ${result}${reason ? ` (${reason})` : ''}`,
     ...lines.map((line) => `  ${line}`),
   ];
 }

@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { wallClock } from '../../../cib/time/wall-clock.js';
 import { parseMoment } from '../../../lib/history/moment.js';
 import { CRITICAL } from '../../../lib/history/report/analysis.js';
 import { DEFAULT_RULES } from '../../../lib/history/report/mask.js';
@@ -93,8 +94,7 @@ function checkPattern(pattern: string): void {
 
 /** `Mon-09-Oct-2023`. */
 function dayName(now: Date): string {
-  const [day, month, date, year] = now.toDateString().split(' ');
-  return [day, date, month, year].join('-');
+  return wallClock(now.getTime()).toUTCString().split(/,? /, 4).join('-');
 }
 
 const split = (values: readonly string[]): string[] => values.flatMap((value) => value.split(/\s+/)).filter(Boolean);

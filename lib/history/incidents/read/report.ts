@@ -1,10 +1,12 @@
 /** Collects the evidence in a report of ours, of crmsh or of Pacemaker's `crm_report`. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { isGuest } from '../../../../cib/cluster/model/relations.js';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import { tryOrUndefined } from '../../../../cib/result/error.js';
+import { parseLocalTime } from '../../../../cib/time/wall-clock.js';
 import { parseDocument as parseCorosync } from '../../../corosync/document.js';
 import { detectionMs } from '../../../hosts/corosync/timing.js';
 import type { Input } from '../../../simulation/causes/difference.js';
@@ -36,7 +38,7 @@ export async function readEvidence(report: Report): Promise<ReportEvidence> {
   const survivorFacts = survivorsView(logged);
   const transitions = ofKind(survivorFacts, 'transition');
   const inputs = new ReportInputs(report, transitions, survivorFacts[0]?.at ?? 0);
-  const current = await readCib(currentCibFile(report), Date.parse(report.created) || 0);
+  const current = await readCib(currentCibFile(report), parseLocalTime(report.created) || 0);
   const first = await inputs.initial(survivorFacts);
   const clusters = [first, current].map((input) => input && unpack(input.cib, { now: input.now, validateOnly: true }));
   const { nodes, hosts } = nodesIn(clusters.filter((cluster) => cluster !== undefined));

@@ -2,6 +2,7 @@
  * Reports of staged incidents. `test/long/incidents.test.ts` records the lab's with UPDATE_GOLDEN=1. The other is what
  * crmsh collected from Pacemaker 2.1.5 with the same services, without the lines of level info.
  */
+
 import {
   copyFileSync,
   mkdirSync,
@@ -15,6 +16,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
+import { setLocalZone } from '../../../../../cib/time/local.js';
 import { Analysis } from '../../../../../lib/history/incidents/analysis.js';
 import type { Incident } from '../../../../../lib/history/incidents/incident.js';
 import { readEvidence } from '../../../../../lib/history/incidents/read/report.js';
@@ -30,8 +32,7 @@ const NODES = ['node1', 'node2', 'node3'];
 /** @param damage edits the unpacked report */
 async function incidentsIn(name: string, damage = (_directory: string): void => {}): Promise<Incident[]> {
   const scratch = mkdtempSync(join(tmpdir(), 'incidents-'));
-  const zone = process.env['TZ'];
-  process.env['TZ'] = 'UTC';
+  setLocalZone(() => () => 0);
   try {
     copyFileSync(join(GOLDEN, `${name}.tar.gz`), join(scratch, `${name}.tar.gz`));
     const { directory } = openReport(join(scratch, `${name}.tar.gz`));
@@ -40,8 +41,7 @@ async function incidentsIn(name: string, damage = (_directory: string): void => 
       (await readEvidence({ ...openReport(directory), collected: new Date(2026, 11, 31) })).evidence,
     ).incidents();
   } finally {
-    if (zone === undefined) delete process.env['TZ'];
-    else process.env['TZ'] = zone;
+    setLocalZone(() => undefined);
     rmSync(scratch, { recursive: true });
   }
 }
