@@ -1,6 +1,6 @@
 import { int32 } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
-import { requireFencing } from '../fence.js';
+import { canFence, requireFencing } from '../fence.js';
 import { configError } from '../log.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
@@ -162,9 +162,18 @@ export function stopArrivalsFromLostNodes(node: Node): void {
       // As for an active resource, a remote node is spared if its connection can start again.
       if (!node.remote.failed) node.seen = false;
       requireFencing(resource.cluster, node, `${resource.id} may have migrated there`);
-    }
+    } else if (resource.managed && isFencedWithHost(node, sources))
+      requireFencing(resource.cluster, node, 'its host will be fenced');
     requireStop(resource, node);
   }
+}
+
+/** Whether the node is a guest that the fencing of a migration's source takes down. No stop can run there afterwards. */
+function isFencedWithHost(node: Node, sources: readonly Node[]): boolean {
+  if (!isGuest(node)) return false;
+  const { activeNodes, cluster } = node.remote.container;
+  const isFenced = (host: Node): boolean => host.unclean && sources.includes(host) && canFence(cluster, host);
+  return activeNodes.length > 0 && activeNodes.every(isFenced);
 }
 
 /** Whether the node was fenced or stopped. A stop there would get it fenced again in every transition. */

@@ -12,7 +12,7 @@ import { pseudoAction } from '../actions/cluster-action.js';
 import { kindOf } from '../kinds/kind.js';
 import { belongsInGraph, inputBelongs, mergeInputs } from './inclusion.js';
 import { breakGuestFencingLoops, breakLoops } from './loops.js';
-import { addProbeGuards } from './probe-guards.js';
+import { addProbeGuards, probeBeforeFencingTargets } from './probe-guards.js';
 
 /**
  * Collects the actions to execute, each with its inputs. This merges and clears the ordering
@@ -32,6 +32,7 @@ export function makeGraph(cluster: Cluster): Graph {
   addAll(cluster.actions);
   if (cluster.haveRemoteNodes || cluster.enableUnfencing) breakLoops(graph);
   if (cluster.haveRemoteNodes && cluster.safeguards) breakGuestFencingLoops(graph);
+  if (cluster.haveRemoteNodes && cluster.safeguards) probeBeforeFencingTargets(cluster, graph);
   addProbeGuards(cluster, graph);
   return graph;
 }

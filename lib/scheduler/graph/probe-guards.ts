@@ -5,12 +5,13 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Graph } from '../../../cib/cluster/model/graph.js';
+import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { orderActions } from '../orderings/order.js';
 import { isRecurring } from '../orderings/remote.js';
 
 type Inputs = ReadonlyMap<Action, readonly Action[]>;
 
+const isProbe = (action: Action): boolean => action.task === 'monitor' && !action.pseudo && !isRecurring(action);
 const nodeScope = ({ node }: Action): string => `node ${node?.id}`;
 const resourceScope = ({ resource }: Action): string => `resource ${withoutInstance(resource?.id ?? '')}`;
 
@@ -27,18 +28,44 @@ export function addProbeGuards(cluster: Cluster, { synapses }: Graph): void {
     const { action } = synapse;
     const guards = new Set(probes.get(guardedScope(action))?.filter((probe) => canPrecede(probe, action, inputs)));
     if (guards.size === 0) continue;
-    for (const probe of guards) orderActions(probe, action, OrderingFlag.ordered);
-    for (const relation of action.before) relation.inGraph ||= guards.has(relation.action);
-    const all = [...new Set([...synapse.inputs, ...guards])];
-    inputs.set(action, all);
-    synapses[synapse.id] = { ...synapse, inputs: all };
+    inputs.set(action, addGuards(synapses, synapse, guards));
   }
+}
+
+/**
+ * A migration's remote target is fenced if its connection is not active and cannot start. A probe may yet find that
+ * connection, which aborts the transition. The source waits too, because its fencing erases the record of the migration.
+ */
+export function probeBeforeFencingTargets({ nodes }: Cluster, { synapses }: Graph): void {
+  for (const target of nodes) {
+    const { remote, unclean, seen, arriving } = target;
+    if (!remote || remote.container || !unclean || seen) continue;
+    const sources = [...arriving.values()].flat().filter((source) => source.unclean || source.remoteReset);
+    if (sources.length === 0) continue;
+    // Only probes without inputs qualify, so that the fencing waits for nothing else.
+    const ready = synapses.filter(({ inputs }) => inputs.length === 0).map(({ action }) => action);
+    const guards = new Set(ready.filter((action) => action.resource === remote && isProbe(action)));
+    for (const synapse of synapses) {
+      const { task, node } = synapse.action;
+      if (task === 'stonith' && node && [target, ...sources].includes(node)) addGuards(synapses, synapse, guards);
+    }
+  }
+}
+
+/** Returns all inputs of the guarded action. */
+function addGuards(synapses: Synapse[], synapse: Synapse, guards: ReadonlySet<Action>): readonly Action[] {
+  const { action } = synapse;
+  for (const probe of guards) orderActions(probe, action, OrderingFlag.ordered);
+  for (const relation of action.before) relation.inGraph ||= guards.has(relation.action);
+  const inputs = [...new Set([...synapse.inputs, ...guards])];
+  synapses[synapse.id] = { ...synapse, inputs };
+  return inputs;
 }
 
 function probesByScope(actions: readonly Action[]): ReadonlyMap<string | undefined, readonly Action[]> {
   const probes = new Map<string, Action[]>();
   for (const action of actions) {
-    if (action.task !== 'monitor' || action.pseudo || isRecurring(action)) continue;
+    if (!isProbe(action)) continue;
     for (const scope of [nodeScope(action), resourceScope(action)]) {
       const scopeProbes = probes.get(scope);
       if (scopeProbes) scopeProbes.push(action);

@@ -98,6 +98,35 @@ t.test("a migration's target is stopped or fenced only if it may run the resourc
     }
 });
 
+t.test("a connection that cannot start is probed before a migration's nodes are fenced", async (t) => {
+  for (const option of ['name="is-managed" value="false"', 'name="target-role" value="Stopped"']) {
+    const remote = primitive('far', `<meta_attributes id="m"><nvpair id="n" ${option}/></meta_attributes>`);
+    const states = (...connection: readonly Result[]): string =>
+      state('n1', LOST, migrating('n1', 'far')) +
+      state('n2', UP, history('far', ...connection)) +
+      state('far', UP, history('vm', STOPPED));
+    const unprobed = transition(remote, states());
+    for (const node of ['far', 'n1'])
+      t.same(unprobed.get(`stonith ${node}`)?.sort(), ['monitor far n2', 'monitor far n3'], `${option}: ${node} waits`);
+    t.ok(unprobed.get('start vm n3')?.includes('stonith far'), 'fenced if no probe finds the connection');
+    const found = transition(remote, states(['monitor', 0]));
+    t.notOk(found.has('stonith far'), 'spared if a probe finds it');
+    t.same(found.get('stonith n1'), [], 'the source no longer waits');
+    t.ok(found.get('start vm n3')?.includes('stop vm far'));
+    const ordered = transition(remote + primitive('x'), states(), '<rsc_order id="o" first="x" then="far"/>');
+    t.notOk(ordered.get('stonith far')?.includes('stonith n1') ?? true, 'no wait for a probe that needs the fencing');
+  }
+});
+
+t.test("the fencing of a migration's source implies the stop on a guest that it hosts", async (t) => {
+  const host = history('box', STARTED) + history('guest', STARTED) + history('x', STARTED, ['stop', 1]);
+  const states = state('n1', UP, migrating('n1', 'guest') + host) + state('guest', UP, history('vm', STOPPED));
+  const done = transition(BOX + primitive('x'), states + state('n2', UP));
+  t.ok(done.get('stonith guest')?.includes('stonith n1'));
+  t.ok(done.get('stop vm guest')?.includes('stonith guest'));
+  t.ok(done.get('start vm n3')?.includes('stop vm guest'));
+});
+
 t.test("an order on a guest's container does not block its fencing", async (t) => {
   const orders = (...ids: readonly string[]): string =>
     ids
