@@ -23,7 +23,6 @@ export const READ_TIMEOUT_MS = 500;
 /** The interval between the checks of a running operation doubles. */
 const CHECK_INTERVAL_MS = { first: 3000, longest: 60_000 } as const;
 const MAX_SLOW_EVENTS = 10;
-const MAX_LINE_LENGTH = 1000;
 const MAX_LENGTH = { result: 16 * 1024, slow: 2048 } as const;
 
 /** Adds `diagnostics` to a failed result, and logs the new messages of a slow operation while it runs. */
@@ -95,7 +94,7 @@ function condense(lines: readonly string[], maxLength: number): string {
   const kept = new Set<string>();
   let length = 0;
   for (const whole of lines.flatMap((line) => line.split('\r')).reverse()) {
-    const line = abridged(whole.trimEnd(), MAX_LINE_LENGTH);
+    const line = abridged(whole.trimEnd());
     if (line === '' || kept.has(line)) continue;
     length += line.length + 1;
     if (length > maxLength) break;

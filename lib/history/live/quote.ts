@@ -6,7 +6,6 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { EventRecord } from '../../os/logging/events.js';
 import { abridged, printable } from '../../os/logging/printable.js';
 
-const MAX_LINE_LENGTH = 300;
 export const MAX_LINES = 50;
 /** How many lines an explanation quotes. */
 export const QUOTED_LINES = 5;
@@ -30,9 +29,7 @@ export function quoting(configuration: Element | undefined, names?: RegExp): Quo
       .split(/[\r\n]/)
       .map((line) => line.replace(/^ocf-exit-reason:/, ''))
       .filter((line) => line.trim() !== '');
-    return lines
-      .slice(Math.max(0, lines.length - maxLines))
-      .map((line) => printable(abridged(line, MAX_LINE_LENGTH)).trim());
+    return lines.slice(Math.max(0, lines.length - maxLines)).map((line) => printable(abridged(line)).trim());
   };
 }
 

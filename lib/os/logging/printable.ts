@@ -19,6 +19,9 @@ export function replaceControlCharacters(text: string): string {
   return text.replace(CONTROL_SEQUENCE, (_, color: string | undefined) => color ?? '?');
 }
 
+/** `ocf_run` joins a command's whole output into one line, so the cause can be anywhere in it. */
+const MAX_LINE_LENGTH = 1000;
+
 /** Keeps both ends of a long line, because an error often follows a command or a progress bar. */
-export const abridged = (line: string, maxLength: number): string =>
-  line.length <= maxLength ? line : `${line.slice(0, maxLength / 2)}...${line.slice(-maxLength / 2)}`;
+export const abridged = (line: string): string =>
+  line.length <= MAX_LINE_LENGTH ? line : `${line.slice(0, MAX_LINE_LENGTH / 2)}...${line.slice(-MAX_LINE_LENGTH / 2)}`;

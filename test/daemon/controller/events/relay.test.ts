@@ -23,7 +23,7 @@ const start = (node: string, seconds: number, resource = 'web'): FailedOperation
 t.test('a failure gets its own output, from whichever node', async (t) => {
   const { b, c, setOnline, contextOf, sent } = startRelays(t);
   writeFileSync(b.file, lineOf(failedStart('b', 10, 'first')) + lineOf(failedStart('remote', 10, 'far', 'web:1')));
-  b.log(failedStart('b', 11, `dropped\n\x1b[31mlogin\x1b[0m hunter22\x07\n\n  token=abc\r${'x'.repeat(400)}`));
+  b.log(failedStart('b', 11, `dropped\n\x1b[31mlogin\x1b[0m hunter22\x07\n\n  token=abc\r${'x'.repeat(1400)}`));
   c.log(failedStart('c', 10, 'last words'));
   setOnline(c, false);
   const failures = [
@@ -37,7 +37,7 @@ t.test('a failure gets its own output, from whichever node', async (t) => {
   ];
   t.same(await failureOutputs(contextOf(), failures, 3), [
     { lines: ['first'] },
-    { lines: ['login ******?', 'token=******', `${'x'.repeat(150)}...${'x'.repeat(150)}`] },
+    { lines: ['login ******?', 'token=******', `${'x'.repeat(500)}...${'x'.repeat(500)}`] },
     { lines: [], unavailable: 'the failure is not in the event log' },
     { lines: ['far'] },
     { lines: ['last words'] },
