@@ -2,7 +2,6 @@
 import '../system/debian-13/release.js';
 import t from 'tap';
 import { withDebianHosts } from '../harness/debian/hosts.js';
-import { PACKAGES } from '../harness/debian/pacemaker.js';
-import { shellOnPacemaker } from '../harness/debian/pacemaker-shell.js';
+import { PACKAGES, shellOnPacemaker } from '../harness/debian/pacemaker-shell.js';
 
 if (withDebianHosts(PACKAGES)) t.test('the shell on Pacemaker', shellOnPacemaker);

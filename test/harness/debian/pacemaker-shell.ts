@@ -5,8 +5,10 @@ import type { Test } from 'tap';
 import { examplesOf, outputPattern, stable } from '../examples.js';
 import { ROOT } from './cluster.js';
 import type { DebianHosts } from './hosts.js';
-import { installAndStart, PACKAGES } from './pacemaker.js';
+import { installAndStart, PACKAGES as PACEMAKER } from './pacemaker.js';
 import { runStages, type Stage } from './scenario.js';
+
+export const PACKAGES = [...PACEMAKER, 'jq'];
 
 /** The manual's lab has other commands and agents. */
 const adapted = (text: string): string =>
