@@ -131,7 +131,15 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
     orderActions(stop, fencing, IMPLIED);
     log(` after launcher ${container?.id} is stopped (action ${stop.id})`);
   } else afterConnection(fencing, connection, log);
+  if (container && cluster.safeguards)
+    for (const other of findActions(container, 'stop')) if (other !== stop) afterOtherStop(fencing, other, cluster);
   orderAroundFencing(fencing, cluster);
+}
+
+/** A container that is migrating or multiply active has several stops. Pacemaker waits for only one. */
+function afterOtherStop(fencing: Action, stop: Action, cluster: Cluster): void {
+  const first = stop.pseudo && stop.node?.unclean ? fenceAction(stop.node, cluster, { optional: false }) : stop;
+  orderActions(first, fencing, IMPLIED);
 }
 
 /**

@@ -154,3 +154,21 @@ t.test("an order on a guest's container does not block its fencing", async (t) =
       if (stopsLater) t.ok(done.get(`stop ${stopsLater} n1`)?.includes('stop vm n2'), `${title}: the order holds`);
     }
 });
+
+t.test('a guest counts as fenced once its container is down wherever it may run', async (t) => {
+  const moving: Result = ['migrate_to', 193, 'migrate_source="n1" migrate_target="n2"'];
+  const host = (membership: string, ...box: readonly Result[]): string =>
+    state('n1', membership, history('guest', STARTED) + history('box', STARTED, ...box));
+  const other = (membership: string, box: Result): string => state('n2', membership, history('box', box));
+  const cases: readonly (readonly [title: string, states: string, ...awaited: string[]])[] = [
+    ['it migrates from a lost host', host(LOST, moving) + other(UP, STOPPED), 'stonith n1', 'stop box n2'],
+    ['both hosts are lost', host(LOST, moving) + other(LOST, STOPPED), 'stonith n1', 'stonith n2'],
+    ['it has failed, and runs twice', host(UP, FAILED) + other(UP, STARTED), 'stop box n1', 'stop box n2'],
+    ['its second host is lost', host(UP, FAILED) + other(LOST, STARTED), 'stop box n1', 'stonith n2'],
+  ];
+  for (const [title, states, ...awaited] of cases) {
+    const done = transition(BOX, states + state('guest', UP, history('vm', STARTED)));
+    for (const action of awaited) t.ok(done.get('stonith guest')?.includes(action), `${title}: after ${action}`);
+    t.ok(done.get('start vm n3')?.includes('stonith guest'), `${title}: recovery`);
+  }
+});
