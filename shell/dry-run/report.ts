@@ -15,6 +15,12 @@ import { type LineResult, show } from '../run.js';
 import type { Session } from '../session.js';
 import { statusChanges } from './status-changes.js';
 
+/** A change of the schema alone keeps the epoch. */
+const isChanged = ({ base, cib }: PreviewClient): boolean =>
+  base.get('epoch') !== cib.get('epoch') ||
+  base.get('validate-with') !== cib.get('validate-with') ||
+  statusChanges(base, cib).length > 0;
+
 /** @param result of the commands @returns the same, or a failure if the original CIB would refuse the change */
 export async function reportDryRun(session: Session, result: LineResult): Promise<LineResult> {
   const { previews } = session;
@@ -23,9 +29,7 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   const isScript = session.line > 0;
   session.messages.line = 0;
   if (session.answer) session.answer.ran = true;
-  const changed = [...previews.copies].filter(
-    ([, { base, cib }]) => base.get('epoch') !== cib.get('epoch') || statusChanges(base, cib).length > 0,
-  );
+  const changed = [...previews.copies].filter(([, copy]) => isChanged(copy));
   if (changed.length === 0 && !result.ok) {
     session.messages.releaseWarnings();
     return result;

@@ -181,3 +181,15 @@ t.test('a command that stops nothing first warns of a restart only if there is o
   for (const id of ['db', 'fs', 'app'])
     t.equal(new RegExp(`this change restarts .*${id}`).test(output), cluster.actions.includes(`start ${id}`), id);
 });
+
+t.test('a dry run shows a change of the schema alone', async (t) => {
+  for (const line of ['crm configure upgrade force', 'crm configure schema pacemaker-3.10']) {
+    const { output } = await new SteppedCluster(top, cib).run(`${line} --dry-run`, { env });
+    t.match(output, /^\+ schema pacemaker-/m, line);
+    for (const situation of Object.keys(SITUATIONS) as Situation[]) {
+      const { Cluster, user, xml } = SITUATIONS[situation];
+      const statusOf = async (text: string) => (await new Cluster(top, xml).run(text, { user, env })).status;
+      t.equal(await statusOf(`${line} --dry-run`), await statusOf(line), `${line} (${situation})`);
+    }
+  }
+});
