@@ -5,10 +5,10 @@
  * stops first. The same applies when the loop passes through an unfencing action. Starts always wait for the probes. A
  * stop may also wait for the connection to the resource's next node; in a loop, that input is dropped too.
  */
-import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
+import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
-import { orderActions } from '../orderings/order.js';
 import { isRecurring } from '../orderings/remote.js';
+import { addInputs, dropInputs } from './inputs.js';
 
 /** A cycle between a stop and one of its advisory inputs. */
 interface Loop {
@@ -69,9 +69,7 @@ function addInputUnlessLoop(synapses: Synapse[], id: number, input: Action): voi
   const synapse = synapses[id] as Synapse;
   const { action, inputs } = synapse;
   if (inputs.includes(input) || waitsFor(input, action, byAction(synapses))) return;
-  orderActions(input, action, OrderingFlag.ordered);
-  for (const relation of action.before) relation.inGraph ||= relation.action === input;
-  synapses[id] = { ...synapse, inputs: [...inputs, input] };
+  addInputs(synapses, synapse, new Set([input]));
 }
 
 const byAction = (synapses: readonly Synapse[]): Map<Action, Synapse> =>
@@ -79,12 +77,6 @@ const byAction = (synapses: readonly Synapse[]): Map<Action, Synapse> =>
 
 function releaseStops(synapses: Synapse[], loops: readonly Loop[]): void {
   for (const { awaited, stop } of loops) dropInputs(synapses, stop, (input) => input === awaited.action);
-}
-
-function dropInputs(synapses: Synapse[], { id }: Synapse, isDropped: (input: Action) => boolean): void {
-  const synapse = synapses[id] as Synapse;
-  for (const relation of synapse.action.before) if (isDropped(relation.action)) relation.inGraph = false;
-  synapses[id] = { ...synapse, inputs: synapse.inputs.filter((input) => !isDropped(input)) };
 }
 
 function findLoops(synapses: readonly Synapse[]): Loop[] {

@@ -3,11 +3,11 @@
  * the probes of all instances, which may find a primary. Pacemaker has neither ordering.
  */
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
+import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
-import { orderActions } from '../orderings/order.js';
+import type { Graph } from '../../../cib/cluster/model/graph.js';
 import { isRecurring } from '../orderings/remote.js';
+import { addInputs } from './inputs.js';
 
 type Inputs = ReadonlyMap<Action, readonly Action[]>;
 
@@ -28,7 +28,7 @@ export function addProbeGuards(cluster: Cluster, { synapses }: Graph): void {
     const { action } = synapse;
     const guards = new Set(probes.get(guardedScope(action))?.filter((probe) => canPrecede(probe, action, inputs)));
     if (guards.size === 0) continue;
-    inputs.set(action, addGuards(synapses, synapse, guards));
+    inputs.set(action, addInputs(synapses, synapse, guards));
   }
 }
 
@@ -47,19 +47,9 @@ export function probeBeforeFencingTargets({ nodes }: Cluster, { synapses }: Grap
     const guards = new Set(ready.filter((action) => action.resource === remote && isProbe(action)));
     for (const synapse of synapses) {
       const { task, node } = synapse.action;
-      if (task === 'stonith' && node && [target, ...sources].includes(node)) addGuards(synapses, synapse, guards);
+      if (task === 'stonith' && node && [target, ...sources].includes(node)) addInputs(synapses, synapse, guards);
     }
   }
-}
-
-/** Returns all inputs of the guarded action. */
-function addGuards(synapses: Synapse[], synapse: Synapse, guards: ReadonlySet<Action>): readonly Action[] {
-  const { action } = synapse;
-  for (const probe of guards) orderActions(probe, action, OrderingFlag.ordered);
-  for (const relation of action.before) relation.inGraph ||= guards.has(relation.action);
-  const inputs = [...new Set([...synapse.inputs, ...guards])];
-  synapses[synapse.id] = { ...synapse, inputs };
-  return inputs;
 }
 
 function probesByScope(actions: readonly Action[]): ReadonlyMap<string | undefined, readonly Action[]> {
