@@ -14,7 +14,7 @@ const REFERENCES = ['id', 'id-ref', 'template', 'rsc', 'with-rsc', 'first', 'the
 const SYNONYMS: Readonly<Record<string, string>> = { Master: 'Promoted', Slave: 'Unpromoted', true: '1', false: '0' };
 /** Attributes whose presence makes no difference. */
 const DEFAULTS =
-  /^(?:rule boolean-op=and|rule role=Started|rsc_colocation (?:with-)?rsc-role=Started|expression value-source=literal|(?:alert|recipient) description=)$/;
+  /^(?:rule boolean-op=and|rule role=Started|rsc_colocation (?:with-)?rsc-role=Started|expression value-source=literal)$/;
 
 const idsOf = (element: Element): string[] => REFERENCES.flatMap((name) => element.get(name) ?? []);
 const idsIn = (element: Element): string[] => [...element.walk()].flatMap(idsOf);

@@ -33,6 +33,7 @@ t.test('an export has the values in effect, and names what it omits', async (t) 
       'property later: no-quorum-policy=freeze',
       'node alpha attributes rack=1 attributes room=2',
       'alert mail /bin/mail select fencing',
+      'xml <alert id="blank" path="/bin/true" description=""/>',
     ],
     SMALL.replace(
       '<crm_config>',
@@ -43,7 +44,7 @@ t.test('an export has the values in effect, and names what it omits', async (t) 
     ['resource config dbs', /a=high b=2;.*promotable=true notify=true/s, /no monitor.*of 'dbs'.*has a rule/s],
     ['property config', /stonith-enabled=false.*no-quorum-policy=freeze/s, /Omitting property 'site'/],
     ['node attribute', /alpha rack=1 room=2/, /^$/],
-    ['alert config', /id=mail/, /Omitting the event selection/],
+    ['alert config', /id=mail/, /Omitting the event selection.*Omitting the empty description of 'blank'/s],
   ] as const) {
     t.match(await run(`${command} --output-format=cmd`), { code: 0, stdout, stderr }, command);
   }

@@ -117,13 +117,14 @@ export function alertCommands(alert: AlertData, reports: Reports): string[] {
 
 function commandFor(
   prefix: string,
-  { description, instance_attributes, meta_attributes }: CommonData,
+  { id, description, instance_attributes, meta_attributes }: CommonData,
   reports: Reports,
 ): string {
   const set = (keyword: string, sets: readonly SetData[]): string[] => {
     const pairs = exportedValues(sets, reports);
     return pairs.length > 0 ? [`${keyword} ${shellPairs(pairs)}`] : [];
   };
+  if (description === '') warnOmitted(reports, `the empty description of '${id}'`);
   const descriptionOption = description ? [`description=${shellWord(description)}`] : [];
   return [prefix, ...descriptionOption, ...set('options', instance_attributes), ...set('meta', meta_attributes)].join(
     ' ',
