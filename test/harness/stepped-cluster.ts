@@ -8,6 +8,8 @@ import { Cib } from '../../cib/document/cib.js';
 import { perform } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
+import { convertElements } from '../../cib/upgrade/from-3.10/conversions.js';
+import { Provenance } from '../../cib/upgrade/from-3.10/provenance.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
@@ -205,7 +207,8 @@ export class SteppedCluster {
 
   /** Begin all actions of a new transition that wait for no other. */
   private dispatch(): void {
-    const cluster = schedule(this.root.clone(), { now: this.time, noCounts: true });
+    // The scheduler reads only converted syntax, such as a promotable clone for `master`.
+    const cluster = schedule(convertElements(this.root.clone(), new Provenance()), { now: this.time, noCounts: true });
     const { graph } = cluster;
     if (!graph) throw new Error('the scheduler calculated no transition');
     const ready = readyIn(graph.synapses);
