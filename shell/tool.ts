@@ -36,11 +36,11 @@ export async function runTool(
   session.debug(`${name} ${args.join(' ')}`);
   const run = await runEmbedded(await embedder(session, name, given), name, args);
   session.change.toolStatus = run.status;
-  return { ...run, errorOutput: withoutRepeats(session, run.errorOutput) };
+  return { ...run, errorOutput: withoutShownWarnings(session, run.errorOutput) };
 }
 
 /** Drops a tool's warnings that the checks of its requests have already given. */
-const withoutRepeats = ({ change }: Session, errorOutput: string): string =>
+const withoutShownWarnings = ({ change }: Session, errorOutput: string): string =>
   errorOutput.replace(/^(?:\w+: )?warning: (.+)\n?/gm, (line, warning: string) =>
     change.findings?.some((text) => text.endsWith(warning)) ? '' : line,
   );
@@ -59,7 +59,7 @@ export async function askTool(
   session.debug(`${name} ${args.join(' ')}`);
   const { status, elements, errorOutput, errors } = await askEmbedded(await embedder(session, name, given), name, args);
   session.change.toolStatus = status;
-  const lines = [errorOutput, ...errors].flatMap((text) => withoutRepeats(session, text).split('\n'));
+  const lines = [errorOutput, ...errors].flatMap((text) => withoutShownWarnings(session, text).split('\n'));
   return { status, elements, errorOutput: lines.filter(Boolean) };
 }
 

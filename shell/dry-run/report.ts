@@ -1,5 +1,6 @@
 /** The result of a dry run: what its commands did to the copies, and what the cluster would do about it. */
 
+import { isSameConfiguration } from '../../cib/merge/configuration.js';
 import { liveSource } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { errorOf, type Plan, Transaction } from '../../lib/editing/transaction.js';
@@ -15,11 +16,9 @@ import { type LineResult, show } from '../run.js';
 import type { Session } from '../session.js';
 import { statusChanges } from './status-changes.js';
 
-/** A change of the schema alone keeps the epoch. */
+/** The epoch can change alone, and a change of the schema alone keeps it. */
 const isChanged = ({ base, cib }: PreviewClient): boolean =>
-  base.get('epoch') !== cib.get('epoch') ||
-  base.get('validate-with') !== cib.get('validate-with') ||
-  statusChanges(base, cib).length > 0;
+  base.get('epoch') !== cib.get('epoch') || !isSameConfiguration(base, cib) || statusChanges(base, cib).length > 0;
 
 /** @param result of the commands @returns the same, or a failure if the original CIB would refuse the change */
 export async function reportDryRun(session: Session, result: LineResult): Promise<LineResult> {

@@ -2,7 +2,6 @@
 
 import type { FailedRollback, Trial } from '../../cib/document/trial.js';
 import { secondsLeft } from '../../cib/time/left.js';
-import { wallClock } from '../../cib/time/wall-clock.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { Paint } from '../syntax/paint.js';
 import { placeAfter } from './editor/width.js';
@@ -53,9 +52,6 @@ const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 /** `4:09`: it keeps its width from one second to the next, so the line does not jump. */
 const countdown = (seconds: number): string => `${Math.floor(seconds / 60)}:${twoDigits(seconds % 60)}`;
-
-/** Local time of day. */
-export const clockText = (time: Date): string => wallClock(time.getTime()).toISOString().slice(11, 19);
 
 export function fencingText({ target, action, state, delegate, reason }: FencingAction): string {
   if (state === 'success') return `${target} was fenced (${action})${delegate ? ` by ${delegate}` : ''}`;

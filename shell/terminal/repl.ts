@@ -2,6 +2,7 @@ import { RESOURCES } from '../../cib/document/elements.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { differingObjects } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
+import { clockText } from '../../lib/history/timeline/time.js';
 import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
 import type { LineResult } from '../run.js';
@@ -14,7 +15,7 @@ import { NameCache } from './highlight/names.js';
 import type { HistoryFile } from './history.js';
 import { Observer } from './observer.js';
 import { outputFor, pipelineOf } from './pipeline.js';
-import { clockText, promptText } from './prompt.js';
+import { promptText } from './prompt.js';
 import { runRouted } from './route.js';
 import { withScriptLevel } from './script-alias.js';
 
@@ -46,7 +47,9 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
       editor.refresh();
     },
     announce(first = '', ...more) {
-      editor.announce(`${clockText(session.now())} ${session.console.paint.state.warn('NOTICE')}: ${printable(first)}`);
+      editor.announce(
+        `${clockText(session.now().getTime() / 1000)} ${session.console.paint.state.warn('NOTICE')}: ${printable(first)}`,
+      );
       for (const line of more) editor.announce(replaceControlCharacters(line));
     },
   });

@@ -5,6 +5,7 @@ import { Changes } from '../../lib/clients/cib/changes.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { openCib } from '../../lib/clients/cib/open.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
+import { clockText } from '../../lib/history/timeline/time.js';
 import { MAX_INPUT_BYTES } from '../../lib/os/fs/read.js';
 import { printable } from '../../lib/os/logging/printable.js';
 import { type Console, redirected } from '../console.js';
@@ -13,7 +14,6 @@ import { isReadOnly, targetOf } from '../target.js';
 import { Editor } from './editor/editor.js';
 import { clipped } from './editor/width.js';
 import { outputFor, type Pipeline, pipelineOf } from './pipeline.js';
-import { clockText } from './prompt.js';
 import { runRouted } from './route.js';
 import { Viewport } from './viewport.js';
 
@@ -44,7 +44,7 @@ export async function watch(session: Session, line: string): Promise<void> {
     let heading = '';
     const update = async (): Promise<void> => {
       viewport.update(await outputOf(session, pipeline));
-      heading = `${clockText(session.now())}  q quits  watch ${printable(line)}`;
+      heading = `${clockText(session.now().getTime() / 1000)}  q quits  watch ${printable(line)}`;
     };
     await update();
     const rows = (): string[] => [clipped(heading, editor.size.columns - 1), ...viewport.frame()];

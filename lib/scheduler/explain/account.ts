@@ -36,7 +36,7 @@ const isOwnBan = ({ source, score }: Contribution): boolean =>
   score <= -INFINITY_SCORE && (source === 'failure' || source === 'location');
 
 /** One failure can ban a resource twice, by its exit status and by its fail count. Keeps the fuller description. */
-export const withoutRepeats = (parts: readonly Part[]): Part[] =>
+export const withoutRepeatedFailures = (parts: readonly Part[]): Part[] =>
   parts.filter(
     ({ source, text }) => source !== 'failure' || !parts.some((other) => other.text.startsWith(`${text}: `)),
   );

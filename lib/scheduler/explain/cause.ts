@@ -2,7 +2,7 @@
 import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { accountsOf, withoutRepeats } from './account.js';
+import { accountsOf, withoutRepeatedFailures } from './account.js';
 import { dependenciesOf } from './chain.js';
 import type { NodeAccount } from './explanation.js';
 import { inactivePrerequisites, obstaclesOf } from './obstacles.js';
@@ -66,6 +66,6 @@ function reasonsOn({ score, contributions, unavailable }: NodeAccount, hasOtherC
   const bans = score >= 0 ? [] : infinite.length > 0 || unavailable.length > 0 ? infinite : negative;
   // These sources pass on a ban that has another origin.
   const own = bans.filter(({ source }) => !['colocation', 'dependent', 'limit', 'ticket'].includes(source));
-  const direct = [...unavailable, ...withoutRepeats(own).map(({ text }) => text)];
+  const direct = [...unavailable, ...withoutRepeatedFailures(own).map(({ text }) => text)];
   return [...new Set(direct.length > 0 || hasOtherCause ? direct : bans.map(({ text }) => text))];
 }

@@ -2,7 +2,7 @@ import type { Colocation } from '../../../cib/cluster/model/constraint.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
-import { accountsOf, withoutRepeats } from './account.js';
+import { accountsOf, withoutRepeatedFailures } from './account.js';
 import type { Link, NodeAccount, Part } from './explanation.js';
 import { inactivePrerequisites, obstaclesOf } from './obstacles.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
@@ -105,6 +105,6 @@ const promotionText = ({ node, promotion }: NodeAccount): string =>
 
 function placementText({ node, contributions, unavailable }: NodeAccount): string[] {
   const own = contributions.filter(({ source }) => source !== 'colocation' && source !== 'role');
-  const causes = unavailable.length > 0 ? unavailable : partsText(withoutRepeats(own));
+  const causes = unavailable.length > 0 ? unavailable : partsText(withoutRepeatedFailures(own));
   return causes.length > 0 ? [`${node}: ${causes.join('; ')}`] : [];
 }

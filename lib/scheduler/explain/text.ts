@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { timingText, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
 import { scoreText } from '../../../cib/number/score.js';
-import { withoutRepeats } from './account.js';
+import { withoutRepeatedFailures } from './account.js';
 import { areTransient, type ExplainOptions } from './explain.js';
 import type { Explanation, NodeAccount, Part, Standing } from './explanation.js';
 import { outputLines } from './output-text.js';
@@ -153,7 +153,7 @@ function accountLines(account: NodeAccount): string[] {
   const lines = [
     `  ${node}: ${total}${chosen ? ', chosen' : ''}${state} (${resource})`,
     // A history entry and its last-failure copy would otherwise be listed twice.
-    ...new Set(withoutRepeats(contributions).map(partText)),
+    ...new Set(withoutRepeatedFailures(contributions).map(partText)),
   ];
   if (score === undefined)
     lines.push('    no constraint allows it there in an opt-in cluster (symmetric-cluster), or it runs in a bundle');

@@ -110,14 +110,14 @@ const RESERVED_ROWS = 3;
 const COLUMNS = 80;
 
 /** A failure can ban a resource twice, by its exit status and by its fail count: keep the longer account. */
-function withoutRepeats(explanation: Explanation): Explanation {
+function withoutRepeatedCauses(explanation: Explanation): Explanation {
   const { causes } = explanation;
   return { ...explanation, causes: causes.filter((cause) => !causes.some((other) => other.startsWith(`${cause}: `))) };
 }
 
 /** A single command has no pager, so details that would scroll the cause and the fix off its terminal are omitted. */
 function whyText(found: Explanation, { isOnTerminal, prompter, line, console }: Session): string {
-  const explanation = isOnTerminal ? withoutRepeats(found) : found;
+  const explanation = isOnTerminal ? withoutRepeatedCauses(found) : found;
   const isProblem = !explanation.runs || explanation.remedy || explanation.waits || explanation.outputs;
   if (!isProblem || !isOnTerminal || prompter || line > 0 || !console.rows) return explanationText(explanation);
   const { summary, details } = explanationParts(explanation);
