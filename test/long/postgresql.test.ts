@@ -52,6 +52,18 @@ const STAGES: Record<string, Stage> = {
   'the primary crashes': losePrimary('crash'),
   'the primary is cut off': losePrimary('cut'),
 
+  async 'all nodes lose power'(t, hosts) {
+    const former = await activeHost(hosts);
+    await hosts.each((host) => hosts.crash(host));
+    await hosts.each((host) => hosts.boot(host));
+    await assertNoLostRows(t, writer);
+    t.same(hosts.fenced.splice(0), [`reboot ${former}`], 'the standbys fence the absent primary');
+    await hosts.until(former, 'journalctl -b -u pacemaker', /was the PostgreSQL primary and crashed/);
+    await hosts.run(former, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
+    t.not(await waitForReplication(hosts), former);
+    await assertNoLostRows(t, writer);
+  },
+
   async 'a standby crashes'(t, hosts) {
     const primary = await activeHost(hosts);
     const victim = hosts.names.findLast((host) => host !== primary) as string;
