@@ -87,7 +87,8 @@ async function measureKeys(bin) {
     if (!title.startsWith(values.key)) return;
     const samples = [];
     for (let run = 0; run < runs; run++) {
-      await type('\x15ls\r', prompt);
+      // The pipe keeps a long listing out of the pager.
+      await type('\x15ls | cat\r', prompt);
       await type(before.replace('RUN', `v${run}`), before.endsWith('\t') ? /typing narrows/ : /\S/);
       // As a person does, pause before the key: the echo of the line is not its answer.
       await new Promise((resolve) => setTimeout(resolve, 200));
