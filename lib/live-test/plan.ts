@@ -10,6 +10,7 @@ import { type Downtime, predictDowntime, type Timing } from '../prediction/downt
 import { effectsOf } from '../prediction/engine/effects.js';
 import { type ClusterEvent, monitorOf } from '../prediction/engine/events.js';
 import { type Outcome, predict } from '../prediction/engine/predict.js';
+import { undivided } from '../prediction/engine/split.js';
 import { advance, type Branch, firstBranch } from '../scenarios/branches.js';
 import { failureTargets } from '../scenarios/observed/resources.js';
 import { runScenario } from '../scenarios/run.js';
@@ -83,22 +84,19 @@ export function planCase({ scenario, node }: Case, site: Site): Plan {
     const branches = advance(branch, step.event);
     const obstacle = branches.map((each) => obstacleTo(step.event, each, site)).find(Boolean);
     if (obstacle) return skip(`'${step.text}' ${obstacle}`);
+    const play = (from: Outcome): Outcome =>
+      (advance({ ...branch, current: from, situation: undivided(from) }, step.event)[0] as Branch).current;
+    const downtimes = predictDowntime(current, deliberate(timing), play);
     branch = branches[0] as Branch;
     const monitorDelay = monitorDelayOf(step.event, current, branch.that);
-    const downtimes = predictDowntime(branch.current, deliberate(timing));
     forecasts.push({ step, text: step.text, outcome: branch.current, downtimes, monitorDelay });
   }
-  const outcome = predict(
-    branch.current,
-    restoration(
-      start,
-      branch.current,
-      events.map(({ event }) => event),
-    ),
-  );
+  const happened = events.map(({ event }) => event);
+  const restore = (from: Outcome): Outcome => predict(from, restoration(start, from, happened));
+  const outcome = restore(branch.current);
   const lost = outagesIn(existingOutages(outcome.cluster, outcome.placement));
   if (lost.length > 0) return skip(`${lost.join(', ')} would not recover afterwards`);
-  const downtimes = predictDowntime(outcome, deliberate(timing));
+  const downtimes = predictDowntime(branch.current, deliberate(timing), restore);
   return { scenario, node, forecasts: [...forecasts, { step: undefined, text: RESTORE, outcome, downtimes }] };
 }
 

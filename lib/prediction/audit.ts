@@ -88,12 +88,15 @@ export function* audit(start: Outcome, options: AuditOptions): IterableIterator<
   const { timing, isPlain } = options;
   const { failing, isolated, primitives } = subjectsOf(start, options);
   for (const node of failing) {
-    const outcome = predict(start, [{ kind: 'node-fails', node }]);
+    const failNode = (from: Outcome): Outcome => predict(from, [{ kind: 'node-fails', node }]);
+    const outcome = failNode(start);
     // The membership layer's detection time does not apply to remote and guest nodes.
     const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
+    // Durations change the course only after an abort.
+    const replay = outcome.transitions.length > 1 ? failNode : () => outcome;
     yield {
       ...consequenceOf({ kind: 'node', node: node.name }, outcome),
-      downtime: own ? predictDowntime(outcome, own) : [],
+      downtime: own ? predictDowntime(start, own, replay) : [],
     };
   }
   for (const { name } of isolated) yield isolationOf(start, name);

@@ -46,12 +46,18 @@ const INSTANT: CriticalPath = { ms: 0, fencingMs: 0, unrecorded: [] };
 const ROLE_CHANGES: ReadonlySet<string> = new Set(['start', 'stop', 'promote', 'demote']);
 const MAX_UNRECORDED = 8;
 
-/** A service is down from the failure until its first instance is back in service, unless one stays in service. */
-export function predictDowntime({ before, placement, transitions }: Outcome, timing: Timing): Downtime[] {
+/**
+ * A service is down from the failure until its first instance is back in service, unless one stays in service.
+ * @param play predicts the failure from a state that has the real durations, which decide what an abort defers
+ */
+export function predictDowntime(start: Outcome, timing: Timing, play: (from: Outcome) => Outcome): Downtime[] {
+  // No action may end before the others that are ready have begun.
+  const times = { durationOf: (action: Action): number => durationOf(action, timing)?.ms || 1 };
+  const { before, placement, transitions } = play({ ...start, times });
   const interrupted = new Set<string>();
   const downtimes = new Map<string, Downtime>();
   let elapsed = INSTANT;
-  for (const { cluster, operations } of transitions) {
+  for (const { cluster, operations, performed } of transitions) {
     const paths = criticalPaths(cluster.graph ?? { synapses: [] }, timing, elapsed);
     const instances = groupBy(primitivesOf(cluster).filter(servesClients), serviceOf);
     const succeeded = new Set(
@@ -73,7 +79,7 @@ export function predictDowntime({ before, placement, transitions }: Outcome, tim
       if (first && interrupted.has(service) && !downtimes.has(service))
         downtimes.set(service, downtimeOf(service, first, timing));
     }
-    elapsed = [...paths.values()].reduce((a, b) => (b.ms >= a.ms ? b : a), elapsed);
+    elapsed = performed.flatMap((action) => paths.get(action) ?? []).reduce((a, b) => (b.ms >= a.ms ? b : a), elapsed);
   }
   return [...downtimes.values()];
 }

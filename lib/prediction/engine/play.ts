@@ -45,6 +45,8 @@ export interface PlayedTransition {
   /** As the scheduler saw it before the transition. */
   readonly cluster: Cluster;
   readonly operations: PlayedOperation[];
+  /** The actions of any kind that ran. After an abort, the graph has more. */
+  readonly performed: Action[];
   /** A node was fenced, unfenced or shut down. */
   changesNodes: boolean;
   /** A probe has found an instance, or a promotion score has changed. */
@@ -63,7 +65,7 @@ export function play(
   cluster: Cluster,
   abortsAfter?: (action: Action) => boolean,
 ): PlayedTransition {
-  const played: PlayedTransition = { cluster, operations: [], changesNodes: false, fencings: [] };
+  const played: PlayedTransition = { cluster, operations: [], performed: [], changesNodes: false, fencings: [] };
   if (world.controllers.length === 0) return played;
   const all = cluster.graph?.synapses ?? [];
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
@@ -72,7 +74,7 @@ export function play(
     const result = perform(world, origin, action, played);
     return abortsAfter?.(action) ? 'failed' : result;
   };
-  if (world.agents) executeTimed({ synapses }, run, world.agents);
+  if (world.times) executeTimed({ synapses }, run, world.times);
   else execute({ synapses }, run, true);
   resumeMigrations(world, origin, played);
   return played;
@@ -107,6 +109,7 @@ function resumeMigrations(world: World, origin: Cluster, played: PlayedTransitio
 
 function perform(world: World, origin: Cluster, action: Action, played: PlayedTransition): ActionResult {
   const { task, node, resource, meta } = action;
+  played.performed.push(action);
   if (!node) return 'done';
   if (task === 'stonith' || task === 'do_shutdown') return performOnNode(world, node, action, played);
   if (eventKind(action) === 'pseudo_event' || !isPrimitive(resource) || task === 'notify') return 'done';

@@ -9,6 +9,7 @@ import { SNAPSHOT_ELEMENT } from '../../../cib/document/snapshot.js';
 import { Element } from '../../../cib/xml/element.js';
 import { disklessSbdResets, type QuorumVotes } from '../../corosync/votes.js';
 import { schedule } from '../../scheduler/schedule.js';
+import type { ActionTimes } from '../../simulation/execute.js';
 import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
 import type { AgentModel } from './agent-model.js';
 import { nextQuorum, type QuorumState } from './quorum.js';
@@ -78,6 +79,8 @@ export interface WorldState {
   readonly facts: Readonly<Facts>;
   /** The assumptions made about facts that are not in the CIB. */
   readonly assumptions: readonly string[];
+  /** For the next prediction from this state. Without them, actions end in the order of their graph. */
+  readonly times?: ActionTimes;
 }
 
 export const instanceKey = ({ unique, id, xml }: Resource, node: Node): string =>
@@ -94,6 +97,7 @@ export const transientPairs = (state: Element): Element[] =>
 export class World {
   readonly cib: Element;
   readonly facts: Facts;
+  readonly times: ActionTimes | undefined;
   readonly assumptions: Set<string>;
   readonly fenced = new Set<string>();
   readonly twice = new Map<string, readonly string[]>();
@@ -107,7 +111,7 @@ export class World {
   private hasNewMembers = false;
 
   constructor(
-    { cib, run, infrastructure, facts, assumptions }: WorldState,
+    { cib, run, infrastructure, facts, assumptions, times }: WorldState,
     readonly nodes: readonly Node[],
     /** Set while a change of the configuration is played. */
     readonly agents?: AgentModel,
@@ -118,6 +122,7 @@ export class World {
     for (const each of cib.child('status')?.elements() ?? [])
       if (each.name !== SNAPSHOT_ELEMENT) status.append(each.clone());
     this.run = run;
+    this.times = agents ?? times;
     this.infrastructure = infrastructure;
     this.facts = {
       ...facts,

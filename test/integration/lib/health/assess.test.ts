@@ -99,6 +99,36 @@ t.test('downtime', async (t) => {
   t.same(predicted({ facts: { rehearsal: [] } }), [], 'none for a node that cannot be fenced');
 });
 
+t.test("downtime if a new primary's score aborts the transition", async (t) => {
+  const members = [...'abcdefghij'];
+  const recoveries = (promoteMs: number, memberMs: number) => {
+    const findings = findingsOf({
+      resources: `<clone id="dbs">${meta('dbs', { promotable: 'true' })}${primitive('db')}</clone>${primitive('web')}
+        <group id="unrelated">${members.map((id) => primitive(id)).join('')}</group>`,
+      constraints: `<rsc_order id="db-first" first="dbs" first-action="promote" then="web" then-action="start"/>
+        <rsc_location id="next" rsc="unrelated" node="n3" score="5"/>
+        <rsc_location id="home" rsc-pattern="web|unrelated" node="n1" score="10"/>`,
+      active: {
+        ...Object.fromEntries(['web', ...members].map((id) => [id, 'n1'])),
+        ...{ 'db:0': 'n1 promoted', 'db:1': 'n2', 'db:2': 'n3' },
+      },
+      transient: { n1: { 'master-db': '10' }, n2: { 'master-db': '5' }, n3: { 'master-db': '5' } },
+      facts: {
+        durations: [
+          took('db', 'promote', promoteMs),
+          took('web', 'start', 5000),
+          ...members.map((id) => took(id, 'start', memberMs)),
+        ],
+      },
+    });
+    return ['web', 'j'].map(
+      (id) => findings.find(({ node, downtime }) => node === 'n1' && downtime?.resource === id)?.downtime?.recovery,
+    );
+  };
+  t.same(recoveries(30_000, 1000), [35, 10], 'a deferred start counts once, and earlier starts are not deferred');
+  t.same(recoveries(6000, 4000), [13, 40], 'the next transition waits for the starts that have begun');
+});
+
 t.test('every code is documented, and every problem has a broken cluster', async (t) => {
   const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'health.md'), 'utf8');
   const documented = [...page.matchAll(/^\| `([\w-]+)` \| (ok|warning|error) \|/gm)].map((row) => row.slice(1));
