@@ -163,8 +163,13 @@ export function factsOf(cib: Element): Fact[] {
       // An alert without a path never runs, and may be omitted whole. So may a recipient without a value.
       const alert = each.name === 'alert' ? each : (each.parent as Element);
       const ids = alert.get('path') === '' ? idsOf(alert) : each.get('value') === '' ? idsOf(each) : [];
+      // pcs cannot write an empty description, so a warning must name it.
+      const isBlank = each.get('description') === '';
+      const rest = each.cloneShallow();
+      if (isBlank) rest.unset('description');
       return [
-        { text: `${each.name} ${each.id} ${attributesOf(each)}`, ids },
+        { text: `${each.name} ${each.id} ${attributesOf(rest)}`, ids },
+        ...(isBlank ? [{ text: `${each.name} ${each.id} empty description`, ids: [...ids, ...idsOf(each)] }] : []),
         ...each.elements('select').map((select) => ({ text: describe(select), ids: idsOf(each) })),
         ...valuesOf(each, `${each.name} ${each.id}`, ids),
       ];
