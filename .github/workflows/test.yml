@@ -12,37 +12,29 @@ permissions:
   contents: read
 
 jobs:
-  default:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 20
-          cache: npm
-      - run: npm run scheduler-cases
-      - run: npm test
-      - run: npm run test:integration
-
-  longer:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+  test:
     strategy:
       fail-fast: false
       matrix:
-        suite: [system, long]
+        suite: ${{ fromJSON(contains(fromJSON('["push", "pull_request"]'), github.event_name) && '["change"]' || '["all", "long"]') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
-    # These suites need root, Debian 12's packages and namespaces. Their overlay mounts cannot sit on the container's own.
+    timeout-minutes: ${{ matrix.suite == 'long' && 360 || 120 }}
+    # System tests need root, Debian 12's packages and namespaces. Their overlay mounts cannot sit on the container's own.
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /var/tmp --volume /root/.cache
     steps:
       - uses: actions/checkout@v7
         with:
-          # The upgrade tests build earlier releases.
+          # The upgrade tests build earlier releases, and --changed compares with an earlier commit.
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      - run: .ci/install
       - run: npm run scheduler-cases
-      - run: npm run test:${{ matrix.suite }}
+      - if: github.event_name == 'pull_request'
+        run: .ci/run --changed "origin/$GITHUB_BASE_REF"
+      - if: github.event_name == 'push'
+        run: .ci/run
+      - if: matrix.suite == 'all'
+        run: .ci/run --all
+      - if: matrix.suite == 'long'
+        run: .ci/install && npm run test:long

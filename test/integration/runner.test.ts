@@ -1,5 +1,5 @@
 /** The test runner, on made-up tests in a checkout of their own. */
-import { spawnSync } from 'node:child_process';
+import { execSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -84,6 +84,44 @@ t.test('--failed resumes a run that was killed', async (t) => {
   t.strictSame(npmTest('--all --failed').ran, EVERYTHING.slice(3));
 });
 
+const git = (line: string) => execSync(`git -c user.name=test -c user.email=test@example.com ${line}`, { cwd });
+
+t.test('groups and changes select system tests', async (t) => {
+  const listed = (line: string) =>
+    npmTest(`--list ${line}`)
+      .output.match(/(?<=^system\/).*/gm)
+      ?.sort();
+  const added = ['first-cluster', 'operator-days', 'packages', 'web-page'];
+  put(cwd, {
+    ...Object.fromEntries(added.map((name) => [`test/system/${name}.test.ts`, testNamed(name)])),
+    'test/system/web-other.test.ts': "import '../harness/outer.js';",
+    'test/harness/outer.ts': "export * from './inner.js';",
+    'test/harness/inner.ts': 'export {};',
+    'lib/hosts/lock.ts': 'export const lock = 1;',
+    '.gitignore': 'dist\nlog\nnode_modules\n',
+  });
+  t.teardown(() => git('rm -qrf test/harness test/system/[fopw]*'));
+  for (const line of ['init -q -b main', 'add .', 'commit -qm base', 'checkout -qb side']) git(line);
+  put(cwd, { 'web/site.ts': '' });
+  for (const line of ['add .', 'commit -qm side', 'checkout -q main']) git(line);
+
+  // No group lists `slow`.
+  const core = ['first-cluster', 'slow'];
+  t.strictSame(listed('--group core'), core);
+  t.match(npmTest('--list --group core').output, 'integration/middle');
+  t.strictSame(listed('--group packages --group hosts'), ['operator-days', 'packages', 'slow']);
+  t.equal(listed('--all')?.length, 6);
+  t.strictSame(listed('--changed side'), core, "the other branch's changes do not count");
+  put(cwd, { 'shell/show.ts': '', 'test/harness/inner.ts': 'export const changed = 1;' });
+  t.strictSame(listed('--changed side'), [...core, 'web-other'], 'test code selects the files that import it');
+  git('commit -qam harness');
+  git('mv lib/hosts/lock.ts lib/lock.ts');
+  t.strictSame(listed('--changed HEAD'), ['first-cluster', 'operator-days', 'slow'], 'a file that has moved away');
+  git('commit -qm move');
+  put(cwd, { 'build/package/new file.mjs': '' });
+  t.strictSame(listed('--changed HEAD'), ['first-cluster', 'packages', 'slow'], 'an untracked file');
+});
+
 t.test('--record-times keeps the times of other files that still exist', async (t) => {
   rmSync(join(cwd, 'test/shell/both.test.ts'));
   npmTest('--record-times cib/unit');
@@ -92,7 +130,7 @@ t.test('--record-times keeps the times of other files that still exist', async (
 });
 
 t.test('invalid options run nothing', async (t) => {
-  for (const line of ['--shard 0/2', '--shard 3/2', '--shard 2', '--fialed']) {
+  for (const line of ['--shard 0/2', '--shard 3/2', '--shard 2', '--fialed', '--group host', '--changed nowhere']) {
     const { status, output, ran } = npmTest(line);
     t.strictSame([status, ran], [1, []], line);
     t.match(output, `'${line.split(' ').at(-1)}'`);

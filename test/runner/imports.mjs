@@ -1,23 +1,28 @@
 // @ts-check
-/** Tells from a test's imports whether it needs the executable. */
+/** Follows the imports of compiled tests, as far as they stay in test code. */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { at } from '../../build/bootstrap.mjs';
 
 const TESTS = at('dist', 'js', 'test');
+const IMPORT = /^(?:import|export) (?:[^;]*?from )?'([^']+)';/gm;
 
 /**
- * Whether one of the compiled test files, or test code that it imports, can start a process.
  * @param {readonly string[]} files
+ * @returns {Set<string>} those files, the test code that they import, and the modules of Node.js that any of it imports
  */
-export function startsProcesses(files) {
+export function importedBy(files) {
   const reached = new Set(files);
   for (const file of reached) {
-    for (const [, target = ''] of readFileSync(file, 'utf8').matchAll(/^(?:import|export) [^;]*?from '([^']+)';/gm)) {
-      if (target === 'node:child_process') return true;
+    if (file.startsWith('node:')) continue;
+    for (const [, target = ''] of readFileSync(file, 'utf8').matchAll(IMPORT)) {
       const path = join(dirname(file), target);
-      if (target.startsWith('.') && path.startsWith(TESTS)) reached.add(path);
+      if (target.startsWith('node:')) reached.add(target);
+      else if (target.startsWith('.') && path.startsWith(TESTS)) reached.add(path);
     }
   }
-  return false;
+  return reached;
 }
+
+/** Whether one of the tests can start a process, and so needs the executable. @param {readonly string[]} files */
+export const startsProcesses = (files) => importedBy(files).has('node:child_process');

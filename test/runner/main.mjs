@@ -26,7 +26,8 @@ function fail(message) {
 function optionsOrExit() {
   try {
     const options = readOptions(args);
-    if (options.all && suite !== SUITES.default) throw new Error('Only npm test takes --all');
+    if (options.tier && suite !== SUITES.default && suite !== SUITES.system)
+      throw new Error('Only npm test and npm run test:system take --group, --changed and --all');
     if (!options.help) return options;
   } catch (error) {
     fail(`${error.message}\n\n${usage}`);
@@ -36,8 +37,8 @@ function optionsOrExit() {
 }
 
 const options = optionsOrExit();
-const { filters, shard } = options;
-const suites = options.all ? CI_SUITES : [suite];
+const { filters, shard, tier } = options;
+const suites = tier && suite === SUITES.default ? CI_SUITES : [suite];
 const isDue = (id) => !options.failed || lastVerdict(id) !== 'ok';
 const checksCommands = suites.includes(SUITES.integration) && filters.length === 0 && isDue(COMMANDS_CHECK);
 /** The check of commands can only be repeated together with all the files that count for it. */
@@ -46,7 +47,7 @@ const countsForCheck = (test) => test.suite.recordsCommands;
 
 bootstrap();
 buildJs();
-const matching = findTests(suites, filters);
+const matching = findTests(suites, filters, tier);
 if (matching.length === 0) {
   const other = Object.values(SUITES).find((each) => findTests([each], filters).length > 0);
   const hint = other ? `; try: ${other.command} -- ${filters.join(' ')}` : '';
@@ -63,6 +64,7 @@ else process.exit((await runSelected()) ? 0 : 1);
 async function runSelected() {
   const measuresCoverage = suite === SUITES.coverage;
   const lints = suite === SUITES.default && filters.length === 0 && shard.part === 1 && isDue(LINT);
+  if (tier) console.log(`Groups of system tests: ${tier.groups.join(', ')}`);
   if (options.failed) console.log(`Files that failed or did not run last time: ${tests.length}`);
   for (const { id } of tests) forgetVerdict(id);
   if (checksCommands && !repeatsCheck) forgetVerdict(COMMANDS_CHECK);

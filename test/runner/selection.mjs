@@ -4,6 +4,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../../build/bootstrap.mjs';
+import { GROUPS } from './groups.mjs';
+import { SUITES } from './suites.mjs';
+import { isInTier, tierOf } from './tiers.mjs';
 import { readTimes } from './times.mjs';
 
 /**
@@ -16,7 +19,9 @@ import { readTimes } from './times.mjs';
  */
 
 export const OPTIONS_HELP = `  FILTER           only the files whose path contains this
-  --all            the default, integration and system suites together, each file once (npm test only)
+  --group NAME     the system tests of this group; may be repeated: ${Object.keys(GROUPS).join(', ')}
+  --changed REV    the core system tests, and those that the changes since REV concern
+  --all            all system tests. With any of these three, npm test adds the integration suite too
   --failed         only the files that failed last time, were not reached, or have never run
   --shard I/N      only part I of N parts that take about equally long
   --list           print the selected files instead of running them
@@ -25,6 +30,8 @@ export const OPTIONS_HELP = `  FILTER           only the files whose path contai
 const FLAG = /** @type {const} */ ({ type: 'boolean', default: false });
 const OPTIONS = /** @type {const} */ ({
   all: FLAG,
+  group: { type: 'string', multiple: true },
+  changed: { type: 'string' },
   failed: FLAG,
   shard: { type: 'string', default: '1/1' },
   list: FLAG,
@@ -40,7 +47,7 @@ export function readOptions(args) {
     throw new Error(`Invalid --shard '${values.shard}': expected I/N with 1 <= I <= N <= 999, such as 1/4`);
   // Tab completes the path of the source, but filters apply to the compiled file's path below test/.
   const filters = positionals.map((text) => text.replace(/^(?:\.\/)?test\//, '').replace(/\.ts$/, '.js'));
-  return { ...values, shard: { part, count }, filters };
+  return { ...values, shard: { part, count }, filters, tier: tierOf(values) };
 }
 
 const TESTS = at('dist', 'js', 'test');
@@ -53,9 +60,10 @@ export const nameOf = (file) => relative(TESTS, file).replace(/\.test\.js$/, '')
 /**
  * @param {readonly import('./suites.mjs').Suite[]} suites a file that is in several runs as part of the last
  * @param {readonly string[]} filters
+ * @param {import('./tiers.mjs').Tier} [tier] limits the system tests
  * @returns {TestFile[]}
  */
-export function findTests(suites, filters) {
+export function findTests(suites, filters, tier) {
   const times = readTimes();
   return readdirSync(TESTS, { recursive: true, encoding: 'utf8' })
     .filter(
@@ -66,7 +74,7 @@ export function findTests(suites, filters) {
       const file = `${TESTS}/${path}`;
       const source = readFileSync(file, 'utf8');
       const suite = suites.findLast(({ includes }) => includes(path, source));
-      if (!suite) return [];
+      if (!suite || (tier && suite === SUITES.system && !isInTier(tier, file))) return [];
       const [name, variant] = [nameOf(file), suite.variant?.(path)];
       const id = variant ? `${name} (${variant})` : name;
       return { file, name, id, suite, seconds: times[id] ?? UNRECORDED_SECONDS };

@@ -81,5 +81,5 @@ export const SUITES = {
   },
 };
 
-/** What `npm test -- --all` runs. */
+/** What `npm test` runs when an option selects system tests. */
 export const CI_SUITES = [SUITES.default, SUITES.integration, SUITES.system];

@@ -1,0 +1,93 @@
+// @ts-check
+/** The groups of system tests, and the paths whose changes concern each. A name matches every path that starts with it. */
+
+/**
+ * @typedef {object} Group
+ * @property {readonly string[]} tests below test/
+ * @property {readonly string[]} paths below the root. Test code needs no entry: its imports select the files that use it.
+ */
+
+/** @param {string} directory @param {string} names separated by spaces */
+const below = (directory, names) => names.split(' ').map((name) => `${directory}/${name}`);
+
+/** The code that sets up, changes and inspects hosts. */
+const HOST_COMMANDS = [
+  ...below('lib', 'corosync/ hosts/ migration-check/ patching/ pcsd/ protection/ setup/'),
+  ...below('shell/levels', 'cluster/ corosync/ sbd/'),
+  ...below('tools/pcs', 'booth/ cluster/ corosync/ pcsd/ qdevice/ quorum/ stonith/ system/'),
+];
+
+/** @type {Readonly<Record<string, Group>>} */
+export const GROUPS = {
+  /** Runs for every change. */
+  core: {
+    tests: below('system', 'first-cluster previous-release shadow-copies'),
+    paths: [],
+  },
+  /** Corosync, systemd, SBD, quorum devices and real agents. */
+  hosts: {
+    tests: [
+      ...below('companions', 'agents booth drill ipmi outages postgresql qdevice'),
+      ...below('companions', 'sbd.test sbd-crm sbd-lost-disk sbd-pcs'),
+      ...below('system', 'corosync- lab-machines operator-days pcs-this-host pcsd/ sbd-driver systemd-resources'),
+    ],
+    paths: [
+      ...HOST_COMMANDS,
+      ...below('daemon', 'attributes/ cib/ controller/ executor/ fencer/ launcher/ membership/ pcsd/ scheduler/'),
+      ...below('lib', 'agents/ clients/ fencing/ ipc/ lab/ os/ store/'),
+      ...below('tools', 'corosync- fence_ pacemakerd stonith_admin/'),
+      ...['agents/', 'build/systemd/', 'docs/recovery.md', 'examples/postgresql.sh', 'shell/ssh.ts'],
+    ],
+  },
+  /** Debian 13, Pacemaker and the oldest release: running there, and moving from there. */
+  platforms: {
+    tests: [
+      ...below('companions', 'migration sbd-migration systemd'),
+      ...below('system', 'debian-13/ pacemaker.test upgrade'),
+    ],
+    paths: [
+      ...below('lib', 'clients/ migration-check/ os/versions setup/'),
+      ...below('shell/levels/cluster', 'downgrade migrate upgrade'),
+      ...['build/systemd/', 'daemon/launcher/', 'docs/upgrade-and-backup.md'],
+    ],
+  },
+  /** The executable, and every way to install it. */
+  packages: {
+    tests: [
+      ...below('system', 'licences machine-code npm-install other-packages pacemaker-files package'),
+      ...below('system', 'rpm-relations sbd-own-schemas snapshot-ci'),
+    ],
+    paths: [
+      ...['LICENSE', 'agents/', 'build/', 'cib/schema/', 'main.ts', 'package', 'shell/library/'],
+      ...below('docs', 'failover-tests.md install.md'),
+      ...below('examples', 'lab. library/'),
+    ],
+  },
+  /** The web UI in a browser. */
+  web: {
+    tests: ['system/web-'],
+    paths: ['build/page.mjs', 'daemon/pcsd/', 'lib/history/', 'lib/lab/page.ts', 'web/'],
+  },
+  /** Editors, Prometheus and the load balancer's servers. */
+  integrations: {
+    tests: [...below('companions', 'alerts exporter'), ...below('system', 'director/ neovim syntax-colours')],
+    paths: [
+      ...['completions/editors.ts', 'daemon/director/', 'docs/alerts.yml', 'lib/ipvs/', 'test/system/neovim'],
+      ...below('shell', 'lsp/ source/'),
+      ...below('tools', 'crm_exporter/ ipvsadm/ ldirectord.ts'),
+    ],
+  },
+};
+
+/** @param {string} path @param {readonly string[]} prefixes */
+const startsWithAny = (path, prefixes) => prefixes.some((prefix) => path.startsWith(prefix));
+
+/** @param {string} path of a system test, below test/ @returns its groups, of which it should have one */
+export const groupsOfTest = (path) =>
+  Object.entries(GROUPS).flatMap(([name, { tests }]) => (startsWithAny(path, tests) ? name : []));
+
+/** @param {readonly string[]} changed paths below the root */
+export const groupsConcernedBy = (changed) =>
+  Object.entries(GROUPS).flatMap(([name, { paths }]) =>
+    changed.some((path) => startsWithAny(path, paths)) ? name : [],
+  );
