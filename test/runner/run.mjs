@@ -1,6 +1,7 @@
 /** Runs batches of test files in parallel processes, and reads their results. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { Parser } from 'tap-parser';
 import { at, root } from '../../build/bootstrap.mjs';
@@ -15,9 +16,13 @@ const HEAP_OPTIONS = ['--min-semi-space-size=32', '--max-semi-space-size=64'];
 
 /** @param recorder the environment for the suites whose commands are recorded */
 export async function runTests(batches, recorder, report) {
+  const packages = mkdtempSync(at('dist', 'test-packages-'));
+  process.on('exit', () => rmSync(packages, { recursive: true, force: true }));
   const envOf = (suite) => ({
     ...suite.env,
     ...process.env,
+    // The tests of a run share the packages that they build.
+    METRONOME_TEST_PACKAGES: packages,
     ...(suite.recordsCommands && recorder),
     TAP_TIMEOUT: String(suite.fileTimeoutSeconds),
   });

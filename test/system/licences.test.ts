@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import t from 'tap';
+import { buildPackages } from '../harness/debian/cluster.js';
 import { CHECKOUT } from '../harness/examples.js';
 
 const missing = ['dpkg-deb', 'rpmbuild', 'rpm2archive'].find((tool) => spawnSync(tool, ['--version']).error);
@@ -52,16 +53,16 @@ t.test('every package carries the licences of what its executable contains', { s
       name,
     );
   const expected = [...bundled, ...RUNTIME_NOTICES, ...['Apache-2.0', 'LGPL-2', 'LGPL-2.1'].map(standard)];
-  sh(`node build/package/main.mjs --fast --from dist --arch ${process.arch} --output "$OUT"`);
   sh('npm pack --silent --ignore-scripts --pack-destination "$OUT"');
+  const packageOf = (format: 'deb' | 'rpm' | 'tar', kind: string) => `'${buildPackages(format, undefined, kind)[0]}'`;
 
   for (const [unpack, directory] of [
-    ['dpkg-deb -x ../metronome_*.deb .', 'usr/share/doc/metronome'],
-    ['dpkg-deb -x ../tools/*.deb .', 'usr/share/doc/metronome-tools'],
-    ['rpm2archive -n - <"$(echo ../metronome-[0-9]*.rpm)" | tar -x', 'usr/share/licenses/metronome'],
-    ['rpm2archive -n - <"$(echo ../tools/*.rpm)" | tar -x', 'usr/share/licenses/metronome-tools'],
-    ['tar --strip-components=1 -xf ../*.tar', 'prefix/share/doc/metronome'],
-    ['tar --strip-components=1 -xf ../tools/*.tar', 'share/doc/metronome-tools'],
+    [`dpkg-deb -x ${packageOf('deb', 'full')} .`, 'usr/share/doc/metronome'],
+    [`dpkg-deb -x ${packageOf('deb', 'tools')} .`, 'usr/share/doc/metronome-tools'],
+    [`rpm2archive -n - <${packageOf('rpm', 'full')} | tar -x`, 'usr/share/licenses/metronome'],
+    [`rpm2archive -n - <${packageOf('rpm', 'tools')} | tar -x`, 'usr/share/licenses/metronome-tools'],
+    [`tar --strip-components=1 -xf ${packageOf('tar', 'full')}`, 'prefix/share/doc/metronome'],
+    [`tar --strip-components=1 -xf ${packageOf('tar', 'tools')}`, 'share/doc/metronome-tools'],
     ['tar -xf ../*.tgz', 'package/dist/licences'],
   ] as const) {
     const root = mkdtempSync(join(OUT, 'root-'));
@@ -77,8 +78,8 @@ t.test('every package carries the licences of what its executable contains', { s
     t.match(read(root, directory, 'copyright'), /executable as a whole .* version 3 or any later/);
     rmSync(root, { recursive: true });
   }
-  for (const file of ['metronome-[0-9]*.rpm', 'tools/*.rpm']) {
-    t.equal(sh(`rpm -qp --queryformat '%{LICENSE}' ${file}`, OUT), 'GPL-3.0-or-later');
-    t.match(sh(`rpm -qp --licensefiles ${file}`, OUT), /third-party-licences/);
+  for (const file of [packageOf('rpm', 'full'), packageOf('rpm', 'tools')]) {
+    t.equal(sh(`rpm -qp --queryformat '%{LICENSE}' ${file}`), 'GPL-3.0-or-later');
+    t.match(sh(`rpm -qp --licensefiles ${file}`), /third-party-licences/);
   }
 });

@@ -17,10 +17,11 @@ mv "$entry.new" "$entry"`;
 /**
  * A directory that a shell script fills once, also if several tests ask for it at the same time.
  * @param script runs in the new directory
+ * @param parent by default, a directory that outlasts the run
  */
-export function cachedDirectory(name: string, script: string, args: readonly string[] = []): string {
-  const entry = join(CACHE, name);
-  mkdirSync(CACHE, { recursive: true });
+export function cachedDirectory(name: string, script: string, args: readonly string[] = [], parent = CACHE): string {
+  const entry = join(parent, name);
+  mkdirSync(parent, { recursive: true });
   execFileSync('flock', [`${entry}.lock`, 'sh', '-c', ONCE, entry, script, ...args], { stdio: ['ignore', 2, 2] });
   return entry;
 }

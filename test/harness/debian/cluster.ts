@@ -1,24 +1,39 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
-import { join } from 'node:path';
+import { createHash } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { repository } from '../repository.js';
+import { cachedDirectory } from './cache.js';
 import type { DebianHosts } from './hosts.js';
 
 export const ROOT = repository(import.meta.dirname);
 
 type Format = 'deb' | 'rpm' | 'tar';
 
+/** The runner's directory. A benchmark, or a test that runs without the runner, gets its own. */
+function packagesDirectory(): string {
+  const shared = process.env['METRONOME_TEST_PACKAGES'];
+  if (shared) return shared;
+  const own = mkdtempSync(join(tmpdir(), 'packages-'));
+  process.on('exit', () => rmSync(own, { recursive: true }));
+  return own;
+}
+
+/** The script prints the files' paths. They are kept as relative ones, because the cache renames their directory. */
+const BUILD_PACKAGES = `"$@" --output . > paths
+xargs -d '\\n' realpath --relative-to=. < paths > files`;
+
 /**
- * Packages the current build in `dist` for this machine, in the /run of the test's namespace.
+ * Packages a build for this machine, once in a run.
  * @returns metronome's file, then those of its aliases
  */
 export function buildPackages(format: Format, from = join(ROOT, 'dist'), kind = 'full'): string[] {
-  const output = mkdtempSync('/run/package-');
-  const options = ['--format', format, '--arch', process.arch, '--fast', '--from', from, '--output', output];
-  const script = join(ROOT, 'build', 'package', 'main.mjs');
-  return execFileSync(process.execPath, [script, '--package', kind, ...options], { encoding: 'utf8' })
-    .trim()
-    .split('\n');
+  const options = ['--package', kind, '--format', format, '--arch', process.arch, '--fast', '--from', resolve(from)];
+  const command = [process.execPath, join(ROOT, 'build', 'package', 'main.mjs'), ...options];
+  const name = createHash('sha256').update(JSON.stringify(options)).digest('hex').slice(0, 12);
+  const directory = cachedDirectory(name, BUILD_PACKAGES, command, packagesDirectory());
+  const files = readFileSync(join(directory, 'files'), 'utf8').trim().split('\n');
+  return files.map((file) => join(directory, file));
 }
 
 export const buildPackage = (format: Format, from?: string): string => buildPackages(format, from)[0] as string;

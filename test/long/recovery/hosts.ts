@@ -5,12 +5,9 @@ import type { DebianHosts } from '../../harness/debian/hosts.js';
 /** sbd is only installed, and so enabled. */
 export const PACKAGES = ['fish', 'sbd', 'sudo', 'tcsh'];
 
-let deb: string | undefined;
-
 /** Installs metronome, and makes root's shell print text before and after each SSH command. */
 export async function prepare(hosts: DebianHosts, host: string): Promise<void> {
-  deb ??= buildPackage('deb');
-  await hosts.upload(host, deb, '/root/metronome.deb');
+  await hosts.upload(host, buildPackage('deb'), '/root/metronome.deb');
   await hosts.run(host, 'apt-get install -y ./metronome.deb; rm metronome.deb');
   await hosts.write(host, '/root/.bashrc', "echo Welcome; trap 'echo Goodbye' EXIT\n");
 }
