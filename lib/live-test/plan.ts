@@ -86,8 +86,9 @@ export function planCase({ scenario, node }: Case, site: Site): Plan {
     if (obstacle) return skip(`'${step.text}' ${obstacle}`);
     const play = (from: Outcome): Outcome =>
       (advance({ ...branch, current: from, situation: undivided(from) }, step.event)[0] as Branch).current;
-    const downtimes = predictDowntime(current, deliberate(timing), play);
-    branch = branches[0] as Branch;
+    const next = branches[0] as Branch;
+    const downtimes = predictDowntime(next.current, deliberate(timing), (times) => play({ ...current, times }));
+    branch = next;
     const monitorDelay = monitorDelayOf(step.event, current, branch.that);
     forecasts.push({ step, text: step.text, outcome: branch.current, downtimes, monitorDelay });
   }
@@ -96,7 +97,7 @@ export function planCase({ scenario, node }: Case, site: Site): Plan {
   const outcome = restore(branch.current);
   const lost = outagesIn(existingOutages(outcome.cluster, outcome.placement));
   if (lost.length > 0) return skip(`${lost.join(', ')} would not recover afterwards`);
-  const downtimes = predictDowntime(branch.current, deliberate(timing), restore);
+  const downtimes = predictDowntime(outcome, deliberate(timing), (times) => restore({ ...branch.current, times }));
   return { scenario, node, forecasts: [...forecasts, { step: undefined, text: RESTORE, outcome, downtimes }] };
 }
 

@@ -92,11 +92,9 @@ export function* audit(start: Outcome, options: AuditOptions): IterableIterator<
     const outcome = failNode(start);
     // The membership layer's detection time does not apply to remote and guest nodes.
     const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
-    // Durations change the course only after an abort.
-    const replay = outcome.transitions.length > 1 ? failNode : () => outcome;
     yield {
       ...consequenceOf({ kind: 'node', node: node.name }, outcome),
-      downtime: own ? predictDowntime(start, own, replay) : [],
+      downtime: own ? predictDowntime(outcome, own, (times) => failNode({ ...start, times })) : [],
     };
   }
   for (const { name } of isolated) yield isolationOf(start, name);

@@ -7,6 +7,7 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { promotedOf, servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
 import { groupBy } from '../../cib/order/lists.js';
+import type { ActionTimes } from '../simulation/execute.js';
 import type { Outcome } from './engine/predict.js';
 
 export interface FencingTime {
@@ -48,12 +49,14 @@ const MAX_UNRECORDED = 8;
 
 /**
  * A service is down from the failure until its first instance is back in service, unless one stays in service.
- * @param play predicts the failure from a state that has the real durations, which decide what an abort defers
+ * @param outcome of the failure, predicted without durations
+ * @param replay predicts it again with the real durations, which decide what an abort defers
  */
-export function predictDowntime(start: Outcome, timing: Timing, play: (from: Outcome) => Outcome): Downtime[] {
+export function predictDowntime(outcome: Outcome, timing: Timing, replay: (times: ActionTimes) => Outcome): Downtime[] {
   // No action may end before the others that are ready have begun.
   const times = { durationOf: (action: Action): number => durationOf(action, timing)?.ms || 1 };
-  const { before, placement, transitions } = play({ ...start, times });
+  const isAborted = outcome.transitions.length > 1;
+  const { before, placement, transitions } = isAborted ? replay(times) : outcome;
   const interrupted = new Set<string>();
   const downtimes = new Map<string, Downtime>();
   let elapsed = INSTANT;

@@ -1,7 +1,7 @@
 /** At the prompt, a change is followed for a few seconds or until a key is pressed, and then in the background. */
 
 import { realSleep } from '../../lib/clients/cib/changes.js';
-import { clockText } from '../../lib/history/timeline/time.js';
+import { clockTextOf } from '../../lib/history/timeline/time.js';
 import { Follower, type FollowerContext } from '../../lib/outcome/follower.js';
 import { type Outcome, verdictLines } from '../../lib/outcome/outcome.js';
 import type { Session } from '../session.js';
@@ -33,8 +33,7 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
     const lines = verdictLines(outcome).map((line) => session.mask.hide(line));
     const [heading, ...details] = paintedLines(session, outcome, lines);
     if (isInFront) console.out(`${[heading, ...details].join('\n')}\n`);
-    else
-      for (const line of [`${clockText(session.now().getTime() / 1000)} ${heading}`, ...details]) editor.announce(line);
+    else for (const line of [`${clockTextOf(session.now())} ${heading}`, ...details]) editor.announce(line);
   };
   // The log outlives the line.
   change.log = undefined;

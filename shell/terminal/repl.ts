@@ -2,7 +2,7 @@ import { RESOURCES } from '../../cib/document/elements.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { differingObjects } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
-import { clockText } from '../../lib/history/timeline/time.js';
+import { clockTextOf } from '../../lib/history/timeline/time.js';
 import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
 import type { LineResult } from '../run.js';
@@ -48,7 +48,7 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
     },
     announce(first = '', ...more) {
       editor.announce(
-        `${clockText(session.now().getTime() / 1000)} ${session.console.paint.state.warn('NOTICE')}: ${printable(first)}`,
+        `${clockTextOf(session.now())} ${session.console.paint.state.warn('NOTICE')}: ${printable(first)}`,
       );
       for (const line of more) editor.announce(replaceControlCharacters(line));
     },

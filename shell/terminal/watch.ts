@@ -5,7 +5,7 @@ import { Changes } from '../../lib/clients/cib/changes.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { openCib } from '../../lib/clients/cib/open.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
-import { clockText } from '../../lib/history/timeline/time.js';
+import { clockTextOf } from '../../lib/history/timeline/time.js';
 import { MAX_INPUT_BYTES } from '../../lib/os/fs/read.js';
 import { printable } from '../../lib/os/logging/printable.js';
 import { type Console, redirected } from '../console.js';
@@ -44,7 +44,7 @@ export async function watch(session: Session, line: string): Promise<void> {
     let heading = '';
     const update = async (): Promise<void> => {
       viewport.update(await outputOf(session, pipeline));
-      heading = `${clockText(session.now().getTime() / 1000)}  q quits  watch ${printable(line)}`;
+      heading = `${clockTextOf(session.now())}  q quits  watch ${printable(line)}`;
     };
     await update();
     const rows = (): string[] => [clipped(heading, editor.size.columns - 1), ...viewport.frame()];

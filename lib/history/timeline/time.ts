@@ -61,4 +61,6 @@ export function clockText(seconds: number): string {
   return [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(twoDigits).join(':');
 }
 
+export const clockTextOf = (date: Date): string => clockText(date.getTime() / 1000);
+
 export const stampText = (seconds: number): string => `${dateText(seconds)} ${clockText(seconds)}`;

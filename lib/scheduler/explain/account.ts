@@ -35,11 +35,14 @@ export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccoun
 const isOwnBan = ({ source, score }: Contribution): boolean =>
   score <= -INFINITY_SCORE && (source === 'failure' || source === 'location');
 
-/** One failure can ban a resource twice, by its exit status and by its fail count. Keeps the fuller description. */
-export const withoutRepeatedFailures = (parts: readonly Part[]): Part[] =>
-  parts.filter(
-    ({ source, text }) => source !== 'failure' || !parts.some((other) => other.text.startsWith(`${text}: `)),
-  );
+/** One failure can ban a resource twice, by its exit status and by its fail count. Only one text has the reason. */
+export const hasFullerText = (text: string, texts: readonly string[]): boolean =>
+  texts.some((other) => other.startsWith(`${text}: `));
+
+export function withoutRepeatedFailures(parts: readonly Part[]): Part[] {
+  const texts = parts.map(({ text }) => text);
+  return parts.filter(({ source, text }) => source !== 'failure' || !hasFullerText(text, texts));
+}
 
 /** The primitive whose score explains a node: the first that will have no instance there. */
 function representative({ primitives }: Subject, node: Node): Primitive | undefined {

@@ -1,3 +1,4 @@
+import { hasFullerText } from '../../../lib/scheduler/explain/account.js';
 import type { Explanation } from '../../../lib/scheduler/explain/explanation.js';
 import { explanationParts, explanationText } from '../../../lib/scheduler/explain/text.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
@@ -109,10 +110,9 @@ const EXPLANATION = object({
 const RESERVED_ROWS = 3;
 const COLUMNS = 80;
 
-/** A failure can ban a resource twice, by its exit status and by its fail count: keep the longer account. */
 function withoutRepeatedCauses(explanation: Explanation): Explanation {
   const { causes } = explanation;
-  return { ...explanation, causes: causes.filter((cause) => !causes.some((other) => other.startsWith(`${cause}: `))) };
+  return { ...explanation, causes: causes.filter((cause) => !hasFullerText(cause, causes)) };
 }
 
 /** A single command has no pager, so details that would scroll the cause and the fix off its terminal are omitted. */
