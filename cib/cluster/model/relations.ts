@@ -16,6 +16,10 @@ export function outermost(resource: Resource): Resource {
   return top;
 }
 
+export function* withAncestors(resource: Resource): IterableIterator<Resource> {
+  for (let up: Resource | undefined = resource; up; up = up.parent) yield up;
+}
+
 export const isPrimitive = (resource: Resource | undefined): resource is Primitive => resource?.kind === 'primitive';
 
 export const isGroup = (resource: Resource | undefined): resource is Group => resource?.kind === 'group';

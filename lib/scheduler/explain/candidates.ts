@@ -1,7 +1,14 @@
 /** The changes that might alter a resource's placement. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, isPrimitive, outermost, topResource, within } from '../../../cib/cluster/model/relations.js';
+import {
+  cloneOf,
+  isPrimitive,
+  outermost,
+  topResource,
+  withAncestors,
+  within,
+} from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
@@ -29,7 +36,7 @@ import {
 import type { NodeAccount, Obstacle } from './explanation.js';
 import { stopBlockersOf } from './obstacles.js';
 import { attributeEdits } from './rule.js';
-import { isUp, type Subject, subjectNamed, withAncestors } from './subject.js';
+import { isUp, type Subject, subjectNamed } from './subject.js';
 
 /** Limits the nodes whose attributes are edited, so that a large cluster has attempts left for other edits. */
 const MAX_EDITED_NODES = 4;

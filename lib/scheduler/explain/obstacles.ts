@@ -2,7 +2,7 @@ import { blocksOf } from '../../../cib/cluster/blocks.js';
 import { canFence } from '../../../cib/cluster/fence.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isPrimitive, printableId, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Clone, Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
@@ -16,7 +16,7 @@ import { promotionScores } from '../kinds/clone/promotion-score.js';
 import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
 import { blockingFailureText } from './failure.js';
-import { blockedStopOf, destinationOf, isUp, type Subject, withAncestors } from './subject.js';
+import { blockedStopOf, destinationOf, isUp, type Subject } from './subject.js';
 
 /** Conditions other than node scores that keep a resource from running or being managed. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {

@@ -137,7 +137,3 @@ export function hostName(node: Node | undefined): string | undefined {
   const inBundle = container && bundleOf(container);
   return inBundle ? destinationOf(container)?.node.name : node?.name;
 }
-
-export function* withAncestors(resource: Resource): IterableIterator<Resource> {
-  for (let up: Resource | undefined = resource; up; up = up.parent) yield up;
-}

@@ -4,10 +4,9 @@ import { withoutInstance } from '../../../../cib/cluster/find.js';
 import { OrderingFlag } from '../../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Colocation } from '../../../../cib/cluster/model/constraint.js';
-import { groupOf, isPrimitive, within } from '../../../../cib/cluster/model/relations.js';
+import { groupOf, isPrimitive, withAncestors, within } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../../cib/order/lists.js';
-import { withAncestors } from '../../../scheduler/explain/subject.js';
 
 export interface Link {
   readonly other: Resource;
