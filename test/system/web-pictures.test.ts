@@ -77,8 +77,9 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
     await sh("stonith_admin --history '*' --cleanup");
     await lab('kill', node);
     const state = () => sh("stonith_admin --history '*'; crm_mon -1", witness);
-    await runUntil(state, (output) => /successful.*Online: \[ node1 node2 node3 \]/s.test(output));
-    await sh('crm_resource --wait', witness);
+    const rejoined = /successful.*Online: \[ node1 node2 node3 \]/s;
+    t.match((await runUntil(state, (output) => rejoined.test(output))).output, rejoined);
+    t.match(await sh('crm_resource --wait', witness), { status: 0 });
     return node;
   };
   const browser = await chromium.launch({ executablePath: CHROMIUM as string, args: ['--no-sandbox'] });
@@ -124,6 +125,10 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
       t.equal(await incident.locator('.lane[data-node]').count(), 3, 'a lane per node');
       t.equal(await incident.locator(`[data-node="${node}"] :is(.cause, .fencing)`).count(), 2);
       t.ok((await incident.locator('.lane[data-node] .operation').count()) >= 3, 'operations are drawn');
+      // The longest outage comes first. That may be a dependant's on another node, which has no time before detection.
+      const option = incident.locator('.account option', { hasText: new RegExp(`^${victim} `) });
+      await incident.getByLabel('Resource', { exact: true }).selectOption(await option.getAttribute('value'));
+      await incident.getByLabel(`Why ${victim} was down`).waitFor();
       // Of 200 resources, the first may be started only when its node is back, and then needs no placement.
       const account = count === 5 ? /Placement.*Downtime.*before detection/s : /Chain.*Downtime.*before detection/s;
       t.match(await incident.locator('.account').innerText(), account);
