@@ -27,9 +27,13 @@ export class Delegate {
     this.readiness.whenCurrent(() => findDevices(this.local, node, query, log, now(), found));
   }
 
+  private findForFencing({ target, action, timeout }: DeviceQuery, found: (ids: readonly string[]) => void): void {
+    this.find({ target, action, timeout, isForFencing: true }, found);
+  }
+
   answerQuery(operation: Operation): void {
     const { id, target, action } = operation;
-    this.find(operation, (ids) => {
+    this.findForFencing(operation, (ids) => {
       const devices = ids.flatMap((device) => this.local.describe(device, action, target) ?? []);
       this.host.send({ kind: 'capable', id, devices });
     });
@@ -42,7 +46,7 @@ export class Delegate {
       this.readiness.whenCurrent(() => this.begin(order, client, this.local.devices.has(device) ? [device] : []));
       return;
     }
-    this.find(order, (ids) => {
+    this.findForFencing(order, (ids) => {
       this.host.log('info', `Found ${ids.length} matching device${ids.length === 1 ? '' : 's'} for target '${target}'`);
       this.begin(order, client, ids);
     });

@@ -25,7 +25,8 @@ export interface FencerHost extends Pick<FencerSettings, 'boot' | 'followsCib'> 
   random(): number;
   /** Unique in the cluster. */
   uuid(): string;
-  run(run: AgentRun): Promise<DeviceResult>;
+  /** @param signal terminates the agent. The promise still waits for its end. */
+  run(run: AgentRun, signal: AbortSignal): Promise<DeviceResult>;
   /** Read an agent's metadata; undefined if that fails. */
   describe(agent: string): Promise<AgentTraits | undefined>;
   /** Reset this host at once. */
@@ -43,6 +44,7 @@ export class FencerDriver implements Service {
   /** A client's listener is stored under its connection. */
   private readonly listeners = new Map<object, (event: FencingEvent) => void>();
   private readonly names = new Map<number, string>();
+  private readonly runs = new Map<number, AbortController>();
   private nextTicket = 1;
   private readonly group = new MessageGroup(FENCER_PROTOCOL);
 
@@ -111,12 +113,10 @@ export class FencerDriver implements Service {
         for (const listener of this.listeners.values()) listener(effect.event);
         break;
       case 'run':
-        void this.host
-          .run(this.withNodeId(effect))
-          .catch(
-            ({ message }: Error): DeviceResult => ({ status: 'error', exitStatus: 1, reason: message, output: '' }),
-          )
-          .then((result) => this.running.post({ kind: 'ran', run: effect.run, result }));
+        void this.runAgent(effect);
+        break;
+      case 'cancel-run':
+        this.runs.get(effect.run)?.abort();
         break;
       case 'describe':
         void this.host
@@ -126,6 +126,17 @@ export class FencerDriver implements Service {
       case 'panic':
         this.host.panic();
     }
+  }
+
+  private async runAgent(effect: AgentRun): Promise<void> {
+    const { run } = effect;
+    const controller = new AbortController();
+    this.runs.set(run, controller);
+    const result = await this.host
+      .run(this.withNodeId(effect), controller.signal)
+      .catch(({ message }: Error): DeviceResult => ({ status: 'error', exitStatus: 1, reason: message, output: '' }));
+    this.runs.delete(run);
+    this.running.post({ kind: 'ran', run, result });
   }
 
   private withNodeId(run: AgentRun): AgentRun {

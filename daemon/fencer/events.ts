@@ -8,7 +8,7 @@ import type {
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import type { AgentRun, AgentTraits } from '../../lib/fencing/device.js';
 import type { LogEffect } from '../../lib/os/logging/log.js';
-import type { Panic } from './local.js';
+import type { CancelRun, Panic } from './local.js';
 import type { Message } from './messages.js';
 import type { Describe } from './metadata.js';
 
@@ -68,6 +68,7 @@ export type FencerEvent =
 
 export type FencerEffect =
   | AgentRun
+  | CancelRun
   | Describe
   | Panic
   | { readonly kind: 'send'; readonly message: Message }

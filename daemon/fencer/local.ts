@@ -27,6 +27,7 @@ import { invariant } from '../../lib/os/invariant.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
 import { earliest } from '../../lib/os/machine.js';
 import { AgentCatalog, type Describe } from './metadata.js';
+import { byPrecedence, type Contender, isQuery, queryToCancel } from './precedence.js';
 import { resultText } from './texts.js';
 
 /** This node must self-fence at once. */
@@ -34,9 +35,14 @@ export interface Panic {
   readonly kind: 'panic';
 }
 
+/** Terminates a running agent. Its end is reported like any other. */
+export interface CancelRun {
+  readonly kind: 'cancel-run';
+  readonly run: number;
+}
+
 /** An action for a local device. */
-export interface DeviceRequest {
-  readonly action: string;
+export interface DeviceRequest extends Contender {
   readonly target?: string | undefined;
   /** Seconds, unless the device has its own timeout. */
   readonly timeout: number;
@@ -66,6 +72,10 @@ interface Command extends DeviceRequest {
   startedAt: number;
   tries: number;
   run: number | undefined;
+  /** Monotonic milliseconds: when that run began. */
+  runSince: number;
+  /** Its agent is being terminated for another request, and will run again. */
+  isCancelled?: boolean;
   /** The operation has finished or was reassigned, so this command is not retried. */
   isObsolete?: boolean;
   /** The command holds one of the device's action slots, and runs once the peers have been notified. */
@@ -73,7 +83,7 @@ interface Command extends DeviceRequest {
 }
 
 export interface LocalOutput {
-  effect(effect: AgentRun | Describe | Panic): void;
+  effect(effect: AgentRun | CancelRun | Describe | Panic): void;
   log(level: LogLevel, text: string): void;
   /** From 0 to below 1. */
   random(): number;
@@ -84,7 +94,6 @@ const KILL_GRACE_MS = 10_000;
 const RETRY_DELAY_MS = 1000;
 /** A failed action is retried only if this share of its timeout is left. */
 const MIN_TIME_LEFT_FOR_RETRY = 0.3;
-const VERIFYING_ACTIONS: ReadonlySet<string> = new Set(['list', 'monitor', 'status']);
 
 /** The devices that are registered on this node, and their queued and running actions. */
 export class LocalDevices {
@@ -96,6 +105,8 @@ export class LocalDevices {
   needsAnnouncement = false;
   private commands: Command[] = [];
   private nextRun = 1;
+  /** When the first query that holds up another request is due to be cancelled. */
+  private nextCancelAt: number | undefined;
 
   constructor(
     private readonly node: string,
@@ -176,8 +187,18 @@ export class LocalDevices {
   /** Use the first device. The others are fallbacks, except those with automatic unfencing, which all run `on`. */
   start(request: DeviceRequest, [first, ...fallbacks]: readonly string[], done: ResultCallback, now: number): void {
     const command: Command = {
-      ...{ ...request, device: '', fallbacks, done, deviceTimeout: 0, startedAt: 0, tries: 0, run: undefined },
-      ...{ requestedAt: now, readyAt: now, isReady: false },
+      ...request,
+      device: '',
+      fallbacks,
+      done,
+      deviceTimeout: 0,
+      startedAt: 0,
+      tries: 0,
+      run: undefined,
+      runSince: 0,
+      requestedAt: now,
+      readyAt: now,
+      isReady: false,
     };
     this.commands.push(command);
     this.prepare(command, first as string, now);
@@ -215,20 +236,35 @@ export class LocalDevices {
 
   /** Run the actions whose delay has ended, up to each device's `pcmk_action_limit`. */
   dispatch(now: number): void {
-    for (const command of [...this.commands]) {
+    this.nextCancelAt = undefined;
+    for (const command of byPrecedence(this.commands)) {
       if (command.run !== undefined || command.readyAt > now || !this.commands.includes(command)) continue;
       command.isReady = true;
       const device = this.devices.get(command.device);
       if (!device || command.isAnnounced || this.agents.isAwaited(device.agent)) continue;
-      const busy = this.commands.filter(
-        (one) => one.device === device.id && (one.run !== undefined || one.isAnnounced),
-      );
-      if (busy.length >= actionLimit(device)) continue;
-      if (switchesOff(command) && device.agent !== WATCHDOG_AGENT) {
+      if (this.holders(device.id).length >= actionLimit(device)) this.makeWayFor(command, now);
+      else if (switchesOff(command) && device.agent !== WATCHDOG_AGENT) {
         command.isAnnounced = true;
         this.needsAnnouncement = true;
       } else this.run(command, device, now);
     }
+  }
+
+  /** The commands that hold a device's action slots. */
+  private holders(device: string): Command[] {
+    return this.commands.filter((one) => one.device === device && (one.run !== undefined || one.isAnnounced));
+  }
+
+  private makeWayFor({ action, device, isForFencing }: Command, now: number): void {
+    const { query, at = now } = queryToCancel({ action, isForFencing }, this.holders(device)) ?? {};
+    if (query?.run === undefined) return;
+    if (at > now) {
+      this.nextCancelAt = earliest(this.nextCancelAt, at);
+      return;
+    }
+    query.isCancelled = true;
+    this.output.log('notice', `Cancelling '${query.action}' of ${device}, because '${action}' needs the device`);
+    this.output.effect({ kind: 'cancel-run', run: query.run });
   }
 
   /** Ids of the operations whose target a local agent is switching off, or is about to. */
@@ -257,6 +293,7 @@ export class LocalDevices {
     const { action, target } = command;
     const run = this.nextRun++;
     command.run = run;
+    command.runSince = now;
     if (device.agent === WATCHDOG_AGENT) {
       const fences = action === 'off' || action === 'reboot';
       const reason = fences ? 'A watchdog can only fence its own node' : '';
@@ -278,7 +315,7 @@ export class LocalDevices {
       this.output.log('notice', `Remapping ${what} because agent '${device.agent}' does not support reboot`);
     }
     const parameters = agentParameters(device, remapped ? 'off' : action, target);
-    if (VERIFYING_ACTIONS.has(action) && /^\s*(off|reboot)\s*$/i.test(parameters['action'] ?? '')) {
+    if (isQuery(action) && /^\s*(off|reboot)\s*$/i.test(parameters['action'] ?? '')) {
       const reason = `Refusing to run '${action}' as '${parameters['action']}': a query must not fence a node`;
       this.ended(run, { status: 'error', exitStatus: 1, reason, output: '' }, now);
       return;
@@ -301,15 +338,22 @@ export class LocalDevices {
     const command = this.commands.find((one) => one.run === run);
     invariant(command, 'a command is kept until its agent has exited');
     command.run = undefined;
-    const isSuccess = succeeded(result);
     const device = this.devices.get(command.device);
+    const isCancelled = command.isCancelled === true;
+    command.isCancelled = false;
+    if (isCancelled && device) {
+      command.tries = 0;
+      this.dispatch(now);
+      return;
+    }
+    const isSuccess = succeeded(result);
     if (!isSuccess && device && !command.isObsolete && this.shouldRetry(command, device, result, now)) {
       command.readyAt = now + RETRY_DELAY_MS;
       command.isReady = false;
       this.dispatch(now);
       return;
     }
-    if (isSuccess && device && VERIFYING_ACTIONS.has(command.action)) device.isVerified = true;
+    if (isSuccess && device && isQuery(command.action)) device.isVerified = true;
     this.fallBackOrFinish(command, device, result, now);
   }
 
@@ -357,10 +401,10 @@ export class LocalDevices {
     return at < 0 ? undefined : command.fallbacks.splice(0, at + 1).at(-1);
   }
 
-  /** When the next delay ends. */
+  /** When the next delay ends, or a query is to be cancelled. */
   get deadline(): number | undefined {
     const times = this.commands.filter((one) => one.run === undefined && !one.isReady).map(({ readyAt }) => readyAt);
-    return earliest(this.agents.deadline, ...times);
+    return earliest(this.agents.deadline, this.nextCancelAt, ...times);
   }
 
   /** A local device's entry in the reply to a query. */

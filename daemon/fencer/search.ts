@@ -20,6 +20,8 @@ export interface DeviceQuery {
   readonly action: string;
   /** Timeout of a device's `list` or `status`, in seconds. */
   readonly timeout: number;
+  /** An operation asks, and not a client. */
+  readonly isForFencing?: boolean;
 }
 
 /** Whether a device can fence a target, or the agent action that decides it. */
@@ -39,7 +41,7 @@ export function findDevices(
   now: number,
   found: (devices: readonly string[]) => void,
 ): void {
-  const { target, action, timeout } = query;
+  const { target, action, timeout, isForFencing } = query;
   const devices = [...local.devices.values()];
   const capable = new Set<string>();
   let pendingChecks = devices.length;
@@ -59,6 +61,7 @@ export function findDevices(
       action: eligibility.action,
       target: eligibility.target,
       timeout,
+      isForFencing,
       delay: 0,
       client: 'pacemaker-fenced',
     };

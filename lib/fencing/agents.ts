@@ -27,7 +27,7 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
   const agentEnvironment = daemonEnvironment(env, 'pacemaker-fenced');
   const labCopy = CopyStore.of(env);
   return {
-    async run(run: AgentRun): Promise<DeviceResult> {
+    async run(run: AgentRun, signal?: AbortSignal): Promise<DeviceResult> {
       if (labCopy) return runFenceStandIn(labCopy, env['METRONOME_NODE'] ?? '', run);
       const { device, agent, action, parameters, timeout } = run;
       const file = fileOf(agent, env);
@@ -46,7 +46,10 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
         // An interrupted `on` would leave its target off.
         if (action !== 'on') removeRecord = records?.add(pid);
       };
-      const ended = await startProgram(file, [], { ...options, onSpawn }).ended;
+      const program = startProgram(file, [], { ...options, onSpawn });
+      if (signal?.aborted) program.kill();
+      else signal?.addEventListener('abort', program.kill);
+      const ended = await program.ended;
       removeRecord?.();
       const [output, stderr] = [plainOutput(ended.stdout), plainOutput(ended.stderr)];
       for (const line of stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))

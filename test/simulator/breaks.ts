@@ -432,7 +432,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'a device query that is mapped to a reboot fences no node',
     file: 'daemon/fencer/local.js',
-    from: 'VERIFYING_ACTIONS.has(action) &&',
+    from: 'isQuery(action) &&',
     to: 'false &&',
     violation: /healthy \w+ was fenced/,
   },

@@ -29,3 +29,59 @@ t.test('the retry of a monitor keeps its timeout while the device is busy', asyn
   local.ended(2, { status: 'done', exitStatus: 0, reason: '', output: '' }, 50_000);
   t.match(effects.at(-1), { run: 3, action: 'monitor', timeout: 17_000 });
 });
+
+const OK = { status: 'done', exitStatus: 0, reason: '', output: '' } as const;
+
+/** A device that has begun a request at time 0. */
+function busyDevice(first: object, parameters = {}) {
+  const effects: string[] = [];
+  const results: string[] = [];
+  const effect = (each: { kind: string; run?: number; action?: string; timeout?: number }) =>
+    effects.push([each.kind, each.run, each.action, each.timeout].filter(Boolean).join(' '));
+  const local = new LocalDevices('n1', { effect, log: () => {}, random: () => 0 });
+  local.register({ id: 'power', agent: 'fence_power', parameters }, 'cib');
+  local.described('fence_power', { actions: ['reboot'], unfences: false, onTarget: [], targetParameter: undefined }, 0);
+  const start = (more: object, now: number) => {
+    const request = { action: 'monitor', timeout: 600, delay: 0, client: 'test', ...more };
+    local.start(request, ['power'], ({ status }) => results.push(`${request.action} ${status}`), now);
+  };
+  start(first, 0);
+  effects.length = 0;
+  return { local, effects, results, start };
+}
+
+const REBOOT = { action: 'reboot', target: 'n2', timeout: 60 };
+const SEARCH = { action: 'list', timeout: 60, isForFencing: true };
+
+t.test('fencing cancels a hung query, which then runs again', async (t) => {
+  for (const hung of [{ action: 'monitor' }, { action: 'status' }, { action: 'list' }, { ...SEARCH, timeout: 600 }]) {
+    const { local, effects, results, start } = busyDevice(hung);
+    start({ action: 'monitor' }, 500);
+    start(REBOOT, 1000);
+    t.same([effects, local.deadline], [[], 5000], 'a query has time to end by itself');
+    local.tick(5000);
+    local.tick(5500);
+    t.same([effects.splice(0), local.deadline], [['cancel-run 1'], undefined], 'the fencing waits for the process');
+    // An agent may exit with 0 on SIGTERM, after half of its output.
+    local.ended(1, OK, 6000);
+    t.same(effects.splice(0), ['run 2 reboot 60000'], 'it goes before the other queries');
+    local.ended(2, OK, 9000);
+    t.same(effects, [`run 3 ${hung.action} 600000`], 'with its whole timeout');
+    t.same(results, ['reboot done'], 'the cancellation is no result');
+  }
+});
+
+t.test('what a request cancels', async (t) => {
+  const cancels = (running: object, waiting: object, parameters = {}) => {
+    const { effects, start } = busyDevice(running, parameters);
+    start(waiting, 30_000);
+    return effects.includes('cancel-run 1');
+  };
+  t.ok(cancels({}, SEARCH), 'the search for a device precedes a monitor');
+  t.ok(cancels({}, { ...REBOOT, action: 'on' }), 'so does unfencing');
+  t.notOk(cancels(SEARCH, SEARCH), 'two searches would cancel each other for ever');
+  t.notOk(cancels({}, { action: 'list' }), 'a query of a client waits');
+  t.notOk(cancels({}, REBOOT, { pcmk_action_limit: '2' }), 'a slot is free');
+  t.notOk(cancels({}, { ...REBOOT, delay: 10 }), 'the delay has not ended');
+  for (const action of ['on', 'off', 'reboot']) t.notOk(cancels({ ...REBOOT, action }, REBOOT), `never ${action}`);
+});

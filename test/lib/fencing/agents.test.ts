@@ -1,8 +1,9 @@
-import { writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { AgentRecords } from '../../../lib/fencing/agent-records.js';
 import { hostFenceAgents } from '../../../lib/fencing/agents.js';
+import { eventually } from '../../harness/eventually.js';
 
 const METADATA = `echo '<resource-agent><actions><action name="reboot"/></actions></resource-agent>'`;
 const directory = t.testdir();
@@ -40,6 +41,18 @@ t.test('an agent knows that the fencer runs it, and does not run without its sec
     agents.run({ kind: 'run', run: 1, device: 'd', agent, action: 'off', parameters: { plug }, timeout: 60_000 });
   t.match(await run('a\nb'), { output: 'pacemaker-fenced\nplug=a b\n' });
   t.match(await run('lrm://'), { status: 'noSecrets' });
+});
+
+t.test('a cancelled agent has ended when its result arrives', async (t) => {
+  const agent = install('fence_hung', 'trap "" TERM; echo $$ > $0.new; mv $0.new $0.pid; exec sleep 600');
+  const controller = new AbortController();
+  const request = { kind: 'run', run: 1, device: 'd', agent, action: 'monitor', parameters: {} } as const;
+  const result = agents.run({ ...request, timeout: 600_000 }, controller.signal);
+  const file = join(directory, `${agent}.pid`);
+  await eventually('the agent runs', () => existsSync(file));
+  controller.abort();
+  t.match(await result, { reason: 'Fence agent was terminated by SIGKILL' });
+  t.notOk(existsSync(`/proc/${Number(readFileSync(file, 'utf8'))}`));
 });
 
 t.test('an `on` is spared at shutdown under any name, and no other action is', async (t) => {
