@@ -6,6 +6,7 @@ import { goUp } from './navigate.js';
 import { answer, concluded, type LineResult, runLine } from './run.js';
 import { type ScriptPart, scriptParts } from './script-input.js';
 import type { Session } from './session.js';
+import { scriptEcho } from './transcript.js';
 
 /** Exit status if there is no such file. */
 const EXIT_UNREADABLE = 2;
@@ -38,11 +39,11 @@ interface ScriptState {
 
 /** @returns the exit status, if the script ends here */
 async function runPart(session: Session, part: ScriptPart, state: ScriptState): Promise<number | undefined> {
-  const echo = session.options.regression ? createEcho(session, part.text) : () => {};
+  const echo = scriptEcho(session, part.text);
   for (const line of part.lines) {
     session.messages.line = part.linesBefore + line.place(0).line;
     echo(line.place(line.text.length - 1).line);
-    if (line.joints.length > 0 && !session.options.regression) await warnOfMisjoins(session, line, part);
+    if (line.joints.length > 0) await warnOfMisjoins(session, line, part);
     if (line.text.trimStart().startsWith('#')) continue;
     if (state.isOnWrongCib && !(await isHarmless(session, line.text))) return stopOnWrongCib(session, line.text);
     const result = await runLine(session, line.text);
@@ -122,13 +123,4 @@ export async function runStartup(session: Session, file: string): Promise<void> 
     if (!(await runLine(session, text, 'never')).ok) session.say('error', `Error in RC file: ${file}`);
   }
   while (session.stack.length > 1) await goUp(session, true);
-}
-
-/** Returns a function that echoes the script up to a line number, each line once. */
-function createEcho(session: Session, text: string): (until: number) => void {
-  const lines = text.replace(/\n$/, '').split('\n');
-  let echoed = 0;
-  return (until) => {
-    while (echoed < Math.min(until, lines.length)) session.narrate(`.INP: ${lines[echoed++]}\n`);
-  };
 }

@@ -29,9 +29,7 @@ export const remarks = (...texts: readonly string[]): CommandResult<never> => ({
 export const succeeded = (ok: boolean): CommandResult<never> | undefined => (ok ? undefined : { failed: true });
 
 /** A failure for lack of confirmation. Unlike crmsh, this reports the reason to a script. */
-export const unconfirmed = ({ canAsk, command, options }: Session): CommandResult<never> =>
-  canAsk || options.regression
-    ? rejection('refused')
-    : rejection('refused', `${command}: confirmation required: use --force`);
+export const unconfirmed = ({ canAsk, command }: Session): CommandResult<never> =>
+  canAsk ? rejection('refused') : rejection('refused', `${command}: confirmation required: use --force`);
 
 export const linesText = (lines: readonly unknown[]): string => lines.map((line) => `${line}\n`).join('');

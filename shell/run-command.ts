@@ -66,7 +66,7 @@ export async function runCommand(session: Session, command: Command, words: read
   }
   const notice = (command.actsLive ?? session.level.actsLive) ? await liveNotice(session.env, 'crm') : undefined;
   if (notice !== undefined) session.say('warning', notice);
-  if (command.readsStatus && session.env['CIB_shadow'] && !session.options.regression)
+  if (command.readsStatus && session.env['CIB_shadow'])
     await (await import('./levels/cib/present.js')).warnOfOwnStatus(session);
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];

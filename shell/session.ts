@@ -42,8 +42,8 @@ export interface ShellOptions {
   readonly format: 'text' | 'xml' | 'json';
   /** Print debug messages. */
   readonly debug?: boolean;
-  /** Show each line of a script before it is run, as crmsh does for its own tests. */
-  readonly regression?: boolean;
+  /** `-R`. Only `transcript.ts` reads it. */
+  readonly transcript?: boolean;
   /** Directories of cluster scripts, separated by semicolons. */
   readonly scripts?: string | undefined;
   /** The report or saved session that `history` reads. */
@@ -92,8 +92,8 @@ export class Session implements SetupContext {
   options: ShellOptions;
   /** Present in a dry run. */
   readonly previews: Previews | undefined;
-  /** Masks the secrets of all input so far. crmsh's regression tests expect them in messages. */
-  mask = new InputMask(() => (this.options.regression ? undefined : this.secretNames()));
+  /** Masks the secrets of all input so far. */
+  mask = new InputMask(() => this.secretNames());
   private secretNames = (): RegExp | undefined => SECRET_NAMES;
   private client: Promise<CibClient> | undefined;
   /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
@@ -397,7 +397,7 @@ export class Session implements SetupContext {
 
   /** Output is text for a terminal, so it may differ from what scripts parse. */
   get isOnTerminal(): boolean {
-    return this.console.rows !== undefined && this.options.format === 'text' && !this.options.regression;
+    return this.console.rows !== undefined && this.options.format === 'text';
   }
 
   /** Whether questions are answered. With `--no` that needs no prompt, so the output may go to a pipe. */

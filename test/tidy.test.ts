@@ -173,6 +173,11 @@ t.test('kinds of resources are told apart in one place', async (t) => {
   t.same(matching(others, /\bkind [!=]== '(?:primitive|group|clone|bundle)'/), []);
 });
 
+t.test('one module knows what crm -R changes', async (t) => {
+  const others = all.filter(({ path }) => path !== 'shell/transcript.ts');
+  t.same(matching(others, /\boptions\.transcript\b/), []);
+});
+
 t.test('settings are read through the view', async (t) => {
   const reads = all.flatMap(({ path, text }) =>
     RAW_READS.filter(([pattern]) => pattern.test(text)).map(([, replacement]) => ({ path, replacement })),

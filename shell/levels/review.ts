@@ -32,12 +32,11 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
     strict: preferences.get('core.check_mode') === 'strict',
     ignoreMissing: preferences.isOn('core.ignore_missing_metadata'),
     refusesRunning: preferences.get('core.delete_running') === 'refuse',
-    isRegression: session.options.regression === true,
   };
 }
 
 export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<CommitWords, 'force'>): boolean =>
-  canAsk && !force && !options.regression && !options.dryRun;
+  canAsk && !force && !options.dryRun;
 
 export interface ReviewOptions extends CommitWords, Pick<CheckSettings, 'statedClusterName'> {
   /** The user has accepted whatever the change interrupts. */
@@ -143,7 +142,7 @@ export async function commitNothing(session: Session, client: CibClient): Promis
 function reviewerFor(session: Session, options: ReviewOptions, held: Verdict[]): Reviewer {
   const isApproved = options.acceptsInterruption || session.options.ifPlan !== undefined;
   const shouldAsk = isInteractive(session, options) && !isApproved;
-  const shouldLog = options.logsImpact === true && !session.options.regression && !session.options.dryRun;
+  const shouldLog = options.logsImpact === true && !session.options.dryRun;
   return {
     merged: options.showsDiff && session.isOnTerminal && !session.previews ? diffPrinter(session) : undefined,
     verified(verdict) {

@@ -17,8 +17,6 @@ export interface CheckSettings {
   readonly ignoreMissing: boolean;
   /** Deleting or renaming a running resource is an error, as in crmsh. */
   readonly refusesRunning?: boolean;
-  /** Omit the findings that crmsh's regression tests do not expect. */
-  readonly isRegression?: boolean;
   /** Omit all problems that a changed object had before, for a command that changes only one of its values. */
   readonly onlyNew?: boolean;
   /** The CIB that files will replace, if they are checked in an empty configuration. */
@@ -51,8 +49,6 @@ export const advisoryChecks = (usual: CheckSettings, named: CheckSettings['named
   named,
   onlyNew: true,
   agents: agentCatalog(usual.env, ADVISORY_TIMEOUT_MS),
-  // crmsh's regression tests expect no check of objects there.
-  frequency: usual.isRegression ? 'never' : usual.frequency,
 });
 
 /** Whether a finding blocks a commit. */

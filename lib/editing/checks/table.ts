@@ -49,11 +49,8 @@ export interface Check {
   readonly run: (scope: Scope) => readonly CheckFinding[] | Promise<readonly CheckFinding[]>;
 }
 
-/** crmsh's regression tests expect only crmsh's findings. */
-const notRegression = ({ settings }: ObjectScope): boolean => !settings.isRegression;
 /** Files do not name the release of their cluster, but its snapshot does. */
-const ranksSets = ({ settings: { isRegression, deployed } }: ObjectScope): boolean =>
-  !isRegression && (!deployed || hasKnownPrecedence(deployed));
+const ranksSets = ({ settings: { deployed } }: ObjectScope): boolean => !deployed || hasKnownPrecedence(deployed);
 const checksObjects = ({ settings }: Scope): boolean => settings.frequency !== 'never';
 
 /** These run on each changed object, and also at the prompt after each statement. */
@@ -66,11 +63,11 @@ const OBJECT_CHECKS: readonly ObjectCheck[] = [
   { run: checkGroupedRemotes },
   { run: checkPermissions, elements: ['acl_role'] },
   { run: checkReferences, when: ({ isLocal }) => !isLocal },
-  { run: checkOrderedActions, elements: ['rsc_order'], when: (scope) => !scope.isLocal && notRegression(scope) },
-  { run: checkMisreadDurations, when: notRegression },
-  { run: checkDates, when: notRegression },
+  { run: checkOrderedActions, elements: ['rsc_order'], when: ({ isLocal }) => !isLocal },
+  { run: checkMisreadDurations },
+  { run: checkDates },
   { run: checkOverriddenRules, when: ranksSets },
-  { run: checkMisplaced, when: notRegression },
+  { run: checkMisplaced },
   { run: checkAgent, elements: ['primitive', 'template'], when: readsAgents },
 ];
 
@@ -95,7 +92,7 @@ export const CHECKS: readonly Check[] = [
   {
     run: ({ edits, client, now, settings, changes }) => sideEffectFindings(edits, client, now, settings.named, changes),
     isConcerned: ({ workspace, changes, settings }) => mayHaveSideEffects(workspace, changes, settings.named),
-    when: (scope) => scope.schema !== 'refused' && (!scope.isWhole || notRegression(scope)),
+    when: ({ schema }) => schema !== 'refused',
   },
   { run: ({ workspace, now }) => heuristicsFindings(workspace.cib, now.getTime()), existing: 'omit' },
   { run: ({ workspace, client, settings, now }) => watchdogFindings(workspace, client, settings.env, now.getTime()) },
@@ -106,25 +103,24 @@ export const CHECKS: readonly Check[] = [
     isConcerned: async (scope, whole, finds) =>
       (await finds(scope)) || (needsAgents(scope) && mayShareUnique(scope.objects, whole, scope.settings.agents)),
   },
-  { run: identityFindings, when: notRegression },
-  { run: secretFindings, when: notRegression },
+  { run: identityFindings },
+  { run: secretFindings },
   { run: unsupportedSettings, when: isOnSnapshot },
-  { run: unreportedTypos, when: (scope) => checksObjects(scope) && notRegression(scope), existing: 'demote' },
+  { run: unreportedTypos, when: checksObjects, existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
   { run: ({ workspace }) => overriddenRules(workspace.cib), when: ranksSets, existing: 'omit' },
-  { run: ({ workspace }) => disabledFencing(workspace.cib), when: notRegression, existing: 'omit' },
+  { run: ({ workspace }) => disabledFencing(workspace.cib), existing: 'omit' },
   {
     run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),
-    when: notRegression,
   },
   {
     run: ({ workspace, client, now }) => stallFindings(client, workspace, now),
     // The plan of a change reports this.
-    when: (scope) => scope.isWhole === true && scope.schema === 'valid' && notRegression(scope),
+    when: ({ isWhole, schema }) => isWhole === true && schema === 'valid',
   },
   {
     run: ({ workspace, settings, now }) => adviceNotes(workspace.cib, settings.notes?.ignored ?? [], now.getTime()),
     isConcerned: () => true,
-    when: (scope) => scope.settings.notes !== undefined && scope.schema !== 'refused' && notRegression(scope),
+    when: ({ settings, schema }) => settings.notes !== undefined && schema !== 'refused',
   },
 ];

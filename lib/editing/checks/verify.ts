@@ -112,7 +112,7 @@ export async function verifyChangeInFull(
     ...(schema === 'invalid' ? violations.filter((each) => !known.match(each)).map(demoted) : []),
     ...(await runChecks({ workspace, edits, client, settings, now, objects, changes, schema })),
   ];
-  const shown = settings.isRegression || settings.keepsRepeats ? found : withoutRepeats(found);
+  const shown = settings.keepsRepeats ? found : withoutRepeats(found);
   return verdictOn(schema === 'refused' ? violations : [], shown, settings);
 }
 
@@ -171,9 +171,7 @@ function verdictOn(
   all: readonly CheckFinding[],
   settings: CheckSettings,
 ): Verdict {
-  const shown = settings.isRegression
-    ? all.filter(({ code }) => code !== 'deprecated' && code !== 'order-left-behind')
-    : all.map((each) => ({ ...each, text: withHint(each) }));
+  const shown = all.map((each) => ({ ...each, text: withHint(each) }));
   const findings = shown.filter(isProblem);
   return {
     violations: violations.filter(isProblem),

@@ -100,7 +100,7 @@ export const DIFF = command({
 const linesIn = (text: string): string[] => text.split('\n').slice(0, -1);
 
 async function copyDiff(session: Session, hasStatus: boolean): Promise<string> {
-  if (hasStatus || session.answer || session.options.regression || !session.env['CIB_shadow'])
+  if (hasStatus || session.answer || !session.env['CIB_shadow'])
     return crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
   if (session.isOnTerminal) return commitPreview(session);
   const [cluster, copy] = [await withCluster(session, queryCib), await wholeCib(session)];

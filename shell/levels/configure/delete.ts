@@ -89,7 +89,7 @@ export const DELETE = command({
         return [];
       });
       const advice = levels().length < levelCount && (await import('./level-gaps.js')).gapAdvice(levels());
-      if (advice && !session.options.regression) remark(advice);
+      if (advice) remark(advice);
     }
     return { messages, failed: !force && unknown.length > 0, reason: 'not-found', acceptsInterruption: force };
   },

@@ -87,7 +87,7 @@ async function stage(session: Session, workspace: Workspace, load: Load, text: s
   }
   await applyText(session, workspace, load, text, true);
   // A backup restores the saved state, whatever has been applied since.
-  if (!session.options.regression) warnOfOverwritten(session, file, { ...saved, applied: undefined }, workspace);
+  warnOfOverwritten(session, file, { ...saved, applied: undefined }, workspace);
 }
 
 export async function applyText(

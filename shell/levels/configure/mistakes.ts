@@ -26,7 +26,7 @@ const isMistake = ({ level, hint, isIncomplete }: CheckFinding): boolean =>
 export async function acceptStaged(session: Session, ids: ReadonlySet<string>, isStatement: boolean): Promise<boolean> {
   const { openWorkspace: workspace, options } = session;
   const isAtPrompt = session.prompter !== undefined;
-  if (!workspace || options.regression || !(isAtPrompt || (session.line > 0 && isStatement))) return true;
+  if (!workspace || !(isAtPrompt || (session.line > 0 && isStatement))) return true;
   const after = await findingsOn(session, workspace, ids);
   if (after.length === 0) return true;
   workspace.undo();

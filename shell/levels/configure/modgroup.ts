@@ -7,7 +7,6 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
-import type { Session } from '../../session.js';
 import { DEVICES, TARGET } from '../../syntax/kinds/fencing_topology.js';
 import { editLevels, editReferences, type MemberEdit, placeMember } from './members.js';
 
@@ -77,7 +76,6 @@ function addToGroup(
   editor: ConfigurationEditor,
   container: Element,
   { group, item: primitive, place }: Input,
-  session: Session,
 ): { isMove: boolean } {
   const member = editor.findResource(primitive);
   if (!member) throw new CibError('ENXIO', `${group} refers to missing object ${primitive}`, { object: group });
@@ -88,15 +86,13 @@ function addToGroup(
   }
   const { parent } = member.element;
   const isMove = parent === container;
-  // crmsh's regression tests expect its exact messages.
-  const advice = (text: string): string => (session.options.regression ? '' : `: ${text}`);
   if (isMove && !place) {
-    const hint = advice('to move it, add `after` or `before` and another member');
-    throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}${hint}`);
+    const hint = 'to move it, add `after` or `before` and another member';
+    throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}: ${hint}`);
   }
   if (!isMove && parent?.name !== 'resources') {
-    const hint = advice(releaseAdvice(member.element));
-    throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}${hint}`, { object: primitive });
+    const hint = releaseAdvice(member.element);
+    throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}: ${hint}`, { object: primitive });
   }
   const sibling = place && editor.findResource(place.member)?.element;
   if (place && sibling?.parent !== container) {
@@ -135,7 +131,7 @@ export const MODGROUP = command({
         removeFromGroup(editor, found.element, input);
         return [group, primitive];
       }
-      const { isMove } = addToGroup(editor, found.element, input, session);
+      const { isMove } = addToGroup(editor, found.element, input);
       if (isMove) return [group];
       for (const { id } of constraintsOn(editor, primitive)) {
         warnings.push(`${id}: resource ${primitive} is grouped, constraints should apply to the group`);

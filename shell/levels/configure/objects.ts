@@ -110,9 +110,7 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
   checkSupport(draft, workspace);
   const cleared = await conflictingMaintenance(draft, session, workspace);
   const enter = (editor: ConfigurationEditor): readonly string[] => {
-    const { changed, remarks } = define(editor, draft, (text) => {
-      if (!session.options.regression) session.say('warning', text);
-    });
+    const { changed, remarks } = define(editor, draft, (text) => session.say('warning', text));
     for (const text of remarks) session.say('info', text);
     const set = isOptions(draft.kind) && existingOf(editor, draft)?.element;
     const pairs = draft.element.elements('nvpair');

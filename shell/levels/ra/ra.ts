@@ -12,6 +12,7 @@ import { type Expectation, fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
+import { agentsText } from '../../transcript.js';
 import { level } from '../define.js';
 
 const AGENT: Expectation = {
@@ -86,7 +87,7 @@ const LIST = command({
   },
   output: list('agent', text()),
   render: {
-    text: (agents: readonly string[], session) => (session.options.regression ? linesText(agents) : columns(agents)),
+    text: (agents: readonly string[], session) => agentsText(session, agents, columns),
   },
 });
 
