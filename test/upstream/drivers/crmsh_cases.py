@@ -30,6 +30,22 @@ NOT_COMPARED = re.compile("|".join([
     # crmsh lists these cluster scripts only if their systemd units are installed.
     r"cryptctl|haproxy|^System management:",
 ]))
+# The warnings and advice that our crm prints in addition to crmsh's. An error never belongs here.
+ADDITIONAL = re.compile("|".join([
+    # verify gives advice on missing monitors.
+    r"INFO: \d+: [\w, -]+ ha(s|ve) no monitor, .* \[resource-unmonitored\]",
+    r"WARNING: \d+: \w+ has no monitor for the promoted role, .* \[primary-unmonitored\]",
+    # verify and commit pass on the scheduler's deprecation warnings.
+    r"WARNING: \d+: Support for rules with node attribute expressions in op or op_defaults is deprecated .*",
+    # The cluster ignores a resource's operations beside an id-ref.
+    r"WARNING: \d+: \w+: its own operations are ignored, because it refers to [\w-]+",
+    # resource meta checks the name, as configure does. The case sets one that the cluster does not know.
+    r"WARNING: \w+: unknown attribute 'm0'",
+    # The command succeeds, but another setting keeps its value from taking effect.
+    r"WARNING: (maintenance|target-role) of \w+ is overridden by \S+ in set .*",
+    # A deletion also changes what applies to a resource that the command does not name.
+    r"WARNING: (\d+: )?side effect on [\w, ]+: (target-role=\w+|colocation \w+|order \w+) no longer applies",
+]))
 # evaltest.sh pipes only standard output, so that errors could overtake it. Descriptor 3 gets its progress.
 ENGINE = 'crm() { command crm "$@" 2>&1; }; . ./evaltest.sh 3>/dev/null'
 
@@ -57,6 +73,12 @@ def actual_output(case: str) -> str:
         if (patterns := CASES / f"{stem}.excl").exists():
             output = run("grep", "-aEvf", patterns, stdin=output).stdout
     return output
+
+
+def without_additional(actual: str, expected: str) -> str:
+    """A line that crmsh also prints is still compared."""
+    known = set(expected.split("\n"))
+    return "\n".join(line for line in actual.split("\n") if line in known or not ADDITIONAL.fullmatch(line))
 
 
 def split_steps(case: str, output: str) -> dict[str, list[str]]:
@@ -119,7 +141,8 @@ def run_case(case: str, _names: list[str]) -> Results:
     if case.endswith("-xml"):
         document = re.search(r"<\?xml.*?</cib>", actual, re.S)
         return [(case, compare_cibs(expected, document[0] if document else actual))]
-    return compare_steps(split_steps(case, expected), list(split_steps(case, actual).values()))
+    steps = split_steps(case, without_additional(actual, expected))
+    return compare_steps(split_steps(case, expected), list(steps.values()))
 
 
 def tests_of(case: str) -> list[str]:
