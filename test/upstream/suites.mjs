@@ -18,6 +18,8 @@ import { at } from '../../build/bootstrap.mjs';
 const UPSTREAM = 'https://github.com/ClusterLabs';
 const CLONES = resolve(process.env.METRONOME_UPSTREAM || at('.upstream'));
 const COMMON_PACKAGES = ['git', 'iproute2', 'python3', 'pacemaker-resource-agents', 'resource-agents'];
+/** The same as in build/scheduler-cases.mjs. */
+const PACEMAKER_COMMIT = '0a519a6e6b1663bb655b3f81afffff70529c50c4';
 
 /** @type {Suite[]} */
 export const SUITES = [
@@ -28,12 +30,24 @@ export const SUITES = [
     sources: [
       {
         repository: 'pacemaker',
-        // The same as in build/scheduler-cases.mjs.
-        commit: '0a519a6e6b1663bb655b3f81afffff70529c50c4',
+        commit: PACEMAKER_COMMIT,
         paths: ['cts/cts-cli.in', 'cts/cli', 'lib/common/results.c', 'python/pacemaker/exitstatus.py'],
       },
     ],
     packages: [],
+  },
+  {
+    name: 'cts-daemons',
+    driver: 'cts_daemons.py',
+    size: 109,
+    sources: [
+      {
+        repository: 'pacemaker',
+        commit: PACEMAKER_COMMIT,
+        paths: ['cts/cts-attrd.in', 'cts/cts-exec.in', 'cts/cts-fencing.in', 'cts/support', 'python/pacemaker', 'xml'],
+      },
+    ],
+    packages: ['corosync', 'libxml2-utils', 'psmisc'],
   },
   {
     name: 'crmsh',
