@@ -7,6 +7,7 @@ import { inNamespace } from '../../dist/js/test/harness/namespace.js';
 import { median, options, printRow, until } from './common.mjs';
 import { NEEDED, OURS, withStack } from './stack.mjs';
 
+const NODES = 3;
 const RESOURCES = 20;
 const SERIES_MAX = 50;
 /** By how much a figure, summed over the nodes, may grow and count as flat. */
@@ -49,12 +50,12 @@ function reportDaemons(samples) {
   const third = Math.floor(samples.length / 3);
   const thirds = [0, 1, 2].map((index) => samples.slice(index * third, (index + 1) * third));
   const grown = [];
-  printRow('median, summed over the nodes', ['first third', 'second', 'last']);
+  printRow('median, summed over the nodes', ['first third', 'second', 'last', 'per node', 'growth, %']);
   for (const [figure, tolerance] of Object.entries(TOLERANCE))
     for (const name of new Set(samples[0].map((daemon) => daemon.name))) {
       const sum = (daemons) => daemons.reduce((all, daemon) => all + (daemon.name === name ? daemon[figure] : 0), 0);
       const [first, second, last] = thirds.map((part) => median(part.map(sum)));
-      printRow(`${name} ${figure}`, [first, second, last]);
+      printRow(`${name} ${figure}`, [first, second, last, last / NODES, 100 * (last / second - 1)]);
       if (last > second + tolerance(second)) grown.push(`${name} ${figure}`);
     }
   return grown;
@@ -78,7 +79,7 @@ async function soak(stack) {
   const samples = [];
   const end = performance.now() + 60_000 * Number(options.minutes);
   for (let round = 1; performance.now() < end; round++) {
-    const node = stack.nodes[round % 3];
+    const node = stack.nodes[round % NODES];
     stack.run(changes(round), node);
     await pause(2000);
     samples.push(stack.daemons());
@@ -111,4 +112,4 @@ async function withOwnExecutable(work) {
   }
 }
 
-if (inNamespace(NEEDED)) await withOwnExecutable((bin) => withStack(bin, 3, soak));
+if (inNamespace(NEEDED)) await withOwnExecutable((bin) => withStack(bin, NODES, soak));
