@@ -19,7 +19,7 @@ const testNamed = (name: string) => `import { appendFileSync } from 'node:fs';
 type Dropped = never;
 appendFileSync('log', '${name}' + (process.env.METRONOME_QUICK ? ' quick' : '') + '\\n');
 if (process.env.KILL === '${name}') process.kill(process.ppid, 'SIGKILL');
-else if (process.env.THROW !== '${name}') console.log('ok 1\\n1..1');
+else if (process.env.THROW !== '${name}') console.log('ok 1\\n# a figure\\n1..1');
 else {
   const { t } = await import('tap');
   t.teardown(() => appendFileSync('log', 'teardown\\n'));
@@ -51,6 +51,11 @@ t.test('--all runs each file once, the longest first, and a simulation with all 
   t.strictSame([status, ran], [0, EVERYTHING]);
   t.match(output, 'ok every command has succeeded');
   t.strictSame(npmTest('--all --failed').ran, []);
+});
+
+t.test('--verbose shows the comments of a file that passes', async (t) => {
+  t.notMatch(npmTest('cib/unit').output, 'a figure');
+  t.match(npmTest('cib/unit --verbose').output, '# a figure');
 });
 
 t.test('shards divide the files by time, and skip the check of commands', async (t) => {

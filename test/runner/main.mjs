@@ -82,7 +82,7 @@ async function runSelected() {
   const recorder = (checksCommands && isWhole) || measuresCoverage ? recordCommands() : {};
   if (measuresCoverage || suite.measures) recordLines();
   if (measuresCoverage) recordLinesOfCommands(recorder);
-  const report = new Report(tests.length);
+  const report = new Report(tests.length, options.verbose);
   // Imported late: it needs the dependencies that bootstrap() installs.
   const { runTests } = await import('./run.mjs');
   await runTests(batches, recorder, report);

@@ -19,9 +19,11 @@ export const verdictOf = ({ passed, failed, skips }) =>
 export class Report {
   #results = [];
   #total;
+  #isVerbose;
 
-  constructor(total) {
+  constructor(total, isVerbose) {
     this.#total = total;
+    this.#isVerbose = isVerbose;
   }
 
   get results() {
@@ -41,7 +43,8 @@ export class Report {
     // A skip does not refute a failure that this run was to repeat.
     if (verdict !== 'skip' || lastVerdict(result.id) !== 'FAIL') saveVerdict(result.id, verdict);
     console.log(`[${this.#results.length}/${this.#total}] ${verdict} ${name} (${duration(result)})`);
-    if (failed > 0) console.log([withSourceLines(failuresIn(output)), problem].filter(Boolean).join('\n'));
+    if (failed > 0 || this.#isVerbose)
+      console.log([withSourceLines(failuresIn(output)), problem].filter(Boolean).join('\n'));
   }
 
   /** @returns whether every test passed or was skipped */

@@ -25,6 +25,7 @@ export const OPTIONS_HELP = `  FILTER           only the files whose path contai
   --failed         only the files that failed last time, were not reached, or have never run
   --shard I/N      only part I of N parts that take about equally long
   --list           print the selected files instead of running them
+  --verbose        also print the comments of files that pass, such as their figures
   --record-times   save the files' times in test/runner/times.json`;
 
 const FLAG = /** @type {const} */ ({ type: 'boolean', default: false });
@@ -35,6 +36,7 @@ const OPTIONS = /** @type {const} */ ({
   failed: FLAG,
   shard: { type: 'string', default: '1/1' },
   list: FLAG,
+  verbose: FLAG,
   'record-times': FLAG,
   help: { ...FLAG, short: 'h' },
 });
