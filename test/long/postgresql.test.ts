@@ -8,6 +8,7 @@ import {
   PAGE,
   POSTGRESQL_PACKAGES,
   postgresqlWriter,
+  psql,
   setUpPostgresql,
   waitForReplication,
 } from '../harness/debian/postgresql.js';
@@ -21,7 +22,7 @@ const losePrimary =
   async (t, hosts) => {
     const victim = await activeHost(hosts);
     await hosts[fault](victim);
-    await hosts.until(victim, 'journalctl -b -u pacemaker', /was the PostgreSQL primary and crashed/);
+    await hosts.until(victim, 'journalctl -b -u pacemaker', /PostgreSQL was not shut down cleanly/);
     hosts.heal();
     t.equal((await hosts.attempt(victim, 'systemctl is-active corosync pacemaker')).output, 'inactive\ninactive\n');
     await assertNoLostRows(t, writer);
@@ -38,6 +39,8 @@ const STAGES: Record<string, Stage> = {
   async 'the recipe starts a primary and two standbys'(t, hosts) {
     await setUpPostgresql(hosts);
     t.equal(await activeHost(hosts), 'node1');
+    await hosts.run('node1', psql("DO 'BEGIN RAISE LOG ''after the start''; END'"));
+    await hosts.until('node1', 'journalctl -t postgres', /LOG: +after the start/);
     await writer.start();
     await assertNoLostRows(t, writer);
   },
@@ -58,7 +61,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.each((host) => hosts.boot(host));
     await assertNoLostRows(t, writer);
     t.same(hosts.fenced.splice(0), [`reboot ${former}`], 'the standbys fence the absent primary');
-    await hosts.until(former, 'journalctl -b -u pacemaker', /was the PostgreSQL primary and crashed/);
+    await hosts.until(former, 'journalctl -b -u pacemaker', /PostgreSQL was not shut down cleanly/);
     await hosts.run(former, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
     t.not(await waitForReplication(hosts), former);
     await assertNoLostRows(t, writer);
