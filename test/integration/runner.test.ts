@@ -91,7 +91,9 @@ t.test('--failed resumes a run that was killed', async (t) => {
 
 const git = (line: string) => execSync(`git -c user.name=test -c user.email=test@example.com ${line}`, { cwd });
 
-t.test('groups and changes select system tests', async (t) => {
+const skip = spawnSync('git', ['--version']).error !== undefined && 'git is not installed';
+
+t.test('groups and changes select system tests', { skip }, async (t) => {
   const listed = (line: string) =>
     npmTest(`--list ${line}`)
       .output.match(/(?<=^system\/).*/gm)
