@@ -5,7 +5,7 @@
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Location } from '../../../cib/cluster/model/constraint.js';
+import type { Location, TicketConstraint } from '../../../cib/cluster/model/constraint.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isPrimitive, outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
@@ -68,16 +68,21 @@ function hasOwnCause({ resource, node }: Action): boolean {
   if (node.unclean || node.shutdown || node.standby) return true;
   if (resource.failed || resource.removed || resource.activeNodes.length > 1) return true;
   if (resource.meta.get('target-role')?.toLowerCase() === 'stopped') return true;
-  return [...withAncestors(resource)].some(
-    ({ tickets, locations }) =>
-      tickets.some(({ ticket }) => !ticket.granted || ticket.standby) ||
-      locations.some((location) => bans(location, resource, node)),
-  );
+  const owners = [...withAncestors(resource)];
+  if (owners.some(({ tickets }) => tickets.some((constraint) => lacksTicket(constraint, resource)))) return true;
+  // A bundle's locations place its containers. The clone inside has a copy of those for a role.
+  const placed = cloneOf(resource) ? owners.filter(({ kind }) => kind !== 'bundle') : owners;
+  return placed.some(({ locations }) => locations.some((location) => bans(location, resource, node)));
 }
 
+const appliesTo = (role: Role, resource: Resource): boolean =>
+  role !== Role.promoted || resource.role === Role.promoted;
+
+const lacksTicket = ({ ticket, role }: TicketConstraint, resource: Resource): boolean =>
+  appliesTo(role, resource) && (!ticket.granted || ticket.standby);
+
 const bans = ({ role, nodes }: Location, resource: Resource, node: Node): boolean =>
-  (role !== Role.promoted || resource.role === Role.promoted) &&
-  nodes.some((each) => each.node === node && each.score <= -INFINITY_SCORE);
+  appliesTo(role, resource) && nodes.some((each) => each.node === node && each.score <= -INFINITY_SCORE);
 
 /** Adds the resources that must move together with these. */
 function withColocated(resources: readonly Resource[]): Set<Resource> {

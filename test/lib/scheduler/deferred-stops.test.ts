@@ -5,8 +5,8 @@ import { schedule } from '../../../lib/scheduler/schedule.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { cibOf, type Situation } from './placed.js';
 
-const resources = (ofWeb = '') =>
-  `<group id="g">${primitive('fs')}${primitive('db')}</group>${primitive('web', ofWeb)}${primitive('mail')}`;
+const GROUP = `<group id="g">${primitive('fs')}${primitive('db')}</group>`;
+const resources = (ofWeb = '') => `${GROUP}${primitive('web', ofWeb)}${primitive('mail')}`;
 const ORDER = '<rsc_order id="g-web" first="g" then="web"/>';
 const ban = (id: string) => `<rsc_location id="ban" rsc="${id}" node="n1" score="-INFINITY"/>`;
 
@@ -49,4 +49,34 @@ t.test('a stop with a cause of its own does not wait', async (t) => {
   t.notOk(waits('web', { constraints: ORDER + withMail + ban('mail') }), 'it follows a resource that must move');
   const afterMail = '<rsc_order id="o" first="mail" then="web"/>';
   t.notOk(waits('web', { constraints: ORDER + afterMail }, failed('mail')), "a failed resource's stop waits for it");
+});
+
+t.test('a constraint that does not apply to an instance is no cause', async (t) => {
+  const promotable = `<clone id="webs">${meta('webs', { promotable: 'true', 'clone-max': 1 })}${primitive('web')}</clone>`;
+  const ticket = '<rsc_ticket id="t" rsc="webs" rsc-role="Promoted" ticket="site" loss-policy="demote"/>';
+  const situation = (constraint: string) => ({
+    resources: GROUP + promotable,
+    constraints: ORDER.replace('then="web"', 'then="webs"') + constraint,
+  });
+  t.ok(waits('web:0', situation(ticket)), 'a replica at a site without the ticket');
+  t.ok(waits('web:0', situation(ban('webs').replace('/>', ' role="Promoted"/>'))), 'a ban of the primary');
+});
+
+t.test("a bundle's rule is no cause for the primitive inside", async (t) => {
+  const bundle = `<bundle id="b"><docker image="i"/><network control-port="3121"/>${primitive('web')}</bundle>`;
+  const rule = '<rule id="r" score="-INFINITY"><expression id="e" attribute="app" operation="not_defined"/></rule>';
+  const situation = {
+    resources: GROUP + bundle,
+    constraints: `${ORDER.replace('then="web"', 'then="b"')}<rsc_location id="l" rsc="b">${rule}</rsc_location>`,
+    nodes: ['n1', 'n2', 'b-0'],
+    attributes: { n1: { app: '1' } },
+    active: { fs: 'n2', 'b-docker-0': 'n1', 'b-0': 'n1', web: 'b-0' },
+  };
+  const asBundle = (xml: string) =>
+    xml
+      .replace('<node id="3" uname="b-0"></node>', '')
+      .replace('id="3" uname="b-0"', 'id="b-0" uname="b-0" remote_node="true"')
+      .replace(/(<lrm_resource id="b-0".*)"Dummy"/, '$1"remote" container="b-docker-0"')
+      .replace(/(<lrm_resource id="b-docker-0".*)provider=.*"Dummy"/, '$1provider="heartbeat" type="docker"');
+  t.ok(waits('web:0', situation, asBundle));
 });
