@@ -39,15 +39,16 @@ export class FenceDevices {
     if (action.action === 'monitor' && interval === 0 && known !== 'unconfirmed')
       return alreadyEnded(known ? OK : NOT_RUNNING);
     let kill = () => {};
-    let cancel = () => {};
+    const timers: Cancel[] = [];
     const ended = new Promise<Execution>((resolve) => {
       const reason = `Fence agent did not complete within ${formatInterval(timeout)}`;
-      cancel = this.startTimeout(action, () => resolve({ status: 'timeout', exit: 1, reason }));
+      timers.push(this.startTimeout(action, () => resolve({ status: 'timeout', exit: 1, reason })));
+      if (action.action === 'start') timers.push(this.whenKeptWaiting(action, () => resolve(OK)));
       kill = () => resolve(KILLED);
       void this.perform(action).catch(failureOf).then(resolve);
     });
     void ended.then(({ status, exit }) => {
-      cancel();
+      for (const cancel of timers) cancel();
       // Only the reported result counts: the agent of a cancelled monitor may succeed after the stop.
       if (status !== 'done' || exit !== 0) return;
       if (action.action === 'stop') this.started.delete(resource);
@@ -78,6 +79,23 @@ export class FenceDevices {
     };
     let cancel = this.clock.after(timeout, ping);
     return () => cancel();
+  }
+
+  /**
+   * A working fencer reports a hung agent at its timeout, so one that has not answered by now is using the device for
+   * another request. The start must end before the DC gives up, and a failure would ban a healthy device. So it
+   * succeeds if the device is registered, and leaves the check to the recurring monitor.
+   */
+  private whenKeptWaiting({ resource, timeout }: ResourceAction, registered: () => void): Cancel {
+    return this.clock.after(timeout + MAX_QUEUE_TIME_MS - CONNECT_TIMEOUT_MS, () => {
+      // Ignore errors: the start then times out.
+      void this.fencer
+        ?.then((fencer) => fencer?.devices())
+        .then(
+          (ids) => ids?.includes(resource) && registered(),
+          () => {},
+        );
+    });
   }
 
   close(): void {

@@ -23,6 +23,11 @@ const CASES: Readonly<Record<string, Case>> = {
     act: (fencers) => fencers.at(5, () => fencers.fence({ timeout: 300_000 })),
     results: '0 start: done, 205 monitor: done',
   },
+  'a start does not fail because a long fencing has taken its device': {
+    parameters: { takes_monitor: '7', takes_reboot: '200' },
+    act: (fencers) => fencers.at(1, () => fencers.fence({ timeout: 300_000 })),
+    results: '53 start: done, 221 monitor: done',
+  },
   'a slow agent still times out': {
     parameters: { takes_monitor: '9' },
     results: '8 start: timeout, 18 monitor: timeout',
