@@ -34,9 +34,16 @@ export const GROUPS = {
     paths: [
       ...HOST_COMMANDS,
       ...below('daemon', 'attributes/ cib/ controller/ executor/ fencer/ launcher/ membership/ pcsd/ scheduler/'),
-      ...below('lib', 'agents/ clients/ fencing/ ipc/ lab/ os/ store/'),
-      ...below('tools', 'corosync- fence_ pacemakerd stonith_admin/'),
-      ...['agents/', 'build/systemd/', 'docs/recovery.md', 'examples/postgresql.sh', 'shell/ssh.ts'],
+      ...below('lib', 'agents/ clients/ fencing/ health/ ipc/ lab/ os/ store/'),
+      ...below('tools', 'corosync- crm_ticket/ fence_ pacemakerd stonith_admin/'),
+      ...[
+        'agents/',
+        'build/systemd/',
+        'docs/recovery.md',
+        'examples/postgresql.sh',
+        'shell/levels/lab/',
+        'shell/ssh.ts',
+      ],
     ],
   },
   /** Debian 13, Pacemaker and the oldest release: running there, and moving from there. */
@@ -48,7 +55,7 @@ export const GROUPS = {
     paths: [
       ...below('lib', 'clients/ migration-check/ os/versions setup/'),
       ...below('shell/levels/cluster', 'downgrade migrate upgrade'),
-      ...['build/systemd/', 'daemon/launcher/', 'docs/upgrade-and-backup.md'],
+      ...['build/package/', 'build/systemd/', 'daemon/launcher/', 'docs/upgrade-and-backup.md'],
     ],
   },
   /** The executable, and every way to install it. */
@@ -58,7 +65,8 @@ export const GROUPS = {
       ...below('system', 'rpm-relations sbd-own-schemas snapshot-ci'),
     ],
     paths: [
-      ...['LICENSE', 'agents/', 'build/', 'cib/schema/', 'main.ts', 'package', 'shell/library/'],
+      ...['LICENSE', 'agents/', 'build/', 'cib/schema/', 'completions/', 'lib/scenarios/', 'main.ts', 'package'],
+      ...below('shell', 'library/ scenarios/'),
       ...below('docs', 'failover-tests.md install.md'),
       ...below('examples', 'lab. library/'),
     ],
