@@ -22,6 +22,7 @@ export async function checkGrowth(t: Test, length: 'quick' | 'year'): Promise<vo
   );
   const bytes = after.bytes - before.bytes;
   t.comment(JSON.stringify(added.filter(([, count]) => count > 0)));
+  t.comment(`The live heap has grown by ${bytes} bytes`);
   t.same(
     added.filter(([, count]) => count > MAX_OBJECTS),
     [],
