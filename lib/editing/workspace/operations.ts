@@ -27,9 +27,7 @@ export function ownOperations(
 ): Element {
   unshareOperations(editor, primitive, remark);
   const list = primitive.child('operations') ?? primitive.append(new Element('operations'));
-  for (const referrer of editor.referrersOf(list.id ?? '')) {
-    if (referrer.name === 'operations') unshareOperations(editor, referrer.parent as Element, remark);
-  }
+  unshareReferrers(editor, list, remark);
   for (const op of inheritedOperations(templateOperations(editor, primitive), list.elements('op'))) {
     if (name === undefined || op.get('name') === name) list.append(withoutIds(op));
   }
@@ -64,7 +62,7 @@ export function editOperations(
   });
 }
 
-/** Replace a reference to shared operations with copies of them. */
+/** Replace a reference to shared operations with copies of them. Every resource keeps the operations that it has. */
 export function unshareOperations(editor: ConfigurationEditor, resource: Element, remark: Remark): void {
   const own = resource.child('operations');
   const reference = (own ?? templateListOf(editor, resource))?.get('id-ref');
@@ -72,11 +70,58 @@ export function unshareOperations(editor: ConfigurationEditor, resource: Element
   const shared = [...editor.cib.walk()].find(({ name, id }) => name === 'operations' && id === reference);
   const list = own ?? resource.append(new Element('operations'));
   const copies = shared?.elements('op').map(withoutIds) ?? [];
+  const unused = list.elements('op');
   list.unset('id-ref');
-  for (const ignored of list.elements('op')) ignored.remove();
-  for (const copy of copies) list.append(copy);
-  assignIds(resource, undefined, editor.ids);
+  unshareReferrers(editor, list, remark);
+  for (const heir of usersOf(editor, resource).filter(extendsTemplate)) {
+    const kept = inheritedOperations(unused, heir.child('operations')?.elements('op') ?? []).map(withoutIds);
+    if (addInstead(editor, heir, kept, copies))
+      remark(`${heir.id} keeps its operations, and inherits none from ${resource.id}`);
+  }
+  for (const op of unused) op.remove();
+  addInstead(editor, resource, copies, templateOperations(editor, resource));
   remark(`${resource.id} now has its own copy of the shared operations ${reference}`);
+}
+
+/** The primitives of a template. */
+const usersOf = (configuration: Configuration, { name, id = '' }: Element): Element[] =>
+  name === 'template' ? configuration.referrersOf(id).filter((each) => each.get('template') === id) : [];
+
+/** Such a primitive inherits the operations that are stored in its template, but not those that the template refers to. */
+const extendsTemplate = (primitive: Element): boolean => primitive.child('operations')?.has('id-ref') === false;
+
+/** Give their own copies to the resources that get their operations through a reference to this list. */
+function unshareReferrers(editor: ConfigurationEditor, list: Element, remark: Remark): void {
+  for (const referrer of editor.referrersOf(list.id ?? '').filter(({ name }) => name === 'operations')) {
+    const resource = referrer.parent as Element;
+    const users = usersOf(editor, resource);
+    // Copies in the template would also reach the primitives that extend it.
+    const affected = users.some(extendsTemplate) ? users.filter((each) => !each.child('operations')) : [resource];
+    for (const each of affected) unshareOperations(editor, each, remark);
+  }
+}
+
+/**
+ * Add operations to a resource, and override those that it must not inherit by operations without an effect.
+ * @returns whether the resource has changed
+ */
+function addInstead(
+  editor: ConfigurationEditor,
+  resource: Element,
+  added: readonly Element[],
+  unwanted: readonly Element[],
+): boolean {
+  const list = resource.child('operations') as Element;
+  const count = list.children.length;
+  for (const op of added) list.append(op);
+  for (const op of unwanted) {
+    if (list.elements('op').some((each) => overrideKey(each) === overrideKey(op))) continue;
+    const override = list.append(new Element('op', { name: op.get('name') ?? '', interval: '0' }));
+    const role = op.get('role');
+    if (role !== undefined) override.set('role', role);
+  }
+  assignIds(resource, undefined, editor.ids);
+  return list.children.length > count;
 }
 
 /** Remove the operations in `among` that duplicate the template's, so that the primitive inherits them again. */
