@@ -1,5 +1,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Finding as ClusterFinding, LogEntry } from '../../../cib/cluster/model/finding.js';
+import { outermost } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { ownId } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Finding } from '../../../cib/schema/finding.js';
@@ -76,6 +78,16 @@ function withObjects(findings: readonly ClusterFinding[], cib: Element): CheckFi
     object: owners.get(id) ?? id,
     after: option ? [option] : [],
   }));
+}
+
+/** The scheduler knows an anonymous clone's primitive only from the history, so a constraint on it applies at times. */
+function withCloneAdvice(found: CheckFinding, instances: readonly Resource[]): CheckFinding {
+  const { code, object, word } = found;
+  if (code !== 'constraint-ignored' || object === undefined) return found;
+  const instance = instances.find(({ id, xml, unique }) => xml.id === word && id !== word && !unique);
+  if (!instance) return found;
+  const problem = `the cluster ignores this constraint whenever ${word} has no operation history`;
+  return { ...found, text: `${object}: ${problem}; name ${outermost(instance).id} instead` };
 }
 
 /** The scheduler's findings, as `crm_verify` reports them. Its errors always block a commit. */
@@ -165,7 +177,7 @@ class Verifier {
       // crm_verify checks recurring operations while scheduling actions, which needs a status.
       const primitives = cluster.resources.flatMap((resource) => [...primitivesIn(resource)]);
       new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);
-      for (const found of withObjects(cluster.findings, root)) this.fault(found);
+      for (const found of withObjects(cluster.findings, root)) this.fault(withCloneAdvice(found, primitives));
     });
   }
 

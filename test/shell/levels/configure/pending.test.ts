@@ -82,7 +82,7 @@ t.test('configuration errors are reported and not committed', async (t) => {
   const member = 'configure primitive d ocf:pacemaker:Dummy';
   const lines: readonly [before: readonly string[], line: string, error: string][] = [
     [[], 'configure property maintenance-mode=ture', unknownMode],
-    [[member, 'configure clone c d'], 'configure location l d -inf: alpha', "Ignoring constraint 'l'"],
+    [[member, 'configure clone c d'], 'configure location l d -inf: alpha', 'l: the cluster ignores this constraint'],
     [[], 'configure property stonith-enabled=true', 'Resource start-up disabled'],
     [
       [],
