@@ -2,10 +2,11 @@ import type { Discarded } from '../../../cib/merge/discarded.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Stops } from '../../clients/cib/client.js';
 import { finding } from '../checks/finding.js';
 import { type Verdict, verifyChange } from '../checks/verify.js';
-import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
+import { impactOfEdits, prefetchStatus, type StatusReader, withStatus } from '../impact/edits.js';
 import { type Impact, impactText } from '../impact/impact.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
@@ -36,7 +37,17 @@ export const NO_FINDINGS: Verdict = { violations: [], findings: [], accepted: tr
 export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
 
 export const verdictOn = async (client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verdict> =>
-  settings.checks === 'none' ? NO_FINDINGS : verifyChange(edits, client, settings.checks, settings.now());
+  settings.checks === 'none'
+    ? NO_FINDINGS
+    : verifyChange(withoutStatus(edits), client, settings.checks, settings.now());
+
+/** Some commands edit a CIB with its status. That must not change the findings; a check that needs it asks the client. */
+function withoutStatus(edits: Edits): Edits {
+  const { base, cib, renames } = edits;
+  if ([base, cib].every((root) => !root.child('status')?.children.length)) return edits;
+  const emptied = (root: Element): Element => withStatus(root, new Element('status'));
+  return { ...edits, base: emptied(base), cib: emptied(cib), renames };
+}
 
 const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
   removal ? (removal.leavesNoOrphan ? 'all' : undefined) : 'none';
