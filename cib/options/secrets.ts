@@ -46,6 +46,11 @@ const EXTENTS: Readonly<Record<string, RegExp>> = {
   "'": /[^'\n]*/y,
 };
 const WORD = /(?:\\.|[^\s,;&]|[,;&](?![\w.-]+=))*/y;
+/**
+ * A value that is a single assignment was probably one quoted word, so the spaces in it belong to the secret. A name in
+ * capitals begins a command line instead.
+ */
+const SINGLE_ASSIGNMENT = /^([a-z][\w.-]*)=([^\s=,;&"'{][^\s=,;&]*(?: +[^\s=,;&-][^\s=,;&]*)+)$/;
 /** In a message, these look like labels: `/etc/htpasswd: No such file`, and MySQL's `(using password: YES)`. */
 const FALSE_LABEL = /(?<=\/)[\w.-]+["']?: [A-Za-z/]+ (?:[a-z]+\b|\*{6})|[\w.-]+: (?:YES|NO)(?=[)\s]|$)/y;
 
@@ -77,6 +82,8 @@ function labelledParts(
 /** The secrets in a URL, connection string, option list or command line, in order. */
 export function secretParts(name: string, value: string, isMessage = false): SecretPart[] {
   if (!MAY_HAVE_PARTS.test(value)) return [];
+  const [, label = '', rest] = (!isMessage && SINGLE_ASSIGNMENT.exec(value)) || [];
+  if (rest !== undefined && SECRET_NAMES.test(label)) return [{ label, start: label.length + 1, text: rest }];
   const credentials = [...value.matchAll(CREDENTIALS)].map((match) => {
     const [label = '', text = ''] = match.slice(1).filter(Boolean);
     return { label, start: match.index + label.length, text };
@@ -136,7 +143,11 @@ export function maskedValue(name: string, value: string, secret: RegExp | undefi
 /** The secrets that `maskedValue` would replace, so that they can be found in other text. */
 export function secretsOf(name: string, value: string, secret: RegExp): SecretPart[] {
   const parts = isWholeSecret(name, secret) ? [{ label: name, start: 0, text: value }] : secretParts(name, value);
-  return parts.filter(({ text }) => text !== '' && text !== HIDDEN);
+  // If a command follows the assignment after all, other text has only the first word.
+  const firstWords =
+    !isWholeSecret(name, secret) && SINGLE_ASSIGNMENT.test(value) ? secretParts(name, value, true) : [];
+  const shorter = firstWords.filter(({ text }) => parts.every((part) => part.text !== text));
+  return [...parts, ...shorter].filter(({ text }) => text !== '' && text !== HIDDEN);
 }
 
 const nameOf = (element: Element, attribute: string): string => (attribute === 'value' && element.get('name')) || '';

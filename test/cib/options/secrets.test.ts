@@ -1,5 +1,5 @@
 import t from 'tap';
-import { HIDDEN, maskedValue, SECRET_NAMES } from '../../../cib/options/secrets.js';
+import { HIDDEN, maskedValue, SECRET_NAMES, secretsOf } from '../../../cib/options/secrets.js';
 
 t.test('secret names', async (t) => {
   const secret =
@@ -23,6 +23,10 @@ const VALUES = [
   'Password=«a b»;Server=db',
   'Driver={x};PWD={«a;b}}c»};Port=1',
   'password=«{SHA}x»',
+  'password=«a b c»',
+  'password=«a» user=b',
+  'password=«a» -v',
+  'PGPASSWORD=«a» psql',
   'host=db password = «x» port=1',
   'https://chat.example:8443/in?token=«x»&room=a@b',
   '{"user":"a","password":"«x\\"y»"}',
@@ -46,4 +50,11 @@ t.test('only the secret part of a longer value is masked', async (t) => {
     for (const value of [marked.replace(/[«»]/g, ''), expected])
       t.equal(maskedValue('trap_options', value, SECRET_NAMES), expected);
   }
+});
+
+t.test('both readings of a single assignment are secrets', async (t) => {
+  t.strictSame(
+    secretsOf('command', 'password=MadeUp1 client', SECRET_NAMES).map(({ text }) => text),
+    ['MadeUp1 client', 'MadeUp1'],
+  );
 });
