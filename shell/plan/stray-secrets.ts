@@ -1,15 +1,24 @@
 import { HIDDEN } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
 
-/** crm syntax reads `password= X` and `password X` as an empty password, and a parameter named X. */
+/**
+ * crm syntax reads `password= X` and `password X` as an empty password, and a parameter named X. If a word is missing
+ * before them, `password` becomes the agent or the operation instead.
+ */
 function strayPairs(parent: Element, secret: RegExp): Element[] {
   const children = parent.elements();
   const empty = children.filter((each) => each.name === 'nvpair' && each.has('name') && !each.get('value'));
   const label = empty.find((pair) => secret.test(pair.get('name') ?? ''));
-  if (label) return empty.filter((pair) => pair !== label && !pair.has('value'));
+  if (label || (empty.length > 0 && isLabelledByOwner(parent, secret)))
+    return empty.filter((pair) => pair !== label && !pair.has('value'));
   return children.flatMap((child) =>
     child.name === 'status' || child.name === 'nvpair' ? [] : strayPairs(child, secret),
   );
+}
+
+function isLabelledByOwner({ parent: owner }: Element, secret: RegExp): boolean {
+  const label = owner?.get(owner.name === 'op' ? 'name' : 'type');
+  return label !== undefined && secret.test(label);
 }
 
 /** A CIB for display only, in which the passwords that became names are masked. */
