@@ -5,6 +5,7 @@ import { documentClient } from '../../../lib/clients/cib/document.js';
 import { PreviewClient } from '../../../lib/clients/cib/preview.js';
 import { restrictionWarning } from '../../../lib/clients/cib/restricted.js';
 import { configuredSecrets } from '../../../lib/command/crm-conf.js';
+import { argumentMask } from '../../../lib/command/input-secrets.js';
 import { impactText } from '../../../lib/editing/impact.js';
 import { maskedPatch } from '../../../lib/editing/objects.js';
 import { Transaction } from '../../../lib/editing/transaction.js';
@@ -30,8 +31,7 @@ export async function dryRun(command: PcsCommand, words: readonly string[], cont
   for (const text of warnings.concat(partial ?? [])) context.reports.warning(text);
   if (refusal) context.reports.error(`The change would be refused: ${refusal.message}`);
   else if (lines.length === 0) return answer ?? { text: () => ['Nothing would be changed.'] };
-  return {
-    text: () => (impact ? ['Planned changes:', ...lines.map((line) => `  ${line}`), impactText(impact).trimEnd()] : []),
-    exit: refusal ? 1 : 0,
-  };
+  const plan = impact ? ['Planned changes:', ...lines.map((line) => `  ${line}`), impactText(impact).trimEnd()] : [];
+  // A mistyped command can store a password where no name marks it as one.
+  return { text: () => plan.map(argumentMask(context.world.argv)), exit: refusal ? 1 : 0 };
 }
