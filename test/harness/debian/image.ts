@@ -60,11 +60,12 @@ function layer(script: string, args: readonly string[]): string {
 }
 
 /**
- * A Debian root file system that never had Pacemaker, of the release in `DEBIAN_RELEASE`. The first call needs the package mirror.
+ * A Debian root file system that never had Pacemaker, by default of the release in `DEBIAN_RELEASE`. The first call
+ * needs the package mirror.
  * @returns the layers, as `lowerdir` of an overlay mount takes them
  */
-export function debianImage(packages: readonly string[] = []): string {
-  const base = layer(BOOTSTRAP, [process.env['DEBIAN_RELEASE'] ?? '', ...BASE_PACKAGES]);
+export function debianImage(packages: readonly string[] = [], release = process.env['DEBIAN_RELEASE'] ?? ''): string {
+  const base = layer(BOOTSTRAP, [release, ...BASE_PACKAGES]);
   return packages.length === 0 ? base : `${layer(ADD_LAYER, [base, ...[...packages].sort()])}:${base}`;
 }
 
@@ -72,7 +73,7 @@ export function debianImage(packages: readonly string[] = []): string {
 export const debianRepository = (packages: readonly string[]): string => layer(DOWNLOAD, [debianImage(), ...packages]);
 
 /** Mounts an image read-only in the test's namespace. @param packages at least one */
-export function mountImage(packages: readonly string[], directory: string): void {
+export function mountImage(packages: readonly string[], directory: string, release?: string): void {
   mkdirSync(directory, { recursive: true });
-  execFileSync('mount', ['-t', 'overlay', '-o', `lowerdir=${debianImage(packages)}`, 'overlay', directory]);
+  execFileSync('mount', ['-t', 'overlay', '-o', `lowerdir=${debianImage(packages, release)}`, 'overlay', directory]);
 }

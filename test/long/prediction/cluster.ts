@@ -1,6 +1,9 @@
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { readText } from '../../../lib/os/fs/text.js';
 import { buildPackages } from '../../harness/debian/cluster.js';
 import { Container } from '../../harness/debian/container.js';
 import { DebianHosts } from '../../harness/debian/hosts.js';
@@ -8,6 +11,7 @@ import { debianImage } from '../../harness/debian/image.js';
 import { corosyncConf, PACKAGES } from '../../harness/debian/pacemaker.js';
 import { repository } from '../../harness/repository.js';
 import { type Layout, REMOTE } from './layouts.js';
+import type { SchedulerInput } from './schedulers.js';
 
 export const REMOTE_PACKAGES = ['pacemaker-remote', 'pacemaker-cli-utils'];
 
@@ -36,6 +40,7 @@ export interface Running {
 
 export class WitnessCluster {
   private configured: readonly string[] = [];
+  private isolated: string | undefined;
 
   private constructor(readonly hosts: DebianHosts) {}
 
@@ -75,11 +80,18 @@ export class WitnessCluster {
     return this.configured.filter(this.hosts.isOn);
   }
 
+  /** The members of each partition. */
+  get sides(): string[][] {
+    const sides = [true, false].map((is) => this.members.filter((node) => (node === this.isolated) === is));
+    return sides.filter((side) => side.length > 0);
+  }
+
   /** Reboots the hosts into a new cluster. */
   async start({ votes, twoNode, hasRemote, statements }: Layout): Promise<void> {
     const { hosts } = this;
     await hosts.each(hosts.crash);
     hosts.heal();
+    this.isolated = undefined;
     for (const name of fs.readdirSync(RECORDS)) fs.rmSync(join(RECORDS, name), { recursive: true });
     for (const name of ['faults', 'monitored', ...hosts.names.map((host) => `up/${host}`)])
       fs.mkdirSync(join(RECORDS, name), { recursive: true });
@@ -118,6 +130,30 @@ export class WitnessCluster {
     );
   }
 
+  async cibOn(node: string): Promise<Element> {
+    return parseXml(await this.hosts.run(node, 'cibadmin -Q'));
+  }
+
+  /** The inputs that any DC has saved since that time, oldest first. */
+  async schedulerInputs(since: number): Promise<SchedulerInput[]> {
+    const files = this.configured.flatMap((node) => {
+      const directory = `/run/disks/${node}/upper/var/lib/pacemaker/pengine`;
+      const names = fs.readdirSync(directory).filter((name) => name.endsWith('.bz2'));
+      return names.map((name) => {
+        const path = join(directory, name);
+        return { name: `${node}:${name}`, path, written: fs.statSync(path).mtimeMs };
+      });
+    });
+    const recent = files.filter(({ written }) => written >= since).sort((a, b) => a.written - b.written);
+    return Promise.all(recent.map(async ({ name, path }) => ({ name, cib: parseXml(await readText(path)) })));
+  }
+
+  /** Makes the node's DC run the scheduler, as `cluster-recheck-interval` would. */
+  async recheck(node: string): Promise<void> {
+    await this.hosts.run(node, `crm_attribute -n last-lrm-refresh -v ${Date.now()}`);
+    await this.waitForIdle();
+  }
+
   async failNode(node: string): Promise<void> {
     await this.hosts.crash(node);
     if (node === REMOTE)
@@ -129,7 +165,8 @@ export class WitnessCluster {
 
   async isolate(node: string): Promise<void> {
     this.hosts.cut(node);
-    await this.waitForIdle(node);
+    this.isolated = node;
+    await this.waitForIdle();
   }
 
   /** The services of which two instances have run, or were promoted, at once. Clones' instances do not count. */
@@ -165,11 +202,10 @@ export class WitnessCluster {
   }
 
   /** The states come from the logs: every controller has joined, and the DC has been idle for a while. */
-  private async waitForIdle(isolated?: string): Promise<void> {
+  private async waitForIdle(): Promise<void> {
     let [last, since] = ['', Date.now()];
     await this.until('the cluster is idle', async () => {
-      const sides = [true, false].map((is) => this.members.filter((node) => (node === isolated) === is));
-      const states = await Promise.all(sides.filter((side) => side.length > 0).map((side) => this.stateOf(side)));
+      const states = await Promise.all(this.sides.map((side) => this.stateOf(side)));
       const state = JSON.stringify(states);
       if (state !== last) [last, since] = [state, Date.now()];
       return states.every(({ isIdle }) => isIdle && Date.now() - since >= QUIET_MS);
