@@ -15,6 +15,8 @@ const RETRY_INTERVAL_MS = 200;
 const CONNECT_TIMEOUT_MS = 5000;
 /** How long a one-time action may wait for its turn. The DC gives up after `cluster-delay`, by default 60 s. */
 const MAX_QUEUE_TIME_MS = 50_000;
+/** The fencer reports a hung agent this long after its timeout at the latest. */
+const AGENT_EXIT_TIMEOUT_MS = 10_000;
 
 /**
  * Fence devices as resources. A start registers the device with the fencer and monitors it once. The fencer can use any
@@ -39,16 +41,15 @@ export class FenceDevices {
     if (action.action === 'monitor' && interval === 0 && known !== 'unconfirmed')
       return alreadyEnded(known ? OK : NOT_RUNNING);
     let kill = () => {};
-    const timers: Cancel[] = [];
+    let cancel = () => {};
     const ended = new Promise<Execution>((resolve) => {
       const reason = `Fence agent did not complete within ${formatInterval(timeout)}`;
-      timers.push(this.startTimeout(action, () => resolve({ status: 'timeout', exit: 1, reason })));
-      if (action.action === 'start') timers.push(this.whenKeptWaiting(action, () => resolve(OK)));
+      cancel = this.startTimeout(action, () => resolve({ status: 'timeout', exit: 1, reason }));
       kill = () => resolve(KILLED);
       void this.perform(action).catch(failureOf).then(resolve);
     });
     void ended.then(({ status, exit }) => {
-      for (const cancel of timers) cancel();
+      cancel();
       // Only the reported result counts: the agent of a cancelled monitor may succeed after the stop.
       if (status !== 'done' || exit !== 0) return;
       if (action.action === 'stop') this.started.delete(resource);
@@ -81,30 +82,14 @@ export class FenceDevices {
     return () => cancel();
   }
 
-  /**
-   * A working fencer reports a hung agent at its timeout, so one that has not answered by now is using the device for
-   * another request. The start must end before the DC gives up, and a failure would ban a healthy device. So it
-   * succeeds if the device is registered, and leaves the check to the recurring monitor.
-   */
-  private whenKeptWaiting({ resource, timeout }: ResourceAction, registered: () => void): Cancel {
-    return this.clock.after(timeout + MAX_QUEUE_TIME_MS - CONNECT_TIMEOUT_MS, () => {
-      // Ignore errors: the start then times out.
-      void this.fencer
-        ?.then((fencer) => fencer?.devices())
-        .then(
-          (ids) => ids?.includes(resource) && registered(),
-          () => {},
-        );
-    });
-  }
-
   close(): void {
     void this.fencer?.then((fencer) => fencer?.close());
   }
 
   private async perform({ resource: id, agent, action, parameters, timeout }: ResourceAction): Promise<Execution> {
     if (action === 'stop') return this.stop(id);
-    const lastAttemptAt = this.clock.monotonic() + timeout + MAX_QUEUE_TIME_MS - 2 * CONNECT_TIMEOUT_MS;
+    const lastAnswerAt = this.clock.monotonic() + timeout + MAX_QUEUE_TIME_MS - CONNECT_TIMEOUT_MS;
+    const lastAttemptAt = lastAnswerAt - CONNECT_TIMEOUT_MS;
     let fencer = await this.connection();
     // A respawned fencer listens only once it has joined its peers, which a stall of the cluster layer delays.
     while (!fencer && action === 'start' && this.clock.monotonic() < lastAttemptAt) fencer = await this.connection();
@@ -112,8 +97,9 @@ export class FenceDevices {
     try {
       switch (action) {
         case 'start':
+          await fencer.register(deviceOf(id, agent.type, parameters));
+          return await this.firstMonitor(fencer, id, timeout, lastAnswerAt);
         case 'monitor':
-          if (action === 'start') await fencer.register(deviceOf(id, agent.type, parameters));
           return toExecution(await fencer.run(id, 'monitor', timeout), action);
         default:
           return { status: 'error', exit: 3, reason: `Action '${action}' is not supported for fencing devices` };
@@ -122,6 +108,20 @@ export class FenceDevices {
       if (!(error instanceof CibError)) throw error;
       return { status: 'error', exit: 1, reason: error.message };
     }
+  }
+
+  /**
+   * A start must end before the DC gives up, and a failure would ban the device from this node. So it succeeds unchecked
+   * if a working fencer has not answered by then, although the agent's timeout has passed: the device was busy.
+   */
+  private firstMonitor(fencer: Fencer, id: string, timeout: number, lastAnswerAt: number): Promise<Execution> {
+    const checked = fencer.run(id, 'monitor', timeout).then((result) => toExecution(result, 'start'));
+    const left = lastAnswerAt - this.clock.monotonic();
+    if (left < timeout + AGENT_EXIT_TIMEOUT_MS) return checked;
+    return new Promise((resolve, reject) => {
+      const cancel = this.clock.after(left, () => void fencer.devices().then(() => resolve(OK), reject));
+      void checked.then(resolve, reject).finally(cancel);
+    });
   }
 
   /**

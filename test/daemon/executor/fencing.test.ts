@@ -32,6 +32,11 @@ const CASES: Readonly<Record<string, Case>> = {
     parameters: { takes_monitor: '9' },
     results: '8 start: timeout, 18 monitor: timeout',
   },
+  'so does one that the fencer started late': {
+    parameters: { takes_monitor: '100' },
+    listensAfterMs: 47_000,
+    results: '10 monitor: error, 55 start: timeout',
+  },
   'a hung fencer fails the monitor': {
     act: (fencers, process) => fencers.at(5, () => process.freeze()),
     results: '0 start: done, 26 monitor: timeout',
