@@ -78,8 +78,8 @@ function hasOwnCause({ resource, node }: Action): boolean {
 const appliesTo = (role: Role, resource: Resource): boolean =>
   role !== Role.promoted || resource.role === Role.promoted;
 
-const lacksTicket = ({ ticket, role }: TicketConstraint, resource: Resource): boolean =>
-  appliesTo(role, resource) && (!ticket.granted || ticket.standby);
+const lacksTicket = ({ ticket, role, lossPolicy }: TicketConstraint, resource: Resource): boolean =>
+  (lossPolicy === 'stop' || appliesTo(role, resource)) && (!ticket.granted || ticket.standby);
 
 const bans = ({ role, nodes }: Location, resource: Resource, node: Node): boolean =>
   appliesTo(role, resource) && nodes.some((each) => each.node === node && each.score <= -INFINITY_SCORE);

@@ -59,6 +59,7 @@ t.test('a constraint that does not apply to an instance is no cause', async (t) 
     constraints: ORDER.replace('then="web"', 'then="webs"') + constraint,
   });
   t.ok(waits('web:0', situation(ticket)), 'a replica at a site without the ticket');
+  t.notOk(waits('web:0', situation(ticket.replace('demote', 'stop'))), 'this policy stops replicas too');
   t.ok(waits('web:0', situation(ban('webs').replace('/>', ' role="Promoted"/>'))), 'a ban of the primary');
 });
 
