@@ -14,7 +14,7 @@ const PROGRAMS = {
   pg_controldata: 'state=$(cat "$1/state") && echo "Database cluster state:               $state"',
   pg_ctl: `case $3 in
     status) test -e "$2/running" ;;
-    start) test ! -e "$2/full" && touch "$2/running" ;;
+    start) test ! -e "$2/full" && touch "$2/running" && test ! -e "$2/slow" ;;
     stop) rm "$2/running" && echo 'shut down in recovery' > "$2/state" ;;
   esac`,
 };
@@ -48,6 +48,7 @@ t.test('only a node whose database is known to be safe may join', async (t) => {
     'unrecognized status code',
   ])
     t.notOk(admits(t, state), state);
+  t.ok(admits(t, 'in archive recovery', 'slow'), 'a standby whose recovery outlasts the wait of pg_ctl');
   t.notOk(admits(t, 'in archive recovery', 'full'), 'a standby that cannot recover');
   t.notOk(admits(t, undefined, 'backup_label'), 'an unfinished copy');
   t.notOk(admits(t, undefined), 'no database');
