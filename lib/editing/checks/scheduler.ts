@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Finding as ClusterFinding, LogEntry } from '../../../cib/cluster/model/finding.js';
-import { outermost } from '../../../cib/cluster/model/relations.js';
+import { outermost, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { ownId } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -80,7 +80,7 @@ function withObjects(findings: readonly ClusterFinding[], cib: Element): CheckFi
   }));
 }
 
-/** The scheduler knows an anonymous clone's primitive only from the history, so a constraint on it applies at times. */
+/** The scheduler knows an anonymous clone's primitive or group only from the history, so a constraint on it applies at times. */
 function withCloneAdvice(found: CheckFinding, instances: readonly Resource[]): CheckFinding {
   const { code, object, word } = found;
   if (code !== 'constraint-ignored' || object === undefined) return found;
@@ -177,7 +177,8 @@ class Verifier {
       // crm_verify checks recurring operations while scheduling actions, which needs a status.
       const primitives = cluster.resources.flatMap((resource) => [...primitivesIn(resource)]);
       new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);
-      for (const found of withObjects(cluster.findings, root)) this.fault(withCloneAdvice(found, primitives));
+      const resources = cluster.resources.flatMap((resource) => [...within(resource)]);
+      for (const found of withObjects(cluster.findings, root)) this.fault(withCloneAdvice(found, resources));
     });
   }
 

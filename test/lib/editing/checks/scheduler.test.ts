@@ -37,20 +37,23 @@ t.test('deprecations are marked, and no other finding is', async (t) => {
 });
 
 t.test("a constraint on a clone's primitive", async (t) => {
-  const textsFor = async (isUnique: boolean): Promise<string[]> => {
+  const textsFor = async (isUnique: boolean, wrap = (xml: string) => xml, named = 'p'): Promise<string[]> => {
     const cib = parseXml(`<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
       <crm_config/><nodes/>
       <resources><clone id="c">
         <meta_attributes id="m"><nvpair id="u" name="globally-unique" value="${isUnique}"/></meta_attributes>
-        <primitive id="p" class="ocf" provider="x" type="y"/>
+        ${wrap('<primitive id="p" class="ocf" provider="x" type="y"/>')}
       </clone></resources>
-      <constraints><rsc_location id="l" rsc="p" node="n1" score="1"/></constraints>
+      <constraints><rsc_location id="l" rsc="${named}" node="n1" score="1"/></constraints>
     </configuration><status/></cib>`);
     const findings = await clusterFindings(cib, 0);
     return findings.filter(({ code }) => code === 'constraint-ignored').map(({ level, text }) => `${level} ${text}`);
   };
   t.strictSame(await textsFor(false), [
     'error l: the cluster ignores this constraint whenever p has no operation history; name c instead',
+  ]);
+  t.strictSame(await textsFor(false, (xml) => `<group id="g">${xml}</group>`, 'g'), [
+    'error l: the cluster ignores this constraint whenever g has no operation history; name c instead',
   ]);
   t.match((await textsFor(true)).at(-1), /^error Ignoring constraint 'l'/, 'never applies to a unique clone');
 });
