@@ -67,3 +67,10 @@ export function millisecondsOf(text: string): number | undefined {
   if (!parsedDurations.has(text)) parsedDurations.set(text, tryInterval(text));
   return parsedDurations.get(text);
 }
+
+/** An operation without settings or a recurrence. All that it does is to hide those of the resource's template. */
+export const onlyHides = (operation: Element, resource: Element): boolean =>
+  resource.has('template') &&
+  operation.get('interval') === '0' &&
+  operation.elements().length === 0 &&
+  operation.attributeNames().every((name) => ['id', 'name', 'interval', 'role'].includes(name));

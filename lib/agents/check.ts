@@ -1,5 +1,5 @@
 import type { OptionList } from '../../cib/options/option.js';
-import { millisecondsOf, type ResourceView } from '../../cib/view/view.js';
+import { millisecondsOf, onlyHides, type ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised } from './metadata.js';
 
@@ -138,7 +138,7 @@ function checkTimeout(
   return [onOption(name, 'timeout', own, `${what} ${given} for ${name} is smaller than the advised ${advice}`)];
 }
 
-function checkInterval({ metadata, intervals }: Context, name: string, op: Element): AgentFinding[] {
+function checkInterval({ metadata, resource, intervals }: Context, name: string, op: Element): AgentFinding[] {
   const given = op.get('interval');
   const intervalMs = millisecondsOf(given ?? '0');
   if (name !== 'monitor') {
@@ -148,7 +148,7 @@ function checkInterval({ metadata, intervals }: Context, name: string, op: Eleme
   const advice = advised(metadata, name, 'interval', selectorOf(op));
   const suffix = advice === undefined ? '' : `, advised is ${advice}`;
   const fault = (problem: string) => onOption(name, 'interval', given, `interval in monitor ${problem}${suffix}`);
-  if (intervalMs === undefined) return [];
+  if (intervalMs === undefined || onlyHides(op, resource.element)) return [];
   if (intervalMs === 0) return [fault('should be larger than 0')];
   if (intervals.has(intervalMs))
     return [{ ...fault('must be unique'), hint: 'use a different one for each monitor, even if their roles differ' }];

@@ -1,4 +1,4 @@
-import { overrideKey, resourceView, settingsOf } from '../../../cib/view/view.js';
+import { onlyHides, overrideKey, resourceView, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { dropTemplateCopies, ownOperations, unshareOperations } from '../../../lib/editing/edits.js';
 import { assignIds, sameInterval } from '../../../lib/editing/objects.js';
@@ -135,6 +135,8 @@ export function putOperation(
   const list = resource.child('operations') ?? resource.append(new Element('operations'));
   const created = operationElement(editor, resource.id ?? '', operation);
   assignSetIds(created);
+  for (const op of list.elements('op'))
+    if (onlyHides(op, resource) && overrideKey(op) === overrideKey(created)) op.remove();
   const seconds = (op: Element): string => String(secondsIn(op.get('interval') ?? '') ?? op.get('interval'));
   const sameAction = list.elements('op').filter((op) => op.get('name') === created.get('name'));
   /** A template's operation for the same role is overridden instead. */

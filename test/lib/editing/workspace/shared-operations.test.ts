@@ -1,8 +1,15 @@
 /** A resource that gets its own copy of shared operations has the same operations as before, and so has every other. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import t from 'tap';
-import { resourceView } from '../../../../cib/view/view.js';
+import { resourcesIn, resourceView } from '../../../../cib/view/view.js';
 import type { Element } from '../../../../cib/xml/element.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { checkOperations } from '../../../../lib/agents/check.js';
+import { parseMetadata } from '../../../../lib/agents/parse-metadata.js';
 import { cibWith } from '../../../harness/cib.js';
+import { pcs } from '../../../harness/pcs.js';
 import { bench } from '../../../shell/harness.js';
 
 const OWNER = 'primitive a ocf:x:a operations $id=ops op monitor interval=10s timeout=30s';
@@ -67,3 +74,19 @@ for (const [name, { given, command, expected }] of Object.entries(CASES))
     for (const [id, operations] of Object.entries(expected))
       t.strictSame(operationsOf(workspace.findResource(id)?.element as Element), operations, id);
   });
+
+t.test('an operation that only hides those of a template gives way, and is no mistake', async (t) => {
+  const file = join(t.testdir(), 'cib.xml');
+  const hiding = '<op id="m" name="monitor" interval="0"/><op id="s" name="stop" interval="0"/>';
+  const resources = `<template id="t" class="lsb" type="t"/>
+    <primitive id="b" template="t"><operations>${hiding}</operations></primitive>`;
+  const [view] = resourcesIn(parseXml(cibWith({ resources }))).filter(({ id }) => id === 'b');
+  const metadata = parseMetadata(
+    '<resource-agent name="t"><actions><action name="monitor"/></actions></resource-agent>',
+  );
+  t.same(view && checkOperations(view, metadata, false), []);
+  writeFileSync(file, cibWith({ resources }));
+  for (const words of ['stop timeout=50s', 'monitor interval=20s'])
+    t.match(await pcs(`-f ${file} resource op add b ${words}`), { status: 0 }, words);
+  t.equal(readFileSync(file, 'utf8').match(/<op /g)?.length, 2);
+});
