@@ -8,7 +8,14 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Location, TicketConstraint } from '../../../cib/cluster/model/constraint.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, isPrimitive, outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
+import {
+  bundleOf,
+  cloneOf,
+  isPrimitive,
+  outermost,
+  withAncestors,
+  within,
+} from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
@@ -71,7 +78,7 @@ function hasOwnCause({ resource, node }: Action): boolean {
   const owners = [...withAncestors(resource)];
   if (owners.some(({ tickets }) => tickets.some((constraint) => lacksTicket(constraint, resource)))) return true;
   // A bundle's locations place its containers. The clone inside has a copy of those for a role.
-  const placed = cloneOf(resource) ? owners.filter(({ kind }) => kind !== 'bundle') : owners;
+  const placed = cloneOf(resource) ? owners.filter((each) => each !== bundleOf(resource)) : owners;
   return placed.some(({ locations }) => locations.some((location) => bans(location, resource, node)));
 }
 

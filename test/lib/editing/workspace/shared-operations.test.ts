@@ -82,11 +82,11 @@ t.test('an operation that only hides those of a template gives way, and is no mi
     <primitive id="b" template="t"><operations>${hiding}</operations></primitive>`;
   const [view] = resourcesIn(parseXml(cibWith({ resources }))).filter(({ id }) => id === 'b');
   const metadata = parseMetadata(
-    '<resource-agent name="t"><actions><action name="monitor"/></actions></resource-agent>',
+    '<resource-agent name="t"><actions><action name="monitor"/><action name="stop"/></actions></resource-agent>',
   );
   t.same(view && checkOperations(view, metadata, false), []);
   writeFileSync(file, cibWith({ resources }));
   for (const words of ['stop timeout=50s', 'monitor interval=20s'])
-    t.match(await pcs(`-f ${file} resource op add b ${words}`), { status: 0 }, words);
+    t.match(await pcs(`-f ${file} resource op add b ${words}`), { code: 0 }, words);
   t.equal(readFileSync(file, 'utf8').match(/<op /g)?.length, 2);
 });
