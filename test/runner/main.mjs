@@ -3,6 +3,7 @@ import { bootstrap } from '../../build/bootstrap.mjs';
 import { buildExecutables, buildExecutablesQuickly, generate } from '../../build/compile.mjs';
 import { buildJs } from '../../build/typescript.mjs';
 import { COMMANDS_CHECK, checkCommands, commandCoverage, recordCommands } from './commands.mjs';
+import { GROUPS } from './groups.mjs';
 import { startsProcesses } from './imports.mjs';
 import { lineCoverage, recordLines, recordLinesOfCommands } from './lines.mjs';
 import { Report, verdictOf } from './report.mjs';
@@ -49,6 +50,8 @@ bootstrap();
 buildJs();
 const matching = findTests(suites, filters, tier);
 if (matching.length === 0) {
+  if (Object.hasOwn(GROUPS, filters[0] ?? '') && suite === SUITES.system)
+    fail(`No test file of this suite matches '${filters[0]}'; try: ${suite.command} -- --group ${filters[0]}`);
   const other = Object.values(SUITES).find((each) => findTests([each], filters).length > 0);
   const hint = other ? `; try: ${other.command} -- ${filters.join(' ')}` : '';
   fail(`No test file of this suite matches '${filters.join(' ')}'${hint}`);
@@ -58,13 +61,13 @@ const batches = shardOf(scheduleBatches(matching), shard)
   .filter((batch) => batch.length > 0);
 const tests = batches.flat();
 
+if (tier) console.error(`Groups of system tests: ${tier.groups.join(', ')}`);
 if (options.list) console.log(tests.map(({ name }) => name).join('\n'));
 else process.exit((await runSelected()) ? 0 : 1);
 
 async function runSelected() {
   const measuresCoverage = suite === SUITES.coverage;
   const lints = suite === SUITES.default && filters.length === 0 && shard.part === 1 && isDue(LINT);
-  if (tier) console.log(`Groups of system tests: ${tier.groups.join(', ')}`);
   if (options.failed) console.log(`Files that failed or did not run last time: ${tests.length}`);
   for (const { id } of tests) forgetVerdict(id);
   if (checksCommands && !repeatsCheck) forgetVerdict(COMMANDS_CHECK);
