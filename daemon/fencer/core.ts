@@ -300,8 +300,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const [id, operation] of [...this.owned]) {
       operation.postpone(stall);
       // An agent that had to queue for its device still has its own timeout.
-      const overdue = now - (operation.deadline ?? Infinity);
-      if (overdue >= 0 && this.peers.isSwitching(id)) operation.postpone(overdue + HEARTBEAT_INTERVAL_MS);
+      if (this.peers.isSwitching(id)) operation.awaitAgent(now, HEARTBEAT_INTERVAL_MS);
       operation.tick(now);
     }
   }

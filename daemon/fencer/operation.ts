@@ -411,8 +411,18 @@ export class OwnedOperation {
   /** Extends the deadlines by the duration of a cluster layer stall, in ms. The watchdog wait is not affected. */
   postpone(stall: number): void {
     if (this.queryDeadline !== undefined) this.queryDeadline += stall;
-    if (this.totalDeadline !== undefined) this.totalDeadline += stall;
-    if (this.peerDeadline !== undefined) this.peerDeadline += stall;
+    this.postponeResult(stall);
+  }
+
+  /** If the result is overdue, allows this many more ms. The query's deadline does not concern a running agent. */
+  awaitAgent(now: number, duration: number): void {
+    const overdue = now - (earliest(this.totalDeadline, this.peerDeadline) ?? Infinity);
+    if (overdue >= 0) this.postponeResult(overdue + duration);
+  }
+
+  private postponeResult(duration: number): void {
+    if (this.totalDeadline !== undefined) this.totalDeadline += duration;
+    if (this.peerDeadline !== undefined) this.peerDeadline += duration;
   }
 
   tick(now: number): void {

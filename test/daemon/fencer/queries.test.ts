@@ -1,5 +1,6 @@
 import t from 'tap';
 import { LocalDevices } from '../../../daemon/fencer/local.js';
+import { Fencers } from './fencers.js';
 
 t.test('a query that is mapped to fencing fails without running the agent', async (t) => {
   for (const action of ['monitor', 'list', 'status']) {
@@ -84,4 +85,15 @@ t.test('what a request cancels', async (t) => {
   t.notOk(cancels({}, REBOOT, { pcmk_action_limit: '2' }), 'a slot is free');
   t.notOk(cancels({}, { ...REBOOT, delay: 10 }), 'the delay has not ended');
   for (const action of ['on', 'off', 'reboot']) t.notOk(cancels({ ...REBOOT, action }, REBOOT), `never ${action}`);
+});
+
+t.test("a running agent does not extend the time for the peers' replies, which decides the result", async (t) => {
+  const fencers = new Fencers();
+  const failing = { fails: 'reboot', takes_reboot: '4', pcmk_reboot_retries: '1' };
+  await fencers.start(1);
+  fencers.configure({ devices: { a: failing, b: failing } });
+  await fencers.host.timeline.play(10);
+  fencers.fence({ timeout: 5000 });
+  await fencers.host.timeline.play(60_000);
+  t.match(fencers.log.join(), /All nodes failed, or are unable, to fence target/);
 });
