@@ -6,7 +6,6 @@ import type { Site } from './site.js';
 /** Words of docs/limits-reference.md. */
 export const KNOWN_LIMITS = {
   lostDestination: 'can start on its old node again, if its destination fails',
-  movingDevice: 'A fence device without stickiness can move twice while a node is probed',
   deletedBlock: 'also removes its `on-fail=block`, so its node is fenced',
 } as const;
 
@@ -16,8 +15,6 @@ interface Begun {
   /** The nodes that its controller counted as joined. */
   readonly peers: readonly string[];
 }
-
-const isProbe = ({ request }: Begun): boolean => request.action === 'monitor';
 
 export class KnownLimits {
   /** The actions so far, without recurring monitors. */
@@ -66,9 +63,7 @@ export class KnownLimits {
   private explainRestart(resource: string, node: string): string | undefined {
     const stop = this.last(node, resource, 'stop');
     if (!stop || this.site.configuration.resourceDefaults['resource-stickiness']) return undefined;
-    if (stop.peers.some((peer) => !this.site.machineOf(peer))) return KNOWN_LIMITS.lostDestination;
-    const isProbing = this.begun.slice(this.begun.indexOf(stop)).some(isProbe);
-    return stop.request.agent.standard === 'stonith' && isProbing ? KNOWN_LIMITS.movingDevice : undefined;
+    return stop.peers.some((peer) => !this.site.machineOf(peer)) ? KNOWN_LIMITS.lostDestination : undefined;
   }
 
   private hasLostBlock(node: string): boolean {

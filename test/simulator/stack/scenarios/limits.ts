@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
-import { REMOTE } from '../configuration.js';
 import { KNOWN_LIMITS } from '../known-limits.js';
 import { move, remove, standby, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
@@ -55,24 +54,6 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
       void site.change(site.dc, move('vm', dc));
       faults.fence(source, 0, dc);
       await run.pass(60_000);
-    },
-  },
-  'a fence device without stickiness moves twice while a node is probed': {
-    features: { remote: 'movable', isGrouped: true, options: { 'batch-limit': 1 } },
-    limit: KNOWN_LIMITS.movingDevice,
-    violation: /healthy fence restarts on/,
-    async play(run) {
-      const { site, faults } = run;
-      const [, host, victim] = site.nodelist as [Member, Member, Member];
-      void site.change(site.dc, move(REMOTE, host));
-      await run.pass(10_000);
-      void site.change(site.dc, remove('rsc_location', `move-${REMOTE}`));
-      await run.pass(10_000);
-      run.oracle.restarts.forbid((_, resource) => resource === 'fence');
-      faults.rebootsFencedNodes = false;
-      faults.hang(victim, ['controller']);
-      faults.kill(host, 'controller', 0);
-      await run.pass(180_000);
     },
   },
   'a node is fenced when a resource whose stop has failed under on-fail=block is deleted': {

@@ -33,6 +33,22 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       await refreshFromOtherHost(run);
     },
   },
+  'a fence device without stickiness does not move twice while a node is probed': {
+    features: { remote: 'movable', isGrouped: true, options: { 'batch-limit': 1 } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, host, victim] = site.nodelist as [Member, Member, Member];
+      void site.change(site.dc, move(REMOTE, host));
+      await run.pass(10_000);
+      void site.change(site.dc, remove('rsc_location', `move-${REMOTE}`));
+      await run.pass(10_000);
+      run.oracle.restarts.forbid((_, resource) => resource === 'fence');
+      faults.rebootsFencedNodes = false;
+      faults.hang(victim, ['controller']);
+      faults.kill(host, 'controller', 0);
+      await run.pass(180_000);
+    },
+  },
   'an instance on a remote node stops under its old name after the connection has moved': {
     features: { remote: 'movable', instances: { 'globally-unique': 'true', 'clone-max': 4 } },
     async play(run) {
