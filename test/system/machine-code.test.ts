@@ -29,7 +29,7 @@ t.test('machine code', { timeout: 0, skip: !existsSync(BUN) && 'Bun is missing' 
   });
 
   const suite = findSuite();
-  await t.test("Pacemaker's scheduler cases", { skip: !suite && 'they are not here' }, async (t) => {
+  await t.test("Pacemaker's scheduler cases", { skip: !suite && 'needs `npm run scheduler-cases`' }, async (t) => {
     const known = readFileSync(join(ROOT, 'test/lib/scheduler/known-failures.txt'), 'utf8').split('\n');
     const results = suite?.names.map((name) => `${known.includes(name) ? 'failed' : 'passed'} ${name}`);
     t.same(run(outfile, 'cases'), results);
