@@ -17,6 +17,7 @@ type Run = (args: readonly string[]) => Promise<number>;
 const DAEMONS: ReadonlyMap<string, () => Promise<Run>> = new Map([
   ['corosync', async () => (await import('./daemon/membership/main.js')).runCorosync],
   ['metronome-cibd', async () => (await import('./daemon/cib/main.js')).runDaemon],
+  ['metronome-hold', async () => (await import('./daemon/launcher/hold.js')).runHold],
   ['metronome-page', async () => (await import('./web/main.js')).runLabPage],
   ['pacemaker-attrd', async () => (await import('./daemon/attributes/main.js')).runAttributes],
   ['pacemaker-based', async () => (await import('./daemon/cib/main.js')).runDaemon],

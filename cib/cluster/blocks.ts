@@ -1,6 +1,7 @@
 /** The actions that the cluster's safeguards are blocking, each with the command that releases it. */
 import { describeRefusal, describeWait, type PeerWait, readRefusals, readWaits } from '../document/blocks.js';
 import { withoutInstance } from './find.js';
+import { holdOf, releaseText } from './held-nodes.js';
 import { currentRole } from './kinds/status.js';
 import type { Cluster } from './model/cluster.js';
 import { bundleOf, within } from './model/relations.js';
@@ -8,7 +9,7 @@ import type { Resource } from './model/resource.js';
 import { Role } from './model/role.js';
 
 export interface Block {
-  readonly kind: 'peer' | 'interlock' | 'fenced-boot' | 'promotion' | 'in-flight';
+  readonly kind: 'peer' | 'interlock' | 'fenced-boot' | 'held-node' | 'promotion' | 'in-flight';
   /** The resource id without an instance number. Undefined if the block affects all resources. */
   readonly resource?: string;
   readonly text: string;
@@ -27,6 +28,7 @@ export const mayHidePromotion = (instance: Resource): boolean =>
 export const blocksOf = (cluster: Cluster): Block[] => [
   ...controllerBlocks(cluster),
   ...fencedBoots(cluster),
+  ...heldNodes(cluster),
   ...blockedPromotions(cluster),
   ...operationsInFlight(cluster),
 ];
@@ -62,6 +64,13 @@ function* fencedBoots({ nodes }: Cluster): IterableIterator<Block> {
       text: `${name} stays fenced and in standby: it has not rebooted since its fencing, and may still run resources`,
       release: `Reboot ${name}, or stop its services and run: stonith_admin --unfence ${name}`,
     };
+}
+
+function* heldNodes(cluster: Cluster): IterableIterator<Block> {
+  for (const node of cluster.nodes) {
+    const hold = holdOf(cluster, node);
+    if (hold) yield { kind: 'held-node', text: `${node.name} ${hold}`, release: releaseText(node) };
+  }
 }
 
 function* blockedPromotions({ resources }: Cluster): IterableIterator<Block> {

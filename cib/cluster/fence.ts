@@ -6,6 +6,9 @@ import type { RequiredAction } from './model/required-action.js';
 
 const SOURCE = 'pe_fence_node';
 
+/** The reason for fencing a node that has the attribute `terminate`. */
+export const FENCING_REQUESTED = 'fencing was requested';
+
 /** Whether a node could be fenced now. */
 export function canFence(cluster: Cluster, node: Node): boolean {
   if (isGuest(node)) return node.remote.container.activeNodes.every((host) => host.online || canFence(cluster, host));

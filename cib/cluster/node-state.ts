@@ -2,7 +2,7 @@ import { int } from '../number/int.js';
 import { INFINITY_SCORE } from '../number/score.js';
 import type { Element } from '../xml/element.js';
 import { epoch, recheckBy } from './context.js';
-import { requireFencing } from './fence.js';
+import { FENCING_REQUESTED, requireFencing } from './fence.js';
 import { toSeconds } from './interval.js';
 import { note } from './log.js';
 import type { Cluster } from './model/cluster.js';
@@ -133,7 +133,7 @@ function isOnlineWithFencing(cluster: Cluster, node: Node, membership: Membershi
       note(cluster, 'info', 'determine_online_status_fencing', `${node.name} was fenced as requested`);
       return false;
     }
-    requireFencing(cluster, node, 'fencing was requested');
+    requireFencing(cluster, node, FENCING_REQUESTED);
   } else if (expected === undefined || expected === 'down') handleExpectedDown(cluster, node, membership);
   else if (member <= 0) requireFencing(cluster, node, 'peer is no longer part of the cluster', true);
   else if (online <= 0) requireFencing(cluster, node, 'peer process is no longer available');

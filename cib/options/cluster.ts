@@ -224,6 +224,19 @@ export const CLUSTER_OPTIONS: OptionList = {
       short: 'Number of failed fencing attempts after which immediate retries stop',
     },
     {
+      name: 'fencing-loop-limit',
+      type: 'nonnegative_integer',
+      default: '0',
+      short: 'Number of fencings within fencing-loop-period after which a node stays out (0 for no limit)',
+      long: 'The node then joins only if an operator starts it, or if quorum needs it. Fencing that an operator or a drill causes does not count.',
+    },
+    {
+      name: 'fencing-loop-period',
+      type: 'duration',
+      default: '30min',
+      short: 'Period within which fencings count towards fencing-loop-limit',
+    },
+    {
       name: 'concurrent-fencing',
       type: 'boolean',
       default: 'true',

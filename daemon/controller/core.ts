@@ -6,7 +6,7 @@ import type { GroupMember, MembershipView } from '../../lib/clients/membership/m
 import { InvariantViolation, invariant } from '../../lib/os/invariant.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
-import { PANIC } from '../../lib/os/processes/panic.js';
+import { HELD, PANIC } from '../../lib/os/processes/panic.js';
 import { ClientRequests } from './clients/requests.js';
 import { Dc } from './dc/dc.js';
 import type { DcHost } from './dc/host.js';
@@ -16,6 +16,7 @@ import type { Candidate } from './election/election.js';
 import { Leadership } from './election/leadership.js';
 import { type Authority, isStale } from './election/term.js';
 import { FencingLedger } from './fencing/ledger.js';
+import { LoopLimit } from './fencing/loop-limit.js';
 import { handleFencingResult, handleLocalResult } from './fencing/results.js';
 import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
@@ -59,6 +60,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   readonly resources: HostedResources;
   readonly standing: Standing;
   readonly startState: StartState;
+  readonly loopLimit: LoopLimit;
   readonly candidacy = new Candidacy(this);
   readonly notices = new Notices(this);
   readonly join = new Join(this);
@@ -85,6 +87,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.ledger = new FencingLedger(this.nodes);
     this.standing = new Standing(this.ledger);
     this.startState = new StartState(this, setup.standby);
+    this.loopLimit = new LoopLimit(this, setup.isAutomaticStart ?? false);
     this.view = { sequence: 0, members: [self], quorate: false };
     this.nodes.updateMembership(this.view);
     this.self = this.nodes.get(self.id) as NodeRecord;
@@ -128,6 +131,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.departure.deadline,
       this.join.deadline,
       this.startState.deadline,
+      this.loopLimit.deadline,
       this.dc?.deadline,
       this.candidacy.deadline,
       this.notices.deadline,
@@ -137,6 +141,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
 
   get hasMajority(): boolean {
     return this.candidacy.groupSize * 2 > this.nodes.registry.from('nodelist').length;
+  }
+
+  get isEmpty(): boolean {
+    return !this.hasRunResources && this.resources.isQuiet && this.operations.history.isAllStopped;
+  }
+
+  get isLeaving(): boolean {
+    return this.departure.isLeaving;
   }
 
   isQuorate(): boolean {
@@ -178,6 +190,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
     this.join.syncIfDue();
     this.startState.advance();
+    this.loopLimit.callIfDue();
     this.departure.advance();
     this.notices.publish(this.wait, this.dc?.refusals.notices ?? [], this.dc?.delays ?? []);
     this.resources.local.batch.flushIfDue(now);
@@ -258,7 +271,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         if (event.error) this.join.writeFailed(event.error);
         return;
       case 'flushed':
-        this.join.flushed(event.id);
+        this.join.flushed(event.id, event.fencings);
         return;
       case 'client':
         this.requests.handleLocalRequest(event.id, event.request, event.remote);
@@ -441,9 +454,13 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     else this.stop(hasJoined);
   }
 
-  stop(isClean: boolean): void {
+  stayOut(): void {
+    this.stop(true, HELD);
+  }
+
+  stop(isClean: boolean, status = 0): void {
     if (this.state === 'S_STOPPING') return;
     this.leadership.endTerm('S_STOPPING', 'I_STOP');
-    this.departure.stop(isClean);
+    this.departure.stop(isClean, status);
   }
 }

@@ -1,3 +1,4 @@
+import { FENCING_RECORDS, type FencingRecord, readFencingRecord } from '../../cib/document/fencings.js';
 import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../../cib/document/product.js';
 import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
@@ -63,6 +64,10 @@ export interface ControllerHost extends LoadHost, OptionHost {
   readonly startedMark?: Mark;
   /** The launcher has respawned the controller after a failure. */
   readonly isRespawned?: boolean;
+  /** No operator has started this node. */
+  readonly isAutomaticStart?: boolean;
+  /** Asks these nodes to start, if `fencing-loop-limit` holds them. */
+  callHeld?(nodes: readonly string[]): void;
   /** Without it, clients get no events. */
   readonly eventLog?: Pick<RelayHost, 'file' | 'clock'>;
   exit(status: number): void;
@@ -136,6 +141,7 @@ export class ControllerDriver implements Service {
       uuid,
       properties,
       isRespawned,
+      isAutomaticStart: host.isAutomaticStart,
       isFenced: host.fencedMark?.isSet(),
       standby: host.startedMark?.isSet() ? undefined : standbyFor(host.startState, membership.self.name, host.log),
     });
@@ -293,8 +299,10 @@ export class ControllerDriver implements Service {
         this.write(effect.request, (error) => machine.post({ kind: 'dc-written', ...ticketOf(effect), error }));
         return;
       case 'flush':
-        // A node whose CIB manager hangs must not join, even if it has nothing to write.
-        void Promise.all([...this.writes, this.pingCib()]).then(() => machine.post({ kind: 'flushed', id: effect.id }));
+        this.background(this.flush(effect));
+        return;
+      case 'call-held':
+        host.callHeld?.(effect.nodes);
         return;
       case 'ping':
         void Promise.allSettled([this.pingCib(), this.fencer.ping()]).then(() =>
@@ -424,6 +432,18 @@ export class ControllerDriver implements Service {
       .then(() => ended(), ended)
       .catch(this.crash);
     this.writes.add(writing);
+  }
+
+  private async flush({ id, readsFencings }: Extract<ControllerEffect, { kind: 'flush' }>): Promise<void> {
+    // A node whose CIB manager hangs must not join, even if it has nothing to write.
+    await Promise.all([...this.writes, this.pingCib()]);
+    this.machine.post({ kind: 'flushed', id, fencings: readsFencings ? await this.readFencings() : undefined });
+  }
+
+  private async readFencings(): Promise<FencingRecord[]> {
+    const { cib, membership } = this.host;
+    const found = await findElements(cib, `${FENCING_RECORDS}[@node='${membership.self.id}']`).catch(toError);
+    return found instanceof CibError ? [] : found.map(readFencingRecord);
   }
 
   /** An error reply also shows that the CIB manager is responsive. */

@@ -1,3 +1,4 @@
+import type { FencingRecord } from '../../cib/document/fencings.js';
 import type { Request } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -66,7 +67,7 @@ export type ControllerEvent =
   | { readonly kind: 'remote-leaves'; readonly node: string }
   | { readonly kind: 'remote-lost'; readonly node: string }
   /** All writes before the `flush` with this id have ended. */
-  | { readonly kind: 'flushed'; readonly id: number }
+  | { readonly kind: 'flushed'; readonly id: number; readonly fencings?: readonly FencingRecord[] | undefined }
   /** A request of a client on this node or on a connected remote node. */
   | {
       readonly kind: 'client';
@@ -90,7 +91,10 @@ export type ControllerEffect =
   | { readonly kind: 'echo' }
   /** Change this node's part of the status section. */
   | { readonly kind: 'write'; readonly request: Request; readonly id?: number | undefined }
-  | { readonly kind: 'flush'; readonly id: number }
+  /** `readsFencings`: the answer has this node's fencing records, as they are after those writes. */
+  | { readonly kind: 'flush'; readonly id: number; readonly readsFencings?: boolean }
+  /** Ask these nodes to start, if `fencing-loop-limit` holds them. */
+  | { readonly kind: 'call-held'; readonly nodes: readonly string[] }
   /** Whether the CIB reports the daemons' status changes, which only the DC needs. */
   | { readonly kind: 'watch-status'; readonly isOn: boolean }
   | (Ticket & { readonly kind: 'dc-write'; readonly request: Request })

@@ -10,6 +10,7 @@ import { connectFencer } from '../../lib/clients/fencer/live.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
 import { reconnecting } from '../../lib/clients/retry.js';
 import { connectScheduler } from '../../lib/clients/scheduler/live.js';
+import { sendQuorumCall } from '../../lib/hosts/corosync/quorum-call.js';
 import { runDirectories } from '../../lib/ipc/location.js';
 import { serve } from '../../lib/ipc/service.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
@@ -48,6 +49,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       fencer: reconnecting(() => connectFencer(env, NAME), clock),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
       findWatchdog: () => (hasSbd() ? (watchdogSeconds(env['SBD_WATCHDOG_TIMEOUT']) ?? 0) : undefined),
+      callHeld: (nodes) => void sendQuorumCall(env, nodes, log),
       // The nodes of a lab share a host, so its load average does not reflect any one node.
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),

@@ -1,3 +1,4 @@
+import type { LoopLimit } from '../../cib/document/fencings.js';
 import { int } from '../../cib/number/int.js';
 import { parseScore } from '../../cib/number/score.js';
 import { isTrue } from '../../cib/options/boolean.js';
@@ -23,6 +24,8 @@ export interface ControllerSetup {
   readonly featureSet?: string;
   /** The previous controller on this node failed, so unknown resources may be running. */
   readonly isRespawned?: boolean | undefined;
+  /** The node has started at boot, or because quorum needed it: no operator has asked for that. */
+  readonly isAutomaticStart?: boolean | undefined;
   /** An earlier controller learned that this node was fenced during the current boot. */
   readonly isFenced?: boolean | undefined;
   /** The value of the node attribute `standby` that this node joins with, unless an earlier controller has set it. */
@@ -37,6 +40,8 @@ export const CONTROLLER_OPTIONS = [
   'dc-deadtime',
   'election-timeout',
   'fence-reaction',
+  'fencing-loop-limit',
+  'fencing-loop-period',
   'fencing-max-attempts',
   'fencing-reaction',
   'fencing-watchdog-timeout',
@@ -139,6 +144,13 @@ export class ControllerOptions {
     const text = this.get('fencing-max-attempts') ?? this.get('stonith-max-attempts');
     const count = text === undefined ? undefined : parseScore(text);
     return count !== undefined && count > 0 ? count : 10;
+  }
+
+  get loopLimit(): LoopLimit {
+    return {
+      count: Math.max(0, int(this.get('fencing-loop-limit'), 0)),
+      periodSeconds: this.duration('fencing-loop-period', 30 * 60_000) / 1000,
+    };
   }
 
   /** The exit status of a controller that learns of its own fencing. */

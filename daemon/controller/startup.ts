@@ -1,6 +1,7 @@
 import { int } from '../../cib/number/int.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import type { Executor } from '../../lib/clients/executor/executor.js';
+import { AUTOMATIC_START } from '../../lib/clients/launcher/launcher.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { connectWithRetry } from '../../lib/clients/retry.js';
 import type { Environment } from '../../lib/os/environment.js';
@@ -15,7 +16,7 @@ const EXIT_CONNECTION_LOST = 1;
 export interface StartupHost
   extends Pick<
     ControllerHost,
-    'clock' | 'log' | 'uuid' | 'scheduler' | 'fencer' | 'attributes' | 'processors' | 'boot' | 'eventLog'
+    'clock' | 'log' | 'uuid' | 'scheduler' | 'fencer' | 'attributes' | 'processors' | 'boot' | 'eventLog' | 'callHeld'
   > {
   readonly env: Environment;
   readonly lifetime: Pick<Lifetime, 'stop' | 'end' | 'lose'>;
@@ -54,6 +55,7 @@ export async function startController(host: StartupHost): Promise<ControllerDriv
     ...{ ...host, membership, cib, executor, isRespawned },
     ...(boot !== undefined && { fencedMark: markOf(`fenced-${boot}`) }),
     ...(run !== undefined && { startedMark: markOf(`started-${run}`) }),
+    isAutomaticStart: env[AUTOMATIC_START] === 'true',
     startState: env['PCMK_node_start_state'],
     exit: (status) => lifetime.end(status),
     watchdog: host.findWatchdog(),

@@ -5,7 +5,7 @@ import { invariant } from '../../lib/os/invariant.js';
 import type { ClusterEvent } from '../../lib/os/logging/events.js';
 import type { LogEffect, LogLevel } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
-import { FATAL, PANIC, SHUTDOWN_TIMED_OUT } from '../../lib/os/processes/panic.js';
+import { FATAL, HELD, PANIC, SHUTDOWN_TIMED_OUT } from '../../lib/os/processes/panic.js';
 import type { ProcessEnd } from '../../lib/os/processes/subdaemon.js';
 import { Liveness, MAX_MISSED_PINGS, MAX_REFUSED_PINGS } from './liveness.js';
 
@@ -59,6 +59,8 @@ export type LauncherEffect =
   | LogEffect
   /** Reset the host at once or, if that is impossible, kill all daemons. */
   | { readonly kind: 'panic' }
+  /** Stop Corosync too and exit, because `fencing-loop-limit` keeps this node out. */
+  | { readonly kind: 'hold' }
   | { readonly kind: 'exit'; readonly status: number };
 
 /** The exit status of a daemon that cannot run on this host, so that a respawn would fail too. */
@@ -97,6 +99,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   private readonly children: readonly Child[];
   private hasCluster = true;
   private isFatal = false;
+  private isHeld = false;
   /** Whether sbd watches this launcher. If so, exiting without notifying sbd resets the host. */
   private isWatched = false;
   /** The last controller has failed: resources may still run. */
@@ -249,20 +252,21 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   private handleExit(name: string, end: ProcessEnd | undefined, hasFailed: boolean, now: number): void {
     const child = this.find(name);
     if (!child) return;
-    const isClean = end ? end.kind === 'exited' && end.status === 0 : this.stopping === child && !hasFailed;
+    const status = end?.kind === 'exited' ? end.status : undefined;
+    const isClean = end ? status === 0 || status === HELD : this.stopping === child && !hasFailed;
     this.logEnd(child, end, isClean);
     this.liveness.clear(name);
     child.isAlive = false;
     child.pid = undefined;
     child.exits = now - (child.endedAt ?? now) < STABLE_UPTIME_MS ? child.exits + 1 : 1;
     child.endedAt = now;
-    const status = end?.kind === 'exited' ? end.status : undefined;
     if (name === CONTROLLER) this.hasControllerFailed = !isClean;
     if (status === FATAL) this.isFatal = true;
+    if (status === HELD && !this.isShuttingDown) this.isHeld = true;
     if (status === PANIC) this.panic();
     else if (this.mustResumeShutdown(child, end)) this.resumeShutdown(child);
     else if (this.state === 'shutting_down' && !this.needsDaemons) this.stopNext(now);
-    else if (this.isFatal) this.shutDown(now);
+    else if (this.isFatal || this.isHeld) this.shutDown(now);
     else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: fatal error`);
     else if (this.failsFast && !this.isShuttingDown) this.panic();
     else if (child.exits > IMMEDIATE_RESPAWNS) child.respawnAt = now + RESPAWN_INTERVAL_MS;
@@ -314,6 +318,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     else if (!end) report('error', 'terminated');
     else if (end.kind === 'signalled')
       report(end.signal === 9 ? 'warning' : 'error', `terminated with signal ${end.signal} (${end.name})`);
+    else if (end.status === HELD) this.log('notice', 'Shutting down because fencing-loop-limit holds this node');
     else if (end.status === 0) this.log('info', `${label} exited with status 0 (OK)`);
     else if (end.status === PANIC) report('error', 'requested a panic of this node');
     else if (end.status === FATAL) this.log('warning', `Shutting cluster down because ${label} had fatal failure`);
@@ -368,7 +373,8 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   }
 
   private exit(): void {
-    this.effects.push({ kind: 'exit', status: this.isFatal ? FATAL : 0 });
+    if (this.isHeld && !this.isFatal) this.effects.push({ kind: 'hold' });
+    else this.effects.push({ kind: 'exit', status: this.isFatal ? FATAL : 0 });
   }
 
   private handleStopTimeout(): void {

@@ -22,6 +22,8 @@ export interface LauncherHost extends ProcessHost {
   ping(socket: DaemonName): Promise<boolean>;
   /** Resets the host. */
   panic(): void;
+  /** Has the service manager stop Corosync once this process has exited. @returns whether it will */
+  hold(): Promise<boolean>;
   exit(status: number): void;
 }
 
@@ -87,6 +89,9 @@ export class LauncherDriver {
       case 'panic':
         host.panic();
         return;
+      case 'hold':
+        void this.hold();
+        return;
       case 'exit':
         void this.exit(effect.status);
     }
@@ -98,6 +103,12 @@ export class LauncherDriver {
     // sbd may have started after the launcher. A respawned controller will rely on it, so serve it now.
     if (isRespawn)
       this.sbd?.attach().catch((error: Error) => this.host.log('error', `Cannot serve sbd: ${error.message}`));
+  }
+
+  private async hold(): Promise<void> {
+    this.machine.stop();
+    if (!(await this.host.hold())) await this.cluster.shutDown();
+    this.host.exit(0);
   }
 
   private async exit(status: number): Promise<void> {

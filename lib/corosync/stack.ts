@@ -7,6 +7,9 @@ export type Component = (typeof COMPONENTS)[number];
 
 export const QDEVICE = 'corosync-qdevice';
 
+/** The transient unit that runs instead of the others while `fencing-loop-limit` holds a node. It may start them. */
+export const HOLD = 'metronome-hold';
+
 /** In start order. sbd refuses manual control: if it is enabled, it starts and stops with Corosync. */
 const STACK = [
   { unit: 'sbd', component: 'corosync', controlledBy: 'corosync' },
@@ -15,7 +18,7 @@ const STACK = [
   { unit: 'pacemaker', component: 'pacemaker', controlledBy: 'pacemaker' },
 ] as const;
 
-export type Unit = (typeof STACK)[number]['unit'];
+export type Unit = (typeof STACK)[number]['unit'] | typeof HOLD;
 export const UNITS: readonly Unit[] = STACK.map(({ unit }) => unit);
 
 export const hasDevice = (root: Section): boolean => valuesAt(root, 'quorum.device.model').length > 0;
@@ -29,6 +32,7 @@ export const unitsToStart = (root: Section): Unit[] =>
 /** The units to stop, in order. @param only one component instead of both */
 export async function unitsToStop(isUp: (unit: Unit) => Promise<boolean>, only?: Component): Promise<Unit[]> {
   const units = new Set<Unit>();
+  if (only !== 'corosync' && (await isUp(HOLD))) units.add(HOLD);
   for (const { unit, component, controlledBy } of STACK.toReversed())
     if (component === (only ?? component) && !units.has(controlledBy) && (await isUp(unit))) units.add(controlledBy);
   return [...units];

@@ -16,6 +16,8 @@ export const CODES = {
   ...PROTECTION_CODES,
 
   'fencing-ready': ['fencing', 'ok'],
+  // Not a warning, so that `--strict` still passes on a cluster that was set up without the limit.
+  'fencing-loop-unlimited': ['fencing', 'ok'],
   'fencing-device-failed': ['fencing', 'warning'],
   'fencing-target-off': ['fencing', 'error'],
   'fencing-action-unsafe': ['fencing', 'error'],
@@ -38,6 +40,7 @@ export const CODES = {
   'drill-failed': ['takeover', 'error'],
   'mount-point-missing': ['takeover', 'warning'],
   'node-offline': ['takeover', 'warning'],
+  'node-held': ['takeover', 'warning'],
   'corosync-only': ['takeover', 'error'],
   'long-wait': ['takeover', 'warning'],
   'node-unhealthy': ['takeover', 'warning'],

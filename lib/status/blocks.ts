@@ -4,6 +4,7 @@ import { MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { type RefusalNotice, readRefusals, readWaits } from '../../cib/document/blocks.js';
 import { FENCED_BOOT, isInFencedBoot } from '../../cib/document/boots.js';
+import { FENCING_RECORD, FENCING_RECORDS } from '../../cib/document/fencings.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
@@ -12,6 +13,7 @@ import { findElements } from '../clients/cib/find.js';
 const STATES = '/cib/status/node_state';
 const FENCED_BOOTS = `/cib/status/${FENCED_BOOT}`;
 const MARKER_PATHS = [
+  `${FENCING_RECORDS}[@outcome='held']`,
   `${STATES}/lrm[@${IN_FLIGHT}]`,
   `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_PROMOTED}]`,
 ];
@@ -28,14 +30,16 @@ const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolea
   readWaits(states).length > 0 ||
   readRefusals(states).length > 0;
 
-const isMarked = (element: Element): boolean => element.has(IN_FLIGHT) || element.has(MAY_BE_PROMOTED);
+const isMarked = (element: Element): boolean =>
+  element.has(IN_FLIGHT) || element.has(MAY_BE_PROMOTED) || element.name === FENCING_RECORD;
 
 /**
  * Reports the actions that safeguards currently block. The CIB is unpacked only if its status has one of their markers.
  */
 export function findBlocks(cib: Element, now: number): BlockReport {
-  const states = cib.child('status')?.elements('node_state') ?? [];
-  if (!hasNotices(states) && !states.some((state) => state.some(isMarked))) return EMPTY_REPORT;
+  const status = cib.child('status');
+  const states = status?.elements('node_state') ?? [];
+  if (!hasNotices(states) && !status?.some(isMarked)) return EMPTY_REPORT;
   return { warnings: blockWarnings(unpack(cib, { now, noCounts: true })), refusals: readRefusals(states) };
 }
 

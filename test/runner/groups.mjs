@@ -29,7 +29,10 @@ export const GROUPS = {
     tests: [
       ...below('companions', 'agents booth drill ipmi outages postgresql qdevice'),
       ...below('companions', 'sbd.test sbd-crm sbd-lost-disk sbd-pcs'),
-      ...below('system', 'corosync- lab-machines operator-days pcs-this-host pcsd/ sbd-driver systemd-resources'),
+      ...below(
+        'system',
+        'corosync- fencing-loop lab-machines operator-days pcs-this-host pcsd/ sbd-driver systemd-resources',
+      ),
     ],
     paths: [
       ...HOST_COMMANDS,

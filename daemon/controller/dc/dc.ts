@@ -27,7 +27,7 @@ import { Integration } from './integration.js';
 import { CibObserver } from './observer.js';
 import { Outbox } from './outbox.js';
 import { Rechecks } from './rechecks.js';
-import { unfenced } from './records.js';
+import { fencingCause, unfenced } from './records.js';
 import { Refusals } from './refusals.js';
 
 /**
@@ -350,7 +350,7 @@ export class Dc {
     const { nodes, ledger, self } = this.host;
     if (task === 'stonith' && node && !nodes.get(Number(node.id)) && node.id === node.name)
       nodes.registry.addRemote(node.name);
-    if (kind === 'fencing') this.fencing.begin(action, execution.graph.fencingTimeout);
+    if (kind === 'fencing') this.beginFencing(action, execution.graph.fencingTimeout);
     else if (kind === 'pseudo') {
       // A guest node is fenced by the stop of its virtual machine or container, or by the fencing of its host.
       const guest = task === 'stonith' && node ? ledger.markFenced(node.name) : undefined;
@@ -369,6 +369,15 @@ export class Dc {
       // Wait for the node to join or be lost. An immediate transition would only repeat the action.
       if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
     }
+  }
+
+  private beginFencing(action: GraphAction, timeout: number): void {
+    const { nodes, ledger } = this.host;
+    const node = nodes.get(Number(action.node?.id));
+    const boot = ledger.servingBoot(node);
+    if (node && boot !== undefined)
+      this.outbox.write(fencingCause(action, String(node.id), boot, this.host.time()), 'optional');
+    this.fencing.begin(action, timeout);
   }
 
   private keyOf({ id, expected }: GraphAction): string {

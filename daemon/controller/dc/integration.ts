@@ -6,7 +6,7 @@ import { INHERITED_ACTION_TIMEOUT_MS } from '../nodes/join.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
-import { absence, configuration, fenced, isUnaccounted, presence, withoutAttributes } from './records.js';
+import { absence, configuration, counted, fenced, isUnaccounted, presence, withoutAttributes } from './records.js';
 
 const RETRY_INTERVAL_MS = 1000;
 const MAX_WRITE_FAILURES = 10;
@@ -213,6 +213,7 @@ export class Integration {
       ...presence(accounted, host.isQuorate(), hasLegacyAgents),
       ...rebooted.map(({ id }) => withoutAttributes(String(id))),
       ...unrecorded.flatMap((node) => fenced(node, host.time())),
+      ...(host.options.loopLimit.count > 0 ? unrecorded.flatMap(counted) : []),
     ]);
     for (const node of nodes.filter(isUnaccounted)) outbox.write([absence(node, hasLegacyAgents)], 'optional');
     for (const { id } of unrecorded) this.recorded.add(id);
@@ -234,6 +235,21 @@ export class Integration {
       if (!this.dueAt.has(id)) this.dueAt.set(id, this.host.now + this.host.options.integrationTimeout + extra);
     }
     const rewrite = nodes.filter((id) => !this.continuing.has(id));
-    this.outbox.order({ kind: 'sync', round, nodes, rewrite, fencings: this.host.ledger.recent, awaitsInFlight: true });
+    const spare = this.host.options.loopLimit.count > 0 ? nodes.filter((id) => this.isSpare(id)) : [];
+    this.outbox.order({
+      kind: 'sync',
+      round,
+      nodes,
+      rewrite,
+      fencings: this.host.ledger.recent,
+      awaitsInFlight: true,
+      ...(spare.length > 0 && { spare }),
+    });
+  }
+
+  /** Whether the members that last had quorum without this node are all still here, and are staying. */
+  private isSpare(id: number): boolean {
+    const others = this.host.nodes.get(id)?.quorumWithout;
+    return others?.every((other) => other.member > 0 && !this.isBeingFenced(other)) ?? false;
   }
 }

@@ -1,5 +1,8 @@
 /** The CIB changes by which the DC records nodes. */
+
+import { FENCING_REQUESTED } from '../../../cib/cluster/fence.js';
 import { BOOT, FENCED_BOOT } from '../../../cib/document/boots.js';
+import { excuseFencing, updateFencingRecord } from '../../../cib/document/fencings.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -8,6 +11,7 @@ import { isSameName } from '../../../lib/clients/membership/registry.js';
 import type { FencedNode } from '../fencing/ledger.js';
 import { type ClusterNodes, NO_TIME, type NodeRecord } from '../nodes/nodes.js';
 import { remoteState, removeHistory, statePath } from '../operations/cib-requests.js';
+import type { GraphAction } from '../transition/graph.js';
 
 /** The property set for the options that the DC maintains. */
 const OPTIONS = 'cib-bootstrap-options';
@@ -94,6 +98,18 @@ export function fenced({ id, name, kind, boot }: FencedNode, time: number): Requ
   if (kind === 'cluster') return hasBootId ? [fencedBoot(id, boot), ...erasure] : erasure;
   const state = { in_ccm: '0', crmd: '0', join: 'down', expected: 'down', node_fenced: String(time) };
   return [remoteState(name, state), ...erasure];
+}
+
+/** Records why a boot is about to be fenced. @param time seconds since 1970-01-01 UTC */
+export function fencingCause({ reason, parameters }: GraphAction, node: string, boot: string, time: number): Request[] {
+  if (reason === undefined || parameters['CRM_meta_stonith_action'] === 'on') return [];
+  return [reason === FENCING_REQUESTED ? excuseFencing(node, boot, time) : updateFencingRecord({ node, boot, reason })];
+}
+
+/** Counts a fencing towards `fencing-loop-limit`. */
+export function counted({ id: node, kind, boot, countedAt: time }: FencedNode): Request[] {
+  if (kind !== 'cluster' || boot === undefined || boot === UNSEEN_BOOT || time === undefined) return [];
+  return [updateFencingRecord({ node, boot, time })];
 }
 
 export const unfenced = (id: string): Request => ({

@@ -11,6 +11,8 @@ const MAX_RECENT = 32;
 export interface FencedNode extends NodeIdentity {
   /** The boot that was fenced, unless the node had shut down cleanly. */
   readonly boot: string | undefined;
+  /** When that boot was first fenced, unless an operator asked for it. Seconds since 1970-01-01 UTC. */
+  readonly countedAt: number | undefined;
 }
 
 /**
@@ -138,13 +140,13 @@ export class FencingLedger {
   }
 
   /** @returns the node; undefined if the cluster has no node of that name */
-  markFenced(name: string, boot?: string): NodeIdentity | undefined {
+  markFenced(name: string, boot?: string, countedAt?: number): NodeIdentity | undefined {
     const identity = this.nodes.registry.resolve(name);
     if (!identity) return undefined;
     const node = this.nodes.byName(name);
     // If the node is fenced twice, keep the first boot id, which the DC may not have recorded yet.
-    const active = node?.expected === 'down' ? this.fenced.get(identity.id)?.boot : boot;
-    this.fenced.set(identity.id, { ...identity, boot: active });
+    const first = node?.expected === 'down' ? this.fenced.get(identity.id) : { boot, countedAt };
+    this.fenced.set(identity.id, { ...identity, boot: first?.boot, countedAt: first?.countedAt });
     if (node) node.expected = 'down';
     this.serving.delete(Number(identity.id));
     if (node?.controller === 'absent' && node.member > 0) node.member = NO_TIME;

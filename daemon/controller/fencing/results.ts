@@ -4,7 +4,7 @@ import type { Dc } from '../dc/dc.js';
 import type { DcHost } from '../dc/host.js';
 import type { HostedResources } from '../operations/hosted.js';
 
-export interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'options' | 'emit' | 'log'> {
+export interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'options' | 'emit' | 'log' | 'time'> {
   readonly dc: Dc | undefined;
   readonly resources: HostedResources;
   readonly boot: string | undefined;
@@ -19,6 +19,9 @@ function fencingText({ target, action, delegate, client, origin, state, reason }
     return `${target} ${was} unfenced by ${delegate ?? 'the cluster'} at the request of ${client}@${origin}: ${outcome}`;
   return `Peer ${target} ${was} terminated (${action}) by ${delegate ?? 'the cluster'} on behalf of ${client}@${origin}: ${outcome}`;
 }
+
+/** Whether a DC or DLM has requested it, and not an operator's tool. */
+const isClustersOwn = ({ client }: FencingAction): boolean => /^(?:pacemaker-controld|stonith-api)\b/.test(client);
 
 /** Handle a result from the local fencer. Every controller forwards it, because the DC's own fencer may be down. */
 export function handleLocalResult(host: ResultHost, action: FencingAction): void {
@@ -55,7 +58,7 @@ export function handleFencingResult(host: ResultHost, action: FencingAction): bo
     dc?.recalculate('External Fencing Operation');
     return false;
   }
-  const node = ledger.markFenced(action.target, action.boot);
+  const node = ledger.markFenced(action.target, action.boot, isClustersOwn(action) ? host.time() : undefined);
   if (!node) return false;
   dc?.nodeFenced(node, action);
   host.resources.nodeFenced(node);

@@ -19,6 +19,7 @@ export class Departure {
   /** When this node exits although resources may be running (`shutdown-escalation`). */
   private escalateAt: number | undefined;
   private isStopping = false;
+  private exitStatus = 0;
 
   constructor(private readonly host: DepartureHost) {}
 
@@ -48,7 +49,8 @@ export class Departure {
   }
 
   /** @param isClean the node need not be fenced afterwards */
-  stop(isClean: boolean): void {
+  stop(isClean: boolean, exitStatus: number): void {
+    this.exitStatus = exitStatus;
     this.isStopping = true;
     this.repeatAt = undefined;
     this.host.emit({ kind: 'send', message: { kind: 'exiting', isClean } });
@@ -59,7 +61,7 @@ export class Departure {
     const { operations, emit, log, now } = this.host;
     if (this.isStopping && operations.isQuiet) {
       log('notice', 'Shutdown complete');
-      emit({ kind: 'exit', status: 0 });
+      emit({ kind: 'exit', status: this.exitStatus });
     } else if (now >= (this.escalateAt ?? Infinity)) {
       this.escalateAt = undefined;
       log('error', 'Could not shut down in time: resources may be left running');

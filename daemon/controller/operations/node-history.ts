@@ -72,6 +72,10 @@ export class NodeHistory {
     return this.resources.size === 0;
   }
 
+  get isAllStopped(): boolean {
+    return [...this.resources].every(([name, history]) => isStopped(history, name));
+  }
+
   get(resource: string): Readonly<ResourceHistory> | undefined {
     return this.resources.get(resource);
   }

@@ -22,6 +22,7 @@ const ACTION = {
   lockedAt: 'number',
   inCib: 'boolean',
   limit: maybe('number'),
+  reason: maybe('string'),
 } as const;
 
 const CANDIDATE = {
@@ -62,6 +63,7 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
         rewrite: ['number'],
         fencings: ['string'],
         awaitsInFlight: maybe('boolean'),
+        spare: maybe(['number']),
       },
       welcome: { term: 'string', nodes: ['number'], isIdle: maybe('boolean') },
       ask: {

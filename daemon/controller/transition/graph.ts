@@ -88,6 +88,8 @@ export interface GraphAction {
   readonly inCib: boolean;
   /** The maximum number of nodes that may run the resource in the resulting role. The interlock enforces this. */
   readonly limit?: number | undefined;
+  /** Why the node is fenced. The scheduler gives it only for `fencing-loop-limit`. */
+  readonly reason?: string | undefined;
 }
 
 const KINDS = { rsc_op: 'resource', crm_event: 'cluster', pseudo_event: 'pseudo' } as const;
@@ -176,6 +178,7 @@ function readAction(element: Element): GraphAction {
     lockedAt: int(element.get('shutdown-lock'), 0),
     inCib: element.get('mode') === 'cib',
     limit: int(element.get('interlock-limit'), undefined),
+    ...(element.has('reason') && { reason: element.get('reason') }),
   };
 }
 

@@ -41,3 +41,6 @@ export async function connectLauncher(env: ClientEnvironment, program: string): 
     close: () => connection.close(),
   };
 }
+
+/** The launcher sets this variable to `true` for its daemons if no operator has started the node. */
+export const AUTOMATIC_START = 'METRONOME_AUTOMATIC_START';

@@ -28,6 +28,12 @@ const SETTINGS: readonly Setting[] = [
   ),
 ];
 
+const OWN_OPTIONS: ReadonlySet<string | undefined> = new Set([
+  'start-interlock',
+  'fencing-loop-limit',
+  'fencing-loop-period',
+]);
+
 export interface IgnoredSetting {
   readonly pair: Element;
   readonly reason: string;
@@ -37,7 +43,7 @@ export interface IgnoredSetting {
 
 function asIgnoredSetting(pair: Element, version: string | undefined): IgnoredSetting | undefined {
   const [set, name, value] = [pair.parent?.name, pair.get('name'), pair.get('value')?.toLowerCase()];
-  const isOurs = name === (set === 'cluster_property_set' ? 'start-interlock' : MAX_FAIL_IGNORE);
+  const isOurs = set === 'cluster_property_set' ? OWN_OPTIONS.has(name) : name === MAX_FAIL_IGNORE;
   if (isOurs) return { pair, reason: `${name} needs metronome's daemons` };
   const setting = SETTINGS.find((each) => each.name === name && each.set === set && (each.value ?? value) === value);
   if (!setting || version === undefined) return undefined;

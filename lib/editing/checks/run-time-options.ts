@@ -13,6 +13,8 @@ const RUN_TIME_OPTIONS: ReadonlySet<string | undefined> = new Set([
   'dc-deadtime',
   'election-timeout',
   'fence-reaction',
+  'fencing-loop-limit',
+  'fencing-loop-period',
   'fencing-max-attempts',
   'fencing-reaction',
   'fencing-timeout',

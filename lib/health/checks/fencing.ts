@@ -1,4 +1,6 @@
 /** The protection rules, and what the nodes have observed of their fence devices. */
+import { hasLoopLimit } from '../../../cib/cluster/held-nodes.js';
+import { hasMetronomeDc } from '../../../cib/document/release.js';
 import { resourcesIn } from '../../../cib/view/view.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { canFence, type FencingPlan, fencingPlan, isolates } from '../../protection/fencing-plan.js';
@@ -14,6 +16,7 @@ export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
   const { cluster, fencers } = survey;
   const problems = [...checkDevices(survey), ...judge(survey)];
   yield* problems;
+  yield* checkLoopLimit(survey);
   for (const { name } of cluster.options.fencingEnabled ? fencingTargets(cluster) : []) {
     if (![...fencers.keys()].some((survivor) => survivor !== name)) {
       yield finding('not-checked', 'cannot check fencing: no other cluster node is online', { node: name });
@@ -25,6 +28,14 @@ export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
     const hasError = problems.some(({ node, state }) => node === name && state === 'error');
     if (canFence(plan) && found.length === 0 && !hasError) yield* reportReadiness(survey, plan);
   }
+}
+
+function* checkLoopLimit({ cluster }: Survey): Iterable<HealthFinding> {
+  const { options, cib, haveFencing } = cluster;
+  if (!options.fencingEnabled || !haveFencing || !hasMetronomeDc(cib) || hasLoopLimit(cluster)) return;
+  yield finding('fencing-loop-unlimited', 'a node that boots into the same failure can be fenced without end', {
+    fix: crm('configure', 'property', 'fencing-loop-limit=2'),
+  });
 }
 
 function* checkDevices({ cluster, fencers, facts }: Survey): Iterable<HealthFinding> {

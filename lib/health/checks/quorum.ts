@@ -1,5 +1,6 @@
 /** Checks that all nodes take part, and that quorum survives the loss of any one node. */
 
+import { holdOf } from '../../../cib/cluster/held-nodes.js';
 import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { crm, onNode, setCorosync } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';
@@ -25,7 +26,13 @@ export function* checkCorosyncOnly({ cluster }: Survey): Iterable<HealthFinding>
 }
 
 export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<HealthFinding> {
-  for (const { name: node, kind, remote } of hostsOf(cluster).filter(({ online }) => !online)) {
+  for (const host of hostsOf(cluster).filter(({ online }) => !online)) {
+    const { name: node, kind, remote } = host;
+    const hold = holdOf(cluster, host);
+    if (hold) {
+      yield finding('node-held', `${hold}: remove the cause first`, { node, fix: crm('cluster', 'start', node) });
+      continue;
+    }
     const remedy =
       kind === 'cluster'
         ? { fix: crm('cluster', 'start', node) }

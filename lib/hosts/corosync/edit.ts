@@ -13,6 +13,8 @@ import {
   valuesIn,
 } from '../../corosync/document.js';
 
+export const MAX_LINKS = 8;
+
 /** Names and values, in the order to write them. An empty or undefined value removes the name. */
 export type Values = Iterable<readonly [name: string, value: string | undefined]>;
 

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, setValue, valueIn } from '../../corosync/document.js';
-import { addressKey, deleteLink, interfacesOf, nodeSections, setLinkOptions } from './edit.js';
+import { addressKey, deleteLink, interfacesOf, MAX_LINKS, nodeSections, setLinkOptions } from './edit.js';
 
 /** A knet link: one address for each node, and options. */
 export interface Link {
@@ -15,7 +15,6 @@ export type LinkOptions = Readonly<Record<string, string | undefined>>;
 /** Addresses by node name. */
 export type Addresses = Readonly<Record<string, string>>;
 
-const MAX_LINKS = 8;
 const OPTIONS = [
   'mcastport',
   'knet_link_priority',

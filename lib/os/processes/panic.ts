@@ -11,6 +11,8 @@ import { hostKernel, resetHost } from './reset.js';
 export const FATAL = 100;
 /** Like `FATAL`, but also resets the host at once, because its resources may already run elsewhere. */
 export const PANIC = 101;
+/** `fencing-loop-limit` keeps the node out. It runs no resources, and the launcher stops it cleanly. */
+export const HELD = 120;
 /** The controller has given up at `shutdown-escalation`, so the launcher must not try again with another one. */
 export const SHUTDOWN_TIMED_OUT = 124;
 

@@ -102,23 +102,37 @@ async function failedDependency(
   return undefined;
 }
 
+async function journalOf(runner: ProgramRunner, host: ServiceHost, name: string): Promise<string[]> {
+  const query = ['journalctl', '--quiet', '--output=cat', '--since=-2min', '--lines=8', '--unit', name];
+  return (await runner.run(host, query)).stdout.split('\n').filter(Boolean);
+}
+
+/** systemctl reports success for a unit that it has skipped. @throws CibError */
+async function checkStartCondition(runner: ProgramRunner, host: ServiceHost, service: string): Promise<void> {
+  const properties = '--property=ActiveState,Result,ConditionResult';
+  const { stdout } = await runner.run(host, ['systemctl', 'show', properties, unit(service)]);
+  const lines = stdout.split('\n');
+  if (!lines.includes('ActiveState=inactive')) return;
+  if (!lines.includes('Result=exec-condition') && !lines.includes('ConditionResult=no')) return;
+  const journal = await journalOf(runner, host, unit(service));
+  throw new HostError('EIO', host, `cannot start ${service}: a start condition of its unit is not met`, journal);
+}
+
 function systemd(runner: ProgramRunner): Services {
   const control = (verb: string) => async (host: ServiceHost, service: string) => {
     const result = await runner.run(host, ['systemctl', verb, unit(service)]);
-    if (result.status === 0) return;
+    if (result.status === 0) return verb === 'start' ? checkStartCondition(runner, host, service) : undefined;
     const error = serviceError(host, verb, service, {
       ...result,
       stderr: result.stderr.replace(/\nSee "systemctl.*/, ''),
     });
     if (verb !== 'start') throw error;
     // systemctl only refers to the journal, which has the daemon's own error.
-    const journal = ['journalctl', '--quiet', '--output=cat', '--since=-2min', '--lines=8', '--unit'];
     const dependency = result.stderr.includes('dependency') ? await failedDependency(runner, host, service) : undefined;
     const reason = dependency
       ? `cannot start ${service}: it requires ${dependency}, which failed. Repair that, or disable it if the cluster does not use it`
       : error.reason;
-    const { stdout } = await runner.run(host, [...journal, dependency ?? unit(service)]);
-    throw new HostError('EIO', host, reason, stdout.split('\n').filter(Boolean));
+    throw new HostError('EIO', host, reason, await journalOf(runner, host, dependency ?? unit(service)));
   };
   return {
     async state(host, service) {

@@ -1,3 +1,4 @@
+import { holdOf } from '../../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { groupOf } from '../../../cib/cluster/model/relations.js';
@@ -92,18 +93,18 @@ function accountOf(primitive: Primitive, node: Node, entries: readonly Contribut
     chosen: destinationOf(primitive)?.node === node,
     ...(score !== undefined && { score }),
     contributions: parts('placement'),
-    unavailable: statesOf(node),
+    unavailable: statesOf(primitive.cluster, node),
     ...(promotion.length > 0 && {
       promotion: { score: promotion.reduce((sum, part) => addScores(sum, part.score), 0), contributions: promotion },
     }),
   };
 }
 
-function statesOf(node: Node): string[] {
+function statesOf(cluster: Cluster, node: Node): string[] {
   const states: string[] = [];
   if (node.unclean) states.push(node.online ? 'unclean' : 'unclean (offline, not yet fenced)');
   else if (node.pending) states.push('pending');
-  else if (!node.online) states.push('offline');
+  else if (!node.online) states.push(holdOf(cluster, node) ? 'offline (held by fencing-loop-limit)' : 'offline');
   // The scheduler treats a pending node as if it were in standby.
   if (node.pending ? isTrue(node.attributes.get('standby')) : node.standby)
     states.push(node.standbyOnFail ? 'in standby after a failure' : 'in standby');

@@ -19,9 +19,10 @@ import { blockingFailureText } from './failure.js';
 import { blockedStopOf, destinationOf, isUp, type Subject } from './subject.js';
 
 /** Conditions other than node scores that keep a resource from running or being managed. */
-export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
+export function obstaclesOf(subject: Subject): Obstacle[] {
+  const { primitives, resource } = subject;
   const found = [...clusterObstacles(resource.cluster), ...deadlocks(resource.cluster, primitives)];
-  found.push(...safeguardObstacles(resource.cluster, primitives), ...promotionObstacles(primitives));
+  found.push(...safeguardObstacles(subject), ...promotionObstacles(primitives));
   for (const each of primitives) found.push(...ownObstacles(each));
   const seen = new Set<string>();
   return found.filter(({ text }) => !seen.has(text) && seen.add(text));
@@ -48,10 +49,13 @@ function* clusterObstacles(cluster: Cluster): IterableIterator<Obstacle> {
   }
 }
 
-function* safeguardObstacles(cluster: Cluster, primitives: readonly Primitive[]): IterableIterator<Obstacle> {
-  for (const { resource, text, release } of blocksOf(cluster))
+function* safeguardObstacles(subject: Subject): IterableIterator<Obstacle> {
+  const { primitives } = subject;
+  for (const { kind, resource, text, release } of blocksOf(subject.resource.cluster)) {
+    if (kind === 'held-node' && isUp(subject)) continue;
     if (resource === undefined || primitives.some(({ xml }) => xml.id === resource))
       yield { kind: 'safeguard', ...(resource !== undefined && { resource }), text: `${text}. ${release}` };
+  }
 }
 
 function* promotionObstacles(primitives: readonly Primitive[]): IterableIterator<Obstacle> {

@@ -1,3 +1,4 @@
+import { hasLoopLimit } from '../../../cib/cluster/held-nodes.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -40,6 +41,7 @@ function synapseXml(cluster: Cluster, { id, priority, action, inputs }: Synapse,
   const element = new Element('synapse', { id: String(id), ...(priority > 0 && { priority: String(priority) }) });
   const xml = actionXml(cluster, action);
   if (limit !== undefined) xml.set('interlock-limit', String(limit));
+  if (action.task === 'stonith' && action.reason && hasLoopLimit(cluster)) xml.set('reason', action.reason);
   element.append(new Element('action_set', {}, [xml]));
   const triggers = inputs.map((input) => new Element('trigger', {}, [eventXml(input)]));
   element.append(new Element('inputs', {}, triggers));

@@ -228,7 +228,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
 
 /** The initial configuration. Fencing is disabled until a fence device exists. */
 const INITIAL_CONFIGURATION = [
-  properties({ 'stonith-enabled': 'false' }),
+  properties({ 'stonith-enabled': 'false', 'fencing-loop-limit': '2' }),
   defaultsOf(OP_DEFAULTS, { timeout: '600', 'record-pending': 'true' }),
   defaultsOf(RSC_DEFAULTS, { 'migration-threshold': '3', 'resource-stickiness': '1' }),
 ];

@@ -1,7 +1,7 @@
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
-import { QDEVICE, UNITS, type Unit, unitsToStart } from '../../../lib/corosync/stack.js';
+import { QDEVICE, type Unit, unitsToStart, unitsToStop } from '../../../lib/corosync/stack.js';
 import { runOperation, type Step, waitUntil } from '../../../lib/hosts/driver.js';
 import { ifReachable, nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { lossByStopping } from '../../../lib/hosts/quorum.js';
@@ -128,8 +128,8 @@ async function waitForDc(run: NodeRun): Promise<void> {
 async function stop(session: Session, run: NodeRun): Promise<void> {
   const { setup } = run;
   const pending = await run.filterNodes(async (node) => {
-    for (const unit of UNITS.toReversed()) if (!isStopped(await setup.services.state(node, unit))) return true;
-    return false;
+    const units = await unitsToStop(async (unit) => !isStopped(await setup.services.state(node, unit)));
+    return units.length > 0;
   });
   if (!setup.isForced) await waitForDc(run);
   const loss = await lossByStopping(setup, pending);

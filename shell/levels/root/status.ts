@@ -13,6 +13,7 @@ import { findReadable, queryCib } from '../../../lib/clients/cib/find.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import { heuristicsWarnings, mayFenceNothing } from '../../../lib/editing/checks.js';
 import { droppedChanges, failedRollbacks } from '../../../lib/editing/journal.js';
+import { HELD_HERE, isHeldHere } from '../../../lib/hosts/held.js';
 import { queryBlocks } from '../../../lib/status/blocks.js';
 import { queryWaits } from '../../../lib/status/waits.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
@@ -56,6 +57,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   // crm_mon has already reported a CIB that cannot be opened.
   const client = await session.cib().catch(() => undefined);
   if (client) await warnOfHeuristics(session, client);
+  else if (isHeldHere(session.env)) session.say('warning', HELD_HERE);
   if (client?.backend !== 'live') return;
   const [dropped, trial, failures, blocks, storage, unwatched, waits] = await Promise.all([
     droppedChanges(client),

@@ -141,6 +141,10 @@ export class Machine {
       openSbd: (host) => this.sbd?.linkTo(host, process) ?? { status: {}, changed() {}, attach: async () => false },
       ping: (socket) => this.ping(process, socket as Daemon),
       panic: () => this.panic(),
+      hold: async () => {
+        site.held.add(this.node.name);
+        return true;
+      },
       exit: (status) => process.exit(status),
     });
     this.launcher = process;

@@ -10,6 +10,7 @@ import { FENCING } from './scenarios/fencing.js';
 import { LATE_FENCING } from './scenarios/late-fencing.js';
 import { LAUNCHER } from './scenarios/launcher.js';
 import { LIMITS } from './scenarios/limits.js';
+import { LOOP_LIMIT } from './scenarios/loop-limit.js';
 import { OFFLINE_EDITS } from './scenarios/offline-edits.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
@@ -32,6 +33,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...LAUNCHER,
   ...BUILT_IN,
   ...START_STATE,
+  ...LOOP_LIMIT,
   ...OFFLINE_EDITS,
   ...SURVIVORS,
   ...TRIGGERS,

@@ -1,6 +1,7 @@
 import type { Request } from '../../../cib/operations/request.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
+import { AUTOMATIC_START } from '../../../lib/clients/launcher/launcher.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { type Fault, Reality } from '../agents.js';
@@ -54,6 +55,8 @@ export class Site {
   readonly settings: Map<string, NodeSettings>;
   /** The hosts that have power, but have not finished a slow boot. */
   readonly booting = new Set<string>();
+  /** The hosts that `fencing-loop-limit` has stopped, and that listen for a call. */
+  readonly held = new Set<string>();
   readonly switchFaults = { failing: 0, late: 0, slow: 0, hanging: 0 };
   readonly power: FakePower;
   readonly log: string[] = [];
@@ -239,7 +242,15 @@ export class Site {
     this.start(node, true, true);
   }
 
-  private start(node: Member, withDaemons: boolean, isRestart: boolean): void {
+  /** A partition without quorum calls these nodes. */
+  callHeld(from: string, names: readonly string[]): void {
+    for (const node of this.nodelist) {
+      const hears = names.includes(node.name) && this.isCutOff(node.name) === this.isCutOff(from);
+      if (hears && this.held.has(node.name)) this.start(node, true, true, true);
+    }
+  }
+
+  private start(node: Member, withDaemons: boolean, isRestart: boolean, isAutomatic = !isRestart): void {
     if (!this.nodelist.includes(node) || this.outlets.isDark(node.name)) return;
     let machine = this.machines.get(node.id);
     if (!machine) {
@@ -249,7 +260,11 @@ export class Site {
       if (!this.disks.has(node.id)) disk.put('/var/lib/pacemaker/cib/cib.xml', this.configuration.cib);
       this.disks.set(node.id, disk);
       if (!isRestart) this.powerOn(node.name);
-      machine = new Machine(node, this, disk, { ...this.settings.get(node.name) });
+      this.held.delete(node.name);
+      machine = new Machine(node, this, disk, {
+        ...this.settings.get(node.name),
+        [AUTOMATIC_START]: String(isAutomatic),
+      });
       this.machines.set(node.id, machine);
       this.onStart(machine);
       this.membership.start(node.id, machine.system);
@@ -277,6 +292,7 @@ export class Site {
 
   powerOff(name: string): void {
     this.powered.delete(name);
+    this.held.delete(name);
     this.remotes.get(name)?.powerOff();
     this.reality.powerOff(name);
     this.followContainer();

@@ -41,9 +41,19 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
   end({ resource: 'a', agent: { standard: 'lsb', type: 'a' }, action: 'stop', node: 'far', userData: KEY });
   if (isConnectionLost) end({ resource: 'far', agent: CONNECTION, action: 'monitor', interval: 1000 }, 1);
   const node = { self: { id: 1, name: 'node1' } as NodeRecord, boot: undefined, isFenced: false };
+  const loopLimit = { needsRecords: false, admits: () => true };
   const startState = { write() {}, finishJoin: () => undefined };
-  const join = new Join({ ...node, startState, emit, log() {}, now: 0, resources, notices: { requests: () => [] } });
-  join.begin(term, 1, true);
+  const join = new Join({
+    ...node,
+    startState,
+    loopLimit,
+    emit,
+    log() {},
+    now: 0,
+    resources,
+    notices: { requests: () => [] },
+  });
+  join.begin({ term, round: 1, isSpare: false }, true);
   join.syncIfDue();
   return answers;
 }

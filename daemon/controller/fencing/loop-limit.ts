@@ -1,0 +1,95 @@
+import {
+  countedFencings,
+  deleteFencingRecord,
+  dueHold,
+  type FencingRecord,
+  updateFencingRecord,
+} from '../../../cib/document/fencings.js';
+import type { Request } from '../../../cib/operations/request.js';
+import type { DcHost } from '../dc/host.js';
+
+/** A partition without quorum calls the held nodes after this time, and then at this interval. */
+const CALL_INTERVAL_MS = 5000;
+
+interface LoopLimitHost extends Pick<DcHost, 'nodes' | 'options' | 'emit' | 'log' | 'now' | 'time' | 'isQuorate'> {
+  /** The node is known to run no resource. */
+  readonly isEmpty: boolean;
+  readonly isLeaving: boolean;
+  /** Exit without joining, and have the launcher stop the node. */
+  stayOut(): void;
+}
+
+/**
+ * A node's side of `fencing-loop-limit`. It decides once, before it completes its first join to a quorate partition,
+ * and so before that partition probes it. In any doubt it joins.
+ */
+export class LoopLimit {
+  /** When to call the held nodes. */
+  deadline: number | undefined;
+  private hasDecided = false;
+
+  /** @param isAutomaticStart no operator has started this node */
+  constructor(
+    private readonly host: LoopLimitHost,
+    private readonly isAutomaticStart: boolean,
+  ) {}
+
+  /** Whether the join must read this node's fencing records. */
+  get needsRecords(): boolean {
+    return !this.hasDecided && this.host.isQuorate();
+  }
+
+  /**
+   * @param isSpare the DC knows that its partition has quorum without this node
+   * @returns whether the node joins
+   */
+  admits(records: readonly FencingRecord[], isSpare: boolean): boolean {
+    const { host } = this;
+    this.hasDecided = true;
+    const hold = this.isAutomaticStart ? dueHold(records, host.options.loopLimit) : undefined;
+    const isHeld = hold !== undefined && isSpare && host.isEmpty && !host.isLeaving;
+    if (isHeld) {
+      const count = `fencing-loop-limit is reached (${hold.count})`;
+      host.log('error', `Staying out of the cluster, because ${count}. To join, run: crm cluster start`);
+      this.write([updateFencingRecord(hold)]);
+      host.stayOut();
+      return false;
+    }
+    if (hold) {
+      const reason = isSpare ? 'this node may be running resources' : 'quorum may need this node';
+      host.log('warning', `Joining although fencing-loop-limit is reached, because ${reason}`);
+    }
+    this.write(this.rejoined(records));
+    return true;
+  }
+
+  /** Keeps only the records that can count again, and an excuse for a fencing that is still to come. */
+  private rejoined(records: readonly FencingRecord[]): Request[] {
+    const now = this.host.time();
+    const since = now - this.host.options.loopLimit.periodSeconds;
+    const recent: readonly FencingRecord[] = countedFencings(records).filter(({ time }) => time >= since);
+    return records.flatMap((record) => {
+      if (recent.includes(record)) return updateFencingRecord({ ...record, outcome: 'rejoined' });
+      const isOpen = record.time === undefined && (record.excusedUntil ?? 0) > now;
+      return isOpen ? [] : deleteFencingRecord(record);
+    });
+  }
+
+  private write(requests: readonly Request[]): void {
+    if (requests.length > 0) this.host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
+  }
+
+  /** Called after every event. The records may have been lost with a restart, so all absent nodes are called. */
+  callIfDue(): void {
+    const { host } = this;
+    if (host.isQuorate() || host.isLeaving || host.options.loopLimit.count === 0) {
+      this.deadline = undefined;
+      return;
+    }
+    this.deadline ??= host.now + CALL_INTERVAL_MS;
+    if (host.now < this.deadline) return;
+    this.deadline = host.now + CALL_INTERVAL_MS;
+    const absent = host.nodes.all().filter(({ member }) => member === 0);
+    host.emit({ kind: 'call-held', nodes: absent.map(({ name }) => name) });
+  }
+}

@@ -1,0 +1,203 @@
+/** `fencing-loop-limit` keeps a node out that boots into the same failure, unless quorum needs it. */
+import assert from 'node:assert/strict';
+import { excuseFencing } from '../../../../cib/document/fencings.js';
+import { attributesOver } from '../../../../lib/clients/attributes/live.js';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
+import type { Features } from '../features.js';
+import type { Machine } from '../machine.js';
+import type { Run } from '../run.js';
+import { readStatus } from '../status.js';
+import type { Scenario } from './steps.js';
+
+const LIMITED = { options: { 'fencing-loop-limit': '2' } };
+const SETTLE_MS = 120_000;
+
+const lastNode = ({ site }: Run): Member => site.nodelist.at(-1) as Member;
+const isHeld = ({ site }: Run, { id, name }: Member): boolean => site.held.has(name) && !site.machines.has(id);
+const hasJoined = (run: Run): Promise<void> => run.until('all nodes have joined', () => run.oracle.isAsConfigured);
+
+async function untilServing(run: Run, ...absent: Member[]): Promise<void> {
+  const { site, oracle } = run;
+  const present = () => site.nodelist.filter((node) => !absent.includes(node) && !site.held.has(node.name));
+  await run.until('the other nodes run all resources', () => oracle.runsAsConfigured(present()));
+}
+
+/** The node loses power, is fenced, and boots. */
+async function crash(run: Run, node: Member): Promise<void> {
+  const { site } = run;
+  const boot = site.bootOf(node.name);
+  const read = site.log.length;
+  run.faults.rebootsFencedNodes = false;
+  run.faults.crash(node.name);
+  await run.until(`${node.name} is fenced`, () =>
+    site.log.slice(read).some((line) => line.includes(`Peer ${node.name} was terminated`)),
+  );
+  site.boot(node);
+  assert.equal(site.bootOf(node.name), boot + 1);
+}
+
+async function hold(run: Run, node = lastNode(run)): Promise<Member> {
+  await crash(run, node);
+  await hasJoined(run);
+  await crash(run, node);
+  await run.until(`${node.name} is held`, () => isHeld(run, node));
+  await untilServing(run, node);
+  return node;
+}
+
+async function statusOf(run: Run): Promise<string> {
+  let status = '';
+  void readStatus(run.site).then((text) => (status = text));
+  await run.pass(5000);
+  return status;
+}
+
+const staysOut = (features: Partial<Features>): Scenario => ({
+  features: { ...LIMITED, ...features },
+  async play(run) {
+    const { site } = run;
+    const node = await hold(run);
+    await run.pass(SETTLE_MS, () => !isHeld(run, node));
+    assert.ok(isHeld(run, node), 'it stays out');
+    assert.match(await statusOf(run), /node\d is held out .* after 2 fencings, .*no longer part of the cluster/);
+
+    site.powerOff(node.name);
+    site.boot(node);
+    await run.until('it is held after another boot', () => isHeld(run, node));
+
+    site.restart(node);
+    await hasJoined(run);
+    assert.doesNotMatch(await statusOf(run), /is held/);
+    site.machines.get(node.id)?.shutDown();
+    await run.until('it has stopped', () => !site.machines.has(node.id));
+    site.powerOff(node.name);
+    site.boot(node);
+    await hasJoined(run);
+  },
+});
+
+const returnsForQuorum = (features: Partial<Features>): Scenario => ({
+  features: { ...LIMITED, ...features },
+  async play(run) {
+    const node = await hold(run);
+    const other = run.site.nodelist[0] as Member;
+    run.faults.rebootsFencedNodes = false;
+    run.faults.crash(other.name);
+    // One of two nodes has no quorum after a boot, until it has seen the other.
+    const isPair = run.site.nodelist.length === 2;
+    if (isPair) run.site.boot(other);
+    await run.until(`${node.name} is back`, () => run.site.machineOf(node.name)?.hasHistory === true);
+    await untilServing(run, ...(isPair ? [] : [other]));
+  },
+});
+
+const survivesPowerLoss = (features: Partial<Features>): Scenario => ({
+  features: { ...LIMITED, ...features },
+  async play(run) {
+    await hold(run);
+    for (const node of run.site.nodelist) run.faults.crash(node.name);
+    await run.pass(10_000);
+    run.site.bootAll();
+    await hasJoined(run);
+  },
+});
+
+const isNotCounted = (
+  fence: (run: Run, node: Member) => Promise<void>,
+  features: Partial<Features> = LIMITED,
+): Scenario => ({
+  features,
+  async play(run) {
+    const node = lastNode(run);
+    for (let round = 0; round < 3; round++) {
+      const boot = run.site.bootOf(node.name);
+      await fence(run, node);
+      await run.until(`${node.name} has booted`, () => {
+        run.site.bootAll();
+        return run.site.bootOf(node.name) > boot;
+      });
+      await hasJoined(run);
+    }
+  },
+});
+
+export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
+  'a node that is fenced twice stays out until an operator starts it': staysOut({}),
+  'one of two nodes stays out': staysOut({ nodes: 2 }),
+  'a node that its watchdog resets twice stays out': staysOut({ fencing: 'watchdog' }),
+  'a held node returns when a second failure takes quorum': returnsForQuorum({}),
+  'a held node returns when its only peer has rebooted': returnsForQuorum({ nodes: 2 }),
+  'a hold does not outlast the power loss of three nodes': survivesPowerLoss({}),
+  'a hold does not outlast the power loss of two nodes': survivesPowerLoss({ nodes: 2 }),
+
+  'a held node is not probed': {
+    features: LIMITED,
+    async play(run) {
+      const node = lastNode(run);
+      await crash(run, node);
+      await hasJoined(run);
+      await crash(run, node);
+      run.site.fault = (on, { resource, action }) => {
+        if (on === node.name) run.oracle.fail(`${action} of ${resource} runs on the held node`);
+        return false;
+      };
+      await run.until('it is held', () => isHeld(run, node));
+      await untilServing(run, node);
+    },
+  },
+
+  'a node that quorum needs is not held': {
+    features: LIMITED,
+    async play(run) {
+      const node = await hold(run);
+      const other = run.site.nodelist[0] as Member;
+      for (let round = 0; round < 3; round++) {
+        // Without quorum nobody fences the lost node, until the held one has returned.
+        await crash(run, other);
+        await run.pass(SETTLE_MS);
+        await untilServing(run);
+        assert.ok(run.site.held.size < 2, `${node.name} and ${other.name} are both held`);
+        if (run.site.held.has(other.name)) return;
+      }
+      assert.fail(`${other.name} was never held`);
+    },
+  },
+
+  'a flapping switch holds no more nodes than quorum can spare': {
+    features: LIMITED,
+    async play(run) {
+      const { site } = run;
+      for (let flap = 0; flap < 8; flap++) {
+        const node = site.random.pick(site.nodelist);
+        run.faults.cutOff([node]);
+        await run.pass(site.random.between(5000, 60_000));
+        site.cutOff = [];
+        site.rewire();
+        await run.pass(site.random.between(5000, 60_000));
+      }
+      await run.pass(SETTLE_MS);
+      assert.ok(site.held.size <= 1, `held: ${[...site.held]}`);
+      await untilServing(run);
+    },
+  },
+
+  'without a limit no node is held': isNotCounted(crash, {}),
+  'fencings further apart than the period do not count': isNotCounted(async (run, node) => {
+    await run.pass(31 * 60_000);
+    await crash(run, node);
+  }),
+  'fencing by stonith_admin does not count': isNotCounted(async ({ faults }, node) => faults.fence(node)),
+  'fencing by the terminate attribute does not count': isNotCounted(async ({ site, oracle }, { name }) => {
+    const peer = site.machines.get(1) as Machine;
+    oracle.fencing.blame(name);
+    void peer
+      .connect(peer.system, 'attributes')
+      .then((connection) => attributesOver(connection).update([{ node: name, name: 'terminate', value: 'true' }]));
+  }),
+  'fencing after a drill does not count': isNotCounted(async (run, node) => {
+    const { bootId, system } = run.site.machines.get(node.id) as Machine;
+    void run.site.change(run.site.dc, excuseFencing(String(node.id), bootId, Math.floor(system.clock.now() / 1000)));
+    await run.pass(2000);
+    await crash(run, node);
+  }),
+};

@@ -1,0 +1,101 @@
+/** `fencing-loop-limit` on hosts with systemd and Corosync, whose fenced nodes boot again. */
+import t from 'tap';
+import { formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
+import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { runStages } from '../harness/debian/scenario.js';
+
+const DUMMY = '/usr/lib/ocf/resource.d/pacemaker/Dummy';
+const UNITS = 'systemctl is-active corosync pacemaker metronome-hold | xargs';
+const HELD = /^inactive inactive active$/m;
+const WHY = /held out of the cluster by fencing-loop-limit after 2 fencings, the last at .*site failed there/;
+
+const untilHeld = (hosts: DebianHosts): Promise<string> => hosts.until('node3', UNITS, HELD);
+const untilServing = (hosts: DebianHosts, node: string): Promise<string> =>
+  hosts.until(node, 'crm_mon -1r', /partition with quorum.*site\s[^\n]*Started node/s);
+
+if (withDebianHosts())
+  t.test('a node that boots into the same failure', { timeout: 0 }, (t) =>
+    runStages(
+      t,
+      { count: 3 },
+      {
+        'stays out after its second fencing': async (t, hosts) => {
+          await installPackage(hosts);
+          await formCluster(hosts);
+          await hosts.run(
+            'node1',
+            `crm configure primitive site ocf:pacemaker:Dummy op monitor interval=2s
+            crm -w configure location home site 100: node3`,
+          );
+          await hosts.run('node3', `sed -i '1a [ ! -e /root/broken ] || exit 1' ${DUMMY}; touch broken; sync`);
+          await untilHeld(hosts);
+          await untilServing(hosts, 'node1');
+          t.same(hosts.fenced, ['reboot node3', 'reboot node3']);
+        },
+
+        'status, why and health give the cause and the remedy': async (t, hosts) => {
+          for (const command of ['crm status', 'pcs status', 'crm cluster health']) {
+            const { output } = await hosts.attempt('node1', command);
+            t.match(output, WHY, command);
+            t.match(output, 'crm cluster start node3', command);
+          }
+          t.match(await hosts.run('node1', 'crm resource why site node3'), /held by fencing-loop-limit/);
+          t.match((await hosts.attempt('node3', 'crm status')).output, /fencing-loop-limit holds this node/);
+        },
+
+        'stays out after a reboot': async (t, hosts) => {
+          await hosts.reboot('node3');
+          await untilHeld(hosts);
+          t.equal(hosts.fenced.length, 2);
+        },
+
+        'returns when quorum needs it': async (t, hosts) => {
+          await hosts.run('node3', 'rm broken');
+          hosts.bootsAfterFencing = false;
+          await hosts.crash('node2');
+          await hosts.until('node1', 'crm_mon -1', /Online: \[ node1 node3 \].*OFFLINE: \[ node2 \]/s);
+          await untilServing(hosts, 'node1');
+          t.notMatch(await hosts.run('node1', 'crm status'), /is held/);
+          hosts.bootsAfterFencing = true;
+          await hosts.boot('node2');
+          await waitForNodes(hosts);
+        },
+
+        'is stopped and started by an operator': async (t, hosts) => {
+          await hosts.until('node1', 'crm_mon -1', /site\s.*Started node3/);
+          await hosts.run('node3', 'touch broken; sync');
+          await untilHeld(hosts);
+          await hosts.run('node1', 'crm cluster stop node3');
+          t.match(await hosts.run('node3', UNITS), /^inactive inactive inactive$/m);
+          await hosts.reboot('node3');
+          await untilHeld(hosts);
+          await hosts.run('node3', 'rm broken');
+          await hosts.run('node1', 'crm cluster start node3');
+          await waitForNodes(hosts);
+          t.match(await hosts.run('node3', UNITS), /^active active inactive$/m);
+        },
+
+        'joins after a clean reboot': async (t, hosts) => {
+          const fenced = [...hosts.fenced];
+          await hosts.reboot('node3');
+          await waitForNodes(hosts);
+          t.same(hosts.fenced, fenced);
+        },
+
+        'a start condition that fails is reported': async (t, hosts) => {
+          await hosts.run('node1', 'crm cluster stop node3');
+          const condition = "[Service]\nExecCondition=/bin/sh -c 'echo copy the database again; exit 1'\n";
+          await hosts.write('node3', '/etc/systemd/system/corosync.service.d/guard.conf', condition);
+          await hosts.run('node3', 'systemctl daemon-reload');
+          for (const [node, command] of [
+            ['node1', 'crm cluster start node3'],
+            ['node3', 'pcs cluster start'],
+          ] as const) {
+            const { status, output } = await hosts.attempt(node, command);
+            t.not(status, 0, command);
+            t.match(output, /start condition.*copy the database again/s, command);
+          }
+        },
+      },
+    ),
+  );
