@@ -271,7 +271,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         if (event.error) this.join.writeFailed(event.error);
         return;
       case 'flushed':
-        this.join.flushed(event.id, event.fencings);
+        this.join.flushed(event.id, event.loopFacts);
         return;
       case 'client':
         this.requests.handleLocalRequest(event.id, event.request, event.remote);

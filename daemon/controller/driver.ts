@@ -1,7 +1,7 @@
-import { FENCING_RECORDS, type FencingRecord, readFencingRecord } from '../../cib/document/fencings.js';
+import { FENCING_RECORDS, readFencingRecord } from '../../cib/document/fencings.js';
 import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../../cib/document/product.js';
 import type { Request } from '../../cib/operations/request.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { withRootAttribute } from '../../cib/xml/root-attribute.js';
@@ -15,6 +15,7 @@ import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { MessageGroup, type MessageListener } from '../../lib/clients/membership/messages.js';
 import type { Scheduler } from '../../lib/clients/scheduler/scheduler.js';
+import type { Tally } from '../../lib/corosync/tally.js';
 import type { Caller, Service } from '../../lib/ipc/service.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
@@ -33,6 +34,7 @@ import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
 import { EventRelay, type RelayHost } from './events/relay.js';
 import { FencerLink } from './fencing/link.js';
+import type { LoopFacts } from './fencing/loop-limit.js';
 import type { Mark } from './mark.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
 import { type LoadHost, LoadMonitor } from './nodes/load-monitor.js';
@@ -66,6 +68,8 @@ export interface ControllerHost extends LoadHost, OptionHost {
   readonly isRespawned?: boolean;
   /** No operator has started this node. */
   readonly isAutomaticStart?: boolean;
+  /** The running votes. @throws CibError */
+  readonly readTally?: () => Promise<Tally | undefined>;
   /** Asks these nodes to start, if `fencing-loop-limit` holds them. */
   callHeld?(nodes: readonly string[]): void;
   /** Without it, clients get no events. */
@@ -434,16 +438,18 @@ export class ControllerDriver implements Service {
     this.writes.add(writing);
   }
 
-  private async flush({ id, readsFencings }: Extract<ControllerEffect, { kind: 'flush' }>): Promise<void> {
+  private async flush({ id, readsLoopFacts }: Extract<ControllerEffect, { kind: 'flush' }>): Promise<void> {
     // A node whose CIB manager hangs must not join, even if it has nothing to write.
     await Promise.all([...this.writes, this.pingCib()]);
-    this.machine.post({ kind: 'flushed', id, fencings: readsFencings ? await this.readFencings() : undefined });
+    this.machine.post({ kind: 'flushed', id, loopFacts: readsLoopFacts ? await this.readLoopFacts() : undefined });
   }
 
-  private async readFencings(): Promise<FencingRecord[]> {
-    const { cib, membership } = this.host;
-    const found = await findElements(cib, `${FENCING_RECORDS}[@node='${membership.self.id}']`).catch(toError);
-    return found instanceof CibError ? [] : found.map(readFencingRecord);
+  /** What cannot be read holds no node. */
+  private async readLoopFacts(): Promise<LoopFacts> {
+    const { cib, readTally } = this.host;
+    const found = (await findElements(cib, FENCING_RECORDS).catch(ignoreCibError)) ?? [];
+    const tally = found.length > 0 ? await readTally?.().catch(ignoreCibError) : undefined;
+    return { records: found.map(readFencingRecord), tally };
   }
 
   /** An error reply also shows that the CIB manager is responsive. */

@@ -1,4 +1,3 @@
-import type { FencingRecord } from '../../cib/document/fencings.js';
 import type { Request } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -7,6 +6,7 @@ import type { ControllerRequest } from '../../lib/clients/controller/controller.
 import type { FencingAction, FencingRequest } from '../../lib/clients/fencer/fencer.js';
 import type { GroupMember, Member, MembershipView } from '../../lib/clients/membership/membership.js';
 import type { RequestResult } from './clients/requests.js';
+import type { LoopFacts } from './fencing/loop-limit.js';
 import type { StartStateEffect, StartStateEvent } from './nodes/start-state.js';
 import type { OperationEffect, OperationEvent } from './operations/effects.js';
 import type { ControllerMessage } from './protocol/messages.js';
@@ -67,7 +67,7 @@ export type ControllerEvent =
   | { readonly kind: 'remote-leaves'; readonly node: string }
   | { readonly kind: 'remote-lost'; readonly node: string }
   /** All writes before the `flush` with this id have ended. */
-  | { readonly kind: 'flushed'; readonly id: number; readonly fencings?: readonly FencingRecord[] | undefined }
+  | { readonly kind: 'flushed'; readonly id: number; readonly loopFacts?: LoopFacts | undefined }
   /** A request of a client on this node or on a connected remote node. */
   | {
       readonly kind: 'client';
@@ -91,8 +91,8 @@ export type ControllerEffect =
   | { readonly kind: 'echo' }
   /** Change this node's part of the status section. */
   | { readonly kind: 'write'; readonly request: Request; readonly id?: number | undefined }
-  /** `readsFencings`: the answer has this node's fencing records, as they are after those writes. */
-  | { readonly kind: 'flush'; readonly id: number; readonly readsFencings?: boolean }
+  /** `readsLoopFacts`: the answer has them, as they are after the writes. */
+  | { readonly kind: 'flush'; readonly id: number; readonly readsLoopFacts?: boolean }
   /** Ask these nodes to start, if `fencing-loop-limit` holds them. */
   | { readonly kind: 'call-held'; readonly nodes: readonly string[] }
   /** Whether the CIB reports the daemons' status changes, which only the DC needs. */

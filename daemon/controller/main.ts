@@ -7,7 +7,8 @@ import { guarded } from '../../lib/clients/cib/guard.js';
 import { openLive } from '../../lib/clients/cib/live.js';
 import { connectExecutor } from '../../lib/clients/executor/live.js';
 import { connectFencer } from '../../lib/clients/fencer/live.js';
-import { openMembership } from '../../lib/clients/membership/open.js';
+import { openAdministration, openMembership } from '../../lib/clients/membership/open.js';
+import { readTally } from '../../lib/clients/membership/tally.js';
 import { reconnecting } from '../../lib/clients/retry.js';
 import { connectScheduler } from '../../lib/clients/scheduler/live.js';
 import { sendQuorumCall } from '../../lib/hosts/corosync/quorum-call.js';
@@ -49,6 +50,10 @@ export const runController = (args: readonly string[]): Promise<number> =>
       fencer: reconnecting(() => connectFencer(env, NAME), clock),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
       findWatchdog: () => (hasSbd() ? (watchdogSeconds(env['SBD_WATCHDOG_TIMEOUT']) ?? 0) : undefined),
+      async readTally() {
+        const engine = await openAdministration(env, NAME);
+        return readTally(engine).finally(() => engine.close());
+      },
       callHeld: (nodes) => void sendQuorumCall(env, nodes, log),
       // The nodes of a lab share a host, so its load average does not reflect any one node.
       ...(env['METRONOME_DIR'] === undefined && {

@@ -16,7 +16,17 @@ const EXIT_CONNECTION_LOST = 1;
 export interface StartupHost
   extends Pick<
     ControllerHost,
-    'clock' | 'log' | 'uuid' | 'scheduler' | 'fencer' | 'attributes' | 'processors' | 'boot' | 'eventLog' | 'callHeld'
+    | 'clock'
+    | 'log'
+    | 'uuid'
+    | 'scheduler'
+    | 'fencer'
+    | 'attributes'
+    | 'processors'
+    | 'boot'
+    | 'eventLog'
+    | 'callHeld'
+    | 'readTally'
   > {
   readonly env: Environment;
   readonly lifetime: Pick<Lifetime, 'stop' | 'end' | 'lose'>;

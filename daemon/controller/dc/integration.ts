@@ -235,21 +235,6 @@ export class Integration {
       if (!this.dueAt.has(id)) this.dueAt.set(id, this.host.now + this.host.options.integrationTimeout + extra);
     }
     const rewrite = nodes.filter((id) => !this.continuing.has(id));
-    const spare = this.host.options.loopLimit.count > 0 ? nodes.filter((id) => this.isSpare(id)) : [];
-    this.outbox.order({
-      kind: 'sync',
-      round,
-      nodes,
-      rewrite,
-      fencings: this.host.ledger.recent,
-      awaitsInFlight: true,
-      ...(spare.length > 0 && { spare }),
-    });
-  }
-
-  /** Whether the members that last had quorum without this node are all still here, and are staying. */
-  private isSpare(id: number): boolean {
-    const others = this.host.nodes.get(id)?.quorumWithout;
-    return others?.every((other) => other.member > 0 && !this.isBeingFenced(other)) ?? false;
+    this.outbox.order({ kind: 'sync', round, nodes, rewrite, fencings: this.host.ledger.recent, awaitsInFlight: true });
   }
 }

@@ -6,12 +6,24 @@ import {
   updateFencingRecord,
 } from '../../../cib/document/fencings.js';
 import type { Request } from '../../../cib/operations/request.js';
+import { hasQuorum, type Tally, withoutNodes } from '../../../lib/corosync/tally.js';
 import type { DcHost } from '../dc/host.js';
 
 /** A partition without quorum calls the held nodes after this time, and then at this interval. */
 const CALL_INTERVAL_MS = 5000;
 
-interface LoopLimitHost extends Pick<DcHost, 'nodes' | 'options' | 'emit' | 'log' | 'now' | 'time' | 'isQuorate'> {
+export interface LoopFacts {
+  /** Of all nodes. */
+  readonly records: readonly FencingRecord[];
+  /** Undefined if the votes are unknown. */
+  readonly tally: Tally | undefined;
+}
+
+const recordsOf = ({ records }: LoopFacts, id: number): FencingRecord[] =>
+  records.filter(({ node }) => node === String(id));
+
+interface LoopLimitHost
+  extends Pick<DcHost, 'self' | 'ledger' | 'nodes' | 'options' | 'emit' | 'log' | 'now' | 'time' | 'isQuorate'> {
   /** The node is known to run no resource. */
   readonly isEmpty: boolean;
   readonly isLeaving: boolean;
@@ -34,20 +46,19 @@ export class LoopLimit {
     private readonly isAutomaticStart: boolean,
   ) {}
 
-  /** Whether the join must read this node's fencing records. */
-  get needsRecords(): boolean {
+  /** Whether the join must read the `LoopFacts`. */
+  get needsFacts(): boolean {
     return !this.hasDecided && this.host.isQuorate();
   }
 
-  /**
-   * @param isSpare the DC knows that its partition has quorum without this node
-   * @returns whether the node joins
-   */
-  admits(records: readonly FencingRecord[], isSpare: boolean): boolean {
+  /** @returns whether the node joins */
+  admits(facts: LoopFacts): boolean {
     const { host } = this;
     this.hasDecided = true;
+    const records = recordsOf(facts, host.self.id);
     const hold = this.isAutomaticStart ? dueHold(records, host.options.loopLimit) : undefined;
-    const isHeld = hold !== undefined && isSpare && host.isEmpty && !host.isLeaving;
+    const isSpare = hold !== undefined && this.isSpare(facts);
+    const isHeld = isSpare && host.isEmpty && !host.isLeaving;
     if (isHeld) {
       const count = `fencing-loop-limit is reached (${hold.count})`;
       host.log('error', `Staying out of the cluster, because ${count}. To join, run: crm cluster start`);
@@ -61,6 +72,17 @@ export class LoopLimit {
     }
     this.write(this.rejoined(records));
     return true;
+  }
+
+  /** Whether the partition keeps quorum without this node, and without the others that are about to leave. */
+  private isSpare(facts: LoopFacts): boolean {
+    const { self, ledger, nodes, options } = this.host;
+    const mayLeave = (id: number): boolean =>
+      id === self.id ||
+      dueHold(recordsOf(facts, id), options.loopLimit) !== undefined ||
+      ledger.pendingFor(nodes.get(id)?.name ?? '').length > 0;
+    const { tally } = facts;
+    return tally !== undefined && hasQuorum(withoutNodes(tally, tally.members.map(({ id }) => id).filter(mayLeave)));
   }
 
   /** Keeps only the records that can count again, and an excuse for a fencing that is still to come. */

@@ -1,9 +1,8 @@
-import type { FencingRecord } from '../../../cib/document/fencings.js';
 import type { CibError } from '../../../cib/result/error.js';
 import type { Log } from '../../../lib/os/logging/log.js';
 import { fencedBoot } from '../dc/records.js';
 import type { Emit } from '../effects.js';
-import type { LoopLimit } from '../fencing/loop-limit.js';
+import type { LoopFacts, LoopLimit } from '../fencing/loop-limit.js';
 import type { HostedResources } from '../operations/hosted.js';
 import type { NodeRecord } from './nodes.js';
 import type { Notices } from './notices.js';
@@ -24,19 +23,14 @@ interface JoinHost {
   readonly boot: string | undefined;
   readonly isFenced: boolean;
   readonly resources: HostedResources;
-  readonly loopLimit: Pick<LoopLimit, 'needsRecords' | 'admits'>;
+  readonly loopLimit: Pick<LoopLimit, 'needsFacts' | 'admits'>;
   readonly notices: Pick<Notices, 'requests'>;
   readonly startState: Pick<StartState, 'write' | 'finishJoin'>;
 }
 
-interface SyncOrder {
+interface Sync {
   readonly term: string;
   readonly round: number;
-  /** Quorum does not need this node. */
-  readonly isSpare: boolean;
-}
-
-interface Sync extends SyncOrder {
   /** Number of the flush that is awaited; undefined before the history is written. */
   flush?: number | undefined;
   /** The deadline for writing the history. */
@@ -65,11 +59,11 @@ export class Join {
   }
 
   /** @param awaitsInFlight the DC's scheduler waits for operations in flight */
-  begin(order: SyncOrder, awaitsInFlight: boolean): void {
+  begin(term: string, round: number, awaitsInFlight: boolean): void {
     const { now } = this.host;
     const dueAt = awaitsInFlight ? now : (this.deadline ?? now + INHERITED_ACTION_TIMEOUT_MS);
-    this.term = order.term;
-    this.sync = { ...order, dueAt };
+    this.term = term;
+    this.sync = { term, round, dueAt };
   }
 
   /** The DC is gone, or this node exits. */
@@ -105,15 +99,15 @@ export class Join {
     host.startState.write();
     this.isHistoryStale = false;
     sync.flush = ++this.flushes;
-    host.emit({ kind: 'flush', id: sync.flush, ...(host.loopLimit.needsRecords && { readsFencings: true }) });
+    host.emit({ kind: 'flush', id: sync.flush, ...(host.loopLimit.needsFacts && { readsLoopFacts: true }) });
   }
 
-  flushed(id: number, fencings: readonly FencingRecord[] | undefined): void {
+  flushed(id: number, facts: LoopFacts | undefined): void {
     const { sync, host } = this;
     if (sync?.flush !== id) return;
-    const { term, round, isSpare } = sync;
+    const { term, round } = sync;
     if (!this.isHistoryStale) {
-      if (fencings && !host.loopLimit.admits(fencings, isSpare)) return;
+      if (facts && !host.loopLimit.admits(facts)) return;
       this.sync = undefined;
       this.failures = 0;
       this.lastTerm = term;
@@ -121,7 +115,7 @@ export class Join {
       host.emit({ kind: 'send', message: { kind: 'synced', term, round, ...(standby !== undefined && { standby }) } });
     } else if (++this.failures < MAX_WRITE_FAILURES) {
       const delay = this.failures > 2 ? RETRY_INTERVAL_MS : 0;
-      this.sync = { term, round, isSpare, dueAt: host.now + delay, isRetry: true };
+      this.sync = { term, round, dueAt: host.now + delay, isRetry: true };
     } else {
       host.log('error', 'Node join failed: could not write the resource history to the CIB');
       host.emit({ kind: 'exit', status: 1 });

@@ -27,8 +27,6 @@ export interface NodeRecord {
   respawnBy?: number | undefined;
   /** It has been a member since this controller started. */
   wasSeen: boolean;
-  /** The last membership without this node, if that had quorum. */
-  quorumWithout?: readonly NodeRecord[] | undefined;
 }
 
 /**
@@ -122,7 +120,7 @@ export class ClusterNodes {
   }
 
   /** @returns the nodes that joined or left the cluster layer */
-  updateMembership({ members, quorate }: MembershipView): NodeRecord[] {
+  updateMembership({ members }: MembershipView): NodeRecord[] {
     this.registry.update('membership', members);
     this.sorted = undefined;
     const present = members.map(({ id }) => this.recordOf(id));
@@ -133,7 +131,6 @@ export class ClusterNodes {
     }
     const left = [...this.byId.values()].filter((node) => node.member !== 0 && !present.includes(node));
     for (const node of left) node.member = 0;
-    for (const node of this.all()) if (node.member === 0) node.quorumWithout = quorate ? present : undefined;
     return [...joined, ...left];
   }
 

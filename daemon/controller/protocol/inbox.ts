@@ -124,10 +124,7 @@ export class Inbox {
         if (term !== join.term) resources.dropUnstarted();
         // Rewrite the history if operations are in flight, because only a rewrite lists them.
         if (order.rewrite.includes(self.id) || !resources.isQuiet) join.invalidate();
-        join.begin(
-          { term, round: order.round, isSpare: order.spare?.includes(self.id) === true },
-          order.awaitsInFlight === true,
-        );
+        join.begin(term, order.round, order.awaitsInFlight === true);
         return;
       case 'welcome':
         if (order.isIdle !== undefined) this.noteActivity(order.isIdle, term);

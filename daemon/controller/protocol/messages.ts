@@ -18,8 +18,6 @@ export type DcOrder =
       readonly fencings: readonly string[];
       /** The DC's scheduler waits for operations in flight, so a node need not. Absent from older builds. */
       readonly awaitsInFlight?: boolean | undefined;
-      /** Those of `nodes` that quorum does not need, so that `fencing-loop-limit` may keep them out. */
-      readonly spare?: readonly number[] | undefined;
     }
   /**
    * Join acknowledgement: the CIB lists these nodes as members. With an empty list it is the DC's heartbeat. With

@@ -63,7 +63,6 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
         rewrite: ['number'],
         fencings: ['string'],
         awaitsInFlight: maybe('boolean'),
-        spare: maybe(['number']),
       },
       welcome: { term: 'string', nodes: ['number'], isIdle: maybe('boolean') },
       ask: {

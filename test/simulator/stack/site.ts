@@ -3,6 +3,7 @@ import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import { AUTOMATIC_START } from '../../../lib/clients/launcher/launcher.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
+import type { Tally } from '../../../lib/corosync/tally.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { type Fault, Reality } from '../agents.js';
 import { FakePower } from '../fencer.js';
@@ -205,6 +206,19 @@ export class Site {
     if (this.nodelist.length > 2) return members.length > this.nodelist.length / 2;
     if (members.length === 2) for (const { id } of members) this.hasMetPeer.add(id);
     return members.some(({ id }) => this.hasMetPeer.has(id));
+  }
+
+  /** The votes that a node's Corosync reports. */
+  tallyOf({ controller }: Machine): Tally {
+    const members = controller?.controller.nodes.all().filter(({ member }) => member > 0) ?? [];
+    const deviceVotes = this.qdevice ? 1 : 0;
+    return {
+      members: members.map(({ id, name }) => ({ id, name, votes: 1, hasDeviceVote: this.qdevice?.isUp === true })),
+      expected: this.nodelist.length + deviceVotes,
+      deviceVotes,
+      isTwoNode: this.nodelist.length === 2 && !this.qdevice,
+      tieBreaker: undefined,
+    };
   }
 
   switchQdevice(isUp: boolean): void {

@@ -41,7 +41,7 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
   end({ resource: 'a', agent: { standard: 'lsb', type: 'a' }, action: 'stop', node: 'far', userData: KEY });
   if (isConnectionLost) end({ resource: 'far', agent: CONNECTION, action: 'monitor', interval: 1000 }, 1);
   const node = { self: { id: 1, name: 'node1' } as NodeRecord, boot: undefined, isFenced: false };
-  const loopLimit = { needsRecords: false, admits: () => true };
+  const loopLimit = { needsFacts: false, admits: () => true };
   const startState = { write() {}, finishJoin: () => undefined };
   const join = new Join({
     ...node,
@@ -53,7 +53,7 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
     resources,
     notices: { requests: () => [] },
   });
-  join.begin({ term, round: 1, isSpare: false }, true);
+  join.begin(term, 1, true);
   join.syncIfDue();
   return answers;
 }

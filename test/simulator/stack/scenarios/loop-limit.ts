@@ -124,6 +124,7 @@ const isNotCounted = (
 export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
   'a node that is fenced twice stays out until an operator starts it': staysOut({}),
   'one of two nodes stays out': staysOut({ nodes: 2 }),
+  'one of two nodes with a quorum device stays out': staysOut({ nodes: 2, hasQdevice: true }),
   'a node that its watchdog resets twice stays out': staysOut({ fencing: 'watchdog' }),
   'a held node returns when a second failure takes quorum': returnsForQuorum({}),
   'a held node returns when its only peer has rebooted': returnsForQuorum({ nodes: 2 }),
@@ -160,6 +161,25 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
         if (run.site.held.has(other.name)) return;
       }
       assert.fail(`${other.name} was never held`);
+    },
+  },
+
+  'of two nodes that reach the limit together, quorum keeps one': {
+    features: LIMITED,
+    async play(run) {
+      const { site } = run;
+      const node = await hold(run);
+      const other = site.nodelist[0] as Member;
+      site.restart(node);
+      await hasJoined(run);
+      await crash(run, other);
+      await hasJoined(run);
+      for (const each of [node, other]) run.faults.crash(each.name);
+      await run.pass(10_000);
+      site.bootAll();
+      await run.pass(SETTLE_MS);
+      assert.ok(site.held.size <= 1, `held: ${[...site.held]}`);
+      await untilServing(run);
     },
   },
 
