@@ -48,6 +48,9 @@ mount --bind /proc/sys /proc/sys
 # The network settings belong to the host's own namespace
 mount --bind /proc/sys/net /proc/sys/net
 mount -o remount,bind,ro /proc/sys
+# Each boot has its own id, as on a real host
+cat /proc/sys/kernel/random/uuid > /run/boot-id
+mount --bind /run/boot-id /proc/sys/kernel/random/boot_id
 [ ! -e /proc/sysrq-trigger ] || mount --bind /dev/null /proc/sysrq-trigger
 umount -l /run/old
 # Systemd empties /tmp as it boots, which must never be that of this machine
