@@ -4,7 +4,11 @@ import { formCluster, installPackage, waitForNodes } from '../harness/debian/clu
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { runStages } from '../harness/debian/scenario.js';
 
+const PACKAGES = ['sbd', 'pacemaker-common'];
 const DUMMY = '/usr/lib/ocf/resource.d/pacemaker/Dummy';
+/** A container has no watchdog, but ends if sbd reboots it. */
+const SBD_SETTINGS =
+  'SBD_PACEMAKER=yes\nSBD_SYNC_RESOURCE_STARTUP=yes\nSBD_WATCHDOG_DEV=/dev/null\nSBD_WATCHDOG_TIMEOUT=30\nSBD_MOVE_TO_ROOT_CGROUP=no\n';
 const UNITS = 'systemctl is-active corosync pacemaker metronome-hold | xargs';
 const HELD = /^inactive inactive active$/m;
 const WHY = /held out of the cluster by fencing-loop-limit after 2 fencings, the last at .*site failed there/;
@@ -13,11 +17,11 @@ const untilHeld = (hosts: DebianHosts): Promise<string> => hosts.until('node3', 
 const untilServing = (hosts: DebianHosts, node: string): Promise<string> =>
   hosts.until(node, 'crm_mon -1r', /partition with quorum.*site\s[^\n]*Started node/s);
 
-if (withDebianHosts())
+if (withDebianHosts(PACKAGES))
   t.test('a node that boots into the same failure', { timeout: 0 }, (t) =>
     runStages(
       t,
-      { count: 3 },
+      { count: 3, packages: PACKAGES },
       {
         'stays out after its second fencing': async (t, hosts) => {
           await installPackage(hosts);
@@ -80,6 +84,23 @@ if (withDebianHosts())
           await hosts.reboot('node3');
           await waitForNodes(hosts);
           t.same(hosts.fenced, fenced);
+        },
+
+        'stays out with sbd, which does not reset it': async (t, hosts) => {
+          await hosts.run('node1', 'crm cluster stop --all');
+          await hosts.each(async (host) => {
+            await hosts.write(host, '/etc/default/sbd', SBD_SETTINGS);
+            await hosts.run(host, 'systemctl enable sbd');
+          });
+          await hosts.run('node1', 'crm cluster start --all');
+          await hosts.until('node1', 'crm_mon -1', /site\s.*Started node3/);
+          const before = hosts.fenced.length;
+          await hosts.run('node3', 'systemctl is-active sbd; touch broken; sync');
+          await untilHeld(hosts);
+          t.same(hosts.fenced.slice(before), ['reboot node3', 'reboot node3']);
+          t.match(await hosts.run('node3', 'systemctl show -p ActiveState -p Result sbd'), /success.*inactive/s);
+          await hosts.run('node3', 'rm broken; crm cluster start; systemctl is-active sbd');
+          await waitForNodes(hosts);
         },
 
         'a start condition that fails is reported': async (t, hosts) => {

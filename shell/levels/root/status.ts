@@ -57,7 +57,6 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   // crm_mon has already reported a CIB that cannot be opened.
   const client = await session.cib().catch(() => undefined);
   if (client) await warnOfHeuristics(session, client);
-  else if (isHeldHere(session.env)) session.say('warning', HELD_HERE);
   if (client?.backend !== 'live') return;
   const [dropped, trial, failures, blocks, storage, unwatched, waits] = await Promise.all([
     droppedChanges(client),
@@ -152,8 +151,10 @@ export const STATUS = command({
     // `-o json` and `-o xml` override the format keywords.
     const keywords = session.answer ? words.filter((text) => text !== 'html' && text !== 'xml') : words;
     const args = ['-1', ...(keywords.length === 0 ? ['-r'] : keywords.flatMap(optionsForKeyword))];
-    if (!session.env['CIB_file'] && !session.env['CIB_shadow'])
+    if (!session.env['CIB_file'] && !session.env['CIB_shadow']) {
       for (const problem of readCompatibility(session.env).problems) session.say('warning', problem);
+      if (isHeldHere(session.env)) session.say('warning', HELD_HERE);
+    }
     if (session.answer) {
       const { messages } = session.answer;
       const earlier = messages.length;
