@@ -18,6 +18,8 @@ export interface AgentTraits {
   readonly targetSynonym?: string | undefined;
   /** The agent has the parameter `nodeid`, for the target's id in the cluster layer. */
   readonly takesNodeId?: boolean;
+  /** The default of the parameter `method`. With `cycle`, a reboot is not an `off` and an `on`. */
+  readonly method?: string | undefined;
 }
 
 /** An agent whose metadata has not been read. */
@@ -26,7 +28,7 @@ export const UNKNOWN_AGENT: AgentTraits = { actions: [], unfences: false, onTarg
 export function traitsOf(metadata: Element): AgentTraits {
   const actions = [...(metadata.child('actions')?.elements('action') ?? [])];
   const parameters = metadata.child('parameters')?.elements('parameter') ?? [];
-  const [plug, port, nodeId] = ['plug', 'port', 'nodeid'].map((name) =>
+  const [plug, port, nodeId, method] = ['plug', 'port', 'nodeid', 'method'].map((name) =>
     parameters.find((parameter) => parameter.get('name') === name),
   );
   const areSynonyms = plug && port && (plug.get('obsoletes') === 'port' || isTrue(port.get('deprecated')));
@@ -40,6 +42,7 @@ export function traitsOf(metadata: Element): AgentTraits {
     targetParameter: plug && !areSynonyms ? 'plug' : 'port',
     targetSynonym: areSynonyms ? 'plug' : undefined,
     takesNodeId: nodeId !== undefined,
+    ...(method && { method: method.child('content')?.get('default') }),
   };
 }
 

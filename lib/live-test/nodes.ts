@@ -32,6 +32,8 @@ export async function fence(
 }
 
 const ACTION_PARAMETERS = ['action', 'pcmk_reboot_action', 'pcmk_off_action', 'pcmk_on_action'];
+/** Their `reboot` recreates a transient guest, which no longer exists after `off`. */
+const RECREATING_AGENTS = ['fence_virt', 'fence_xvm'];
 
 /** Whether the cluster's reboot can be divided into `off` and a later `on`. SBD, for one, cannot switch a node on. */
 export async function canSwitchOn({ setup }: LiveContext, cluster: Cluster): Promise<boolean> {
@@ -46,6 +48,8 @@ export async function canSwitchOn({ setup }: LiveContext, cluster: Cluster): Pro
     // The plugins of cluster-glue do not declare their actions.
     const traits = type.startsWith('fence_') && !isRemapped ? await describe(type) : undefined;
     if (!['off', 'on'].every((action) => traits?.actions.includes(action) && !traits.onTarget.includes(action)))
+      return false;
+    if (RECREATING_AGENTS.includes(type) || (given.get('method') ?? traits?.method)?.toLowerCase() === 'cycle')
       return false;
   }
   return true;
