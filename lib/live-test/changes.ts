@@ -14,7 +14,8 @@ import { NODE_PATHS } from '../clients/node/access.js';
 import { changesSince, revisionIn } from '../editing/journal.js';
 import { Transaction } from '../editing/transaction.js';
 import { readCurrent } from '../editing/workspace.js';
-import { isText, listOf, record } from '../ipc/shape.js';
+import { isUnreachable } from '../hosts/fanout.js';
+import { isText, listOf, optional, record } from '../ipc/shape.js';
 import { tryParseJson } from '../os/json.js';
 import { isUp } from '../patching/nodes.js';
 import type { LiveContext } from './context.js';
@@ -38,12 +39,15 @@ interface Saved {
   readonly crashes: readonly Crash[];
   /** The nodes that it has switched off. */
   readonly off: readonly string[];
+  /** The nodes that it has cut off. Release 0.6.0 does not write it. */
+  readonly cut?: readonly string[];
 }
 
 const isSaved = record({
   edits: listOf(record({ text: isText, before: isText, after: isText })),
   crashes: listOf(record({ resource: isText, node: isText, failCount: Number.isInteger })),
   off: listOf(isText),
+  cut: optional(listOf(isText)),
 });
 
 /** The ids of the pairs and location constraints that differ. */
@@ -78,11 +82,12 @@ export class OwnChanges {
   }
 
   get texts(): string[] {
-    const { edits, crashes, off } = this.saved;
+    const { edits, crashes, off, cut } = this.saved;
     return [
       ...edits.map(({ text }) => text),
       ...crashes.map(({ resource, node }) => `fail monitor of ${resource} on ${node}`),
       ...off.map((node) => `fail ${node}: taking this back switches the node on`),
+      ...(cut ?? []).map((node) => `split ${node}`),
     ];
   }
 
@@ -130,6 +135,23 @@ export class OwnChanges {
     }
   }
 
+  async cutOff(node: string, seconds: number): Promise<void> {
+    this.live.setup.interruption.check();
+    this.live.setup.note(`  cutting ${node} off for at most ${seconds} seconds`);
+    await this.save({ cut: [node] });
+    await this.live.filter.cut(node, seconds);
+  }
+
+  async heal(): Promise<void> {
+    for (const node of this.saved.cut ?? []) {
+      await this.live.filter.heal(node).catch((error) => {
+        // The node is off or booting, which removes its filter. Otherwise the deadline does.
+        if (!isUnreachable(error)) throw error;
+      });
+      await this.save({ cut: [] });
+    }
+  }
+
   /**
    * Gives up the edits whose settings someone has written since: an equal value is then theirs.
    * @returns their texts
@@ -169,6 +191,7 @@ export class OwnChanges {
   async takeBack(): Promise<void> {
     const errors: unknown[] = [];
     const keep = (error: unknown): void => void errors.push(error);
+    await this.heal().catch(keep);
     await this.revert().catch(keep);
     for (const node of this.off) await this.switchOn([node]).catch(keep);
     for (const crash of this.saved.crashes) {

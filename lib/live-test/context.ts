@@ -2,6 +2,7 @@ import type { Sleep } from '../clients/cib/changes.js';
 import type { Daemons } from '../command/daemons.js';
 import type { Evidence } from '../history/incidents/evidence.js';
 import type { Setup } from '../hosts/setup.js';
+import type { ClusterFilter } from './filter.js';
 
 /** The scheduler's inputs explain causes, which a test already knows. */
 export type Logs = Omit<Evidence, 'inputs'>;
@@ -10,6 +11,7 @@ export type Logs = Omit<Evidence, 'inputs'>;
 export interface LiveContext {
   readonly setup: Setup;
   readonly daemons: Pick<Daemons, 'controller' | 'fencer'>;
+  readonly filter: ClusterFilter;
   readonly sleep: Sleep;
   /** The limit of each wait. */
   readonly timeoutMs: number;

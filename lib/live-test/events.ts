@@ -4,9 +4,11 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { currentState } from '../editing/live.js';
 import type { Operation } from '../history/incidents/evidence.js';
+import { longestStallMs } from '../hosts/corosync/timing.js';
 import type { ClusterLock } from '../hosts/lock.js';
 import { runToolOrThrow } from '../hosts/setup.js';
 import { addressOf, attributeOf } from '../patching/nodes.js';
+import { advance, firstBranch } from '../scenarios/branches.js';
 import { configurationAfter } from '../scenarios/commands.js';
 import { nodesOf } from '../scenarios/observed/references.js';
 import { failureTargets } from '../scenarios/observed/resources.js';
@@ -22,19 +24,25 @@ import type { LiveContext } from './context.js';
 import { crashInstance, crashOf } from './crash.js';
 import { awaitLoss, awaitReturn, canSwitchOn, fence } from './nodes.js';
 import type { Observer } from './observer.js';
+import { cutOffBy, firstObstacle, type Split } from './plan.js';
+import { siteOf } from './preflight.js';
 import type { Absence } from './return.js';
+import { readCluster } from './wait.js';
 
 export interface Access {
   readonly live: LiveContext;
   readonly lock: ClusterLock;
   readonly changes: OwnChanges;
   readonly ownNode: string;
+  readonly allowsSplit: boolean;
 }
 
 export class Performer {
   /** The fenced nodes whose return has not been awaited. */
   readonly away = new Set<string>();
   readonly absences: Absence[] = [];
+  /** The node of the latest split, until the logs show its fencing. */
+  unfenced: string | undefined;
 
   constructor(
     private readonly access: Access,
@@ -44,6 +52,8 @@ export class Performer {
   /** Does not wait for the cluster's reaction. @throws StepFailure, CibError */
   async perform(event: ScenarioEvent, text: string): Promise<void> {
     const { observer } = this;
+    if (event.kind === 'split') return this.split(event);
+    if (event.kind === 'heal') return this.access.changes.heal();
     const given = 'node' in event && event.node ? nodesOf(observer, event.node) : [];
     const isOnHost = given.length === 0 && (event.kind === 'crash' || event.kind === 'ban');
     const nodes = isOnHost ? nodesOf(observer, { kind: 'host', resource: event.resource }) : given;
@@ -91,6 +101,26 @@ export class Performer {
       this.away.add(node);
       await awaitLoss(live, cluster, node);
     }
+  }
+
+  /** Predicts the split again, since the winner of a race can depend on where the resources now run. */
+  private async split(event: Split): Promise<void> {
+    const { live, lock, changes, ownNode } = this.access;
+    const { observer } = this;
+    const cluster = await readCluster(live.setup);
+    const site = await siteOf(live.setup, cluster, ownNode);
+    const before = { ...firstBranch(site.start, observer.each), that: observer.that };
+    const results = advance(before, event);
+    const obstacle = firstObstacle(event, before, results, site);
+    if (obstacle) throw new StepFailure(`unlike predicted, this ${obstacle}`);
+    const [node = ''] = cutOffBy(event, before, ownNode);
+    observer.that = results[0]?.that ?? [];
+    await lock.take([node]);
+    // The fencing should end the cut. The deadline leaves time for a second attempt.
+    const limitMs = longestStallMs(live.setup.context.env) + 2 * cluster.options.fencingTimeoutMs;
+    this.unfenced = node;
+    await changes.cutOff(node, Math.ceil(limitMs / 1000));
+    await awaitLoss({ ...live, timeoutMs: Math.min(live.timeoutMs, limitMs) }, cluster, node);
   }
 
   /** Waits for those of the nodes that are away, and adds to `absences`. @param mayStart see `awaitReturn` */

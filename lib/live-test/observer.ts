@@ -17,6 +17,8 @@ import { nowOf, readCluster } from './wait.js';
 
 /** The logs are read with this margin, in case a node's clock differs. */
 const CLOCK_MARGIN_MS = 60_000;
+/** The nodes log the same change of the membership within this time. */
+const SAME_CHANGE_MS = 5000;
 
 interface ObservedEvent {
   readonly text: string;
@@ -45,6 +47,8 @@ export class Observer implements Scope {
   private readonly records: StandInRecord[];
   private readonly events: ObservedEvent[] = [];
   private readonly from: number;
+  /** Earlier facts precede the scenario. They can seem new if another node's log supplies them. */
+  private earliest = Number.NEGATIVE_INFINITY;
   private evidence: Logs | undefined;
 
   private constructor(
@@ -59,7 +63,9 @@ export class Observer implements Scope {
 
   static async begin(live: LiveContext, each?: string): Promise<Observer> {
     const observer = new Observer(live, await readCluster(live.setup), each);
-    await observer.readNewFacts(observer.cluster);
+    const earlier = await observer.readNewFacts(observer.cluster);
+    const latest = earlier.reduce((time, { at }) => Math.max(time, at), observer.from);
+    observer.earliest = Math.min(nowOf(live), latest + SAME_CHANGE_MS);
     return observer;
   }
 
@@ -78,13 +84,14 @@ export class Observer implements Scope {
 
   /** Attributes the new entries of the logs to the latest event. */
   async update(cluster: Cluster): Promise<void> {
-    const facts = await this.readNewFacts(cluster);
+    const read = await this.readNewFacts(cluster);
+    // A fenced node's log becomes readable when it returns. What it did before that fencing belongs to an earlier event.
+    const fencings = ofKind(this.logged, 'fenced').filter(({ succeeded, action }) => succeeded && action !== 'on');
+    const facts = read.filter((fact) => !fencings.some(({ target, at }) => target === fact.node && fact.at < at));
     const event = this.events.at(-1);
-    for (const fact of facts) {
-      this.logged.push(fact);
-      if (event && fact.kind === 'action' && ['stop', 'demote'].includes(fact.action))
-        event.since = Math.min(event.since, operationStart(fact));
-    }
+    for (const fact of read) this.logged.push(fact);
+    for (const fact of ofKind(facts, 'action'))
+      if (event && ['stop', 'demote'].includes(fact.action)) event.since = Math.min(event.since, operationStart(fact));
     this.records.push(...recordsOf(facts, this.cluster));
     this.cluster = cluster;
     const recorded = new Set(
@@ -104,7 +111,8 @@ export class Observer implements Scope {
     this.evidence = evidence;
     this.unread = evidence.nodesWithoutLog;
     return evidence.facts.filter(
-      (fact) => !fact.isCoarse && !this.known.has(keyOf(fact)) && this.known.add(keyOf(fact)),
+      (fact) =>
+        !fact.isCoarse && fact.at >= this.earliest && !this.known.has(keyOf(fact)) && this.known.add(keyOf(fact)),
     );
   }
 

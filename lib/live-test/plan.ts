@@ -11,7 +11,7 @@ import { effectsOf } from '../prediction/engine/effects.js';
 import { type ClusterEvent, monitorOf } from '../prediction/engine/events.js';
 import { type Outcome, predict } from '../prediction/engine/predict.js';
 import { undivided } from '../prediction/engine/split.js';
-import { advance, type Branch, firstBranch } from '../scenarios/branches.js';
+import { advance, type Branch, firstBranch, sidesOf } from '../scenarios/branches.js';
 import { failureTargets } from '../scenarios/observed/resources.js';
 import { runScenario } from '../scenarios/run.js';
 import type { Scenario, ScenarioEvent, ScenarioStep } from '../scenarios/scenario.js';
@@ -48,14 +48,18 @@ export interface Site {
   readonly ownNode: string;
   /** The remote and guest nodes that it cannot log in to. */
   readonly unreachable?: readonly string[];
+  readonly allowsSplit?: boolean;
 }
 
+export type Split = Extract<ScenarioEvent, { kind: 'split' }>;
+
 const REVERSIBLE: ReadonlySet<ScenarioEvent['kind']> = new Set(['move', 'ban', 'clear', 'stop', 'start']);
+const ON_NODES: ReadonlySet<ScenarioEvent['kind']> = new Set(['fail-node', 'return', 'split', 'heal']);
 
 function isSupported(event: ScenarioEvent): boolean {
   if (event.kind === 'node-mode') return event.name === 'standby';
   if (event.kind === 'crash') return !event.isPermanent;
-  return REVERSIBLE.has(event.kind) || event.kind === 'fail-node' || event.kind === 'return';
+  return REVERSIBLE.has(event.kind) || ON_NODES.has(event.kind);
 }
 
 /** Resources stay where a scenario has left them, so each one is predicted from the end of the previous one. */
@@ -74,6 +78,8 @@ export function planCase({ scenario, node }: Case, site: Site): Plan {
   const events = scenario.steps.filter((step) => 'event' in step);
   const unsupported = events.find(({ event }) => !isSupported(event));
   if (unsupported) return skip(`'${unsupported.text}' cannot run on the real cluster: use --lab`);
+  const split = events.find(({ event }) => event.kind === 'split');
+  if (split && !site.allowsSplit) return skip(`'${split.text}' cuts the real network: add --allow-split, or use --lab`);
   const [failure] = runScenario(scenario, start, node).failures;
   if (failure)
     return skip(`after the earlier scenarios, '${failure.statement}' would fail (${failure.problem}): run it first`);
@@ -82,12 +88,13 @@ export function planCase({ scenario, node }: Case, site: Site): Plan {
   for (const step of events) {
     const { current } = branch;
     const branches = advance(branch, step.event);
-    const obstacle = branches.map((each) => obstacleTo(step.event, each, site)).find(Boolean);
+    const obstacle = firstObstacle(step.event, branch, branches, site);
     if (obstacle) return skip(`'${step.text}' ${obstacle}`);
     const play = (from: Outcome): Outcome =>
       (advance({ ...branch, current: from, situation: undivided(from) }, step.event)[0] as Branch).current;
     const next = branches[0] as Branch;
-    const downtimes = predictDowntime(next.current, deliberate(timing), (times) => play({ ...current, times }));
+    const waits = step.event.kind === 'split' ? timing : deliberate(timing);
+    const downtimes = predictDowntime(next.current, waits, (times) => play({ ...current, times }));
     branch = next;
     const monitorDelay = monitorDelayOf(step.event, current, branch.that);
     forecasts.push({ step, text: step.text, outcome: branch.current, downtimes, monitorDelay });
@@ -111,15 +118,38 @@ const deliberate = (timing: Timing): Timing => ({
   },
 });
 
+/** The nodes that a split separates from the local one. */
+export const cutOffBy = ({ sides }: Split, before: Branch, ownNode: string): string[] =>
+  sidesOf(before, sides)
+    .filter((side) => !side.includes(ownNode))
+    .flat();
+
+/** Why an event must not run. @param results all of its possible results */
+export function firstObstacle(
+  event: ScenarioEvent,
+  before: Branch,
+  results: readonly Branch[],
+  site: Site,
+): string | undefined {
+  const obstacle = results.map((each) => obstacleTo(event, each, site)).find(Boolean);
+  if (obstacle || event.kind !== 'split') return obstacle;
+  const [node = '', ...others] = cutOffBy(event, before, site.ownNode);
+  if (others.length > 0) return `would cut off ${[node, ...others].join(', ')}, but a live test cuts off only one node`;
+  return results.every(({ current }) => current.fenced.includes(node))
+    ? undefined
+    : `needs working fencing, but ${node} would not be fenced`;
+}
+
 function obstacleTo(
   event: ScenarioEvent,
-  { current, that }: Branch,
+  { current, that, conditions }: Branch,
   { ownNode, unreachable }: Site,
 ): string | undefined {
   const { cluster, fenced, members, facts, twice } = current;
   const failed = event.kind === 'fail-node' ? that : [];
+  const premise = conditions.length > 0 ? `, if ${conditions.join(' and ')}` : '';
   if ([...failed, ...fenced].includes(ownNode))
-    return `would fence ${ownNode}, where this command runs: run it on another node`;
+    return `would fence ${ownNode}, where this command runs${premise}: run it on another node`;
   if (!facts.quorum.isQuorate || members.length === 0) return 'would cost the cluster its quorum';
   if (twice[0]) return `would run ${twice[0].resource} twice`;
   const guest = failed.find((name) => findNode(cluster, name)?.kind === 'guest');

@@ -6,10 +6,11 @@ import { hostsOf } from '../health/survey.js';
 import { timedBaseline } from '../health/timed-baseline.js';
 import { onEach } from '../hosts/fanout.js';
 import type { Setup } from '../hosts/setup.js';
-import { addressOf, isUp } from '../patching/nodes.js';
+import { addressOf, isUp, onlineMembers } from '../patching/nodes.js';
 import { checkReadyNames, replicatedServices } from '../patching/replicas/readiness.js';
 import { runScenarios } from '../scenarios/run.js';
 import type { Scenario, TestFile } from '../scenarios/scenario.js';
+import type { LiveContext } from './context.js';
 import type { Mask } from './mask.js';
 import { type Plan, planCases, type Site } from './plan.js';
 import { runProbe } from './probe.js';
@@ -58,6 +59,16 @@ export async function unreachableNodes({ runner }: Setup, cluster: Cluster): Pro
   );
   const results = await onEach([...addresses.keys()], (node) => runner.run(addresses.get(node), ['true']));
   return results.flatMap(({ ok, node }) => (ok ? [] : node));
+}
+
+/** Checks every other node, since an earlier scenario can change the one that a split names. @throws CibError */
+export async function checkFilters({ filter }: LiveContext, cluster: Cluster, ownNode: string): Promise<void> {
+  const others = onlineMembers(cluster).filter((node) => node !== ownNode);
+  const results = await onEach(others, (node) => filter.check(node));
+  refuse(
+    'a split needs iptables on the other nodes',
+    results.flatMap((result) => (result.ok ? [] : result.error.message)),
+  );
 }
 
 export const siteOf = async ({ context }: Setup, { cib }: Cluster, ownNode: string): Promise<Site> => ({

@@ -12,18 +12,19 @@ import { ownName } from '../os/accounts.js';
 import { sudoerOf } from '../os/sudo.js';
 import { isUp, onlineMembers } from '../patching/nodes.js';
 import { readinessPlan, replicatedServices } from '../patching/replicas/readiness.js';
-import type { TestFile } from '../scenarios/scenario.js';
+import type { ScenarioEvent, TestFile } from '../scenarios/scenario.js';
 import { OwnChanges } from './changes.js';
 import type { LiveContext } from './context.js';
 import { maskOf, programOf } from './mask.js';
 import { awaitReturn, canSwitchOn } from './nodes.js';
 import { type Plan, planLines } from './plan.js';
-import { checkCluster, predictAll, siteOf, unreachableNodes } from './preflight.js';
+import { checkCluster, checkFilters, predictAll, siteOf, unreachableNodes } from './preflight.js';
 import { type Header, type RunRequest, runAll } from './sequence.js';
 import { readCluster, settle } from './wait.js';
 
 export interface LiveRequest extends RunRequest {
   readonly tests: TestFile;
+  readonly allowsSplit: boolean;
   /** The names of secret parameters, beyond the built-in ones. */
   readonly secrets: RegExp | undefined;
   /** Shows lines that the operator must see before `confirm`. */
@@ -40,6 +41,7 @@ export async function testLive(live: LiveContext, request: LiveRequest): Promise
   if (!name) throw new CibError('EINVAL', "The cluster has no name to confirm: set the property 'cluster-name'");
   const ownNode = (await withClient(daemons.controller(), (controller) => controller.nodes())).self.name;
   const changes = new OwnChanges(live, ownNode);
+  const { allowsSplit } = request;
   const plan = async (lock: ClusterLock): Promise<Step[]> => {
     await takeBackLeftovers(live, request, cluster, name);
     const current = await readCluster(setup);
@@ -49,13 +51,16 @@ export async function testLive(live: LiveContext, request: LiveRequest): Promise
     const plans = predictAll(request.tests, {
       ...(await siteOf(setup, current, ownNode)),
       unreachable: await unreachableNodes(setup, current),
+      allowsSplit,
     });
+    if (has(plans, 'split')) await checkFilters(live, current, ownNode);
     const replicas = readinessPlan(replicatedServices(current), request.ready);
     request.show([
       ...warnings.map((text) => `Warning: ${text}`),
       ...replicas,
       ...planLines(name, plans),
-      ...(await powerLines(live, current, plans)),
+      ...(has(plans, 'fail-node') ? [await powerLine(live, current)] : []),
+      ...(has(plans, 'split') ? [SPLIT_LINE] : []),
     ]);
     if (plans.some(({ skipped }) => skipped === undefined)) await request.confirm(name, 'run these scenarios');
     const { tests, probe } = request;
@@ -67,7 +72,8 @@ export async function testLive(live: LiveContext, request: LiveRequest): Promise
       warnings,
       ...(await describeRun(setup, current)),
     };
-    return [{ effect: 'none', run: () => runAll({ live, lock, changes, ownNode }, request, plans, header, mask) }];
+    const access = { live, lock, changes, ownNode, allowsSplit };
+    return [{ effect: 'none', run: () => runAll(access, request, plans, header, mask) }];
   };
   await runOperation(setup, {
     name: 'test',
@@ -109,14 +115,16 @@ async function takeBackLeftovers(
   }
 }
 
-async function powerLines(live: LiveContext, cluster: Cluster, plans: readonly Plan[]): Promise<string[]> {
-  if (!plans.some(({ forecasts }) => forecasts.some(({ outcome }) => outcome.fenced.length > 0))) return [];
-  return (await canSwitchOn(live, cluster))
-    ? ["'fail' switches a node off; 'return' or the end of the scenario switches it on"]
-    : [
-        `'fail' uses the fencing action ${cluster.options.fencingAction}, so the test does not control when the node returns`,
-      ];
-}
+const has = (plans: readonly Plan[], kind: ScenarioEvent['kind']): boolean =>
+  plans.some(({ forecasts }) => forecasts.some(({ step }) => step && 'event' in step && step.event.kind === kind));
+
+const SPLIT_LINE =
+  "'split' blocks Corosync's ports on one node; the cluster fences it, so the test does not control when it returns";
+
+const powerLine = async (live: LiveContext, cluster: Cluster): Promise<string> =>
+  (await canSwitchOn(live, cluster))
+    ? "'fail' switches a node off; 'return' or the end of the scenario switches it on"
+    : `'fail' uses the fencing action ${cluster.options.fencingAction}, so the test does not control when the node returns`;
 
 const VERSIONS = 'crm_resource --version; corosync -v';
 

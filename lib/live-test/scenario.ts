@@ -23,7 +23,14 @@ import { nowOf, readCluster, settle, waitFor } from './wait.js';
 /** How long the probe may still fail once all services run. */
 const PROBE_GRACE_MS = 60_000;
 /** Events that can move a primary to a replica. */
-const DISRUPTIVE: ReadonlySet<ScenarioEvent['kind']> = new Set(['fail-node', 'crash', 'move', 'ban', 'node-mode']);
+const DISRUPTIVE: ReadonlySet<ScenarioEvent['kind']> = new Set([
+  'fail-node',
+  'split',
+  'crash',
+  'move',
+  'ban',
+  'node-mode',
+]);
 
 export interface Checks {
   readonly probe: string | undefined;
@@ -99,6 +106,7 @@ class ScenarioRun {
       (cluster) => outages(predicted, servicesOf(cluster)),
       event.kind === 'fail-node' ? observer.that : [],
     );
+    if (performer.unfenced) throw new StepFailure(`${performer.unfenced} was cut off, but not fenced`);
     const { placement } = (plan.forecasts.at(-1) as Forecast).outcome;
     const expectsOutage = outagesIn(effectsOf({ ...forecast.outcome, before: placement })).length > 0;
     for (const node of observer.cluster.nodes.filter((each) => performer.away.has(each.name) && isUp(each)))
@@ -127,6 +135,7 @@ class ScenarioRun {
     const { activeTwice } = observer.facts;
     const fenced = observer.latestRecords.flatMap((record) => (record.kind === 'fence' ? record.target : []));
     for (const node of fenced) performer.away.add(node);
+    if (fenced.some((node) => node === performer.unfenced)) performer.unfenced = undefined;
     // The DC may also fence the test's target, if it notices the loss first.
     const allowed = [...targets, ...outcome.fenced];
     const count = (nodes: readonly string[], node: string): number => nodes.filter((each) => each === node).length;
@@ -246,6 +255,8 @@ class ScenarioRun {
     const { observer, failures, entries, probe, performer } = this;
     const all = [...entries, ...observer.timeline, ...probeTimeline(probe?.samples ?? [])];
     const unawaited = [...performer.away].map((node) => `${node} was fenced: check that it returns`);
+    if (performer.unfenced)
+      unawaited.push(`${performer.unfenced} was cut off, and may be fenced: check that it returns`);
     return {
       failures,
       ...(this.warnings.length > 0 && { warnings: this.warnings }),

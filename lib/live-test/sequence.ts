@@ -70,7 +70,7 @@ async function runCase(
   approved: ReadonlySet<string>,
   followsAnother: boolean,
 ): Promise<Pick<LiveResult, 'skipped' | 'failures'>> {
-  const { live, ownNode } = access;
+  const { live, ownNode, allowsSplit } = access;
   try {
     const since = nowOf(live);
     // A promotion score may date from before the previous scenario.
@@ -80,7 +80,7 @@ async function runCase(
     );
     const cluster = await settle(live, () => []);
     refuse('the cluster is not healthy', statusProblems(cluster));
-    const plan = planCase(planned, await siteOf(live.setup, cluster, ownNode));
+    const plan = planCase(planned, { ...(await siteOf(live.setup, cluster, ownNode)), allowsSplit });
     const added = [...new Set(interruptedBy(plan))].filter((service) => !approved.has(service));
     if (added.length > 0) return { skipped: `it would now also interrupt ${added.join(', ')}`, failures: [] };
     return plan.skipped === undefined ? await runLive(access, plan, checks) : { skipped: plan.skipped, failures: [] };

@@ -87,7 +87,8 @@ function apply(branch: Branch, event: ScenarioEvent): Applied {
   };
 }
 
-function sidesOf(branch: Branch, references: readonly NodeReference[]): string[][] {
+/** The members of each partition. @throws StepFailure */
+export function sidesOf(branch: Branch, references: readonly NodeReference[]): string[][] {
   const { members } = branch.current;
   const named = references.map((reference) => {
     const names = nodeNames(branch, reference);

@@ -3,7 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readEvidence } from '../../lib/history/incidents/read/report.js';
 import { openLive } from '../../lib/history/timeline/live.js';
+import { Lab } from '../../lib/lab/lab.js';
 import type { LiveContext, Logs } from '../../lib/live-test/context.js';
+import { type ClusterFilter, portFilter } from '../../lib/live-test/filter.js';
+import { isLab } from '../../lib/os/lab.js';
 import { setupFor } from '../levels/cluster/host-engine.js';
 import { reportContext } from '../levels/history/context.js';
 import { defaultReportOptions } from '../levels/history/state.js';
@@ -18,10 +21,21 @@ export async function liveContext(session: Session, timeoutSeconds = DEFAULT_TIM
   return {
     setup: { ...setup, note: (text) => session.console.err(`${text}\n`) },
     daemons: session.daemons('crm'),
+    filter: isLab(session.env) ? labFilter(session) : portFilter(await session.runner(), session.env),
     sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
     timeoutMs: 1000 * timeoutSeconds,
     progress: session.console.progress,
     readLogs: (...request) => readLogs(session, ...request),
+  };
+}
+
+/** A lab shares the firewall with the host and other labs, so it cuts its own network. */
+function labFilter({ env, host: local }: Session): ClusterFilter {
+  const lab = (): Lab => new Lab(env['METRONOME_LAB'] ?? '', env);
+  return {
+    check: async (host = local) => lab().check(host),
+    cut: (host = local) => lab().cut([host]),
+    heal: () => lab().heal(),
   };
 }
 

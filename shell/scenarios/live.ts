@@ -19,6 +19,7 @@ export interface LiveOptions {
   readonly report: string | undefined;
   readonly timeout: string | undefined;
   readonly ready: readonly string[];
+  readonly allowsSplit: boolean;
 }
 
 /**
@@ -41,7 +42,10 @@ export async function runLiveTests(
   const live = await liveContext(session, timeout === undefined ? undefined : Number(timeout));
   let outcome = { results: [] as readonly LiveResult[], failed: true };
   await testLive(live, {
-    ...{ tests, probe, onResult },
+    tests,
+    probe,
+    onResult,
+    allowsSplit: options.allowsSplit,
     ready: readyCommands(options.ready),
     secrets: await secretNames(session),
     show: (lines) => session.console.err(lines.map((line) => `${line}\n`).join('')),

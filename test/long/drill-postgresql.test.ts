@@ -12,7 +12,9 @@ import {
   waitForReplication,
 } from '../harness/debian/postgresql.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
+import { readPage } from '../harness/examples.js';
 
+const PACKAGES = [...POSTGRESQL_PACKAGES, 'iptables'];
 const writer = postgresqlWriter();
 
 interface Drill {
@@ -36,20 +38,61 @@ async function proveFailover(t: Test, hosts: DebianHosts): Promise<Drill> {
   return { status, output, report, victim, driver };
 }
 
-async function assertRecovers(t: Test, hosts: DebianHosts, { victim, driver }: Drill): Promise<void> {
+async function assertRecovers(
+  t: Test,
+  hosts: DebianHosts,
+  { victim, driver }: Pick<Drill, 'victim' | 'driver'>,
+  action = 'off',
+): Promise<void> {
   await assertNoLostRows(t, writer);
   t.not(await activeHost(hosts), victim);
   await assertStartsResource(t, hosts, driver);
   await hosts.run(victim, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
   await waitForReplication(hosts);
   await assertNoLostRows(t, writer);
-  t.same(hosts.fenced.splice(0), [`off ${victim}`], 'only the primary was fenced, and only once');
+  t.same(hosts.fenced.splice(0), [`${action} ${victim}`], 'only the primary was fenced, and only once');
 }
 
 const STAGES: Record<string, Stage> = {
   async 'the recipe starts'(t, hosts) {
     await setUpPostgresql(hosts);
     await writer.start();
+    await assertNoLostRows(t, writer);
+  },
+
+  async 'the drill passes for a primary that is cut off'(t, hosts) {
+    const victim = await waitForReplication(hosts);
+    const driver = hosts.names.findLast((host) => host !== victim) as string;
+    const scenarios = readPage('docs/recipes/postgresql.test').split('\n\n');
+    await hosts.write(driver, 'split.test', scenarios.filter((each) => each.includes('split')).join('\n'));
+    const run = await hosts.attempt(driver, 'crm test --live --allow-split split.test --cluster hacluster');
+    t.comment(run.output);
+    t.match(run, { status: 0, output: /^PASS a standby takes over.*split node of pgsql:Promoted:\n.* down /ms });
+    t.match(run.output, `NEEDS AN OPERATOR: ${victim}`);
+    t.notMatch(await hosts.run(victim, 'iptables -S'), 'DROP');
+    await assertRecovers(t, hosts, { victim, driver }, 'reboot');
+  },
+
+  async 'Ctrl-C heals a split whose fencing hangs, and the deadline does after a kill'(t, hosts) {
+    const primary = await waitForReplication(hosts);
+    const standby = hosts.names.find((host) => host !== primary) as string;
+    await hosts.write(primary, 'split.test', `scenario s\nsplit ${standby}\nexpect that node fenced\n`);
+    await hosts.run(primary, 'crm -w configure property fencing-timeout=15s');
+    for (const signal of ['INT', 'KILL']) {
+      let allowFencing = (): void => {};
+      hosts.fencingAllowed = new Promise((resolve) => (allowFencing = resolve));
+      const command = 'echo $$ > pid; exec crm test --live --allow-split split.test --cluster hacluster';
+      const running = hosts.attempt(primary, command);
+      await hosts.until(primary, 'crm_mon -1', /UNCLEAN/);
+      await hosts.run(primary, `kill -${signal} $(cat pid)`);
+      t.comment((await running).output);
+      t.equal((await hosts.run(standby, 'iptables -S')).includes('DROP'), signal === 'KILL');
+      await hosts.until(standby, '! iptables -S metronome-split');
+      allowFencing();
+      await waitForReplication(hosts);
+    }
+    await hosts.run(primary, 'crm configure property fencing-timeout=60s');
+    t.same(new Set(hosts.fenced.splice(0)), new Set([`reboot ${standby}`]));
     await assertNoLostRows(t, writer);
   },
 
@@ -104,9 +147,9 @@ const STAGES: Record<string, Stage> = {
   },
 };
 
-if (withDebianHosts(POSTGRESQL_PACKAGES)) {
+if (withDebianHosts(PACKAGES)) {
   t.test('a live test of PostgreSQL', (t) => {
     t.teardown(() => writer.stop());
-    return runStages(t, { count: 3, packages: POSTGRESQL_PACKAGES }, STAGES);
+    return runStages(t, { count: 3, packages: PACKAGES }, STAGES);
   });
 }

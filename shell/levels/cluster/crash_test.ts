@@ -1,14 +1,12 @@
-import { isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
 import { controllerNodeName } from '../../../lib/command/daemons.js';
-import { valueIn } from '../../../lib/corosync/document.js';
-import { addressKey, linkNumbers, nodeSections } from '../../../lib/hosts/corosync/edit.js';
+import { nodeSections } from '../../../lib/hosts/corosync/edit.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { labelsOf } from '../../../lib/hosts/corosync/nodes.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
 import { Interruption } from '../../../lib/hosts/interruption.js';
 import { clusterNodes } from '../../../lib/hosts/members.js';
-import { runOrThrow } from '../../../lib/hosts/setup.js';
+import { portFilter } from '../../../lib/live-test/filter.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
 import { mapGrammar } from '../../grammar/argument.js';
@@ -136,36 +134,26 @@ async function fenceNode(session: Session, node: string, options: Options): Prom
   return succeeded(await showTool(session, 'crm_attribute', request));
 }
 
-/** Drops the traffic on all of Corosync's links, which need not use the addresses that the node names resolve to. */
 async function isolateNode(session: Session, options: Options): Promise<CommandResult<never>> {
-  const runner = await session.runner();
-  const root = readConfiguration(session.env);
-  const peers = nodeSections(root).filter((node) => !labelsOf(node).includes(session.host));
+  const peers = nodeSections(readConfiguration(session.env)).filter((node) => !labelsOf(node).includes(session.host));
   if (peers.length === 0) throw new CibError('ENXIO', 'a split brain test requires at least two nodes');
   if (!(await confirm(session, options, 'This node will be isolated from the others. One partition will be fenced.'))) {
     return { failed: true };
   }
-  const addresses = peers.flatMap((node) => linkNumbers(root).flatMap((link) => valueIn(node, addressKey(link)) ?? []));
-  const commands = (action: string): string[][] =>
-    addresses.flatMap((address) => {
-      const start = [isIPv6(address) ? 'ip6tables' : 'iptables', '-w', action];
-      return [
-        [...start, 'INPUT', '-s', address, '-j', 'DROP'],
-        [...start, 'OUTPUT', '-d', address, '-j', 'DROP'],
-      ];
-    });
+  const filter = portFilter(await session.runner(), session.env);
+  await filter.check(undefined);
   const interruption = new Interruption(withOwnInterruption);
   const isolate = async (): Promise<void> => {
     try {
-      for (const argv of commands('-I')) await runOrThrow({ runner }, undefined, argv);
       const seconds = Math.ceil((longestStallMs(session.env) + FENCING_TIMEOUT_MS) / 1000);
+      await filter.cut(undefined, seconds);
       session.say('info', `Isolated from ${peers.map((node) => labelsOf(node)[0]).join(', ')} for ${seconds} seconds`);
       for (let elapsed = 0; elapsed < seconds; elapsed++) {
         await session.sleep(1000);
         interruption.check();
       }
     } finally {
-      for (const argv of commands('-D')) await runner.run(undefined, argv);
+      await filter.heal(undefined);
     }
   };
   const result = await withRecovery(session, () => interruption.during(isolate));

@@ -23,6 +23,7 @@ const LIVE_OPTIONS = {
     many: true,
     summary: 'a replica of RSC is up to date if COMMAND succeeds on its node',
   },
+  allowsSplit: { flags: ['--allow-split'], summary: 'also run split and heal, which cut one node off' },
   timeout: {
     flags: ['--timeout'],
     value: 'SECONDS',
@@ -53,8 +54,10 @@ const GRAMMAR: Grammar<GivenOptions<typeof OPTIONS>['options'] & { readonly file
 
 function checkOptions(options: GivenOptions<typeof OPTIONS>['options']): void {
   if (options.lab && options.live) throw new CibError('EINVAL', '--lab and --live cannot be combined');
-  const given = (Object.keys(LIVE_OPTIONS) as (keyof typeof LIVE_OPTIONS)[]).find((name) => options[name]?.length);
-  if (given && !options.live) throw new CibError('EINVAL', `--${given} applies only to --live`);
+  const given = (Object.keys(LIVE_OPTIONS) as (keyof typeof LIVE_OPTIONS)[]).find((name) =>
+    [options[name]].flat().some(Boolean),
+  );
+  if (given && !options.live) throw new CibError('EINVAL', `${LIVE_OPTIONS[given].flags[0]} applies only to --live`);
 }
 
 const BOUNDS = { atLeast: number('Seconds'), atMost: maybe(number('Absent if unknown')) };
@@ -95,7 +98,7 @@ const HELP = `Runs each scenario of the file on a simulation of the cluster, wit
 
 --lab runs each scenario on real daemons instead, in a temporary copy of the cluster whose agents are stand-ins. A scenario that a lab cannot reproduce is skipped; the command fails if all are.
 
---live runs them on the real cluster, and interrupts its services. It needs a healthy cluster and a passing prediction, lists the interruptions, and asks for the cluster's name. It stops at the first failure, and takes back its own changes. Its events are standby, online, move, ban, clear, stop, start, \`fail <node>\` (through the fence device), return and \`fail monitor of\`. A scenario with another event, or one that would fence this node, is skipped.
+--live runs them on the real cluster, and interrupts its services. It needs a healthy cluster and a passing prediction, lists the interruptions, and asks for the cluster's name. It stops at the first failure, and takes back its own changes. Its events are standby, online, move, ban, clear, stop, start, \`fail <node>\` (through the fence device), return and \`fail monitor of\`; with --allow-split also heal, and a split that cuts off one node, which the cluster then fences. A scenario with another event, or one that would fence this node, is skipped.
 
 ${optionsHelp(LIVE_OPTIONS)}
 

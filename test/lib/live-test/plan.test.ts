@@ -17,10 +17,10 @@ const SITE = [
 ].join('\n');
 const timing = { detectionMs: 3000, fencing: () => ({ ms: 5000, isKnown: true }), operationMs: () => 1000 };
 
-async function planner(t: Test) {
-  const cluster = await clusterOf(t.testdir(), SITE);
+async function planner(t: Test, { statements = SITE, nodes = 3, allowsSplit = false } = {}) {
+  const cluster = await clusterOf(t.testdir(), statements, { nodes });
   start(cluster);
-  const site = { start: baselineOf(parseXml(cluster.saved())), timing, ownNode: 'node1' };
+  const site = { start: baselineOf(parseXml(cluster.saved())), timing, ownNode: 'node1', allowsSplit };
   return (...bodies: string[]) => {
     const text = bodies.map((body) => `scenario s\n${body}\nexpect no resource active twice\n`).join('');
     const { scenarios } = readTestFile(text, 'f', new Date(0));
@@ -35,6 +35,7 @@ t.test('a scenario that cannot run safely is skipped as a whole', async (t) => {
   const plan = await planner(t);
   for (const [body, reason] of [
     ['stop web\nisolate node2', /'isolate node2' cannot run on the real cluster/],
+    ['split node2\nheal', /'split node2' cuts the real network: add --allow-split/],
     ['maintenance on for node2', /cannot run/],
     ['fail resource web', /cannot run/],
     ['shutdown node2', /cannot run/],
@@ -54,6 +55,34 @@ t.test('a scenario that cannot run safely is skipped as a whole', async (t) => {
     'stop web\nstart web',
   ])
     t.equal(plan(body)[0]?.skipped, undefined, body);
+});
+
+t.test('a split runs only if it cuts off one node, which is then fenced', async (t) => {
+  const web = [service('web', 'meta resource-stickiness=100'), 'location web-home web 50: node2'].join('\n');
+  const power = (hosts: string, more = '') =>
+    `primitive power stonith:fence_power params pcmk_host_list="${hosts}" ${more}\n${web}`;
+  const pair = 'node1 node2';
+  for (const [statements, nodes, body, reason] of [
+    [SITE, 3, 'split node of web', undefined],
+    [SITE, 3, 'split node1 and node3\nheal\nreturn node2', undefined],
+    [SITE, 3, 'split node1', /would fence node1/],
+    [SITE, 3, 'split node2 from node3', /quorum/],
+    [SITE, 3, 'isolate node2\nheal', /cannot run on the real cluster/],
+    [power('node1 node2 node3 node4 node5'), 5, 'split node2 and node3', /cuts off only one node/],
+    [power('node1 node3'), 3, 'split node2', /needs working fencing, but node2 would not be fenced/],
+    [power(pair, 'pcmk_delay_max=10s'), 2, 'split node2', /would fence node1.*if the side of node2 fences first/],
+    [power(pair, 'pcmk_delay_base=node1:10s'), 2, 'split node1', undefined],
+    [power(pair, 'pcmk_delay_base=node2:10s'), 2, 'split node2', /would fence node1/],
+  ] as const)
+    await t.test(body, async (t) => {
+      const [only] = (await planner(t, { statements, nodes, allowsSplit: true }))(body);
+      if (reason) t.match(only?.skipped, reason);
+      else t.equal(only?.skipped, undefined);
+    });
+  await t.test('its downtime includes the detection', async (t) => {
+    const plan = await planner(t, { allowsSplit: true });
+    t.match(planLines('c', plan('split node of web')).join('\n'), /node2 is fenced\n +downtime about 9.0s/);
+  });
 });
 
 t.test('each scenario is planned from where the previous one ends', async (t) => {

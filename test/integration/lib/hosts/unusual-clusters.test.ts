@@ -87,10 +87,7 @@ t.test("a joining node uses the members' address family", async (t) => {
 
 t.test('the split brain test blocks every link', async (t) => {
   const { step } = new Site(directory, { members: PAIR, hasSecondLink: true, edit: ['10.1.0.2', 'fd00::2'] }).shell;
-  t.same(
-    (await step(SPLIT)).log.filter((line) => line.includes('-I INPUT')),
-    ['host: iptables -w -I INPUT -s 10.0.0.2 -j DROP', 'host: ip6tables -w -I INPUT -s fd00::2 -j DROP'],
-  );
+  t.match((await step(SPLIT)).log.join('\n'), /"iptables ip6tables".*--dport 5405 -j DROP.*--dport 5406 -j DROP/s);
 });
 
 t.test('a signal ends the split brain test only after its rules are deleted', async (t) => {
@@ -101,7 +98,9 @@ t.test('a signal ends the split brain test only after its rules are deleted', as
   const sleep = async () => void process.listeners('SIGINT').find((each) => !others.includes(each))?.('SIGINT');
   const { step } = new Site(directory, { members: PAIR }, { outside: { sleep } }).shell;
   const { ok, log } = await step(SPLIT);
-  t.same([ok, log.filter((line) => line.includes(' -D ')).length], [false, 2]);
+  t.equal(ok, false);
+  t.match(log.at(-2), '-I INPUT');
+  t.match(log.at(-1), '-D INPUT');
   await new Promise(setImmediate);
 });
 

@@ -21,6 +21,7 @@ t.test('a live test', async (t) => {
       ['crm test --live f.test --cluster other', /This cluster is 'lab', not 'other'/],
       ['crm test f.test --cluster lab', /--cluster applies only to --live/],
       ['crm test --live wrong.test --cluster lab', /predicted to fail.*wrong.test:6/s],
+      ['crm test f.test --allow-split', /--allow-split applies only to --live/],
       [`${TEST} --probe false`, /the probe fails already/],
       [`${TEST} --report missing/r.html`, /Cannot write the report/],
       [`${TEST} --report ./f.test`, /would overwrite the test file/],
@@ -39,7 +40,7 @@ t.test('a live test', async (t) => {
   /** Sends a signal while the service starts on its new node. */
   async function interrupt(signal: NodeJS.Signals, meanwhile: () => Promise<unknown>) {
     write('slow');
-    const running = sh(`echo $$ > pid; exec ${TEST} --report r.html`);
+    const running = sh(`echo $$ > pid; exec ${TEST} --allow-split --report r.html`);
     await eventually('the service starts', () => existsSync(path('starting')));
     await meanwhile();
     if (signal === 'SIGHUP') await sh('while kill -HUP $(cat pid); do sleep 0.02; done');
@@ -65,6 +66,18 @@ t.test('a live test', async (t) => {
     await interrupt('SIGHUP', async () => t.match((await sh('crm_mon -1')).output, 'OFFLINE: [ node2 ]'));
     t.equal(await configuration(), before);
     t.has(await sh('crm expect web started on node2 --timeout 120s; crm_resource --wait'), { status: 0 });
+    write('f.test', DRAIN);
+  });
+
+  await t.test('heals a split after Ctrl-C, and the next run does after a kill', async (t) => {
+    const hasReturned = async () =>
+      t.has(await sh('crm expect web started on node2 --timeout 120s; crm_resource --wait'), { status: 0 });
+    write('f.test', 'scenario cut\nsplit node2\nexpect web started\n');
+    await interrupt('SIGINT', async () => {});
+    await hasReturned();
+    await interrupt('SIGKILL', async () => {});
+    t.match(await sh(TEST, 'node3'), { output: /left these changes:\n +split node2.*taken back/s });
+    await hasReturned();
     write('f.test', DRAIN);
   });
 

@@ -63,6 +63,24 @@ t.test('a live test', async (t) => {
     t.match(read('r.html'), /Passed\..*4 passed, 0 failed, 1 skipped.*metronome.*node2 was fenced/s);
   });
 
+  await t.test('cuts a node off only with --allow-split', async (t) => {
+    const healed = 'heal\nreturn that node\nexpect web started on node2\n';
+    const split = 'scenario cut\nsplit node of web\nexpect that node fenced\nexpect web started on node3\n';
+    write('f.test', `${split}${healed}${split}`);
+    write('actions');
+    t.match(await sh('crm test --live f.test --cluster lab'), { status: 1, output: /SKIP cut.*add --allow-split/s });
+    t.equal(actions(), '');
+    const run = await sh('crm -o json test --live --allow-split f.test --cluster lab > out');
+    t.equal(run.status, 0, `${run.output}${read('out')}`);
+    const { result } = JSON.parse(read('out'));
+    t.equal(result.length, 2);
+    for (const { downtimes, timeline } of result) {
+      t.match(downtimes[0], { event: 'split node of web', change: 'moved from node2 to node3', predicted: Number });
+      t.equal(timeline[0].text, 'split node of web', 'the timeline has nothing from before the scenario');
+    }
+    t.notMatch((await sh('crm_mon -1')).output, 'OFFLINE');
+  });
+
   await t.test('crash_test waits for the recovery', async (t) => {
     const { status, output } = await sh('crm cluster crash_test --force --fence-node node3');
     t.match({ status, output }, { status: 0, output: /"node3" was fenced.*all services that ran before are running/s });

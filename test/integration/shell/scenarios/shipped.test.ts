@@ -33,6 +33,8 @@ function playbookCommands(): string[] {
 /** What `cluster init -S` and the remote node itself set. */
 const DISKLESS =
   'property have-watchdog=true stonith-watchdog-timeout=70s\nnode node3:remote attributes sbd-watchdog-timeout=35';
+/** Two nodes need a delay, or they fence each other after a split. */
+const DELAYED_POWER = `${POWER} pcmk_delay_max=30s`;
 /** pcs takes it from the agent's metadata, which this test lacks. */
 const GALERA_MONITOR = 'resource op add galera monitor interval=10s role=Promoted';
 
@@ -55,7 +57,7 @@ const RECIPES: Readonly<Record<string, Shipped>> = {
   'diskless-sbd': { crm: statementsOf('diskless-sbd') + DISKLESS, nodes: 2 },
   'drbd-nfs': { crm: statementsOf('drbd-nfs') + POWER, nodes: 2 },
   galera: { crm: statementsOf('galera') + POWER },
-  gfs2: { crm: statementsOf('gfs2') + POWER, nodes: 2, mistake: 'modgroup storage remove dlm' },
+  gfs2: { crm: statementsOf('gfs2') + DELAYED_POWER, nodes: 2, mistake: 'modgroup storage remove dlm' },
   postgresql: { crm: statementsOf('postgresql') + POWER },
 };
 

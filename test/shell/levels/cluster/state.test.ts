@@ -100,7 +100,7 @@ t.test('crash_test needs confirmation and a running cluster', async (t) => {
   const { step, node } = nodes(t.testdir(), {
     program: ([name]) => {
       if (name === 'kill') pid++;
-      return name === 'pidof' ? { stdout: `${pid}\n` } : name === 'iptables' ? {} : name === 'kill' ? {} : undefined;
+      return name === 'pidof' ? { stdout: `${pid}\n` } : name === 'sh' ? {} : name === 'kill' ? {} : undefined;
     },
   });
   for (const [line, said] of [
@@ -120,6 +120,5 @@ t.test('crash_test needs confirmation and a running cluster', async (t) => {
   });
   t.match(await step('cluster crash_test --fence-node delta --force'), { ok: false, said: /"delta" not in cluster/ });
   const { log } = await step('cluster crash_test --split-brain-iptables --force');
-  t.equal(log.filter((line) => line.includes(' -I ')).length, 4);
-  t.equal(log.filter((line) => line.includes(' -D ')).length, 4, 'what was cut off is connected again');
+  t.match(log, [/-S INPUT/, /-I INPUT/, /-D INPUT/], 'what was cut off is connected again');
 });
