@@ -173,7 +173,13 @@ const NODE_FACTS = record({
       watchdog: isNumber,
       disks: SBD_DISKS,
       setup: optional(
-        record({ configured: SBD_SETUP, running: SBD_SETUP, headers: SBD_DISKS, hostName: optional(isText) }),
+        record({
+          configured: SBD_SETUP,
+          running: SBD_SETUP,
+          headers: SBD_DISKS,
+          singlePaths: optional(records({ path: isText, map: isText })),
+          hostName: optional(isText),
+        }),
       ),
       monitoring: optional(record({ pacemaker: isFlag, hasWatcher: optional(isFlag), hasWatchdog: isFlag })),
     }),

@@ -20,6 +20,7 @@ export const PROTECTION_CODES = {
   'sbd-wrong-name': ['fencing', 'error'],
   'sbd-wrong-disk': ['fencing', 'error'],
   'sbd-disks-differ': ['fencing', 'warning'],
+  'sbd-single-path': ['fencing', 'warning'],
   'sbd-debug-mode': ['fencing', 'error'],
   'quorum-on-both-sides': ['quorum', 'error'],
 } as const;

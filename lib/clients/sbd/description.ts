@@ -20,6 +20,13 @@ export interface SbdDisk {
   readonly msgwait: number;
 }
 
+/** A disk that is only one path of a multipath map. */
+export interface SinglePath {
+  readonly path: string;
+  /** The name in `/dev/mapper`. */
+  readonly map: string;
+}
+
 export interface NodeSbd {
   /** The settings for the next start; undefined if sbd is disabled. */
   readonly configured: SbdSetup | undefined;
@@ -27,6 +34,8 @@ export interface NodeSbd {
   readonly running: SbdSetup | undefined;
   /** The headers of the configured and running disks that the node can read. */
   readonly headers: readonly SbdDisk[];
+  /** Among the disks that were read. Absent if there is none, and up to release 0.6.0. */
+  readonly singlePaths?: readonly SinglePath[] | undefined;
   /** In lower case, as sbd uses it. Older builds and upstream pcsd do not report it. */
   readonly hostName?: string | undefined;
 }

@@ -3,6 +3,7 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { watchdogSeconds, withMargin } from '../../../cib/options/watchdog.js';
 import type { NodeAccess, NodeUnit } from '../node/access.js';
 import type { NodeSbd, SbdDisk, SbdSetup } from './description.js';
+import { singlePathsOf } from './multipath.js';
 import { sbdOption } from './settings.js';
 import { devicesOf, readSettings, type Settings, settingOf } from './sysconfig.js';
 
@@ -96,13 +97,20 @@ async function inspect(
   const saved = running ? await savedSetup(host) : undefined;
   const former = (running && !saved && (await host.run('sh', '-c', FORMER_SETTINGS, 'sbd-settings', path))) || text;
   const used = running || enabled ? [setupIn(text), saved?.setup ?? setupIn(former)].flatMap(({ disks }) => disks) : [];
-  const headers = (
-    await Promise.all([...new Set([...used, ...extraDisks])].map((disk) => readHeader(host, disk)))
-  ).flat();
+  const disks = [...new Set([...used, ...extraDisks])];
+  const headers = (await Promise.all(disks.map((disk) => readHeader(host, disk)))).flat();
+  const singlePaths = await singlePathsOf(host, disks);
   const configured = enabled ? setupIn(text, headers) : undefined;
   const started = running ? (saved ? completed(saved, headers) : setupIn(former, headers)) : undefined;
   const hostName = (await host.read(HOST_NAME_FILE))?.toString('utf8').trim().toLowerCase();
-  const report = { text, headers, configured, running: started, ...(hostName && { hostName }) };
+  const report = {
+    text,
+    headers,
+    configured,
+    running: started,
+    ...(hostName && { hostName }),
+    ...(singlePaths.length > 0 && { singlePaths }),
+  };
   return { report: await withKernelTimeout(host, report, saved), saved };
 }
 

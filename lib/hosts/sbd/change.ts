@@ -22,6 +22,7 @@ import type { Fanout } from '../steps/stack.js';
 import { updateSbdFencing } from './cib.js';
 import {
   checkDiskList,
+  checkNewDisks,
   checkSameDisks,
   createStep,
   headersOf,
@@ -70,7 +71,8 @@ interface NodePlan {
 
 const REPEAT = 'Run this command again after every node has restarted, to finish the change';
 
-async function planNode({ hosts }: HostEngine, node: string, change: SbdChange): Promise<NodePlan> {
+async function planNode(engine: HostEngine, node: string, change: SbdChange): Promise<NodePlan> {
+  const { hosts } = engine;
   const { text: former, configured, hostName } = await hosts.readSbd(node);
   const settings = { ...change.settings };
   const enables = change.service === 'enable';
@@ -84,6 +86,7 @@ async function planNode({ hosts }: HostEngine, node: string, change: SbdChange):
   const added = change.files || change.settings ? disks.filter((disk) => !configured?.disks.includes(disk)) : [];
   const before = await hosts.readSbd(node, [...added, ...(change.disks?.devices ?? [])]);
   if (added.length > 0) checkDiskList(disks.map((disk) => identityOf(before, disk)));
+  checkNewDisks(engine, node, before, added);
   const watchdog = (enables ? settingOf({ text }, 'SBD_WATCHDOG_DEV') : settings['SBD_WATCHDOG_DEV']) ?? '';
   if (watchdog || added.length > 0)
     await hosts.checkSbd(node, { watchdog, disks: added, isDiskless: enables && disks.length === 0 });

@@ -1,10 +1,12 @@
 /** Steps on SBD's shared disks. They run on this host. */
 import { CibError } from '../../../cib/result/error.js';
 import type { SbdDisk } from '../../clients/sbd/description.js';
+import { singlePathText } from '../../clients/sbd/multipath.js';
 import { type Header, type SbdReport, TIMEOUT_NAMES, type Timeouts } from '../../clients/sbd/node.js';
 import type { Step } from '../driver.js';
 import type { HostEngine } from '../hosts.js';
 import { changesSbd, type Effect } from '../protection/effects.js';
+import { refuseUnlessForced } from '../refusal.js';
 
 export const MAX_DISKS = 3;
 
@@ -22,6 +24,17 @@ export const usesDisk = (sbd: SbdReport, disk: string): boolean =>
 export function checkDiskList(disks: readonly string[]): void {
   if (disks.length > MAX_DISKS) throw new CibError('EINVAL', `Maximum number of SBD device is ${MAX_DISKS}`);
   if (new Set(disks).size < disks.length) throw new CibError('EINVAL', 'Duplicated input for SBD device');
+}
+
+/** For disks that sbd does not use yet. @throws CibError `EBUSY` unless the operation is forced */
+export function checkNewDisks(
+  engine: Pick<HostEngine, 'isForced' | 'warn'>,
+  node: string,
+  { singlePaths = [] }: SbdReport,
+  disks: readonly string[],
+): void {
+  for (const each of singlePaths.filter(({ path }) => disks.includes(path)))
+    refuseUnlessForced(engine, `On ${node}, ${singlePathText(each)}`, `use /dev/mapper/${each.map} or its partition`);
 }
 
 /** @returns undefined if the node reports no headers */

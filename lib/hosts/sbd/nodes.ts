@@ -15,7 +15,7 @@ import { changesSbd, editsCib } from '../protection/effects.js';
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
 import { fenceDevices, fencingDisks, parametersOf } from '../steps/cib.js';
-import { checkSameDisks, headersOf, slotsStep } from './disks.js';
+import { checkNewDisks, checkSameDisks, headersOf, slotsStep } from './disks.js';
 
 export const WATCHDOG = '/dev/watchdog';
 
@@ -51,6 +51,7 @@ export async function newNodeSbdSteps(
   const source = active ?? (members[reports.indexOf(reference)] as string);
   const written = isDiskless ? [] : fencingDisks((await currentCib({ hosts, context }, [source])).cib);
   const found = await hosts.readSbd(node, [...disks, ...written]);
+  checkNewDisks(engine, node, found, disks);
   checkSameDisks(node, headersOf(found, disks), headersOf(reference, reference.configured.disks));
   await checkRemovedDisks(engine, members[reports.indexOf(reference)] as string, written, node);
   // Fencing may still write to a removed disk, on which the node would never allocate its slot.

@@ -1,6 +1,7 @@
 /** Checks that sbd would reset each node whose fencing relies on it. */
 
 import type { NodeSbd, SbdSetup } from '../../clients/sbd/description.js';
+import { singlePathText } from '../../clients/sbd/multipath.js';
 import { type Device, includesName } from '../../fencing/device.js';
 import { type FencingPlan, usesSbd } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
@@ -14,6 +15,7 @@ export function* checkSbd(protection: Protection, plans: readonly FencingPlan[])
     const devices = levels.flat().flatMap(({ device }) => (usesSbd(device) ? device : []));
     if (!sbd || (watchdog === undefined && devices.length === 0)) continue;
     yield* checkService(protection, node, sbd);
+    yield* checkPaths(node, sbd);
     for (const setup of setupsOf(sbd)) {
       yield* checkOptions(node, sbd, setup, devices);
       for (const device of devices) yield* checkDisks(protection, node, setup, device);
@@ -33,6 +35,14 @@ function* checkService({ running }: Protection, node: string, sbd: NodeSbd): Ite
   } else if (!sbd.configured) {
     const text = 'fencing relies on SBD, but sbd is disabled: after its next start, the node would not reset';
     yield finding('sbd-disabled', text, { node, inspect });
+  }
+}
+
+function* checkPaths(node: string, sbd: NodeSbd): Iterable<ProtectionFinding> {
+  for (const each of sbd.singlePaths ?? []) {
+    if (!setupsOf(sbd).some(({ disks }) => disks.includes(each.path))) continue;
+    const text = `${singlePathText(each)}: use /dev/mapper/${each.map} or its partition`;
+    yield finding('sbd-single-path', text, { node, inspect: onNode(node, 'multipath', '-ll', each.map) });
   }
 }
 

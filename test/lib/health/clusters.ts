@@ -123,11 +123,17 @@ const HEADERS = [
 ];
 
 /** Each node runs sbd on /dev/sdb, unless `running` or `configured` say otherwise. */
-function sbdWith(parameters: Record<string, string>, running = {}, configured: object | false = running): Variation {
+function sbdWith(
+  parameters: Record<string, string>,
+  running = {},
+  configured: object | false = running,
+  more = {},
+): Variation {
   const setup = {
     running: { ...SETUP, ...running },
     configured: configured ? { ...SETUP, ...configured } : undefined,
     headers: HEADERS,
+    ...more,
   };
   return {
     devices: device(parameters, 'fence_sbd'),
@@ -382,6 +388,10 @@ export const BROKEN: Broken = {
   'a second SBD disk that only the device has': [sbdWith({ devices: '/dev/sdb,/dev/sdc' }), 'sbd-disks-differ'],
   "one node's SBD name on all": [sbdWith({}, { name: 'n1' }), 'sbd-wrong-name'],
   'sbd disabled': [sbdWith({}, {}, false), 'sbd-disabled'],
+  'one path of a multipath disk': [
+    sbdWith({}, {}, {}, { singlePaths: [{ path: '/dev/sdb', map: 'mpatha' }] }),
+    'sbd-single-path',
+  ],
   'sbd with -Z twice': [sbdWith({}, {}, { debugLevel: 2 }), 'sbd-debug-mode'],
   'a header that was shortened under a running sbd': [sbdWith({}, { watchdog: 60 }, {}), 'msgwait-short'],
   'crash dumps with a qdevice': [crashDumps(35), 'watchdog-below-qdevice'],

@@ -2,7 +2,7 @@ import { isSampleConfiguration } from '../../../lib/clients/node/wipe.js';
 import { DEFAULTS, readSbd, settingsOn, TIMEOUT_NAMES } from '../../../lib/clients/sbd/node.js';
 import { effectiveLines } from '../../../lib/clients/sbd/sysconfig.js';
 import { sbdSteps } from '../../../lib/hosts/sbd/change.js';
-import { identityOf, usesDisk } from '../../../lib/hosts/sbd/disks.js';
+import { checkNewDisks, identityOf, usesDisk } from '../../../lib/hosts/sbd/disks.js';
 import { fencingDisks } from '../../../lib/hosts/steps/cib.js';
 import { accessTo } from '../../../lib/pcsd/host.js';
 import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
@@ -16,7 +16,7 @@ import { jsonText } from '../output/json.js';
 import { missingOptions, wrongValue } from '../output/messages.js';
 import { indented, listed, plural } from '../output/text.js';
 import { localCib } from '../pcsd/cib.js';
-import { changeHosts } from '../pcsd/engine.js';
+import { changeHosts, pcsdEngine } from '../pcsd/engine.js';
 import { localHost } from '../pcsd/local.js';
 import { localRunner } from '../system/services.js';
 import { COUNT, checkNames, checkValue, oneOf } from '../validation/checks.js';
@@ -67,6 +67,8 @@ const setup: PcsCommand = {
       const nodes = nodeNames(readCorosync(context));
       await changeHosts(context, 'sbd', { nodes }, (engine) => sbdSteps(engine, nodes, { disks }));
     } else {
+      const engine = pcsdEngine(context);
+      checkNewDisks(engine, engine.context.host, await readSbd(accessTo(host), devices), devices);
       const times = [...options].sort().flatMap(([name, value]) => [`-${TIMEOUTS.indexOf(name) + 1}`, value]);
       const args = [...devices.flatMap((device) => ['-d', device]), ...times, 'create'];
       const { status, output } = await host.run('sbd', args);

@@ -138,6 +138,29 @@ for (const stopped of [[], NAMES])
     t.same(cluster.storage.disks.get('/dev/b')?.timeouts, [20, 2, 1, 40]);
   });
 
+for (const [line, node, members] of [
+  [ADD, 'gamma', NAMES],
+  [`${ENABLE} device=/dev/a device=/dev/b`, 'gamma', NAMES],
+  ['pcs stonith sbd device setup device=/dev/b --yes', 'host', NAMES],
+  [`${ADD_NODE} device=/dev/b`, 'gamma', PAIR],
+] as const)
+  t.test(`one path of a multipath disk is refused: ${line}`, async (t) => {
+    const cluster = new SbdCluster(['/dev/a'], 5, { members });
+    cluster.storage.maps.set(`${node}:/dev/b`, 'mpatha');
+    const before = cluster.site.fingerprint();
+    const said = `On ${node}, /dev/b is one path of the multipath map mpatha`;
+    t.match(await cluster.attempt(line), { ok: false, said });
+    t.equal(cluster.site.fingerprint(), before);
+    t.notOk(cluster.storage.disks.has('/dev/b'));
+  });
+
+t.test('a single path that is in use can be changed and replaced', async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  cluster.storage.maps.set('host:/dev/a', 'mpatha');
+  await cluster.run('sbd configure watchdog-timeout=10', ADD, ...ROLLING, REMOVE, ...ROLLING);
+  t.equal(cluster.value('devices'), '/dev/b');
+});
+
 t.test('a disk that is not shared is refused', async (t) => {
   const cluster = new SbdCluster(['/dev/a']);
   cluster.storage.unshared.add('gamma:/dev/b');

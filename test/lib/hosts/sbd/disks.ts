@@ -16,6 +16,8 @@ export class SharedDisks {
   readonly unshared = new Set<string>();
   /** These keep their contents, but no node can read or write them. */
   readonly failed = new Set<string>();
+  /** By `node:path`, the multipath map of which it is one path. */
+  readonly maps = new Map<string, string>();
   private created = 0;
 
   get working(): Map<string, Disk> {
@@ -31,6 +33,13 @@ export class SharedDisks {
   }
 
   readonly program: Program = (argv, { name }) => {
+    if (argv[3] === 'sbd-multipath')
+      return {
+        stdout: argv
+          .slice(5)
+          .map((path) => `${this.maps.get(`${name}:${path}`) ?? ''}\n`)
+          .join(''),
+      };
     if (argv[0] !== 'sbd' || !argv.includes('-d')) return undefined;
     const after = (word: string): string => argv[argv.indexOf(word) + 1] as string;
     if (this.failed.has(after('-d'))) return { status: 1, stderr: 'Input/output error\n' };
