@@ -5,7 +5,7 @@ import type { NodeAccess, NodeUnit } from '../node/access.js';
 import type { NodeSbd, SbdDisk, SbdSetup } from './description.js';
 import { singlePathsOf } from './multipath.js';
 import { sbdOption } from './settings.js';
-import { devicesOf, readSettings, type Settings, settingOf } from './sysconfig.js';
+import { devicesOf, effectiveSetting, readSettings, type Settings, SYSCONFIG_FILE, settingOf } from './sysconfig.js';
 
 /** The timeouts that `sbd create` writes by default, in seconds, and in the order of its options `-1` to `-4`. */
 export const DEFAULTS = { watchdog: 5, allocate: 2, loop: 1, msgwait: 10 };
@@ -44,7 +44,7 @@ const firstHeader = (disks: readonly string[], headers: readonly SbdDisk[]): Sbd
 export function setupIn(text: string, headers: readonly SbdDisk[] = []): SbdSetup {
   const env = { SBD_OPTS: settingOf({ text }, 'SBD_OPTS') ?? '' };
   const disks = devicesOf({ text });
-  const own = watchdogSeconds(sbdOption(env, '1') ?? settingOf({ text }, 'SBD_WATCHDOG_TIMEOUT'));
+  const own = watchdogSeconds(effectiveSetting({ text }, 'SBD_WATCHDOG_TIMEOUT'));
   const header = firstHeader(disks, headers);
   const debugLevel = env.SBD_OPTS.match(/(?<=(?:^|\s)-[czDPRTWZv]*)Z/g)?.length ?? 0;
   return { name: sbdOption(env, 'n'), disks, watchdog: header?.watchdog ?? own ?? DEFAULTS.watchdog, debugLevel };
@@ -146,6 +146,9 @@ export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
   if (seconds > SYSTEMD_START_SECONDS) await writeDropIn(host, '/etc', 'sbd_delay_start', `TimeoutSec=${seconds}`);
   const { exists, path } = await settingsOn(host);
   await host.write(exists || (await host.isPresent('/etc/sysconfig', 'directory')) ? path : '/etc/default/sbd', text);
+  // In the cluster's units, this file overrides Debian's. It must not give the daemons other values than sbd has.
+  const overriding = path === SYSCONFIG_FILE ? undefined : await host.read(SYSCONFIG_FILE);
+  if (overriding && overriding.toString('utf8') !== text) await host.write(SYSCONFIG_FILE, text);
 }
 
 /** The start delay is meant for a node that boots after fencing, so a manual start disables it until reboot. */

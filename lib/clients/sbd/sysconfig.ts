@@ -1,7 +1,8 @@
 import { sbdOption } from './settings.js';
 
+export const SYSCONFIG_FILE = '/etc/sysconfig/sbd';
 /** Where distributions keep the settings of SBD. */
-export const SBD_FILES = ['/etc/sysconfig/sbd', '/etc/default/sbd'];
+export const SBD_FILES = [SYSCONFIG_FILE, '/etc/default/sbd'];
 
 /** The settings of SBD on a node: shell variables in a file. */
 export interface Settings {
@@ -10,11 +11,26 @@ export interface Settings {
   readonly exists: boolean;
 }
 
+interface Reader {
+  read(host: string | undefined, path: string): Promise<Buffer | undefined>;
+}
+
+/** Debian has its units here. Elsewhere the directory is a link, or sbd reads the first of `SBD_FILES`. */
+const UNIT_FILE = '/lib/systemd/system/sbd.service';
+
+/** The file that sbd's unit names, since sbd ignores the other one. */
+async function sbdFiles(runner: Reader, host: string | undefined): Promise<readonly string[]> {
+  const named = /^EnvironmentFile=-?(\S+)/m.exec(String((await runner.read(host, UNIT_FILE)) ?? ''))?.[1] ?? '';
+  return SBD_FILES.includes(named) ? [named] : SBD_FILES;
+}
+
+/** @param candidates the first one that exists is read; by default sbd's file */
 export async function readSettings(
-  runner: { read(host: string | undefined, path: string): Promise<Buffer | undefined> },
+  runner: Reader,
   host: string | undefined,
-  files = SBD_FILES,
+  candidates?: readonly string[],
 ): Promise<Settings> {
+  const files = candidates ?? (await sbdFiles(runner, host));
   for (const path of files) {
     const content = await runner.read(host, path);
     if (content) return { path, text: content.toString('utf8'), exists: true };
@@ -55,14 +71,28 @@ const assignment = (name: string, value: string): string =>
   `${name}=${/^[\w./-]*$/.test(value) ? value : `"${value}"`}`;
 
 /** In `SBD_OPTS`, these options override a setting. */
-const OVERRIDES = { SBD_DEVICE: /(?:^|\s+)-d\s*\S+/g, SBD_WATCHDOG_TIMEOUT: /(?:^|\s+)-1\s*\S+/g };
+const OVERRIDES = {
+  SBD_DEVICE: 'd',
+  SBD_WATCHDOG_TIMEOUT: '1',
+  SBD_WATCHDOG_DEV: 'w',
+  SBD_STARTMODE: 'S',
+  SBD_TIMEOUT_ACTION: 'r',
+};
+
+/** The value that sbd uses. For the disks, see `devicesOf`. */
+export const effectiveSetting = (
+  settings: Pick<Settings, 'text'>,
+  name: Exclude<keyof typeof OVERRIDES, 'SBD_DEVICE'>,
+): string | undefined =>
+  sbdOption({ SBD_OPTS: settingOf(settings, 'SBD_OPTS') }, OVERRIDES[name]) ?? settingOf(settings, name);
 
 /** Like `withSettings`, but also removes the options that would override a changed setting. */
 export function withSbdSettings(former: string, changes: Readonly<Record<string, string | undefined>>): string {
   const text = withSettings(former, changes);
   const given = settingOf({ text }, 'SBD_OPTS') ?? '';
   let options = given;
-  for (const [name, option] of Object.entries(OVERRIDES)) if (name in changes) options = options.replace(option, '');
+  for (const [name, letter] of Object.entries(OVERRIDES))
+    if (name in changes) options = options.replace(new RegExp(`(?:^|\\s+)-${letter}\\s*\\S+`, 'g'), '');
   return options === given ? text : withSettings(text, { SBD_OPTS: options.trim() });
 }
 
@@ -91,7 +121,7 @@ export const crashdumpSeconds = (settings: Pick<Settings, 'text'>): number =>
  */
 export function crashdumpSettings(settings: Pick<Settings, 'text'>, seconds: number): Record<string, string> {
   const otherOptions = (settingOf(settings, 'SBD_OPTS') ?? '').replace(/(?:^|\s+)-(?:C\s*\d+|Z+)(?!\S)/g, '');
-  const action = settingOf(settings, 'SBD_TIMEOUT_ACTION') ?? '';
+  const action = effectiveSetting(settings, 'SBD_TIMEOUT_ACTION') ?? '';
   if (seconds === 0)
     return { SBD_OPTS: otherOptions.trim(), SBD_TIMEOUT_ACTION: action.replace('crashdump', 'reboot') };
   return {

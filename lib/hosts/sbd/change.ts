@@ -9,7 +9,7 @@ import { msgwaitFor } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { SbdDisk } from '../../clients/sbd/description.js';
 import { type SbdReport, setupIn, type Timeouts } from '../../clients/sbd/node.js';
-import { crashdumpSeconds, settingOf, withSbdSettings } from '../../clients/sbd/sysconfig.js';
+import { crashdumpSeconds, effectiveSetting, settingOf, withSbdSettings } from '../../clients/sbd/sysconfig.js';
 import { reportStep, type Step } from '../driver.js';
 import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
@@ -87,7 +87,7 @@ async function planNode(engine: HostEngine, node: string, change: SbdChange): Pr
   const before = await hosts.readSbd(node, [...added, ...(change.disks?.devices ?? [])]);
   if (added.length > 0) checkDiskList(disks.map((disk) => identityOf(before, disk)));
   checkNewDisks(engine, node, before, added);
-  const watchdog = (enables ? settingOf({ text }, 'SBD_WATCHDOG_DEV') : settings['SBD_WATCHDOG_DEV']) ?? '';
+  const watchdog = (enables ? effectiveSetting({ text }, 'SBD_WATCHDOG_DEV') : settings['SBD_WATCHDOG_DEV']) ?? '';
   if (watchdog || added.length > 0)
     await hosts.checkSbd(node, { watchdog, disks: added, isDiskless: enables && disks.length === 0 });
   return { node, before, text, added };

@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { setupIn } from '../../clients/sbd/node.js';
-import { settingOf, withSbdSettings } from '../../clients/sbd/sysconfig.js';
+import { effectiveSetting, settingOf, withSbdSettings } from '../../clients/sbd/sysconfig.js';
 import { includesName, readTargets } from '../../fencing/device.js';
 import { SBD_AGENTS } from '../../protection/sbd-devices.js';
 import type { Step } from '../driver.js';
@@ -45,7 +45,7 @@ export async function newNodeSbdSteps(
   if (!isDiskless && disks.length === 0) throw new CibError('EINVAL', `No SBD device specified for node '${node}'`);
   if (isDiskless && disks.length > 0)
     throw new CibError('EINVAL', `Cannot set a device for node '${node}': the cluster uses diskless SBD`);
-  const watchdog = (own ? own.watchdog : settingOf(reference, 'SBD_WATCHDOG_DEV')) ?? WATCHDOG;
+  const watchdog = (own ? own.watchdog : effectiveSetting(reference, 'SBD_WATCHDOG_DEV')) ?? WATCHDOG;
   await hosts.checkSbd(node, { watchdog, disks, isDiskless });
   const active = members.find((_, at) => reports[at]?.running);
   const source = active ?? (members[reports.indexOf(reference)] as string);

@@ -6,7 +6,7 @@ import {
   crashdumpSettings,
   devicesOf,
   effectiveLines,
-  settingOf,
+  effectiveSetting,
 } from '../../../lib/clients/sbd/sysconfig.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import { deviceSyncSeconds } from '../../../lib/hosts/corosync/timing.js';
@@ -170,7 +170,7 @@ async function plan(
   const dumpSeconds = Number(crashdumpTimeout ?? crashdumpSeconds(local));
   const disks = isDiskless ? undefined : newHeaders(local, changes, dumpSeconds);
   const setsWait = isDiskless && changesResetTime(changes);
-  if (!disks && !setsWait && !crashdumpTimeout && (!device || device === settingOf(local, 'SBD_WATCHDOG_DEV')))
+  if (!disks && !setsWait && !crashdumpTimeout && (!device || device === effectiveSetting(local, 'SBD_WATCHDOG_DEV')))
     return undefined;
   if (disks && disks.timeouts.msgwait < msgwaitFor(disks.timeouts.watchdog) + dumpSeconds)
     setup.warn(

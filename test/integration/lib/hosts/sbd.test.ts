@@ -161,6 +161,25 @@ t.test('a single path that is in use can be changed and replaced', async (t) => 
   t.equal(cluster.value('devices'), '/dev/b');
 });
 
+t.test('a new watchdog device replaces the option that would override it', async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  cluster.editSettings('SBD_OPTS="', 'SBD_WATCHDOG_DEV=/dev/watchdog1\nSBD_OPTS="-w /dev/watchdog0 ');
+  await cluster.run('sbd configure watchdog-device=/dev/watchdog1');
+  t.match(cluster.settings('beta'), 'SBD_WATCHDOG_DEV=/dev/watchdog1\nSBD_OPTS="-n beta"');
+});
+
+t.test("the commands use the file that sbd's unit reads", async (t) => {
+  const cluster = new SbdCluster(['/dev/a']);
+  for (const { name, files } of cluster.site.all) {
+    files.set('/lib/systemd/system/sbd.service', Buffer.from('[Service]\nEnvironmentFile=-/etc/default/sbd\n'));
+    files.set('/etc/default/sbd', Buffer.from(`${cluster.settings(name)}SBD_STARTMODE=clean\n`));
+  }
+  await cluster.run(ADD);
+  const used = String(cluster.site.shell.node('beta').files.get('/etc/default/sbd'));
+  t.match(used, /dev.a;.dev.b.*SBD_STARTMODE=clean/s);
+  t.equal(cluster.settings('beta'), used, "the cluster's daemons read the same");
+});
+
 t.test('a disk that is not shared is refused', async (t) => {
   const cluster = new SbdCluster(['/dev/a']);
   cluster.storage.unshared.add('gamma:/dev/b');
