@@ -41,6 +41,8 @@ export interface Hosts extends SbdHosts {
   readCib(node: string, isRunning: boolean): Promise<Element | undefined>;
   /** The output of `corosync-quorumtool -p -s`. */
   quorumStatus(node: string): Promise<string>;
+  /** The output of `corosync-cfgtool -s`: no links if Corosync is stopped; undefined if the node cannot report them. */
+  linkStatus(node: string): Promise<string | undefined>;
   /** Both are absent if the node does not report the unit. */
   state(node: string, unit: Unit): Promise<{ readonly running?: boolean; readonly enabled?: boolean }>;
   start(node: string): Promise<void>;

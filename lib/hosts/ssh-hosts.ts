@@ -1,5 +1,6 @@
 /** `Hosts` through commands, which run locally or over SSH. */
 
+import { CibError } from '../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../cib/store/disk.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { NODE_PATHS, type NodeAccess } from '../clients/node/access.js';
@@ -55,6 +56,12 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
     async quorumStatus(node) {
       const { stdout, stderr } = await runner.run(node, ['corosync-quorumtool', '-p', '-s']);
       return stdout + stderr;
+    },
+    async linkStatus(node) {
+      const { status, stdout, stderr } = await runner.run(node, ['corosync-cfgtool', '-s']);
+      // corosync-cfgtool also exits nonzero when a link is down, but then still lists the links.
+      if (status === 0 || stdout.includes('LINK ID') || !(await this.state(node, 'corosync')).running) return stdout;
+      throw new CibError('EIO', `Cannot read the state of the links on ${node}: ${stderr.trim()}`);
     },
     state: (node, unit) => accessFor(node).state(unit),
     async start(node) {

@@ -26,6 +26,12 @@ async function reloadCorosync(host: PcsdHost): Promise<HttpResponse> {
   );
 }
 
+async function linkStatus(host: PcsdHost): Promise<HttpResponse> {
+  const { status, output } = await host.run('corosync-cfgtool', ['-s']);
+  const hasFailed = status !== 0 && !output.includes('LINK ID') && (await host.state('corosync')).running;
+  return hasFailed ? refused(`Unable to read the state of the links: ${output.trim()}`) : ok(output);
+}
+
 export const COROSYNC_ROUTES: Routes = {
   get_corosync_conf: {
     needs: 'read',
@@ -34,6 +40,7 @@ export const COROSYNC_ROUTES: Routes = {
       return text ? ok(text.toString('utf8')) : refused('Unable to read corosync.conf');
     },
   },
+  get_link_status: { needs: 'read', run: (_, host) => linkStatus(host) },
   get_quorum_info: {
     needs: 'read',
     run: async (_, host) => {

@@ -87,11 +87,7 @@ export async function checkAddresses(setup: Setup, addresses: Addresses): Promis
 export async function checkRedundant({ setup, nodes }: LinkEdit, link: number): Promise<void> {
   if (setup.isForced) return;
   for (const node of nodes) {
-    const { status, stdout, stderr } = await setup.runner.run(node, ['corosync-cfgtool', '-s']);
-    // corosync-cfgtool also exits nonzero when a link is down, but then still lists the links.
-    if (status !== 0 && !stdout.includes('LINK ID') && (await setup.hosts.state(node, 'corosync')).running)
-      throw new CibError('EIO', `Cannot read the state of the links on ${node}: ${stderr.trim()}`);
-    const [peer] = peersDependingOn([link], stdout);
+    const [peer] = peersDependingOn([link], (await setup.hosts.linkStatus(node)) ?? '');
     if (peer !== undefined)
       throw new CibError(
         'EBUSY',

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, setValue, valueIn } from '../../../lib/corosync/document.js';
 import { addressKey, deleteLink, interfacesOf, setLinkOptions } from '../../../lib/hosts/corosync/edit.js';
+import { isUnreachable, onEach } from '../../../lib/hosts/fanout.js';
 import { isLinkHalfApplied, peersDependingOn } from '../../../lib/hosts/steps/links.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -10,7 +11,7 @@ import { LINKS, linkOptions, membersOf, optionOf, transportOf } from '../corosyn
 import { checkText } from '../corosync/options.js';
 import { knownNodes as knownMembers } from '../corosync/save.js';
 import { listed, plural, sortedPairs } from '../output/text.js';
-import { pcsdEngine } from '../pcsd/engine.js';
+import { errorText, pcsdEngine } from '../pcsd/engine.js';
 import { knownNodes } from '../resource/remote.js';
 import { runTool } from '../system/tool.js';
 import { checkDistinct, type Options } from '../validation/checks.js';
@@ -87,14 +88,29 @@ export async function addLink(words: readonly string[], context: PcsContext): Pr
   });
 }
 
-/** Checks only this node's links, because pcsd does not report those of its peers. */
-async function checkStaysConnected(context: PcsContext, links: readonly string[]): Promise<void> {
+/** The local links are read directly, since upstream's pcsd and ours up to release 0.6.0 do not report any. */
+async function checkStaysConnected(context: PcsContext, root: Section, links: readonly string[]): Promise<void> {
   if (context.has('corosync_conf')) return;
+  const { reports } = context;
+  const check = (subject: string, status: string): void => {
+    const [peer] = peersDependingOn(links.map(Number), status);
+    if (peer !== undefined) reports.forceableError(`${subject} would have no connected link to node ${peer}`);
+  };
   // The tool exits nonzero if a link is down, and lists no links if Corosync is stopped.
   const { output } = await runTool(context, 'corosync-cfgtool', ['-s']);
-  const [peer] = peersDependingOn(links.map(Number), output);
-  if (peer !== undefined) context.reports.forceableError(`This node would have no connected link to node ${peer}`);
-  context.reports.check();
+  check('This node', output);
+  const { hosts, context: local } = pcsdEngine(context);
+  const peers = knownMembers(context, root).filter((node) => node !== local.host);
+  const unchecked: string[] = [];
+  for (const result of await onEach(peers, hosts.linkStatus)) {
+    if (result.ok && result.value !== undefined) check(`Node '${result.node}'`, result.value);
+    else if (result.ok || isUnreachable(result.error)) unchecked.push(result.node);
+    else reports.forceableError(errorText(result));
+  }
+  // One end of a link shows its state.
+  if (unchecked.length > 1 && output.includes('LINK ID'))
+    reports.warning(`Unable to check the links between ${listed(unchecked)}: see 'corosync-cfgtool -s' there`);
+  reports.check();
 }
 
 /** `pcs cluster link remove` */
@@ -121,7 +137,7 @@ export async function removeLinks(numbers: readonly string[], context: PcsContex
       );
     }
     reports.check();
-    await checkStaysConnected(context, numbers);
+    await checkStaysConnected(context, root, numbers);
     for (const number of numbers) deleteLink(root, number);
     prune(root);
     return undefined;

@@ -152,6 +152,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
     },
     readCib: () => localCib(context),
     quorumStatus: (node) => request(node, 'get_quorum_info'),
+    linkStatus: (node) => requestIfSupported(node, 'get_link_status'),
     async state(node, unit) {
       const { services } = JSON.parse(await request(node, 'check_host')) as {
         services: Record<string, ReportedService>;

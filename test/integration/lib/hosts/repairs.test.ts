@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
 import { ROUTES } from '../../../../lib/pcsd/routes/table.js';
+import type { Program } from '../../../lib/hosts/fake.js';
 import { filesIn, LOCK } from '../../../lib/hosts/fake.js';
 import { type Layout, NAMES, SBD_FILE } from '../../../lib/hosts/site.js';
 import { CIB } from '../../../shell/levels/cluster/nodes.js';
@@ -244,4 +245,24 @@ t.test("pcs removes this node's last connected link only with --force", async (t
   t.match(await remove('1'), { code: 1, stderr: /no connected link to node 2.*--force/ });
   t.match(await remove('1 --force'), { code: 0, stderr: /Warning: .*no connected link/ });
   t.match(await remove('0'), { code: 0 });
+});
+
+t.test('pcs removes the last connected link between two other nodes only with --force', async (t) => {
+  const links = (state: string) => `LINK ID 0 udp\n nodeid: 3: ${state}\nLINK ID 1 udp\n nodeid: 3: connected\n`;
+  const local = `${directory}/cfgtool`;
+  writeFileSync(local, `#!/bin/sh\necho '${links('connected')}'\n`, { mode: 0o700 });
+  const program: Program = (argv, { name }) =>
+    argv.join(' ') === 'corosync-cfgtool -s' && name === 'beta'
+      ? { status: 1, stdout: links('disconnected') }
+      : undefined;
+  const remove = (words: string, isOlder = false) => {
+    const site = new PcsdSite(directory, { members: NAMES, hasSecondLink: true }, { program });
+    site.intercept = (action) =>
+      isOlder && action === 'get_link_status' ? { kind: 'answered', status: 404, body: '' } : undefined;
+    return site.pcs(`cluster link remove ${words}`, { env: { 'PCS_SETTINGS_corosync-cfgtool_exec': local } });
+  };
+  t.match(await remove('1'), { code: 1, stderr: /Node 'beta' would have no connected link to node 3.*--force/ });
+  t.match(await remove('1 --force'), { code: 0, stderr: /Warning: .*no connected link/ });
+  t.match(await remove('0'), { code: 0 });
+  t.match(await remove('1', true), { code: 0, stderr: /Unable to check the links between 'beta', 'gamma'/ });
 });
