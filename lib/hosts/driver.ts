@@ -106,13 +106,15 @@ async function guardedPlan(engine: HostEngine, operation: HostOperation, lock: C
   // Starting and stopping lock no nodes, and must work while others hang.
   if (effects.length === 0 || nodes.length === 0 || origin === 'erased') return steps;
   // Imported lazily: the protection rules load the scheduler, which other operations do not need.
-  const [{ guardProtection }, { readSetupToJudge }] = await Promise.all([
+  const [{ guardProtection }, { readSetupToJudge }, { withRecordSteps }] = await Promise.all([
     import('./protection/guard.js'),
     import('./protection/read.js'),
+    import('./protection/outdated.js'),
   ]);
   const present = await readSetupToJudge(engine, origin === 'empty' ? [] : nodes, origin === 'unedited');
-  if (present) await guardProtection(engine, present, effects, operation.tolerated);
-  return steps;
+  if (!present) return steps;
+  await guardProtection(engine, present, effects, operation.tolerated);
+  return withRecordSteps(engine, present, effects, steps);
 }
 
 async function showPlan({ note }: HostEngine, steps: readonly Step[]): Promise<void> {

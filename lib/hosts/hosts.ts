@@ -35,6 +35,9 @@ export interface Hosts extends SbdHosts {
   openCib(): Promise<CibClient>;
   /** Replaces corosync.conf atomically on each node. */
   writeConfiguration(nodes: readonly string[], text: string): Promise<void>;
+  /** The record of the files that skipped nodes still have; empty or undefined if there is none. */
+  readOutdated(node: string): Promise<string | undefined>;
+  writeOutdated(node: string, text: string): Promise<unknown>;
   /** Makes all members of the node's partition reload corosync.conf. */
   reload(node: string): Promise<void>;
   /** Reads the CIB from the daemon if it is running, otherwise from disk; undefined if the cluster has never run. */

@@ -52,6 +52,8 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
       await everywhere(nodes.slice(0, 1), (node) => checkChange(context, runner, node, text, nodes));
       await everywhere(nodes, (node) => runner.write(node, path, text));
     },
+    readOutdated: async (node) => (await runner.read(node, NODE_PATHS.outdated))?.toString('utf8'),
+    writeOutdated: (node, text) => runner.write(node, NODE_PATHS.outdated, text, 0o600),
     reload: (node) => reload(context, node),
     async quorumStatus(node) {
       const { stdout, stderr } = await runner.run(node, ['corosync-quorumtool', '-p', '-s']);

@@ -18,6 +18,8 @@ export const NODE_PATHS = {
   qdevice: '/etc/corosync/qdevice/net/nssdb',
   /** The records of unfinished operations. */
   records: '/var/lib/cluster-setup',
+  /** The corosync.conf of each node that a change has skipped. */
+  outdated: '/var/lib/cluster-setup/outdated.json',
   backups: '/var/lib/cluster-backups',
 } as const;
 

@@ -57,14 +57,14 @@ function newSplit(present: ClusterSetup, states: readonly ClusterSetup[], assume
 
 const QUORUM_SECTIONS = ['quorum', 'quorum.device', 'quorum.device.net', 'quorum.device.heuristics'];
 
-function quorumSettings(file: string | undefined): string {
+export function quorumSettings(file: string | undefined): string {
   const sections = QUORUM_SECTIONS.flatMap((path) => sectionsAt(parseLeniently(file), path.split('.')));
   const votes = votesOf(file).nodes.map(({ id, votes }) => [id, votes]);
   return JSON.stringify([votes, sections.flatMap((section) => [...valuesIn(section)]).sort()]);
 }
 
 /** The unreachable nodes that miss a change of the nodes or the quorum section. */
-function skippedNodes(present: ClusterSetup, planned: ClusterSetup): NodeState[] {
+export function skippedNodes(present: ClusterSetup, planned: ClusterSetup): NodeState[] {
   const isWritten = planned.nodes.some(
     ({ access, file }, at) =>
       access === 'reachable' && file === planned.configuration && file !== present.nodes[at]?.file,
@@ -111,7 +111,29 @@ function splitCib(before: ClusterSetup, after: ClusterSetup, now: number): Hazar
   return [{ problem, remedy: 'First reconnect the nodes' }];
 }
 
+/** The hazards if the unknown nodes that an earlier change has skipped still have their old files. */
+function outdatedHazards(present: ClusterSetup, effects: readonly Effect[], now: number): Hazard[] {
+  const outdated = present.nodes.filter(({ access, recordedFile }) => access === 'unknown' && recordedFile);
+  if (outdated.length === 0) return [];
+  const nodes = present.nodes.map((node) =>
+    outdated.includes(node) ? { ...node, file: node.recordedFile, running: votesOf(node.recordedFile) } : node,
+  );
+  return presumedDivergence({ ...present, nodes }, effects, now).hazards.map(({ problem }) => ({
+    problem,
+    remedy: `An earlier change skipped ${listOf(outdated)}: restore access, and run 'pcs cluster sync' or 'crm corosync push'`,
+  }));
+}
+
 export function divergenceOf(
+  present: ClusterSetup,
+  effects: readonly Effect[],
+  now: number,
+): { hazards: Hazard[]; skipped: NodeState[] } {
+  const { hazards, skipped } = presumedDivergence(present, effects, now);
+  return { hazards: hazards.length > 0 ? hazards : outdatedHazards(present, effects, now), skipped };
+}
+
+function presumedDivergence(
   present: ClusterSetup,
   effects: readonly Effect[],
   now: number,

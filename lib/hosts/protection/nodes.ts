@@ -19,6 +19,8 @@ export interface NodeState extends Pick<NodeEntry, 'id' | 'name'> {
   readonly access: 'reachable' | 'member' | 'unknown';
   /** corosync.conf; undefined if there is none. */
   readonly file?: string | undefined;
+  /** The file that it had when an earlier change skipped it. An operator may have replaced that since. */
+  readonly recordedFile?: string | undefined;
   /** Undefined if Corosync is stopped. */
   readonly running?: NodeVotes | undefined;
   /** The lowest id among the members that it sees. */

@@ -11,6 +11,7 @@ import { namesIn } from '../members.js';
 import { viewsOf } from '../quorum.js';
 import { currentCib } from '../running.js';
 import { fencingDisks } from '../steps/cib.js';
+import { readOutdated } from './outdated.js';
 import { nodeStates, withRunningVotes } from './read-nodes.js';
 import type { ClusterSetup } from './setup.js';
 
@@ -70,11 +71,14 @@ async function readSetup(
   await everywhere(unaware, async (node) => void sbd.set(node, await hosts.readSbd(node, written)));
   // Corosync suspends the tie breaker while the votes are odd, and then does not report it.
   const isSuspended = quorumOption(root, 'auto_tie_breaker') === '1' && !votesIn(root).tieBreaker;
+  const records = await readOutdated(engine, [...files.keys()]);
+  const recorded = new Map([...records.values()].flatMap((record) => Object.entries(record)));
   return {
     configuration,
     cib,
     sbd,
-    nodes: nodeStates(text, files, views),
+    nodes: nodeStates(text, files, views).map((node) => ({ ...node, recordedFile: recorded.get(node.name) })),
+    records,
     hasQuorum: [...views.values()].some(({ isQuorate }) => isQuorate),
     partition: isEditable ? [...views].flatMap(([node, { self }]) => (ids.includes(self) ? node : [])) : undefined,
     runsTieBreaker: isSuspended || [...views.values()].every(({ tieBreaker }) => tieBreaker !== undefined),

@@ -13,10 +13,15 @@ import { nodeNamed } from '../corosync/nodes.js';
 import { deviceSyncSeconds } from '../corosync/timing.js';
 import { type NodeState, runningIn } from './nodes.js';
 
+/** By the name of a node that has missed a change, its corosync.conf. */
+export type OutdatedFiles = Readonly<Record<string, string>>;
+
 export interface ClusterSetup {
   /** The corosync.conf that all nodes are meant to have. Empty if there is no cluster. */
   readonly configuration: string;
   readonly nodes: readonly NodeState[];
+  /** What each reachable node has recorded. */
+  readonly records?: ReadonlyMap<string, OutdatedFiles>;
   /** Whether a reachable node had quorum before the plan. */
   readonly hasQuorum?: boolean;
   /** Undefined if the cluster has never run. An effect changes a copy. */

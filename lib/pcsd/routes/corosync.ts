@@ -41,6 +41,7 @@ export const COROSYNC_ROUTES: Routes = {
     },
   },
   get_link_status: { needs: 'read', run: (_, host) => linkStatus(host) },
+  get_outdated_nodes: { needs: 'read', run: (_, host) => ok(host.read(PATHS.outdated)?.toString('utf8')) },
   get_quorum_info: {
     needs: 'read',
     run: async (_, host) => {
@@ -52,4 +53,11 @@ export const COROSYNC_ROUTES: Routes = {
   },
   reload_corosync_conf: { needs: 'write', run: (_, host) => reloadCorosync(host) },
   set_corosync_conf: { needs: 'full', run: setCorosync },
+  set_outdated_nodes: {
+    needs: 'full',
+    run(form, host) {
+      host.write(PATHS.outdated, form.get('record') ?? '', 0o600);
+      return ok('Succeeded');
+    },
+  },
 };

@@ -62,7 +62,7 @@ export function fakeCluster(
         !(
           QUERIES.includes(argv[0] ?? '') ||
           /^(show|cat|--query)$/.test(argv[1] ?? '') ||
-          /^(swap-lock|sbd-settings|sbd-watchdog|dump)$/.test(argv[3] ?? '')
+          /^(swap-lock|sbd-settings|sbd-watchdog|sbd-multipath|dump)$/.test(argv[3] ?? '')
         )
       )
         log.push(`${node.name}: ${argv.join(' ')}`);

@@ -145,6 +145,8 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
       for (const node of await distribute(context, nodes, { 'corosync.conf': file }))
         reports.info(`${node}: Succeeded`);
     },
+    readOutdated: (node) => requestIfSupported(node, 'get_outdated_nodes'),
+    writeOutdated: (node, record) => requestIfSupported(node, 'set_outdated_nodes', { record }),
     async reload(node) {
       const { code, message } = JSON.parse(await request(node, 'reload_corosync_conf')) as Fields;
       if (code !== 'reloaded') throw new HostError('EIO', node, message || 'Unable to reload corosync configuration');

@@ -212,6 +212,20 @@ t.test('an lms device is not removed past a node that it could vote for', async 
   t.match(await run(cluster, 'pcs quorum device remove --skip-offline'), /and \[delta\] could both have quorum/);
 });
 
+t.test('a second change is judged by the file that a skipped node still has', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, 'pcs cluster node remove gamma', 'pcs quorum device add model net host=arbiter algorithm=ffsplit');
+  cluster.fail('down', 'beta');
+  const add = 'pcs cluster node add gamma addr=10.0.0.3 --no-watchdog-validation device=/dev/a --skip-offline --force';
+  t.match(await run(cluster, 'crm cluster stop --all', add), /^done/);
+  const remove = 'pcs quorum device remove --skip-offline';
+  t.match(await run(cluster, remove), /^refused.*and \[beta\] could both have quorum/s);
+  await cluster.repair();
+  await run(cluster, 'pcs cluster sync');
+  cluster.fail('down', 'beta');
+  t.match(await run(cluster, 'crm cluster stop --all', remove), /^done/, 'the node has been updated');
+});
+
 t.test('two sides do not get a qnetd host each', async (t) => {
   const cluster = clusterWith(['/dev/a']);
   await run(cluster, 'pcs quorum device add model net host=arbiter algorithm=lms');
