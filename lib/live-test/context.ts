@@ -3,9 +3,10 @@ import type { Daemons } from '../command/daemons.js';
 import type { Evidence } from '../history/incidents/evidence.js';
 import type { Setup } from '../hosts/setup.js';
 import type { ClusterFilter } from './filter.js';
+import type { PowerOff } from './power-offs.js';
 
 /** The scheduler's inputs explain causes, which a test already knows. */
-export type Logs = Omit<Evidence, 'inputs'>;
+export type Logs = Omit<Evidence, 'inputs'> & { readonly powerOffs: readonly PowerOff[] };
 
 /** What the front end supplies to a test of the real cluster. */
 export interface LiveContext {

@@ -11,6 +11,7 @@ import type { Downtime } from '../prediction/downtime.js';
 import { catalogOf, type Facts, factsOf } from '../scenarios/observed/facts.js';
 import type { Scope } from '../scenarios/observed/references.js';
 import type { LiveContext, Logs } from './context.js';
+import { datedByDevice } from './power-offs.js';
 import { asProbes, instancesIn, recordsOf } from './records.js';
 import type { ServiceDowntime, TimelineEntry } from './result.js';
 import { nowOf, readCluster } from './wait.js';
@@ -118,9 +119,11 @@ export class Observer implements Scope {
 
   /** The measure is that of `crm history incidents`. */
   async downtimes(): Promise<ServiceDowntime[]> {
-    const facts = [...this.unlogged, ...this.logged].sort((a, b) => a.at - b.at);
+    const logs = this.evidence as Logs;
+    const inOrder = (all: readonly Fact[]): Fact[] => all.toSorted((a, b) => a.at - b.at);
+    const facts = inOrder([...this.unlogged, ...datedByDevice(inOrder(this.logged), logs.powerOffs)]);
     // A node without a log was fenced, so nothing ran there unseen.
-    const evidence = { ...(this.evidence as Logs), inputs: NO_INPUTS, facts, erased: [], unobservedNodes: this.unread };
+    const evidence = { ...logs, inputs: NO_INPUTS, facts, erased: [], unobservedNodes: this.unread };
     const interruptions = (await new Analysis(evidence).incidents()).flatMap((each) => each.interruptions);
     const { resources } = catalogOf(this.cluster);
     const serviceOf = (resource: string): string => resources.get(resource)?.service ?? resource;

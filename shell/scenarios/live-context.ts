@@ -6,6 +6,7 @@ import { openLive } from '../../lib/history/timeline/live.js';
 import { Lab } from '../../lib/lab/lab.js';
 import type { LiveContext, Logs } from '../../lib/live-test/context.js';
 import { type ClusterFilter, portFilter } from '../../lib/live-test/filter.js';
+import { powerOffsIn } from '../../lib/live-test/power-offs.js';
 import { isLab } from '../../lib/os/lab.js';
 import { setupFor } from '../levels/cluster/host-engine.js';
 import { reportContext } from '../levels/history/context.js';
@@ -52,9 +53,10 @@ async function readLogs(session: Session, nodes: readonly string[], from: number
       without: [],
     });
     const { report } = await openLive(context, directory, { nodes, from, force: true, defaults });
-    const { evidence } = await readEvidence(report);
+    const { evidence, clocks } = await readEvidence(report);
+    const powerOffs = powerOffsIn(report.logs, clocks, report.collected);
     // A quiet node has logged nothing in so short a time.
-    return { ...evidence, nodesWithoutLog: nodes.filter((node) => !report.nodes.includes(node)) };
+    return { ...evidence, powerOffs, nodesWithoutLog: nodes.filter((node) => !report.nodes.includes(node)) };
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
