@@ -147,6 +147,7 @@ for (const [line, node, members] of [
   t.test(`one path of a multipath disk is refused: ${line}`, async (t) => {
     const cluster = new SbdCluster(['/dev/a'], 5, { members });
     cluster.storage.maps.set(`${node}:/dev/b`, 'mpatha');
+    cluster.site.shell.votes.update();
     const before = cluster.site.fingerprint();
     const said = `On ${node}, /dev/b is one path of the multipath map mpatha`;
     t.match(await cluster.attempt(line), { ok: false, said });
