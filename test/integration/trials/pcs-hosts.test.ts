@@ -78,7 +78,8 @@ const CHANGES: readonly (readonly [line: string, before: Layout, after: RegExp, 
   [
     'quorum device heuristics delete --force',
     { ...DEVICE, edit: ['model: net', 'model: net\ntimeout: 9000\nheuristics {\nmode: on\n}'] },
-    butNot(/timeout: 9000/, /heuristics/),
+    // The record of the skipped node's file has the section too, within one line.
+    butNot(/\n\s*timeout: 9000/, /\n\s*heuristics/),
     ...[TIMEOUT, SKIP, DRY],
   ],
   ['stonith sbd enable --no-watchdog-validation SBD_ODD=1 --force', STOPPED, /SBD_ODD=1/, TIMEOUT, DRY],
