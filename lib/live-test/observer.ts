@@ -135,7 +135,9 @@ export class Observer implements Scope {
         change: changeText(each),
         measured: each.downtime && {
           atLeast: Math.max(0, Math.round(1000 * each.downtime.atLeast - this.ownStopMs(each)) / 1000),
-          atMost: each.downtime.atMost,
+          // The service ran until the event, also if the logs do not bound the time to detect its loss.
+          atMost:
+            each.downtime.atMost ?? Math.max(each.downtime.seconds, (Date.parse(each.end ?? '') - event.since) / 1000),
         },
       }));
       const lasting = interruptions.filter(

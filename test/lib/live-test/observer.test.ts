@@ -25,7 +25,6 @@ async function observe(t: Test, earlier: readonly Fact[] = []) {
     facts: state.facts,
     nodesWithoutLog: [],
     hosts: new Map(),
-    detectionMs: 22_000,
     powerOffs: powerOffsIn([{ node: 'node3', lines: state.lines }], new Map(), now()),
   });
   const setup = { context: { cib: () => bench.session.cib(), now }, interruption: { check() {} } };
@@ -53,6 +52,13 @@ t.test('a node is down from the moment at which its last device has switched it 
   const lines = [result(-30, 'off'), result(1.2, 'off'), result(1.5, 'off'), result(2, 'off', 1), result(3, 'on')];
   await update(30, [...fencing(1, 24), LOST, run(28, 'start', 'node3')], lines);
   t.match(await observer.downtimes(), [{ resource: 'web', measured: { atLeast: 26.5, atMost: 27 } }]);
+});
+
+t.test('a downtime is not longer than the time since its event', async (t) => {
+  const { observer, update } = await observe(t);
+  observer.beginEvent('split node2', []);
+  await update(30, [LOST, ...fencing(23.5, 25), run(28, 'start', 'node3')]);
+  t.match(await observer.downtimes(), [{ measured: { atLeast: 3, atMost: 28 } }]);
 });
 
 t.test("the timeline lacks an earlier event that another node's log supplies", async (t) => {
