@@ -68,7 +68,8 @@ export async function runHold(): Promise<number> {
     writeAll(2, `${HELD_HERE}\n`);
     writeAll(2, `Starting the cluster, because ${await awaitQuorumCall(root)} has no quorum\n`);
     writeFileSync(START_MARK, CALLED);
-    await run('systemctl', 'start', '--no-block', ...unitsToStart(root));
+    // The start of Corosync ends this unit with all its processes, so another unit must start the rest.
+    await run('systemd-run', '--no-block', '--collect', 'systemctl', 'start', ...unitsToStart(root));
     return 0;
   } catch (error) {
     writeAll(2, `${HOLD}: ${(error as Error).message}\n`);

@@ -22,6 +22,7 @@ import { StepFailure } from '../scenarios/step-failure.js';
 import type { OwnChanges } from './changes.js';
 import type { LiveContext } from './context.js';
 import { crashInstance, crashOf } from './crash.js';
+import { excuseDrill } from './excuse.js';
 import { awaitLoss, awaitReturn, canSwitchOn, fence } from './nodes.js';
 import type { Observer } from './observer.js';
 import { cutOffBy, firstObstacle, type Split } from './plan.js';
@@ -52,6 +53,8 @@ export class Performer {
   /** Does not wait for the cluster's reaction. @throws StepFailure, CibError */
   async perform(event: ScenarioEvent, text: string): Promise<void> {
     const { observer } = this;
+    const { context } = this.access.live.setup;
+    await excuseDrill(await context.cib(), context.now());
     if (event.kind === 'split') return this.split(event);
     if (event.kind === 'heal') return this.access.changes.heal();
     const given = 'node' in event && event.node ? nodesOf(observer, event.node) : [];

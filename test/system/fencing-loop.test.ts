@@ -9,6 +9,7 @@ const DUMMY = '/usr/lib/ocf/resource.d/pacemaker/Dummy';
 /** A container has no watchdog, but ends if sbd reboots it. */
 const SBD_SETTINGS =
   'SBD_PACEMAKER=yes\nSBD_SYNC_RESOURCE_STARTUP=yes\nSBD_WATCHDOG_DEV=/dev/null\nSBD_WATCHDOG_TIMEOUT=30\nSBD_MOVE_TO_ROOT_CGROUP=no\n';
+const BOOT_ID = '/proc/sys/kernel/random/boot_id';
 const UNITS = 'systemctl is-active corosync pacemaker metronome-hold | xargs';
 const HELD = /^inactive inactive active$/m;
 const WHY = /held out of the cluster by fencing-loop-limit after 2 fencings, the last at .*site failed there/;
@@ -84,6 +85,15 @@ if (withDebianHosts(PACKAGES))
           await hosts.reboot('node3');
           await waitForNodes(hosts);
           t.same(hosts.fenced, fenced);
+        },
+
+        'a drill does not count': async (t, hosts) => {
+          const before = hosts.fenced.length;
+          await hosts.until('node1', 'crm_mon -1', /site\s.*Started node3/);
+          const boot = (await hosts.run('node3', `cat ${BOOT_ID}`)).trim();
+          await hosts.attempt('node3', 'crm cluster crash_test --kill-corosync --force');
+          await hosts.until('node3', `test "$(cat ${BOOT_ID})" != ${boot} && crm_mon -1`, /site\s.*Started node3/);
+          t.same(hosts.fenced.slice(before), ['reboot node3']);
         },
 
         'stays out with sbd, which does not reset it': async (t, hosts) => {

@@ -6,6 +6,7 @@ import { labelsOf } from '../../../lib/hosts/corosync/nodes.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
 import { Interruption } from '../../../lib/hosts/interruption.js';
 import { clusterNodes } from '../../../lib/hosts/members.js';
+import { excuseDrill } from '../../../lib/live-test/excuse.js';
 import { portFilter } from '../../../lib/live-test/filter.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
@@ -76,6 +77,7 @@ async function confirm(session: Session, { force }: Options, consequence: string
 
 /** A shadow copy or a file does not show the recovery. */
 async function withRecovery(session: Session, cause: () => Promise<void>): Promise<CommandResult<never>> {
+  await excuseDrill(await session.cib(), session.now());
   if ((await session.cib()).backend === 'live')
     return (await import('./crash-report.js')).reportRecovery(session, cause);
   await cause();
