@@ -61,9 +61,10 @@ t.test('unsafe changes need --force', async (t) => {
   t.match(cib.text, 'granted="true"');
 });
 
-t.test('--grant TICKET grants with a warning', async (t) => {
-  const stderr = "crm_ticket: This command cannot help you verify whether 'b' has been already granted elsewhere.\n";
-  t.same(await run('--grant b --node one'), { ...done, stderr });
+t.test('--grant TICKET needs --force too', async (t) => {
+  t.match(await run('--grant b --node one'), { code: 107, stderr: /already granted elsewhere/ });
+  t.notMatch(cib.text, 'id="b"');
+  t.same(await run('--grant b --node one --force'), done);
   t.match(cib.text, `<ticket_state id="b" granted="true" last-granted="${seconds}"/>`);
   t.match(await run('--revoke b'), { code: 107 });
   t.same(await run('-w b'), { ...done, stdout: 'b\na\n' }, 'a query takes no notice of further words');

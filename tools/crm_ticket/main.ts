@@ -74,8 +74,6 @@ function requestOf(args: Args<Name>): TicketRequest {
     default: args.value('default'),
     file: args.value('xml-file'),
     force: args.has('force'),
-    // For compatibility, `--grant TICKET` does not require --force.
-    bareGrant: !args.has('ticket') && named !== undefined && args.has('grant'),
     set,
     unset: args.values('delete-attr'),
     unpaired: { name, value },

@@ -14,11 +14,8 @@ import { loadTickets, ticketsInFile } from './load.js';
 import type { TicketStyle } from './render.js';
 import type { Ticket } from './ticket.js';
 
-const grantWarning = (ticket: string): string =>
-  `This command cannot help you verify whether '${ticket}' has been already granted elsewhere.`;
-
 const grantAdvice = (ticket: string): string =>
-  `${grantWarning(ticket)}
+  `This command cannot help you verify whether '${ticket}' has been already granted elsewhere.
 If you really want to grant '${ticket}' to this site now, and you know what you are doing,
 please specify --force.`;
 
@@ -44,8 +41,6 @@ export interface TicketRequest {
   /** Read the tickets from this CIB. */
   readonly file?: string | undefined;
   readonly force: boolean;
-  /** Grant without --force, and print a warning. */
-  readonly bareGrant: boolean;
   readonly set: ReadonlyMap<string, string>;
   readonly unset: readonly string[];
   /** An unpaired -S or -v. */
@@ -158,7 +153,7 @@ async function cleanUp(job: Job): Promise<CommandResult<TicketOutput>> {
 
 async function change(job: Job): Promise<CommandResult<TicketOutput>> {
   const { request, client, context, tickets, fail } = job;
-  const { set, unset, unpaired, bareGrant } = request;
+  const { set, unset, unpaired } = request;
   if (set.size === 0 && unset.length === 0) throw usageFailure(job);
   const { ticket } = request;
   if (ticket === undefined) throw fail('USAGE', 'Must supply ticket ID with -t');
@@ -168,7 +163,7 @@ async function change(job: Job): Promise<CommandResult<TicketOutput>> {
   const invalid = names.find((name) => name === 'id' || name === '' || name.includes(':') || sanitizeId(name) !== name);
   if (invalid !== undefined)
     throw fail('USAGE', `Invalid attribute name '${invalid}': expected an XML name other than 'id'`);
-  if (names.includes('granted') && !request.force && !bareGrant) {
+  if (names.includes('granted') && !request.force) {
     const refusal = `${context.program}: Ticket modification not allowed without --force`;
     return {
       exit: 'UNSAFE',
@@ -180,7 +175,6 @@ async function change(job: Job): Promise<CommandResult<TicketOutput>> {
     if (set.size > 0) await setTicket(client, ticket, tickets.get(ticket), set, now);
     const deleted = unset.filter((name) => !set.has(name));
     if (deleted.length > 0) await unsetTicket(client, ticket, deleted);
-    if (bareGrant && !request.force) context.warn(`${context.program}: ${grantWarning(ticket)}\n`);
     return {};
   } catch (error) {
     if (error instanceof CibError) throw fail(error.rc.exit, `Could not modify ticket: ${error.rc.description}`);
