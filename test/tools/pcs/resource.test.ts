@@ -153,6 +153,18 @@ for (const [name, [lines, cmd]] of Object.entries(STORIES)) {
   });
 }
 
+t.test('the default interval does not select the monitor to update', async (t) => {
+  await pcs('resource create a Plain op monitor interval=10s --no-default-ops');
+  await pcs('resource op add a monitor interval=60s OCF_CHECK_LEVEL=10');
+  t.match(await pcs('resource update a op monitor timeout=40s'), {
+    code: 1,
+    stderr: /\(10s, 60s\): specify the interval/,
+  });
+  t.match(cib.text, 'OCF_CHECK_LEVEL');
+  t.match(await pcs('resource update a op monitor interval=10s timeout=40s'), { code: 0 });
+  t.match(cib.text, /timeout="40s".*OCF_CHECK_LEVEL/s);
+});
+
 t.test('deleting a resource deletes its references', async (t) => {
   for (const line of ['create a Plain', 'create b Plain', 'clone a']) await pcs(`resource ${line}`);
   await pcs('constraint order a-clone then b');

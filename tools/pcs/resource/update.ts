@@ -83,7 +83,9 @@ export async function updateResource([id, ...words]: readonly string[], context:
   }
   const operations = wanted.operations.flatMap(([name = '', ...options]) => {
     if (name.includes('=')) throw new Refused(`${name} does not appear to be a valid operation action`);
-    return options.length === 0 ? [] : [checkedOperation(context, name, looseOptions(options), known)];
+    if (options.length === 0) return [];
+    const given = looseOptions(options);
+    return [{ operation: checkedOperation(context, name, given, known), hasInterval: Boolean(given.get('interval')) }];
   });
   workspace.edit((editor) => {
     const element = findElement(editor.cib, id) as Element;
@@ -92,7 +94,7 @@ export async function updateResource([id, ...words]: readonly string[], context:
     if (operations.length === 0) return [id];
     changeOperations(context, editor, element, () => {
       const existing = new Set(element.child('operations')?.elements('op'));
-      for (const operation of operations) replaceOperation(editor, element, operation, existing);
+      for (const each of operations) replaceOperation(editor, element, each, existing);
     });
     return [id];
   });
@@ -136,7 +138,7 @@ async function checkGuestNodeChange(
 function replaceOperation(
   editor: ConfigurationEditor,
   resource: Element,
-  operation: Operation,
+  { operation, hasInterval }: { readonly operation: Operation; readonly hasInterval: boolean },
   existing: ReadonlySet<Element>,
 ): void {
   const all = resource.child('operations')?.elements('op') ?? [];
@@ -145,9 +147,16 @@ function replaceOperation(
     (op) => op.get('name') === operation.get('name') && roleOf(op.get('role')) === roleOf(operation.get('role')),
   );
   const seconds = secondsIn(operation.get('interval') ?? '');
-  const replaced =
-    similar.find((op) => secondsIn(op.get('interval') ?? '') === seconds) ??
-    similar.find((op) => existing.has(op) || op.get('name') !== 'monitor');
+  const same = similar.find((op) => secondsIn(op.get('interval') ?? '') === seconds);
+  const first = similar.find((op) => existing.has(op) || op.get('name') !== 'monitor');
+  // The default interval must not select an operation.
+  if (!hasInterval && same && first && same !== first) {
+    const intervals = similar.map((op) => op.get('interval')).join(', ');
+    throw new Refused(
+      `${resource.id} has several ${operation.get('name')} operations (${intervals}): specify the interval`,
+    );
+  }
+  const replaced = same ?? first;
   const before = replaced && all[all.indexOf(replaced) + 1];
   if (replaced) {
     replaced.remove();
