@@ -83,6 +83,7 @@ export const OPTIONS = {
     deprecated: true,
   }),
   'sync-call': flag('Ignored; accepted for compatibility', { short: 's', hidden: true, deprecated: true }),
+  'update-status': flag('Ignored; accepted for compatibility', { hidden: true }),
   'no-bcast': flag('Ignored; accepted for compatibility', { short: 'b', hidden: true, deprecated: true }),
 } as const;
 

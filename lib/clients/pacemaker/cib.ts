@@ -1,5 +1,5 @@
 import { Cib } from '../../../cib/document/cib.js';
-import { clientOf, dcVersionOf } from '../../../cib/document/release.js';
+import { clientOf, dcVersionOf, isOlder } from '../../../cib/document/release.js';
 import { perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { isChange } from '../../../cib/operations/table.js';
@@ -19,6 +19,8 @@ import { requireSupported } from './minimum.js';
 import { conditionalPatch } from './patch.js';
 
 const POLL_INTERVAL_MS = 500;
+const HISTORY = /^\/cib\/status\/node_state\[[^\]]*\]\/lrm/;
+const UPDATE_STATUS = '--update-status';
 
 const MISSING = {
   rollback: "commit confirm needs metronome's daemons, and Pacemaker runs this node; nothing was changed",
@@ -125,19 +127,33 @@ export class PacemakerCib implements LiveClient {
       const { from, version } = await perform(cib, { ...request, options, origin: undefined }, environment);
       refuseIgnoredSettings(before, cib.root);
       const patch = conditionalPatch(before, cib.root);
+      const sending = patch ? await this.optionsFor(patch, before) : [];
       return async () => {
         if (dryRun) return { version };
         if (!patch) return { version: from };
-        await this.send(patch);
+        await this.send(patch, sending);
         // Our copy's epoch increases for each request of a transaction, but Pacemaker's only once per patch.
         return { version: { ...version, epoch: Math.min(version.epoch, from.epoch + 1) } };
       };
     });
   }
 
-  private async send(patch: Element): Promise<void> {
+  /**
+   * From 2.1.7, the DC answers `cibadmin`'s change of the resource history by restoring that history, while the rest of
+   * the patch stays. Later releases have an option against that. @throws CibError `ENOTSUP`
+   */
+  private async optionsFor(patch: Element, before: Element): Promise<string[]> {
+    const version = dcVersionOf(before);
+    const changesHistory = patch.elements('change').some((change) => HISTORY.test(change.get('path') ?? ''));
+    if (!changesHistory || version === undefined || isOlder(version, '2.1.7')) return [];
+    if ((await this.commands.run('cibadmin', ['--help-all'])).includes(UPDATE_STATUS)) return [UPDATE_STATUS];
+    const reason = `Pacemaker ${version} would undo the change of the resource history, since its cibadmin lacks ${UPDATE_STATUS}`;
+    throw new CibError('ENOTSUP', `${reason}; nothing was changed`);
+  }
+
+  private async send(patch: Element, options: readonly string[]): Promise<void> {
     try {
-      await this.commands.run('cibadmin', ['--patch', '--xml-pipe'], { input: serialize(patch) });
+      await this.commands.run('cibadmin', ['--patch', '--xml-pipe', ...options], { input: serialize(patch) });
     } catch (error) {
       throw error instanceof CibError ? withOutcome(error) : error;
     }

@@ -104,6 +104,25 @@ t.test('a change is not sent to an unsupported release, or without the version',
   }
 });
 
+t.test('a change of the resource history is sent only if Pacemaker keeps it', async (t) => {
+  const history = '<node_state id="1"><lrm id="1"><lrm_rsc_op id="op" op-digest="old"/></lrm></node_state>';
+  const input = parseXml('<lrm_rsc_op id="op" op-digest="new"/>');
+  for (const [version, help, expected] of [
+    ['2.1.6', '', '--patch --xml-pipe'],
+    ['3.0.0', '', undefined],
+    ['3.0.3', '--update-status', '--patch --xml-pipe --update-status'],
+  ] as const) {
+    let sent: string | undefined;
+    const run = async (_: string, args: readonly string[]) => {
+      if (args[0] === '--patch') sent = args.join(' ');
+      return args[0] === '--query' ? RUNNING.replace('2.1.4', version).replace('<node_state id="1"/>', history) : help;
+    };
+    const call = new PacemakerCib({ user: undefined, run }).call({ operation: 'modify', section: 'status', input });
+    await (expected ? call : t.rejects(call, /lacks --update-status; nothing was changed/));
+    t.equal(sent, expected, version);
+  }
+});
+
 t.test('the resources that Pacemaker 2 runs are shown, also beside a reference to a hidden one', async (t) => {
   const dangling = '<constraints><rsc_location id="l" rsc="hidden" node="a" score="1"/></constraints>';
   for (const text of [RUNNING, RUNNING.replace('<constraints/>', dangling)]) {
