@@ -63,6 +63,7 @@ class EmptyResource implements ResourceBase {
   container: ResourceBase['container'] = undefined;
   readonly contained: ResourceBase['contained'] = [];
   candidates: ResourceBase['candidates'] = new Candidates();
+  banned: ResourceBase['banned'] = false;
   nextRole: ResourceBase['nextRole'] = Role.unknown;
   assigned: ResourceBase['assigned'] = undefined;
   assignedScore: ResourceBase['assignedScore'] = 0;

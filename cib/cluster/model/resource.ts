@@ -90,6 +90,8 @@ export interface ResourceBase {
 
   // Placement
   candidates: Candidates;
+  /** A location or a ticket forbids this primitive to keep its role on a node where it is active. */
+  banned: boolean;
   nextRole: Role;
   assigned: Node | undefined;
   /** The node's score when it was assigned. */

@@ -1,8 +1,9 @@
 import type { Location } from '../../../cib/cluster/model/constraint.js';
 import type { Candidate } from '../../../cib/cluster/model/node.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
-import { addScores } from '../../../cib/number/score.js';
+import { addScores, INFINITY_SCORE } from '../../../cib/number/score.js';
 
 const PROBE_ORDER = { always: 0, never: 1, exclusive: 2 } as const;
 
@@ -14,7 +15,9 @@ export function applyLocation(
 ): void {
   addLocationScores(resource, location, nodes);
   const { scoreTrace, options } = resource.cluster;
-  if (!scoreTrace || !applies(resource, location)) return;
+  if (!applies(resource, location)) return;
+  if (isPrimitive(resource) && bansActiveNode(resource, location)) resource.banned = true;
+  if (!scoreTrace) return;
   const { id } = location;
   const source =
     options.healthStrategy !== 'none' && id === options.text.get('node-health-strategy') ? 'health' : 'location';
@@ -22,6 +25,9 @@ export function applyLocation(
 }
 
 const applies = ({ nextRole }: Resource, { role }: Location): boolean => role === Role.unknown || role === nextRole;
+
+const bansActiveNode = ({ activeNodes }: Resource, { nodes }: Location): boolean =>
+  nodes.some(({ node, score }) => score <= -INFINITY_SCORE && activeNodes.includes(node));
 
 /** Like `applyLocation`, without recording a score trace. */
 export function addLocationScores(

@@ -106,17 +106,22 @@ function withholdTicket(resource: Resource, constraint: TicketConstraint): void 
   }
   const cause: Cause = { source: 'ticket', id: constraint.id, other: ticket.id };
   if (!ticket.granted && resource.activeNodes.length > 0) loseTicket(resource, constraint, cause);
-  else if (role !== Role.promoted || lossPolicy === 'stop') forbidEverywhere(resource, cause);
+  else if (role !== Role.promoted || lossPolicy === 'stop') ban(resource, cause);
+}
+
+function ban(resource: Resource, cause: Cause): void {
+  forbidEverywhere(resource, cause);
+  resource.banned = resource.activeNodes.length > 0;
 }
 
 function loseTicket(resource: Resource, { role, lossPolicy }: TicketConstraint, cause: Cause): void {
   const { cluster } = resource;
   const applies = role === Role.unknown || role === resource.role;
-  if (lossPolicy === 'stop') forbidEverywhere(resource, cause);
+  if (lossPolicy === 'stop') ban(resource, cause);
   // Promotion is ruled out later, when instances are chosen for it
-  else if (lossPolicy === 'demote' && role !== Role.promoted) forbidEverywhere(resource, cause);
+  else if (lossPolicy === 'demote' && role !== Role.promoted) ban(resource, cause);
   else if (lossPolicy === 'fence' && applies) {
-    forbidEverywhere(resource, cause);
+    ban(resource, cause);
     for (const node of resource.activeNodes) scheduleFencing(node, cluster, 'deadman ticket was lost');
   } else if (lossPolicy === 'freeze' && applies) {
     resource.managed = false;

@@ -5,19 +5,9 @@
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Location, TicketConstraint } from '../../../cib/cluster/model/constraint.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import {
-  bundleOf,
-  cloneOf,
-  isPrimitive,
-  outermost,
-  withAncestors,
-  within,
-} from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isPrimitive, outermost, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { pseudoAction } from '../actions/cluster-action.js';
 import { addInputs } from './inputs.js';
@@ -74,22 +64,8 @@ function hasOwnCause({ resource, node }: Action): boolean {
   if (!resource || !node) return false;
   if (node.unclean || node.shutdown || node.standby) return true;
   if (resource.failed || resource.removed || resource.activeNodes.length > 1) return true;
-  if (resource.meta.get('target-role')?.toLowerCase() === 'stopped') return true;
-  const owners = [...withAncestors(resource)];
-  if (owners.some(({ tickets }) => tickets.some((constraint) => lacksTicket(constraint, resource)))) return true;
-  // A bundle's locations place its containers. The clone inside has a copy of those for a role.
-  const placed = cloneOf(resource) ? owners.filter((each) => each !== bundleOf(resource)) : owners;
-  return placed.some(({ locations }) => locations.some((location) => bans(location, resource, node)));
+  return resource.banned || resource.meta.get('target-role')?.toLowerCase() === 'stopped';
 }
-
-const appliesTo = (role: Role, resource: Resource): boolean =>
-  role !== Role.promoted || resource.role === Role.promoted;
-
-const lacksTicket = ({ ticket, role, lossPolicy }: TicketConstraint, resource: Resource): boolean =>
-  (lossPolicy === 'stop' || appliesTo(role, resource)) && (!ticket.granted || ticket.standby);
-
-const bans = ({ role, nodes }: Location, resource: Resource, node: Node): boolean =>
-  appliesTo(role, resource) && nodes.some((each) => each.node === node && each.score <= -INFINITY_SCORE);
 
 /** Adds the resources that must move together with these. */
 function withColocated(resources: readonly Resource[]): Set<Resource> {

@@ -7,16 +7,14 @@
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
-import { isRecurring } from '../orderings/remote.js';
 import { addInputs, dropInputs } from './inputs.js';
+import { isProbe } from './probe-guards.js';
 
 /** A cycle between a stop and one of its advisory inputs. */
 interface Loop {
   readonly awaited: Synapse;
   readonly stop: Synapse;
 }
-
-const isProbe = (action: Action): boolean => action.task === 'monitor' && !isRecurring(action);
 
 const STOPPING = new Set(['stop', 'stopped', 'demote', 'demoted']);
 

@@ -11,7 +11,7 @@ import { addInputs } from './inputs.js';
 
 type Inputs = ReadonlyMap<Action, readonly Action[]>;
 
-export const isProbe = (action: Action): boolean => action.task === 'monitor' && !action.pseudo && !isRecurring(action);
+export const isProbe = (action: Action): boolean => action.task === 'monitor' && !isRecurring(action);
 const nodeScope = ({ node }: Action): string => `node ${node?.id}`;
 const resourceScope = ({ resource }: Action): string => `resource ${withoutInstance(resource?.id ?? '')}`;
 

@@ -60,7 +60,12 @@ t.test('a constraint that does not apply to an instance is no cause', async (t) 
   });
   t.ok(waits('web:0', situation(ticket)), 'a replica at a site without the ticket');
   t.notOk(waits('web:0', situation(ticket.replace('demote', 'stop'))), 'this policy stops replicas too');
-  t.ok(waits('web:0', situation(ban('webs').replace('/>', ' role="Promoted"/>'))), 'a ban of the primary');
+  const primaryBan = ban('webs').replace('/>', ' role="Promoted"/>');
+  t.ok(waits('web:0', situation(primaryBan)), 'a ban of the primary');
+  const promoted = { active: { fs: 'n2', web: 'n1 promoted' }, transient: { n1: { 'master-web': '1' } } };
+  t.ok(waits('web:0', { ...situation(''), ...promoted }), 'a primary without a constraint');
+  t.notOk(waits('web:0', { ...situation(ticket), ...promoted }), 'the ticket applies to the primary');
+  t.notOk(waits('web:0', { ...situation(primaryBan), ...promoted }), 'and so does the ban');
 });
 
 t.test("a bundle's rule is no cause for the primitive inside", async (t) => {

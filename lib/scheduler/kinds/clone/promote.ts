@@ -110,9 +110,14 @@ function addPromotedLocations(instance: Resource, locations: readonly Location[]
     if (role !== Role.promoted) continue;
     const found = nodes.find((candidate) => candidate.node === node);
     if (!found) continue;
+    if (found.score <= -INFINITY_SCORE) notePromotionBan(instance);
     instance.priority = addScores(instance.priority, found.score);
     instance.cluster.scoreTrace?.add(instance, node, found.score, { source: 'location', id }, 'promotion');
   }
+}
+
+function notePromotionBan(resource: Resource): void {
+  for (const each of within(resource)) if (isPrimitive(each) && each.role === Role.promoted) each.banned = true;
 }
 
 /** Sorts instances by promotion priority, including the preferences of the Promoted role's dependents. */
@@ -134,7 +139,10 @@ function rankInstances(clone: Clone): void {
   }
   const ticket = missingTicket(clone);
   const cause: Cause = ticket ? { source: 'ticket', other: ticket.id } : { source: 'dependent' };
-  if (ticket) forbidEverywhere(clone, cause);
+  if (ticket) {
+    forbidEverywhere(clone, cause);
+    notePromotionBan(clone);
+  }
   scoreTrace?.rewind(position, new Set([clone]));
   for (const instance of clone.children) {
     const before = instance.promotionPriority;
