@@ -3,13 +3,14 @@ import { describeRefusal, describeWait, type PeerWait, readRefusals, readWaits }
 import { withoutInstance } from './find.js';
 import { holdOf, releaseText } from './held-nodes.js';
 import { currentRole } from './kinds/status.js';
+import { lateMigrations } from './late-migrations.js';
 import type { Cluster } from './model/cluster.js';
 import { bundleOf, within } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 import { Role } from './model/role.js';
 
 export interface Block {
-  readonly kind: 'peer' | 'interlock' | 'fenced-boot' | 'held-node' | 'promotion' | 'in-flight';
+  readonly kind: 'peer' | 'interlock' | 'fenced-boot' | 'held-node' | 'migration' | 'promotion' | 'in-flight';
   /** The resource id without an instance number. Undefined if the block affects all resources. */
   readonly resource?: string;
   readonly text: string;
@@ -29,6 +30,7 @@ export const blocksOf = (cluster: Cluster): Block[] => [
   ...controllerBlocks(cluster),
   ...fencedBoots(cluster),
   ...heldNodes(cluster),
+  ...migrationsFromFencedNodes(cluster),
   ...blockedPromotions(cluster),
   ...operationsInFlight(cluster),
 ];
@@ -71,6 +73,16 @@ function* heldNodes(cluster: Cluster): IterableIterator<Block> {
     const hold = holdOf(cluster, node);
     if (hold) yield { kind: 'held-node', text: `${node.name} ${hold}`, release: releaseText(node) };
   }
+}
+
+function* migrationsFromFencedNodes(cluster: Cluster): IterableIterator<Block> {
+  for (const { resource, source, target } of lateMigrations(cluster))
+    yield {
+      kind: 'migration',
+      resource: withoutInstance(resource.id),
+      text: `${resource.id} may run only on ${target.name}: its live migration from ${source.name} can outlast a fencing from the disk`,
+      release: `Reboot ${source.name} and let it rejoin, or power it off and run: stonith_admin --confirm ${source.name}`,
+    };
 }
 
 function* blockedPromotions({ resources }: Cluster): IterableIterator<Block> {

@@ -13,7 +13,7 @@ import { bundleOf, cloneOf, primitivesOf } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 
 /** Resources that do not require unfencing may start on a fenced node, so they must not put it back in standby. */
-const needsDisk = ({ fenceDevice, requires }: Resource): boolean => !fenceDevice && requires === 'unfencing';
+export const needsDisk = ({ fenceDevice, requires }: Resource): boolean => !fenceDevice && requires === 'unfencing';
 
 /** A resource without an entry may be running: the history may be only partly rebuilt after a restart or a refresh. */
 function hasCompleteHistory(cluster: Cluster, state: Element): boolean {

@@ -5,6 +5,7 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import { type RefusalNotice, readRefusals, readWaits } from '../../cib/document/blocks.js';
 import { FENCED_BOOT, isInFencedBoot } from '../../cib/document/boots.js';
 import { FENCING_RECORD, FENCING_RECORDS } from '../../cib/document/fencings.js';
+import { MIGRATION, TRACKED } from '../../cib/document/migrations.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
@@ -16,6 +17,7 @@ const MARKER_PATHS = [
   `${FENCING_RECORDS}[@outcome='held']`,
   `${STATES}/lrm[@${IN_FLIGHT}]`,
   `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_PROMOTED}]`,
+  `/cib/status/${MIGRATION}[not(@${TRACKED})]`,
 ];
 
 export interface BlockReport {
@@ -31,7 +33,10 @@ const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolea
   readRefusals(states).length > 0;
 
 const isMarked = (element: Element): boolean =>
-  element.has(IN_FLIGHT) || element.has(MAY_BE_PROMOTED) || element.name === FENCING_RECORD;
+  element.has(IN_FLIGHT) ||
+  element.has(MAY_BE_PROMOTED) ||
+  element.name === FENCING_RECORD ||
+  (element.name === MIGRATION && !element.has(TRACKED));
 
 /**
  * Reports the actions that safeguards currently block. The CIB is unpacked only if its status has one of their markers.

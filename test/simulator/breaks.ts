@@ -742,6 +742,15 @@ export const BREAKS: readonly Break[] = [
     violation: /b is not monitored on \w+/,
   },
   {
+    name: 'the fencing of its source ends a migration',
+    story: 'stack',
+    scenario: 'a resource stays on the target of its migration until the fenced source has rebooted',
+    file: `${CONTROLLER}/dc/records.js`,
+    from: 'migrationsInterrupted(id), ',
+    to: '',
+    violation: /vm runs on \w+ and/,
+  },
+  {
     name: 'a target that was cut off never hears of a migration',
     story: 'stack',
     scenario: 'a target that was cut off when a migration began is probed after the source has rebooted',

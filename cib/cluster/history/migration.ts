@@ -113,7 +113,7 @@ function outdatedOn(resource: Resource, node: string, to: Element | undefined, f
 }
 
 /** Whether the resource has no completed operation on that node. */
-function unknownOn({ cluster, id }: Resource, node: string): boolean {
+export function unknownOn({ cluster, id }: Resource, node: string): boolean {
   for (const entry of operationsOn(cluster, id, node)) {
     const exit = entry.get('rc-code');
     if (exit !== undefined && exit !== String(Exit.unknown)) return false;

@@ -10,6 +10,8 @@ export type Source =
   | 'stickiness'
   | 'failure'
   | 'lock'
+  /** A live migration from a fenced node, which can still complete. */
+  | 'migration'
   | 'unmanaged'
   | 'multiple'
   | 'removed'

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
+import { type FencingAction, isManual } from '../../../lib/clients/fencer/fencer.js';
 import type { NodeIdentity } from '../../../lib/clients/membership/registry.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import { earliest } from '../../../lib/os/machine.js';
@@ -24,6 +24,7 @@ import { FencingRequests } from './fencing.js';
 import { Heartbeat } from './heartbeat.js';
 import type { DcHost } from './host.js';
 import { Integration } from './integration.js';
+import { migrationsEnded } from './migration-records.js';
 import { CibObserver } from './observer.js';
 import { Outbox } from './outbox.js';
 import { Rechecks } from './rechecks.js';
@@ -178,6 +179,7 @@ export class Dc {
 
   nodeFenced(node: NodeIdentity, action: FencingAction): void {
     this.host.emit({ kind: 'send', message: { kind: 'fenced', term: this.term, action } });
+    if (isManual(action)) this.outbox.write(migrationsEnded(node.id), 'optional');
     this.recordFencing(node.id);
     if (this.fencing.targets(node.name)) this.recalculate('Node fenced');
     else this.abort('External Fencing Operation');
@@ -192,8 +194,10 @@ export class Dc {
   /** Called for any client's unfencing: an operator's confirms that the fenced boot runs nothing. */
   nodeUnfenced(name: string): void {
     const node = this.host.nodes.byName(name);
+    // A remote node's id is its name.
+    const id = String(node?.id ?? name);
+    this.outbox.write([unfenced(id), ...migrationsEnded(id)], 'optional');
     if (!node) return;
-    this.outbox.write([unfenced(String(node.id))], 'optional');
     this.recalculate('Node unfenced');
   }
 

@@ -4,6 +4,7 @@ import type { NodeRecord } from '../nodes/nodes.js';
 import { failurePath, historyPath, remoteState } from '../operations/cib-requests.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
+import { recordMigration } from './migration-records.js';
 import type { Outbox } from './outbox.js';
 
 /** `sent` means that the action's result arrives later. */
@@ -37,6 +38,7 @@ export class Dispatcher {
       log('warning', `Action ${action.id} (${action.key}) failed: ${router ?? node.name} has not joined the cluster`);
       return 'failed';
     }
+    this.outbox.write(recordMigration(action));
     if (task === 'migrate_to') this.dropEarlierMigration(action);
     if (task === 'do_shutdown') this.outbox.order({ kind: 'stop', node: target.id });
     else this.requestExecution(target, task === 'lrm_delete' ? { ...action, task: 'delete' } : action, key);

@@ -51,6 +51,9 @@ export interface FencingAction {
  */
 export const UNSEEN_BOOT = 'unseen';
 
+/** Whether an operator has confirmed that the target is off. */
+export const isManual = ({ delegate }: FencingAction): boolean => delegate === 'a human';
+
 /** Whether two boot ids may be the same. An absent id matches any boot. */
 export const mayBeSameBoot = (a: string | undefined, b: string | undefined): boolean =>
   a === undefined || b === undefined || a === b;

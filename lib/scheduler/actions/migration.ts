@@ -1,7 +1,9 @@
+import { mayOutlastFencing } from '../../../cib/cluster/late-migrations.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isGuest } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { RECORD_MIGRATION } from '../../../cib/document/migrations.js';
 import { orderResourceActions } from '../orderings/order.js';
 import { isConnected } from '../orderings/remote.js';
 import { resourceAction, startAction, stopAction } from './create.js';
@@ -60,6 +62,7 @@ export function migrate(resource: Resource, current: Node): void {
     if (!resource.isRemoteConnection) to.setMeta('record-pending', 'true');
   }
   addNodes(from, current, assigned);
+  if (mayOutlastFencing(resource, current)) for (const half of [to, from]) half?.setMeta(RECORD_MIGRATION, 'true');
 }
 
 function addNodes(action: Action, source: Node, target: Node | undefined): void {

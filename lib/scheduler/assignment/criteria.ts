@@ -1,4 +1,5 @@
 import { failureIndex, failures } from '../../../cib/cluster/failcounts.js';
+import { lateMigrations } from '../../../cib/cluster/late-migrations.js';
 import { note } from '../../../cib/cluster/log.js';
 import { prefer } from '../../../cib/cluster/model/candidates.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -9,11 +10,15 @@ import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { findActionsOn } from '../actions/find.js';
 import { kindOf } from '../kinds/kind.js';
 
-/** Applies shutdown locks, locations, stickiness, migration thresholds and exclusive discovery. */
+/** Applies shutdown locks, late migrations, locations, stickiness, migration thresholds and exclusive discovery. */
 export function applyNodeCriteria(cluster: Cluster): void {
   if (cluster.options.shutdownLock) {
     for (const resource of cluster.resources) kindOf(resource).lockToNode(resource);
   }
+  for (const { resource, source, target } of lateMigrations(cluster))
+    for (const node of cluster.nodes)
+      if (node !== target)
+        prefer(resource, node, -INFINITY_SCORE, { source: 'migration', id: source.name, other: target.name });
   for (const location of cluster.locations) kindOf(location.resource).applyLocation(location.resource, location);
   for (const resource of cluster.resources) applyStickiness(resource);
   const exclusive = cluster.resources.filter(mayBeExclusive);

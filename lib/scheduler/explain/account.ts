@@ -150,6 +150,8 @@ function textOf(contribution: Contribution): string {
       return banText(contribution);
     case 'lock':
       return `locked to ${other} (shutdown-lock)`;
+    case 'migration':
+      return `its live migration from ${id} to ${other} can still complete`;
     case 'unmanaged':
       return 'unmanaged: stays on its current node';
     case 'multiple':

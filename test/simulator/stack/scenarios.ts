@@ -8,6 +8,7 @@ import { BUILT_IN } from './scenarios/built-in.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
 import { LATE_FENCING } from './scenarios/late-fencing.js';
+import { LATE_MIGRATIONS } from './scenarios/late-migrations.js';
 import { LAUNCHER } from './scenarios/launcher.js';
 import { LIMITS } from './scenarios/limits.js';
 import { LOOP_LIMIT } from './scenarios/loop-limit.js';
@@ -27,6 +28,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...FENCING,
   ...FENCER,
   ...LATE_FENCING,
+  ...LATE_MIGRATIONS,
   ...OPERATIONS,
   ...AVAILABILITY,
   ...RESPAWN,

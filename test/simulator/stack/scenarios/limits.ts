@@ -5,7 +5,7 @@ import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { KNOWN_LIMITS } from '../known-limits.js';
 import { move, remove, standby, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
-import { after, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
+import { after, place, rolesOf, type Scenario } from './steps.js';
 
 /** The device takes the victim's disk, but reports a failure. */
 async function revokeUnreported(run: Run, victim: Member): Promise<void> {
@@ -37,22 +37,6 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
       faults.rebootsFencedNodes = false;
       after(site, /execution of stop operation for a /, () => faults.crash(victim.name));
       void site.change(site.dc, move('a', victim));
-      await run.pass(60_000);
-    },
-  },
-  'a live migration completes after its source was fenced from the disk': {
-    features: { fencing: 'disk', agentsSurvive: true, hasVm: true },
-    violation: /vm runs on node\d and node\d/,
-    async play(run) {
-      const { site, faults } = run;
-      const [dc, target, source] = rolesOf(site);
-      await place(run, 'vm', source);
-      faults.resetsRevokedNodes = 'never';
-      slowDown(site, 'vm', 'migrate_to');
-      void site.change(site.dc, move('vm', target));
-      await untilPerforming(run, source.name, 'vm', 'migrate_to');
-      void site.change(site.dc, move('vm', dc));
-      faults.fence(source, 0, dc);
       await run.pass(60_000);
     },
   },
