@@ -135,8 +135,8 @@ function orderMonitor(resource: Resource, monitor: Action): void {
   addOrdering(cluster, { resource, task: 'reload-agent' }, monitor, mandatory);
   const task = nextRole === Role.promoted ? 'promote' : role === Role.promoted ? 'demote' : undefined;
   if (!task) return;
-  // The demotion of `on-fail=demote` cancels the monitor. Pacemaker starts it again only in a later transition.
-  const isRenewed = resource.failed && role === nextRole && cluster.safeguards;
+  // A demotion in place, as by `on-fail=demote`, cancels the monitor. Pacemaker starts it again only in a later transition.
+  const isRenewed = role === nextRole && cluster.safeguards;
   const order = OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks;
   addOrdering(cluster, { resource, task }, monitor, isRenewed ? mandatory : order);
 }

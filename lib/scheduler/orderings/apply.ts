@@ -7,6 +7,7 @@ import { currentRole } from '../../../cib/cluster/kinds/status.js';
 import { configWarning, note } from '../../../cib/cluster/log.js';
 import { type Action, type Ordering, OrderingFlag, type RelatedAction } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { resourceAction } from '../actions/create.js';
@@ -26,7 +27,28 @@ export function applyOrderings(cluster: Cluster): void {
   newestFirst(cluster.actions, blockDependents);
   orderProbes(cluster);
   newestFirst(cluster.actions, updateAction);
+  if (cluster.safeguards) requireRepromotions(cluster);
   clearInvalid(cluster);
+}
+
+/**
+ * An order can require the demotion of an instance that is to stay promoted. Pacemaker then omits its promotion, or the
+ * restart of its dependants. All actions are updated again, because a clone does not pass on an instance's change.
+ */
+function requireRepromotions({ actions }: Cluster): void {
+  for (let known = 0; ; ) {
+    const promotions = actions.filter(followsDemotion);
+    if (promotions.length <= known) return;
+    known = promotions.length;
+    for (const promotion of promotions) promotion.optional = false;
+    newestFirst(actions, updateAction);
+  }
+}
+
+function followsDemotion({ task, resource, node }: Action): boolean {
+  if (task !== 'promote' || !node || !isPrimitive(resource) || !resource.managed) return false;
+  const isRequired = ({ optional, runnable }: Action): boolean => !optional && runnable;
+  return resource.nextRole === Role.promoted && findActions(resource, 'demote', node).some(isRequired);
 }
 
 function newestFirst(actions: readonly Action[], visit: (action: Action) => void): void {
