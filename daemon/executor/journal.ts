@@ -12,10 +12,17 @@ import { hasLastingEffect } from './survivors.js';
 /** USER_HZ is 100 on every supported architecture. */
 const MS_PER_TICK = 10;
 
-/** A file has two lines of JSON: the action, written before its agent is spawned, and then the process. */
-interface Entry extends Partial<AgentProcess> {
+type Process = Partial<Pick<AgentProcess, 'pid' | 'start'>>;
+
+/**
+ * A file has up to three lines of JSON: the action, written before its agent is spawned, then the process, and after a
+ * timeout the killed processes.
+ */
+interface Entry extends Process {
   readonly boot: string;
   readonly action: ResourceAction;
+  /** The agent's process group when it got SIGKILL. A member that is blocked in a system call still completes that. */
+  readonly killed?: readonly Process[];
 }
 
 export interface JournalHost {
@@ -38,7 +45,7 @@ export const localJournalHost = (env: Environment): JournalHost => ({
  * Monitors get none, and nothing is synced: a reboot ends all agents.
  */
 export class ActionJournal {
-  /** Called when an action has timed out but its agent is still blocked in a system call, such as a mount. */
+  /** Called when an action has timed out but its agent, or a child of it, is still blocked in a system call, such as a mount. */
   onAbandoned = (_agent: SurvivingAgent): void => {};
   private readonly prefix: string;
   private lastEntry = 0;
@@ -64,7 +71,7 @@ export class ActionJournal {
       const file = join(this.directory, name);
       const entry = readEntry(files, file);
       pids.add(entry?.boot === boot ? entry.pid : undefined);
-      if (entry?.boot === boot) recorded.push(survivorOf(system, entry, file));
+      if (entry?.boot === boot) recorded.push(this.survivorOf(entry, file));
       else ignoreErrors(() => files.remove(file));
     }
     // The previous executor kept no journal, or could not complete an entry.
@@ -73,7 +80,7 @@ export class ActionJournal {
     const found = unrecorded.filter(({ pid }) => !pids.has(pid));
     // An empty entry makes the next executor scan the process table too.
     if (found.length > 0) this.append(this.nextFile(), {});
-    return [...recorded, ...found.map((agent) => survivorOf(system, agent))];
+    return [...recorded, ...found.map((agent) => this.survivorOf(agent))];
   }
 
   /** Runs an action, and keeps a journal entry until it ends. */
@@ -82,13 +89,14 @@ export class ActionJournal {
     const { system, boot } = this.host;
     const file = this.nextFile();
     this.append(file, { boot, action });
-    let spawned: Partial<AgentProcess> = {};
+    let spawned: Process = {};
     const running = start((pid) => {
       spawned = { pid, start: system.startTimeOf(pid) };
       this.append(file, spawned);
     });
     const end = ({ status }: Partial<Execution> = {}): void => {
-      const agent = status === 'timeout' ? survivorOf(system, { ...spawned, action }, file) : undefined;
+      const killed = status === 'timeout' && this.recordKilled(action, spawned, file);
+      const agent = killed ? this.survivorOf({ ...spawned, action, killed }, file) : undefined;
       if (agent?.isRunning()) this.onAbandoned(agent);
       else ignoreErrors(() => system.files.remove(file));
     };
@@ -99,6 +107,40 @@ export class ActionJournal {
   /** Removes the directory if it is empty, because the next executor may be an older release without a journal. */
   close(): void {
     ignoreErrors(() => this.host.system.files.removeDirectory(this.directory));
+  }
+
+  /** @param file its journal entry, if any */
+  private survivorOf(entry: Omit<Entry, 'boot'>, file?: string): SurvivingAgent {
+    const { system } = this.host;
+    const { action, pid, start } = entry;
+    let { killed = [] } = entry;
+    const exists = ({ pid, start }: Process): boolean =>
+      pid !== undefined && start !== undefined && system.startTimeOf(pid) === start;
+    return {
+      action,
+      timeLeftMs: Number(start ?? 0) * MS_PER_TICK + action.timeout - system.uptimeMs(),
+      isIdentified: file !== undefined,
+      isRunning: () => exists(entry) || killed.some(exists),
+      kill: () => {
+        // Once the agent has exited, the rest of its process group is the service.
+        if (pid === undefined || !exists(entry)) return;
+        ignoreErrors(() => system.kill(sparesGroup(action) ? pid : -pid, 'SIGKILL'));
+        killed = this.recordKilled(action, entry, file);
+      },
+      release() {
+        if (file !== undefined) ignoreErrors(() => system.files.remove(file));
+      },
+    };
+  }
+
+  /** Records the processes that remain of an agent's group after its SIGKILL. */
+  private recordKilled(action: ResourceAction, { pid: group }: Process, file: string | undefined): Process[] {
+    const { system } = this.host;
+    if (group === undefined || sparesGroup(action)) return [];
+    const members = ignoreErrors(() => system.membersOf(group)) ?? [];
+    const killed = members.map((pid) => ({ pid, start: system.startTimeOf(pid) }));
+    if (file !== undefined && killed.length > 0) this.append(file, { killed });
+    return killed;
   }
 
   private nextFile(): string {
@@ -117,6 +159,8 @@ export class ActionJournal {
   }
 }
 
+const sparesGroup = ({ parameters }: ResourceAction): boolean => parameters['CRM_meta_on_fail'] === 'block';
+
 function ignoreErrors<Result>(operation: () => Result): Result | undefined {
   try {
     return operation();
@@ -129,23 +173,4 @@ function readEntry(files: RunFiles, file: string): Entry | undefined {
   const lines = ignoreErrors(() => files.read(file).split('\n')) ?? [];
   const entry: Partial<Entry> = Object.assign({}, ...lines.map((line) => ignoreErrors(() => JSON.parse(line))));
   return entry.action && (entry as Entry);
-}
-
-/** @param file its journal entry, if any */
-function survivorOf(system: LocalSystem, { action, pid, start }: Omit<Entry, 'boot'>, file?: string): SurvivingAgent {
-  const isRunning = (): boolean => pid !== undefined && start !== undefined && system.startTimeOf(pid) === start;
-  return {
-    action,
-    timeLeftMs: Number(start ?? 0) * MS_PER_TICK + action.timeout - system.uptimeMs(),
-    isIdentified: file !== undefined,
-    isRunning,
-    kill() {
-      // Once the agent has exited, the rest of its process group is the service.
-      if (pid === undefined || !isRunning()) return;
-      ignoreErrors(() => system.kill(action.parameters['CRM_meta_on_fail'] === 'block' ? pid : -pid, 'SIGKILL'));
-    },
-    release() {
-      if (file !== undefined) ignoreErrors(() => system.files.remove(file));
-    },
-  };
 }

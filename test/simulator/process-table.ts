@@ -73,6 +73,7 @@ export class ProcessTable {
       pid,
       files: this.files,
       startTimeOf: (other) => this.find(other)?.start,
+      membersOf: (group) => (this.find(group) ? [group] : []),
       uptimeMs: () => timeline.now,
       kill: (other, signal) => this.kill(Math.abs(other), signal),
     };

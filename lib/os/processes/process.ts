@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { NODE_MARK } from '../lab.js';
 
 /** Identifies the host's current boot. */
@@ -13,18 +13,29 @@ export const runId = (env: Readonly<Record<string, string | undefined>>): string
 export const nodeBootId = (env: Readonly<Record<string, string | undefined>>): string =>
   env[NODE_MARK] === undefined ? bootId() : runId(env);
 
-/** A process's start time in ticks since boot, which detects a reused pid. Undefined if it has exited. */
-export function startTimeOf(pid: number | string): string | undefined {
+/** The fields of /proc/PID/stat from the state on (proc(5)); none if the process is gone. */
+function statOf(pid: number | string): string[] {
   try {
-    // The command name is in parentheses and can contain any character, so the fields after it are parsed (proc(5)).
+    // The command name is in parentheses and can contain any character.
     const [, rest = ''] = /.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
-    const { 0: state, 17: threads, 19: start } = rest.split(' ');
-    // The main thread can be a zombie while other threads still hold the files open.
-    return (state === 'Z' || state === 'X') && Number(threads) <= 1 ? undefined : start;
+    return rest.split(' ');
   } catch {
-    return undefined;
+    return [];
   }
 }
+
+/** A process's start time in ticks since boot, which detects a reused pid. Undefined if it has exited. */
+export function startTimeOf(pid: number | string): string | undefined {
+  const { 0: state, 17: threads, 19: start } = statOf(pid);
+  // The main thread can be a zombie while other threads still hold the files open.
+  return (state === 'Z' || state === 'X') && Number(threads) <= 1 ? undefined : start;
+}
+
+/** The ids of the processes in a process group. */
+export const membersOf = (group: number): number[] =>
+  readdirSync('/proc')
+    .map(Number)
+    .filter((pid) => Number.isInteger(pid) && Number(statOf(pid)[2]) === group);
 
 /** How many files this process may have open. */
 export function descriptorLimit(): number {

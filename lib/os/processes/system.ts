@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { uptime } from 'node:os';
-import { startTimeOf } from './process.js';
+import { membersOf, startTimeOf } from './process.js';
 
 /** The files of the run directory. They are in memory, so the calls are synchronous. Each throws system errors. */
 export interface RunFiles {
@@ -33,6 +33,8 @@ export interface LocalSystem {
   readonly files: RunFiles;
   /** In clock ticks since the boot; undefined if the process has exited. */
   startTimeOf(pid: number): string | undefined;
+  /** The ids of the processes in a process group. */
+  membersOf(group: number): number[];
   uptimeMs(): number;
   /** A negative id names a process group. @throws if the process has exited */
   kill(pid: number, signal: NodeJS.Signals): void;
@@ -56,6 +58,7 @@ export const localSystem: LocalSystem = {
     removeDirectory: (path) => rmdirSync(path),
   },
   startTimeOf,
+  membersOf,
   uptimeMs: () => 1000 * uptime(),
   kill: (pid, signal) => void process.kill(pid, signal),
 };

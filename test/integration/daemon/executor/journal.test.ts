@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import t from 'tap';
+import { setImmediate } from 'node:timers/promises';
+import t, { type Test } from 'tap';
 import { ExecutorDriver, type SurvivingAgent } from '../../../../daemon/executor/driver.js';
 import { ActionJournal, localJournalHost } from '../../../../daemon/executor/journal.js';
 import { alreadyEnded } from '../../../../lib/agents/execute.js';
 import type { ExecutorEvent } from '../../../../lib/clients/executor/live.js';
 import type { Caller } from '../../../../lib/ipc/service.js';
+import { startTimeOf } from '../../../../lib/os/processes/process.js';
+import { localSystem } from '../../../../lib/os/processes/system.js';
 import { systemClock } from '../../../../lib/os/time/clock.js';
 
 const START = {
@@ -34,6 +37,60 @@ t.test('an agent that outlasts its SIGKILL is a survivor, for this executor and 
   await Promise.all([once(agent, 'exit'), agent.kill()]);
   await timeOut();
   t.same(states(), [false, false], 'an agent that has exited adds none');
+});
+
+/** An agent that exits when its input ends. Its child, in the same process group, stands in for a blocked `mount`. */
+async function spawnWithChild(t: Test) {
+  const agent = spawn('sh', ['-c', 'sleep 600 >/dev/null & echo $!; read _'], { detached: true });
+  const child = Number(await once(agent.stdout, 'data'));
+  const unblock = async (): Promise<void> => {
+    if (startTimeOf(child)) process.kill(child, 'SIGKILL');
+    while (startTimeOf(child)) await setImmediate();
+  };
+  t.teardown(unblock);
+  return { pid: agent.pid as number, exit: () => Promise.all([once(agent, 'exit'), agent.stdin.end()]), unblock };
+}
+
+t.test('the blocked child of a timed-out agent is a survivor, for this executor and the next', async (t) => {
+  const directory = t.testdir();
+  const newJournal = () => new ActionJournal(directory, localJournalHost({}), () => {});
+  const journal = newJournal();
+  const abandoned: SurvivingAgent[] = [];
+  journal.onAbandoned = (agent) => abandoned.push(agent);
+  const { pid, exit, unblock } = await spawnWithChild(t);
+  await exit();
+  const end = (status: 'done' | 'timeout', parameters = {}) =>
+    journal.track({ ...START, parameters }, (onSpawn) => {
+      onSpawn?.(pid);
+      return alreadyEnded({ status, exit: 1 });
+    }).ended;
+  const states = () => [...abandoned, ...newJournal().open()].map((survivor) => survivor.isRunning());
+  await end('done');
+  await end('timeout', { CRM_meta_on_fail: 'block' });
+  t.same(states(), [], 'a child that was not killed may be the service');
+  await end('timeout');
+  t.same(states(), [true, true]);
+  await unblock();
+  t.same(states(), [false, false]);
+});
+
+t.test("so is the blocked child of a previous executor's agent, once that is killed", async (t) => {
+  const directory = t.testdir();
+  const host = { ...localJournalHost({}), system: { ...localSystem, kill() {} } };
+  const newJournal = () => new ActionJournal(directory, host, () => {});
+  const { pid, exit, unblock } = await spawnWithChild(t);
+  newJournal().open();
+  newJournal().track(START, (onSpawn) => {
+    onSpawn?.(pid);
+    return { ended: new Promise(() => {}), kill() {} };
+  });
+  const adopted = newJournal().open();
+  const states = () => [...adopted, ...newJournal().open()].map((survivor) => survivor.isRunning());
+  for (const survivor of adopted) survivor.kill();
+  await exit();
+  t.same(states(), [true, true]);
+  await unblock();
+  t.same(states(), [false, false]);
 });
 
 /** Starts an executor on a journal. @returns a function that gives the reported exit status for an agent's own */
