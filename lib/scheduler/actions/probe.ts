@@ -97,7 +97,9 @@ function orderProbe(primitive: Resource, probe: Action, started: Resource): void
 function probeAction(primitive: Resource, node: Node): Action {
   const probe = resourceAction(primitive, 'monitor', node, false);
   probe.optional = false;
-  orderAfterUnfencing(primitive, node, probe, OrderingFlag.ordered);
+  // A connection's probe uses no disk, and a fencing may have to wait for it.
+  if (!(primitive.isRemoteConnection && primitive.cluster.safeguards))
+    orderAfterUnfencing(primitive, node, probe, OrderingFlag.ordered);
   if (!primitive.activeNodes.includes(node)) probe.setMeta('op_target_rc', EXPECT_STOPPED);
   else if (primitive.role === Role.promoted) probe.setMeta('op_target_rc', EXPECT_PROMOTED);
   return probe;

@@ -43,6 +43,8 @@ const failedGuest = (target: string, more = ''): string =>
   state('guest', UP, migrating('guest', target));
 
 const BOX = container('box', 'guest');
+const DISK = `<primitive id="disk" class="stonith" type="fence_scsi">
+  <meta_attributes id="d"><nvpair id="p" name="provides" value="unfencing"/></meta_attributes></primitive>`;
 const nameOf = ({ task, resource, node }: Action): string => [task, resource?.id ?? [], node?.name].flat().join(' ');
 
 /** The actions that can complete, each with all its direct and indirect inputs. */
@@ -113,8 +115,15 @@ t.test("a connection that cannot start is probed before a migration's nodes are 
     t.notOk(found.has('stonith far'), 'spared if a probe finds it');
     t.same(found.get('stonith n1'), [], 'the source no longer waits');
     t.ok(found.get('start vm n3')?.includes('stop vm far'));
-    const ordered = transition(remote + primitive('x'), states(), '<rsc_order id="o" first="x" then="far"/>');
-    t.notOk(ordered.get('stonith far')?.includes('stonith n1') ?? true, 'no wait for a probe that needs the fencing');
+    const unfenced = remote.replace('</meta', '<nvpair id="r" name="requires" value="unfencing"/>$&');
+    for (const connection of [remote, unfenced]) {
+      const ordered = transition(
+        connection + DISK + primitive('x'),
+        states(),
+        '<rsc_order id="o" first="x" then="far"/>',
+      );
+      t.same(ordered.get('stonith far')?.sort(), ['monitor far n2', 'monitor far n3'], 'nothing delays the probes');
+    }
   }
 });
 
