@@ -17,8 +17,11 @@ import type { Session } from '../session.js';
 import { statusChanges } from './status-changes.js';
 
 /** The epoch can change alone, and a change of the schema alone keeps it. */
-const isChanged = ({ base, cib }: PreviewClient): boolean =>
-  base.get('epoch') !== cib.get('epoch') || !isSameConfiguration(base, cib) || statusChanges(base, cib).length > 0;
+const isChanged = ({ base, cib, erased }: PreviewClient): boolean =>
+  erased.length > 0 ||
+  base.get('epoch') !== cib.get('epoch') ||
+  !isSameConfiguration(base, cib) ||
+  statusChanges(base, cib).length > 0;
 
 /** @param result of the commands @returns the same, or a failure if the original CIB would refuse the change */
 export async function reportDryRun(session: Session, result: LineResult): Promise<LineResult> {

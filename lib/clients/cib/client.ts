@@ -18,6 +18,14 @@ export interface Reply {
 /** Which running resources a commit stops before it removes them, if not those that the cluster would stop afterwards. */
 export type Stops = 'none' | 'all';
 
+/** A resource history that a cleanup or refresh erases, and a probe restores. */
+export interface ErasedHistory {
+  /** The node's id. */
+  readonly node: string;
+  /** The id of the `lrm_resource`. */
+  readonly resource: string;
+}
+
 /** The common interface to a CIB in a file, a shadow copy or a daemon. */
 export interface CibClient {
   /** Only a `live` CIB has daemons that act on it. A `preview` is the copy in memory that a dry run changes. */
@@ -26,6 +34,8 @@ export interface CibClient {
   readonly original?: CibClient | undefined;
   /** Tells a preview how a commit would have removed resources. */
   noteStops?(stops: Stops | undefined): void;
+  /** Tells a preview of a history that it keeps, although the cluster would lack it until its probe. */
+  noteErased?(history: ErasedHistory): void;
   /** Path of the file, or of the daemon's socket. */
   readonly location: string;
   /** The capabilities that this cluster's daemons lack: see `whyMissing`. */

@@ -7,7 +7,7 @@ import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { InstalledScheduler } from './capabilities.js';
-import type { CibClient, Reply, Stops } from './client.js';
+import type { CibClient, ErasedHistory, Reply, Stops } from './client.js';
 import { fileEnvironment } from './file-environment.js';
 import { queryCib } from './find.js';
 
@@ -20,6 +20,7 @@ export class PreviewClient implements CibClient {
   writes = 0;
   stops: Stops | undefined;
   renames: Renames = [];
+  readonly erased: ErasedHistory[] = [];
   private readonly copy: Cib;
 
   /** @param base the whole CIB as it was read */
@@ -48,6 +49,10 @@ export class PreviewClient implements CibClient {
 
   noteStops(stops: Stops | undefined): void {
     this.stops = stops;
+  }
+
+  noteErased(history: ErasedHistory): void {
+    this.erased.push(history);
   }
 
   async call(request: Request): Promise<Reply> {

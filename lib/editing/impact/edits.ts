@@ -55,7 +55,7 @@ export async function predictEdits(
   const { predict } = await import('./predict.js');
   const { base: before, cib: after } = edits;
   const installed = await client.installedScheduler?.();
-  return predict(before, after, at, installed, findExposures, await orderedStop(edits, at), edits.renames);
+  return predict(before, after, at, installed, findExposures, await orderedStop(edits, at), edits);
 }
 
 /** A commit first stops the running resources that it deletes or renames. */

@@ -12,12 +12,14 @@ import { FEWEST_ABORTS, USUAL_AGENTS } from '../../prediction/engine/agent-model
 import { wholeTransition } from '../../prediction/engine/change.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { schedule } from '../../scheduler/schedule.js';
+import type { Edits } from '../workspace/merge.js';
 import { doubtsAbout, otherCourses, withAlternatives } from './alternatives.js';
 import { Causes, type Evidence } from './causes.js';
 import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
 import { withGroups } from './fold.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
 import { DOUBTS, type Doubt } from './impact.js';
+import { interruptionsUntilProbed } from './probes.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
 import { timedImpacts } from './time-rules.js';
 
@@ -56,7 +58,7 @@ export async function predict(
   installed?: InstalledScheduler,
   findExposures?: ExposureFinder,
   stop?: OrderedStop,
-  renames?: Renames,
+  { renames, erased = [] }: Pick<Edits, 'renames' | 'erased'> = {},
 ): Promise<Impact> {
   try {
     const runs = await scheduleBoth(given, changed, now, renames);
@@ -68,6 +70,7 @@ export async function predict(
     if (installed) impact = await reconcileWithInstalled(impact, runs, installed);
     if (installed && stop)
       impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
+    if (erased.length > 0) impact = withInterruptions(impact, interruptionsUntilProbed(after, erased));
     const deferred = await deferredEffects(base, after, runs.summary);
     const exposures = await findExposures?.({ base, before, after, renames });
     const whole: Impact = {
@@ -201,7 +204,13 @@ function withInstalledStops(impact: Impact, { cause }: OrderedStop, stops: Impac
     (effect): Effect => ({ ...effect, what: effect.what === 'Stop' ? 'Restart' : effect.what, cause }),
   );
   if (!stops.byPacemaker || further.length === 0) return impact;
-  return { ...impact, effects: [...impact.effects, ...further], interrupts: true, byPacemaker: true };
+  return { ...withInterruptions(impact, further), byPacemaker: true };
+}
+
+/** Adds the interruptions of resources that the impact does not interrupt yet. */
+function withInterruptions(impact: Impact, interruptions: readonly Effect[]): Impact {
+  const further = ofOtherResources(interruptions, impact.effects);
+  return further.length > 0 ? { ...impact, effects: [...impact.effects, ...further], interrupts: true } : impact;
 }
 
 /** Returns our prediction if the installed scheduler agrees on the first transition, and otherwise puts that one in its place. */

@@ -58,11 +58,11 @@ const withOwnInput = (request: Request): Request => ({
 });
 
 /** All that commands have done to the copy of a dry run. They have verified their edits already. */
-export function changeOfPreview({ base, cib, needsQuorum, stops, renames }: PreviewClient): Change {
+export function changeOfPreview({ base, cib, needsQuorum, stops, renames, erased }: PreviewClient): Change {
   const changes = diff(base, cib, { ignoreVersion: true }).changes.filter(({ path }) => path.startsWith('/cib/status'));
   const statusRequest: Request = { operation: 'patch', input: writePatchset({ changes }) };
   return {
-    edits: { base, cib, stops, renames },
+    edits: { base, cib, stops, renames, erased },
     statusRequest: changes.length > 0 ? statusRequest : undefined,
     settings: { withoutQuorum: !needsQuorum },
   };

@@ -65,9 +65,11 @@ export async function planOf<Diff>(
   };
   try {
     await new Execution(client, settings, recorder, true).run(change);
-    if (change.statusRequest) {
+    if (change.statusRequest || change.edits.erased?.length) {
       seen.edits ??= change.edits;
       seen.impact ??= await settings.impactOf?.(change.edits);
+    }
+    if (change.statusRequest) {
       await client.call({ ...change.statusRequest, options: { dryRun: true } }).catch((error: unknown) => {
         if (!mayBeOutdated(error)) throw error;
       });

@@ -5,7 +5,7 @@ import type { Merged } from '../../../cib/merge/merge.js';
 import { type Renames, renamesIn } from '../../../cib/merge/recorded.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type CibClient, liveSource, type Stops } from '../../clients/cib/client.js';
+import { type CibClient, type ErasedHistory, liveSource, type Stops } from '../../clients/cib/client.js';
 import { rolledBackBy } from '../../clients/cib/trial.js';
 import { changesSince, revisionIn } from '../journal/past.js';
 import { MergeConflict } from './merge-conflict.js';
@@ -23,6 +23,8 @@ export interface Edits {
   readonly revision?: object;
   readonly purpose?: Purpose;
   readonly stops?: Stops | undefined;
+  /** Only a plan has them. `cib` has the status after their probes. */
+  readonly erased?: readonly ErasedHistory[];
   /** The name of the shadow copy that contains the edits. */
   readonly shadow?: string;
 }

@@ -1,6 +1,7 @@
 /** No CIB says how long agents will take, or which promotion scores they will set. A model makes one choice of both. */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import { cloneOf } from '../../../cib/cluster/model/relations.js';
+import { isProbe } from '../../../cib/cluster/operations/key.js';
 import type { ActionTimes } from '../../simulation/execute.js';
 
 export interface AgentModel extends ActionTimes {
@@ -30,6 +31,9 @@ const withSlow = (isSlow: (action: Action) => boolean): AgentModel => ({
 });
 
 export const USUAL_AGENTS: AgentModel = { keepsScores: false, durationOf: usualDuration };
+
+/** A transition gets as far as it can before a probe aborts it. */
+export const SLOW_PROBES: AgentModel = withSlow(({ task, intervalMs }) => isProbe(task, intervalMs));
 
 /** A transition gets as far as it can before anything aborts it. */
 export const FEWEST_ABORTS: AgentModel = { ...withSlow(({ task }) => CLEANUP_TASKS.includes(task)), keepsScores: true };

@@ -5,6 +5,7 @@
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, isPrimitive } from '../../../cib/cluster/model/relations.js';
+import type { Instance } from '../../../cib/cluster/placement/instances.js';
 import { serviceOf } from '../../../cib/cluster/placement/services.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
@@ -14,6 +15,7 @@ import { abortsTransition, isAborted } from './idle.js';
 import { type PlayedOperation, play } from './play.js';
 import { transitionLimit, worldOf } from './predict.js';
 import { hasScore } from './promotion.js';
+import { strayProbedBy } from './reconnection.js';
 import type { Infrastructure, World } from './world.js';
 
 export type Step = Pick<PlayedOperation, 'action' | 'primitive' | 'node' | 'task'>;
@@ -40,6 +42,8 @@ export interface ReactionOptions {
   readonly origin?: Cluster | undefined;
   /** The resources for whose stop the next change waits. */
   readonly held?: readonly string[];
+  /** The instances that run, but have no history. Their probes find them. */
+  readonly strays?: readonly Instance[] | undefined;
   /** Ends after the first transition. */
   readonly isSingle?: boolean;
 }
@@ -76,13 +80,14 @@ export function wholeTransition(cluster: Cluster): Transition {
 
 /** @param first the scheduler's result for the changed CIB */
 export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
-  const { agents, origin = first, isSingle = false } = options;
+  const { agents, origin = first, isSingle = false, strays = [] } = options;
   const held = new Set<string | undefined>(agents.commitsEarly ? options.held : []);
   const transitions: Transition[] = [];
   let created: World | undefined;
   const world = (): World => {
     if (created) return created;
     created = worldOf(first, WORKING, agents);
+    created.facts.strays = strays;
     completePending(created);
     return created;
   };
@@ -106,7 +111,10 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
       hasAwaited || whole.operations.some((each) => abortsTransition(each) || mayChangeScore(each, agents));
     // What follows the loss of a node depends on the votes, and on when the node returns.
     const isLast = isSingle || losesNode(cluster) || stallOf(cluster) || whole.operations.some(reconnects);
-    if (!mayAbort || isLast || world().controllers.length === 0) {
+    const findsStray =
+      strays.length > 0 &&
+      whole.operations.some((each) => strayProbedBy(world(), { ...each, intervalMs: each.action.intervalMs }));
+    if ((!findsStray && (!mayAbort || isLast)) || world().controllers.length === 0) {
       transitions.push(whole);
       return end([cluster]);
     }

@@ -2,7 +2,7 @@
 
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
-import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { eraseHistory, type Operation, record } from './history.js';
 import { endStray } from './strays.js';
 import { instanceKey, NOT_RESTORED, type World } from './world.js';
@@ -46,13 +46,19 @@ export function eraseRemoteHistory(
   return running.length > 0;
 }
 
+/** The instance that an operation finds, if it is a probe. */
+export function strayProbedBy(
+  { facts }: World,
+  { primitive, node, task, intervalMs }: Operation,
+): Instance | undefined {
+  if (task !== 'monitor' || intervalMs > 0) return undefined;
+  return facts.strays.find((each) => instanceKey(each.primitive, each.place) === instanceKey(primitive, node));
+}
+
 /** @returns whether the operation is a probe that finds an instance */
 export function probeFinds(world: World, operation: Operation): boolean {
-  const { primitive, node, task, intervalMs } = operation;
-  if (task !== 'monitor' || intervalMs > 0) return false;
-  const found = world.facts.strays.find(
-    (each) => instanceKey(each.primitive, each.place) === instanceKey(primitive, node),
-  );
+  const { primitive, node } = operation;
+  const found = strayProbedBy(world, operation);
   if (found) record(world, operation, found.isPromoted ? Exit.runningPromoted : Exit.ok, Exit.notRunning);
   return found !== undefined && endStray(world, primitive, node);
 }

@@ -1,10 +1,13 @@
-/** A clean-up or refresh in a shadow copy edits its status as the daemons would. Nothing is probed afterwards. */
+/**
+ * A clean-up or refresh in a shadow copy edits its status as the daemons would. Nothing is probed afterwards. A preview
+ * gets the status after the probes, and notes the erased histories for its plan.
+ */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { topResource, within } from '../../../cib/cluster/model/relations.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ClusterJob } from '../job.js';
-import { type FailureFilter, failuresOn } from './cleaner.js';
+import { type FailureFilter, failuresOn, keepsNodeOnline } from './cleaner.js';
 import { historyName } from './route.js';
 
 const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)(?:#(.+)_(\d+))?$/;
@@ -33,11 +36,15 @@ export async function cleanCopy(job: ClusterJob, failures: FailureFilter | undef
   const status = cib.child('status')?.clone();
   for (const each of node ? [node] : cluster.nodes) {
     const failed = failures && failuresOn(cluster, each, failures).map(historyName);
+    const kept = each.running.filter((resource) => keepsNodeOnline(resource, each)).map(historyName);
     for (const element of [...(status?.child('node_state', each.id)?.walk() ?? [])]) {
       const { name, id = '' } = element;
       const isCleared =
         name === 'lrm_resource' ? isChosen(id) && (failed?.includes(id) ?? true) : isChosenFailure(element);
-      if (isCleared) (client.backend === 'preview' && name === 'lrm_resource' ? reprobe : remove)(element);
+      if (!isCleared) continue;
+      const isProbed = client.backend === 'preview' && name === 'lrm_resource';
+      (isProbed ? reprobe : remove)(element);
+      if (isProbed && !kept.includes(id)) client.noteErased?.({ node: each.id, resource: id });
     }
   }
   if (status) await client.call({ operation: 'replace', section: 'status', input: status });
