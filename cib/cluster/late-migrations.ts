@@ -4,6 +4,7 @@
  * anywhere.
  */
 import { MIGRATION, TRACKED } from '../document/migrations.js';
+import { UNFENCED } from './attributes.js';
 import { needsDisk } from './fenced-boot.js';
 import { findResource } from './find.js';
 import { unknownOn } from './history/migration.js';
@@ -27,13 +28,16 @@ export const mayOutlastFencing = (resource: Resource, source: Node): boolean =>
   resource.unique &&
   !isGuest(source);
 
+/** The record outlasts the unfencing if the DC is lost before it has removed it. */
+const hasReturned = ({ online, attributes }: Node): boolean => online && Number(attributes.get(UNFENCED)) > 0;
+
 /** The migrations that can still complete although their source is fenced, or about to be. */
 export function* lateMigrations(cluster: Cluster): IterableIterator<LateMigration> {
   for (const record of cluster.cib.child('status')?.elements(MIGRATION) ?? []) {
     const source = findNodeBy(cluster, record.get('source') ?? '', undefined);
     const target = findNode(cluster, record.get('target'));
     const isTracked = record.has(TRACKED);
-    if (!source || !target || (isTracked && !source.unclean)) continue;
+    if (!source || !target || (!source.unclean && (isTracked || hasReturned(source)))) continue;
     const resource = findResource(cluster, record.id ?? '');
     if (!resource || !mayOutlastFencing(resource, source)) continue;
     const isOpen = !isTracked || target.arriving.get(resource)?.includes(source) || unknownOn(resource, source.name);
