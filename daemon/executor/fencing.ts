@@ -3,6 +3,7 @@ import { formatInterval } from '../../cib/time/interval.js';
 import { alreadyEnded, type Execution, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
 import type { ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../../lib/clients/fencer/fencer.js';
+import { AGENT_EXIT_TIMEOUT_MS } from '../../lib/fencing/device.js';
 import type { Cancel, Clock } from '../../lib/os/time/clock.js';
 
 const OK: Execution = { status: 'done', exit: 0 };
@@ -15,8 +16,6 @@ const RETRY_INTERVAL_MS = 200;
 const CONNECT_TIMEOUT_MS = 5000;
 /** How long a one-time action may wait for its turn. The DC gives up after `cluster-delay`, by default 60 s. */
 const MAX_QUEUE_TIME_MS = 50_000;
-/** The fencer reports a hung agent this long after its timeout at the latest. */
-const AGENT_EXIT_TIMEOUT_MS = 10_000;
 
 /**
  * Fence devices as resources. A start registers the device with the fencer and monitors it once. The fencer can use any

@@ -3,6 +3,7 @@ import type { DeviceResult, FencingActionName, FencingDevice } from '../../lib/c
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import {
   type ActionSettings,
+  AGENT_EXIT_TIMEOUT_MS,
   type AgentRun,
   type AgentTraits,
   actionLimit,
@@ -27,7 +28,7 @@ import { invariant } from '../../lib/os/invariant.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
 import { earliest } from '../../lib/os/machine.js';
 import { AgentCatalog, type Describe } from './metadata.js';
-import { byPrecedence, type Contender, isQuery, queryToCancel } from './precedence.js';
+import { byPrecedence, type Cancellation, type Contender, isQuery, queryToCancel } from './precedence.js';
 import { resultText } from './texts.js';
 
 /** This node must self-fence at once. */
@@ -89,8 +90,6 @@ export interface LocalOutput {
   random(): number;
 }
 
-/** An agent that has not exited this long after its timeout cannot be killed, and no longer holds up its operation. */
-const KILL_GRACE_MS = 10_000;
 const RETRY_DELAY_MS = 1000;
 /** A failed action is retried only if this share of its timeout is left. */
 const MIN_TIME_LEFT_FOR_RETRY = 0.3;
@@ -105,8 +104,6 @@ export class LocalDevices {
   needsAnnouncement = false;
   private commands: Command[] = [];
   private nextRun = 1;
-  /** When the first query that holds up another request is due to be cancelled. */
-  private nextCancelAt: number | undefined;
 
   constructor(
     private readonly node: string,
@@ -236,13 +233,12 @@ export class LocalDevices {
 
   /** Run the actions whose delay has ended, up to each device's `pcmk_action_limit`. */
   dispatch(now: number): void {
-    this.nextCancelAt = undefined;
     for (const command of byPrecedence(this.commands)) {
       if (command.run !== undefined || command.readyAt > now || !this.commands.includes(command)) continue;
       command.isReady = true;
       const device = this.devices.get(command.device);
       if (!device || command.isAnnounced || this.agents.isAwaited(device.agent)) continue;
-      if (this.holders(device.id).length >= actionLimit(device)) this.makeWayFor(command, now);
+      if (this.isBusy(device)) this.makeWayFor(command, now);
       else if (switchesOff(command) && device.agent !== WATCHDOG_AGENT) {
         command.isAnnounced = true;
         this.needsAnnouncement = true;
@@ -255,13 +251,21 @@ export class LocalDevices {
     return this.commands.filter((one) => one.device === device && (one.run !== undefined || one.isAnnounced));
   }
 
-  private makeWayFor({ action, device, isForFencing }: Command, now: number): void {
-    const { query, at = now } = queryToCancel({ action, isForFencing }, this.holders(device)) ?? {};
-    if (query?.run === undefined) return;
-    if (at > now) {
-      this.nextCancelAt = earliest(this.nextCancelAt, at);
-      return;
-    }
+  private isBusy(device: Device): boolean {
+    return this.holders(device.id).length >= actionLimit(device);
+  }
+
+  /** The query that holds up a command whose delay has ended, and when it is to be cancelled. */
+  private obstacleOf(command: Command): Cancellation<Command> | undefined {
+    const device = this.devices.get(command.device);
+    if (!device || command.isAnnounced || this.agents.isAwaited(device.agent) || !this.isBusy(device)) return undefined;
+    return queryToCancel(command, this.holders(device.id));
+  }
+
+  private makeWayFor(command: Command, now: number): void {
+    const { action, device } = command;
+    const { query, at = now } = this.obstacleOf(command) ?? {};
+    if (query?.run === undefined || at > now) return;
     query.isCancelled = true;
     this.output.log('notice', `Cancelling '${query.action}' of ${device}, because '${action}' needs the device`);
     this.output.effect({ kind: 'cancel-run', run: query.run });
@@ -270,7 +274,7 @@ export class LocalDevices {
   /** Ids of the operations whose target a local agent is switching off, or is about to. */
   switching(now: number): string[] {
     const isActive = ({ isAnnounced, run, startedAt, deviceTimeout }: Command) =>
-      isAnnounced || (run !== undefined && now < startedAt + deviceTimeout * 1000 + KILL_GRACE_MS);
+      isAnnounced || (run !== undefined && now < startedAt + deviceTimeout * 1000 + AGENT_EXIT_TIMEOUT_MS);
     return this.commands.filter((one) => switchesOff(one) && isActive(one)).flatMap(({ operation }) => operation ?? []);
   }
 
@@ -403,8 +407,9 @@ export class LocalDevices {
 
   /** When the next delay ends, or a query is to be cancelled. */
   get deadline(): number | undefined {
-    const times = this.commands.filter((one) => one.run === undefined && !one.isReady).map(({ readyAt }) => readyAt);
-    return earliest(this.agents.deadline, this.nextCancelAt, ...times);
+    const waiting = this.commands.filter(({ run }) => run === undefined);
+    const times = waiting.map((one) => (one.isReady ? this.obstacleOf(one)?.at : one.readyAt));
+    return earliest(this.agents.deadline, ...times);
   }
 
   /** A local device's entry in the reply to a query. */

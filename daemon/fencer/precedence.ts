@@ -16,6 +16,12 @@ export interface Running extends Contender {
   readonly isCancelled?: boolean;
 }
 
+export interface Cancellation<Each> {
+  readonly query: Each;
+  /** Monotonic milliseconds. */
+  readonly at: number;
+}
+
 export const isQuery = (action: string): boolean => QUERIES.has(action);
 
 function rankOf({ action, isForFencing }: Contender): number {
@@ -34,7 +40,7 @@ export const byPrecedence = <Each extends Contender>(requests: readonly Each[]):
 export function queryToCancel<Each extends Running>(
   waiting: Contender,
   running: readonly Each[],
-): { readonly query: Each; readonly at: number } | undefined {
+): Cancellation<Each> | undefined {
   if (running.some(({ isCancelled }) => isCancelled)) return undefined;
   const [query] = running.filter((each) => rankOf(each) < rankOf(waiting)).sort((a, b) => a.runSince - b.runSince);
   return query && { query, at: query.runSince + QUERY_GRACE_MS };

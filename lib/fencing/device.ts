@@ -241,6 +241,9 @@ export interface AgentRun {
   readonly timeout: number;
 }
 
+/** An agent that has not exited this long after its timeout cannot be killed. Nothing waits for it any longer. */
+export const AGENT_EXIT_TIMEOUT_MS = 10_000;
+
 export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
 
 export const clampDelays = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
