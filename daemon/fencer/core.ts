@@ -167,7 +167,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   /**
-   * Notifies the peers before an agent powers a node off, so that they keep the operation pending. If this host was
+   * Notifies the peers before an agent fences or unfences a node, so that they keep the operation pending. If this host was
    * paused, the round trip also delivers the events that it missed before the agent runs.
    */
   private announceSwitching(now: number): void {
@@ -319,7 +319,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const entry of this.history.pending) {
       const { operation, owner, mergedInto } = entry;
       const fail = (reason: string) => {
-        // Keep the operation pending while an agent may still power the target off, so that the target cannot rejoin.
+        // While an agent may still act, the target must not rejoin after a fencing, nor be fenced after an unfencing.
         const mayStillSwitch = !this.peers.areInSync || this.peers.isSwitching(operation.id);
         if (!mayStillSwitch) this.conclude(operation, { isSuccess: false, status: 'invalid', reason });
       };
@@ -420,7 +420,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private perform(order: Order): void {
     const { state = 'pending', client = 'unknown', action } = this.history.get(order.id)?.action ?? {};
-    if (state === 'pending' || (order.action === 'on' && action === 'reboot')) this.delegate.perform(order, client);
+    if (state === 'pending' || (order.action === 'on' && action === 'reboot'))
+      this.delegate.perform(order, { client, isUnfencing: action === 'on' });
   }
 
   private conclude(operation: Operation, outcome: Outcome): void {

@@ -11,6 +11,12 @@ export interface DelegateHost extends Pick<LocalOutput, 'log'> {
   send(message: Message): void;
 }
 
+/** What a delegate needs to know of an order's operation. */
+export interface OrderSource {
+  readonly client: string;
+  readonly isUnfencing: boolean;
+}
+
 /** Answers device queries and runs fencing actions on behalf of an operation's owner. */
 export class Delegate {
   /** Orders that wait for the configuration or a device search. */
@@ -39,26 +45,26 @@ export class Delegate {
     });
   }
 
-  perform(order: Order, client: string): void {
+  perform(order: Order, source: OrderSource): void {
     const { device, target } = order;
     this.waiting.add(order);
     if (device !== undefined) {
-      this.readiness.whenCurrent(() => this.begin(order, client, this.local.devices.has(device) ? [device] : []));
+      this.readiness.whenCurrent(() => this.begin(order, source, this.local.devices.has(device) ? [device] : []));
       return;
     }
     this.findForFencing(order, (ids) => {
       this.host.log('info', `Found ${ids.length} matching device${ids.length === 1 ? '' : 's'} for target '${target}'`);
-      this.begin(order, client, ids);
+      this.begin(order, source, ids);
     });
   }
 
-  private begin(order: Order, client: string, ids: readonly string[]): void {
+  private begin(order: Order, source: OrderSource, ids: readonly string[]): void {
     if (!this.waiting.delete(order)) return;
     const { id, target, action, device, timeout, delay } = order;
     const done = (result: DeviceResult, used?: string) =>
       this.host.send({ kind: 'performed', id, result, device: device ?? used });
     if (ids.length > 0) {
-      this.local.start({ target, action, timeout, delay, client, operation: id }, ids, done, this.host.now());
+      this.local.start({ ...source, target, action, timeout, delay, operation: id }, ids, done, this.host.now());
       return;
     }
     const reason =

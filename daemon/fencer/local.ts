@@ -53,6 +53,8 @@ export interface DeviceRequest extends Contender {
   readonly client: string;
   /** Id of the fencing operation that it is part of. */
   readonly operation?: string;
+  /** That operation is an `on`, and not a reboot that ends with one. */
+  readonly isUnfencing?: boolean;
 }
 
 /** @param device the last one that was tried */
@@ -239,7 +241,7 @@ export class LocalDevices {
       const device = this.devices.get(command.device);
       if (!device || command.isAnnounced || this.agents.isAwaited(device.agent)) continue;
       if (this.isBusy(device)) this.makeWayFor(command, now);
-      else if (switchesOff(command) && device.agent !== WATCHDOG_AGENT) {
+      else if (isSwitch(command) && device.agent !== WATCHDOG_AGENT) {
         command.isAnnounced = true;
         this.needsAnnouncement = true;
       } else this.run(command, device, now);
@@ -271,16 +273,16 @@ export class LocalDevices {
     this.output.effect({ kind: 'cancel-run', run: query.run });
   }
 
-  /** Ids of the operations whose target a local agent is switching off, or is about to. */
+  /** Ids of the operations whose target a local agent is fencing or unfencing, or is about to. */
   switching(now: number): string[] {
     const isActive = ({ isAnnounced, run, startedAt, deviceTimeout }: Command) =>
       isAnnounced || (run !== undefined && now < startedAt + deviceTimeout * 1000 + AGENT_EXIT_TIMEOUT_MS);
-    return this.commands.filter((one) => switchesOff(one) && isActive(one)).flatMap(({ operation }) => operation ?? []);
+    return this.commands.filter((one) => isSwitch(one) && isActive(one)).flatMap(({ operation }) => operation ?? []);
   }
 
   /**
    * Runs the commands that the peers have been notified of.
-   * @param refusal returns a reason if the operation must no longer fence
+   * @param refusal returns a reason if the operation must no longer act
    */
   runAnnounced(refusal: (operation: string) => string | undefined, now: number): void {
     for (const command of this.commands.filter(({ isAnnounced }) => isAnnounced)) {
@@ -333,6 +335,7 @@ export class LocalDevices {
       ...{ kind: 'run', run, device: device.id, agent: device.agent, action, target: command.target },
       parameters,
       ...(device.traits.takesNodeId && { takesNodeId: true }),
+      ...(command.isUnfencing && { isUnfencing: true }),
       timeout: command.deviceTimeout * 1000 - (now - command.startedAt),
     });
   }
@@ -365,7 +368,7 @@ export class LocalDevices {
   private fallBackOrFinish(command: Command, device: Device | undefined, result: DeviceResult, now: number): void {
     const isSuccess = succeeded(result);
     command.isAnnounced = false;
-    this.needsAnnouncement ||= switchesOff(command);
+    this.needsAnnouncement ||= isSwitch(command);
     const next = command.isObsolete ? undefined : this.nextDevice(command, device, isSuccess);
     this.output.log(levelOf(command, isSuccess), resultText(command, result, next));
     if (next !== undefined) {
@@ -432,7 +435,9 @@ export class LocalDevices {
   }
 }
 
-const switchesOff = ({ operation, action }: DeviceRequest): boolean => operation !== undefined && isFencing(action);
+/** Whether its operation must stay pending while its agent runs. */
+const isSwitch = ({ operation, action, isUnfencing }: DeviceRequest): boolean =>
+  operation !== undefined && (isFencing(action) || isUnfencing === true);
 
 /** May this node run an action of a device? */
 export const isEligible = ({ traits }: Device, action: string, isSelf: boolean): boolean =>

@@ -53,7 +53,7 @@ export type Message =
       readonly sendsHeartbeats?: boolean | undefined;
       /** Lets the sender recognise its latest heartbeat. Peers ignore it. */
       readonly serial?: number | undefined;
-      /** Ids of the operations for which the sender runs an `off` or `reboot`, or will once this is delivered. */
+      /** Ids of the operations for which the sender fences or unfences, or will once this is delivered. */
       readonly switching?: readonly string[] | undefined;
     }
   | { readonly kind: 'forget-history'; readonly target?: string | undefined };

@@ -20,6 +20,7 @@ import {
   nodeTimeout,
   usableDevice,
 } from './answers.js';
+import { HEARTBEAT_INTERVAL_MS } from './delivery.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
 import { HUMAN, statusText } from './texts.js';
@@ -87,7 +88,7 @@ export class OwnedOperation {
   private wasTargetPresent = false;
   /** The target was ordered to self-fence. */
   private isSelfFencing = false;
-  /** The operation waits for a pending unfencing of its target, at most until the device query times out. */
+  /** The operation waits for a pending unfencing of its target. */
   private isHeld = false;
 
   constructor(
@@ -213,9 +214,12 @@ export class OwnedOperation {
       return;
     }
     // Wait for any pending unfencing, which could otherwise complete later and undo this fencing.
-    this.isHeld =
-      action !== 'on' && this.state === 'query' && this.queryDeadline !== undefined && this.host.hasOppositePending();
-    if (this.isHeld) return;
+    this.isHeld = action !== 'on' && this.state === 'query' && this.host.hasOppositePending();
+    if (this.isHeld) {
+      // The unfencing's own deadlines bound the wait.
+      this.queryDeadline ??= now + HEARTBEAT_INTERVAL_MS;
+      return;
+    }
     if (this.plan.phase === 'on' && this.plan.device !== undefined && this.staysOff(this.plan.device)) {
       this.deviceDone(now);
       return;

@@ -96,7 +96,7 @@ export class Peers {
     return this.haveSentHistory && !this.group.some((peer) => this.newcomers.has(peer) && !this.isSilent(peer));
   }
 
-  /** Whether a responsive fencer runs an agent that may still switch the operation's target off. */
+  /** Whether a responsive fencer runs an agent that may still fence or unfence the operation's target. */
   isSwitching(operation: string): boolean {
     return this.fencers.some((peer) => this.switching.get(peer)?.includes(operation));
   }

@@ -43,8 +43,8 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       const options = { env: agentEnvironment, timeout, input: fenceInput(values), limits: agentLimits(env) };
       let removeRecord: (() => void) | undefined;
       const onSpawn = (pid: number): void => {
-        // An interrupted `on` would leave its target off.
-        if (action !== 'on') removeRecord = records?.add(pid);
+        // Without its `on`, a reboot would leave its target off.
+        if (action !== 'on' || run.isUnfencing) removeRecord = records?.add(pid);
       };
       const program = startProgram(file, [], { ...options, onSpawn });
       if (signal?.aborted) program.kill();

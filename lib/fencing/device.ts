@@ -237,6 +237,8 @@ export interface AgentRun {
   readonly parameters: Readonly<Record<string, string>>;
   /** The driver adds the target's `nodeid`, unless the parameters have one. */
   readonly takesNodeId?: boolean | undefined;
+  /** An `on` that is not the end of a reboot. */
+  readonly isUnfencing?: boolean | undefined;
   /** Milliseconds. */
   readonly timeout: number;
 }

@@ -368,7 +368,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'a host that is paused during a fencing delay spares a target that has rejoined',
     file: 'daemon/fencer/local.js',
-    from: 'switchesOff(command) && device.agent',
+    from: 'isSwitch(command) && device.agent',
     to: 'false && device.agent',
     violation: /healthy \w+ was fenced/,
   },

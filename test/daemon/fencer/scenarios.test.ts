@@ -535,6 +535,42 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     act: (fencers) => fencers.at(2, () => fencers.fence()),
     events: '0 n1 a on n3, 5 success, 5 n1 a reboot n3, 5 success',
   },
+  'fencing waits for an unfencing that may take longer than itself': {
+    devices: { a: { takes_on: '50', pcmk_on_timeout: '60', pcmk_action_limit: '2' } },
+    request: { action: 'on' },
+    act: (fencers) => fencers.at(2, () => fencers.fence()),
+    events: '0 n1 a on n3, 50 success, 50 n1 a reboot n3, 50 success',
+  },
+  'an unfencing does not time out while its agent runs': {
+    devices: { a: { pcmk_host_list: 'x n3', takes_reboot: '15', takes_on: '18' }, b: { pcmk_host_list: 'n3' } },
+    request: { action: 'on' },
+    levels: ['a'],
+    act: (fencers) => {
+      fencers.fence({ target: 'x' });
+      fencers.at(20, () => {
+        fencers.configure({ devices: { b: {} }, levels: ['b'] });
+        fencers.fence({ action: 'off' });
+      });
+    },
+    events: '0 n1 a reboot x, 15 n1 a on n3, 15 success, 33 success, 33 n1 b off n3, 33 success',
+  },
+  'fencing waits for the agent of an unfencing whose owner is lost': {
+    up: [1, 2, 3],
+    devices: { a: { takes_on: '15' } },
+    traits: { a: { onTarget: ['on'] } },
+    request: { action: 'on' },
+    act: (fencers) => {
+      fencers.at(2, () => fencers.lose(1));
+      fencers.at(3, () => fencers.fence({ action: 'off' }, 2));
+    },
+    events: '0 n3 a on n3, 15 n2 a off n3, 15 success',
+  },
+  'fencing does not wait for ever for an unfencing that cannot be killed': {
+    devices: { a: { unkillable: 'on n1', pcmk_action_limit: '2' } },
+    request: { action: 'on' },
+    act: (fencers) => fencers.at(2, () => fencers.fence()),
+    events: '0 n1 a on n3, 32 failed, 32 n1 a reboot n3, 32 success',
+  },
   'a recent success answers a request with a tolerance for it': {
     devices: { a: {} },
     act(fencers) {

@@ -55,7 +55,7 @@ t.test('a cancelled agent has ended when its result arrives', async (t) => {
   t.notOk(existsSync(`/proc/${Number(readFileSync(file, 'utf8'))}`));
 });
 
-t.test('an `on` is spared at shutdown under any name, and no other action is', async (t) => {
+t.test('the `on` of a reboot is spared at shutdown under any name, and no other action is', async (t) => {
   const records = new AgentRecords(join(directory, 'records'), () => {});
   const added = t.capture(records, 'add', records.add);
   const { run } = hostFenceAgents({ METRONOME_FENCE_AGENTS: directory }, () => {}, records);
@@ -64,6 +64,8 @@ t.test('an `on` is spared at shutdown under any name, and no other action is', a
   t.equal(added().length, 0, 'pcmk_on_action=enable');
   await run({ ...common, action: 'off', parameters: { action: 'on' } });
   t.equal(added().length, 1, 'pcmk_off_action=on');
+  await run({ ...common, action: 'on', isUnfencing: true, parameters: { action: 'on' } });
+  t.equal(added().length, 1, 'unfencing');
 });
 
 t.test("an agent's output and exit reason are plain text", async (t) => {
