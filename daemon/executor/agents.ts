@@ -3,6 +3,7 @@ import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import { agentName } from '../../cib/view/agent.js';
+import { actionSecrets } from '../../lib/agents/action-secrets.js';
 import { agentLimits, resourceEnvironment } from '../../lib/agents/environment.js';
 import {
   alreadyEnded,
@@ -23,8 +24,7 @@ import { type ProgramEnd, startProgram } from '../../lib/os/processes/program.js
 import { logFacility } from '../../lib/os/settings.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { AgentMessages } from './diagnostics/agent-messages.js';
-import { actionSecrets } from './diagnostics/secrets.js';
-import { journalctl, UnitMessages } from './diagnostics/unit-messages.js';
+import { journalctl, type Systemd, UnitMessages } from './diagnostics/unit-messages.js';
 import { type WatchOptions, withDiagnostics } from './diagnostics/watch.js';
 import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
@@ -47,6 +47,7 @@ export function hostAgents(
   log: Log = () => {},
 ): Agents {
   const watch: WatchOptions = { clock: systemClock, log };
+  const systemd: Systemd = { journalctl: journalctl(env), identify: (unit) => units.identify(unit) };
   return {
     start(action) {
       const { type } = action.agent;
@@ -55,7 +56,7 @@ export function hostAgents(
       if (isRemoteNode(action.agent)) return nodes.start(action);
       if (kind === 'stonith') return devices.start(action);
       if (kind === 'systemd') {
-        const messages = new UnitMessages(action, watch.clock, journalctl(env), () => actionSecrets(action, env));
+        const messages = new UnitMessages(action, watch.clock, systemd, () => actionSecrets(action, env));
         const running = journal.track(action, () => withDiagnostics(action, units.start(action), messages, watch));
         return nodes.watchContainer(action, running);
       }

@@ -168,8 +168,12 @@ function deviceOf(id: string, agent: string, parameters: ResourceAction['paramet
 }
 
 /** Maps the fencer's result to an OCF result. */
-function toExecution({ status, exitStatus, reason, output }: DeviceResult, action: string): Execution {
-  const rest = { ...(reason === '' ? {} : { reason }), ...(output === '' ? {} : { stdout: output }) };
+function toExecution({ status, exitStatus, reason, output, diagnostics }: DeviceResult, action: string): Execution {
+  const rest = {
+    ...(reason === '' ? {} : { reason }),
+    ...(output === '' ? {} : { stdout: output }),
+    ...(diagnostics && { diagnostics }),
+  };
   switch (status) {
     case 'notConnected':
     case 'invalid':

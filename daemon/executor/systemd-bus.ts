@@ -19,6 +19,8 @@ const POLL_INTERVAL_MS = 500;
 
 export const isUnreachable = (error: unknown): boolean => error instanceof BusError && UNREACHABLE.test(error.code);
 
+export type UnitInterface = 'Unit' | 'Service' | 'Socket' | 'Mount' | 'Swap';
+
 export interface SystemdLink {
   readonly clock: Clock;
   /** @throws BusError */
@@ -67,14 +69,18 @@ export class SystemdSession {
     throw new Error('Action is no longer in progress');
   }
 
-  async property(path: string, kind: 'Job' | 'Manager' | 'Service' | 'Unit', name: string): Promise<string> {
+  async property(path: string, kind: UnitInterface | 'Job' | 'Manager', name: string): Promise<string> {
+    return String(await this.value(path, kind, name));
+  }
+
+  async value(path: string, kind: UnitInterface | 'Job' | 'Manager', name: string): Promise<BusValue | undefined> {
     const [value] = await this.call(
       { destination: SERVICE, path, interface: PROPERTIES },
       'Get',
       `${SERVICE}.${kind}`,
       name,
     );
-    return String(value);
+    return value;
   }
 
   /** Resolves at the next signal about a unit or job, or when it is time to poll. */

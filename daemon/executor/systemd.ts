@@ -7,8 +7,17 @@ import { BUS, type Bus, BusError } from '../../lib/os/dbus/bus.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { loginSessions, unlessGone } from '../../lib/os/processes/login-sessions.js';
 import type { Clock } from '../../lib/os/time/clock.js';
+import type { UnitIdentity } from './diagnostics/unit-messages.js';
 import { SessionWatch } from './session-watch.js';
-import { isUnreachable, MANAGER, PROPERTIES, SERVICE, SystemdSession, subscribe } from './systemd-bus.js';
+import {
+  isUnreachable,
+  MANAGER,
+  PROPERTIES,
+  SERVICE,
+  SystemdSession,
+  subscribe,
+  type UnitInterface,
+} from './systemd-bus.js';
 
 const ACTIVE: ReadonlySet<string> = new Set(['active', 'reloading', 'refreshing']);
 /**
@@ -29,6 +38,15 @@ const UNKNOWN_UNIT = new Set([
 const DROP_INS = '/run/systemd/system';
 const DROP_IN = '50-pacemaker.conf';
 const RELOAD_TIMEOUT_MS = 60_000;
+/** A failure's result waits for the journal only briefly, so a busy systemd must leave time to read it. */
+const IDENTITY_TIMEOUT_MS = 200;
+/** The interfaces of the units that run programs, by suffix. */
+const EXEC_INTERFACES: ReadonlyMap<string | undefined, UnitInterface> = new Map([
+  ['service', 'Service'],
+  ['socket', 'Socket'],
+  ['mount', 'Mount'],
+  ['swap', 'Swap'],
+]);
 
 /** systemd must not restart a unit that the cluster manages, nor stop it at shutdown before the cluster does. */
 const dropIn = (unit: string): string => `[Unit]
@@ -95,6 +113,16 @@ export class SystemdUnits {
     });
     void this.perform(session, action).then(end);
     return { ended, kill: () => end({ status: 'cancelled', exit: 0 }) };
+  }
+
+  /** How the journal knows a unit. Only the given name is known if systemd does not answer in time. */
+  identify(unit: string): Promise<UnitIdentity> {
+    const session = this.newSession();
+    return new Promise<UnitIdentity>((resolve) => {
+      const giveUp = (): void => resolve({ id: unit });
+      const cancel = this.options.clock.after(IDENTITY_TIMEOUT_MS, giveUp);
+      void readIdentity(session, unit).then(resolve, giveUp).finally(cancel);
+    }).finally(() => session.end());
   }
 
   /**
@@ -274,6 +302,18 @@ export class SystemdUnits {
     }
     return path;
   }
+}
+
+async function readIdentity(session: SystemdSession, unit: string): Promise<UnitIdentity> {
+  const [path] = (await session.call(MANAGER, 'LoadUnit', unit)) as [string];
+  const kind = EXEC_INTERFACES.get(unit.split('.').at(-1));
+  const [id, invocation, namespace] = await Promise.all([
+    session.property(path, 'Unit', 'Id'),
+    session.value(path, 'Unit', 'InvocationID'),
+    // systemd before 245 has no namespaces.
+    kind && session.property(path, kind, 'LogNamespace').catch(() => undefined),
+  ]);
+  return { id, invocation: Buffer.from(invocation as number[]).toString('hex'), namespace };
 }
 
 function removeEndedSessions(directory: string): void {

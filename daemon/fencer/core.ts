@@ -336,11 +336,11 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
    */
   private concludeMerged({ operation }: Entry, other: FencingAction | undefined): void {
     if (other?.state === 'pending') return;
-    const { state, status, reason, completedAt, delegate, assumed } = other ?? LOST;
+    const { state, status, reason, completedAt, delegate, device, assumed } = other ?? LOST;
     // Report the boot id of the operation that ran. It may have none, and may have fenced an earlier boot than the
     // duplicate targets.
     const { boot } = other ?? operation;
-    const end = { ...{ state, status, reason, completedAt, delegate, assumed, boot }, merged: true };
+    const end = { state, status, reason, completedAt, delegate, device, assumed, boot, merged: true };
     this.send({ kind: 'finished', action: { ...pendingAction(operation), ...end } });
   }
 
@@ -362,7 +362,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.owned.get(message.id)?.performed(from, message.device, message.result, now);
         break;
       case 'finished':
-        this.handleFinished(message.action);
+        this.handleFinished(message.action, message.output);
         break;
       case 'history':
         this.peers.historyReceived(from, message);
@@ -425,20 +425,21 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   private conclude(operation: Operation, outcome: Outcome): void {
-    const { isSuccess, status, reason, delegate, assumed } = outcome;
+    const { isSuccess, status, reason, delegate, device, output, assumed } = outcome;
     this.owned.delete(operation.id);
     const end = {
       status,
       completedAt: this.settings.now(),
       ...(reason && { reason }),
       ...(delegate && { delegate }),
+      ...(device && { device }),
       ...(assumed && { assumed }),
     };
     const action: FencingAction = { ...pendingAction(operation), state: isSuccess ? 'success' : 'failed', ...end };
-    this.send({ kind: 'finished', action });
+    this.send({ kind: 'finished', action, output });
   }
 
-  private handleFinished(action: FencingAction): void {
+  private handleFinished(action: FencingAction, output: string | undefined): void {
     const { id, target, client, origin, delegate } = action;
     const entry = this.history.get(id);
     if (entry && entry.action.state !== 'pending') return;
@@ -449,7 +450,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const level = action.state === 'failed' && isOurs && !action.merged ? 'error' : 'notice';
     const own = this.local.lastFencing.get(target);
     const took = own?.operation === id ? own.took : undefined;
-    this.log(level, endText(action), action.merged ? undefined : endEvent(action, took));
+    this.log(level, endText(action), action.merged ? undefined : endEvent(action, took, output));
     this.notify({ kind: 'fenced', action });
     this.close(action);
     this.concludeUnowned();

@@ -153,7 +153,9 @@ export class FencerDriver implements Service {
       this.listeners.set(caller, (event) => caller.send(event));
       return undefined;
     }
-    return this.ask(request, `${caller.program || 'unknown'}.${caller.pid}`);
+    const reply = this.ask(request, `${caller.program || 'unknown'}.${caller.pid}`);
+    if (request.kind !== 'run' || caller.privileged) return reply;
+    return (reply as Promise<DeviceResult>).then(({ diagnostics: _, ...result }) => result);
   }
 
   gone(caller: Caller): void {

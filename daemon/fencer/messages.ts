@@ -44,7 +44,13 @@ export type Message =
       readonly result: DeviceResult;
     }
   /** The result. Older builds set `orphaned` if its owner was lost; it is ignored. */
-  | { readonly kind: 'finished'; readonly action: FencingAction; readonly orphaned?: boolean | undefined }
+  | {
+      readonly kind: 'finished';
+      readonly action: FencingAction;
+      /** Of the device, if it failed. It goes to the event logs, and not to the history, which more users can read. */
+      readonly output?: string | undefined;
+      readonly orphaned?: boolean | undefined;
+    }
   /** Sent by every fencer when one joins, and as a heartbeat while fencing is pending. `boot` is the sender's. */
   | {
       readonly kind: 'history';

@@ -30,6 +30,9 @@ export interface Outcome {
   readonly status: ExecutionStatus;
   readonly reason?: string | undefined;
   readonly delegate?: string | undefined;
+  readonly device?: string | undefined;
+  /** The last lines of that device's agent, if the operation has failed. */
+  readonly output?: string | undefined;
   readonly assumed?: boolean;
 }
 
@@ -79,6 +82,7 @@ export class OwnedOperation {
   /** The peer whose result is awaited. */
   private awaitedPeer: string | undefined;
   private delegate: string | undefined;
+  private lastDevice: string | undefined;
   private lastResult: DeviceResult | undefined;
   /** Deadlines on the monotonic clock: of the query, the whole operation, the current peer and the watchdog. */
   private queryDeadline: number | undefined;
@@ -351,7 +355,8 @@ export class OwnedOperation {
       this.fail('timeout', 'No capable peers replied to device query within timeout');
     } else if (this.queryDeadline === undefined) {
       this.log('info', `No remaining peers ${what}`);
-      this.fail('timeout', 'All nodes failed, or are unable, to fence target');
+      const cause = this.lastFailure?.reason;
+      this.fail('timeout', `All nodes failed, or are unable, to fence target${cause ? `; last error: ${cause}` : ''}`);
     } else if (this.isWaiting()) {
       this.log('info', `Waiting for additional peers ${what}`);
     } else {
@@ -360,6 +365,10 @@ export class OwnedOperation {
       if (lastFailure) this.fail(lastFailure.status === 'done' ? 'error' : lastFailure.status, lastFailure.reason);
       else this.fail('noFenceDevice', undefined);
     }
+  }
+
+  private get lastFailure(): DeviceResult | undefined {
+    return this.lastResult && !succeeded(this.lastResult) ? this.lastResult : undefined;
   }
 
   /** A peer's result of an order. */
@@ -376,6 +385,7 @@ export class OwnedOperation {
     }
     // Ignore a late failure from a peer that timed out and was replaced.
     if (node !== this.awaitedPeer && !succeeded(result)) return;
+    this.lastDevice = device;
     this.lastResult = result;
     this.delegate = node;
     // A later level may list the same device.
@@ -472,7 +482,7 @@ export class OwnedOperation {
   /** An operator has confirmed that the target is down. */
   confirmed(): void {
     this.delegate = HUMAN;
-    this.finish();
+    this.conclude({ isSuccess: true, status: 'done' });
   }
 
   private timeOut(reason: string): void {
@@ -482,11 +492,13 @@ export class OwnedOperation {
   }
 
   private finish(): void {
-    this.conclude({ isSuccess: true, status: 'done' });
+    this.conclude({ isSuccess: true, status: 'done', device: this.lastDevice });
   }
 
   private fail(status: ExecutionStatus, reason: string | undefined): void {
-    this.conclude({ isSuccess: false, status, ...(reason && { reason }) });
+    // A device that has succeeded is not the cause.
+    const failed = this.lastFailure && { device: this.lastDevice, output: this.lastFailure.diagnostics };
+    this.conclude({ isSuccess: false, status, ...(reason && { reason }), ...failed });
   }
 
   private conclude(outcome: Outcome): void {

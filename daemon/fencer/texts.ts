@@ -49,15 +49,18 @@ export function endText({ action, target, client, origin, state, status = 'done'
 
 /** The same, for the event log. */
 export function endEvent(
-  { target, action, client, origin, state, delegate, reason, id }: FencingAction,
+  { target, action, client, origin, state, delegate, device, reason, id }: FencingAction,
   took: number | undefined,
+  output: string | undefined,
 ): ClusterEvent {
   return {
     ...{ kind: 'fenced', target, action, succeeded: state === 'success' },
     delegate,
+    device,
     client,
     origin,
     reason,
+    output,
     id,
     took,
   };

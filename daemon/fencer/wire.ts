@@ -30,9 +30,15 @@ export const FENCER_PROTOCOL: GroupProtocol<Message> = {
       performed: {
         id: 'string',
         device: maybe('string'),
-        result: { status: 'string', exitStatus: 'number', reason: 'string', output: 'string' },
+        result: {
+          status: 'string',
+          exitStatus: 'number',
+          reason: 'string',
+          output: 'string',
+          diagnostics: maybe('string'),
+        },
       },
-      finished: { action: FENCING_ACTION, orphaned: maybe('boolean') },
+      finished: { action: FENCING_ACTION, output: maybe('string'), orphaned: maybe('boolean') },
       history: {
         entries: [{ operation: OPERATION, owner: 'string', mergedInto: maybe('string'), action: FENCING_ACTION }],
         boot: maybe('string'),

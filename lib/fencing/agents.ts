@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
+import { textMask } from '../../cib/options/secret-text.js';
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
+import { actionSecrets } from '../agents/action-secrets.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
 import { fenceInput, fenceProgram, plainOutput } from '../agents/fence.js';
 import { agentFile } from '../agents/list.js';
@@ -11,13 +13,16 @@ import { CopyStore } from '../agents/stand-ins/store.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
 import type { Environment } from '../os/environment.js';
 import type { Log } from '../os/logging/log.js';
-import { printable } from '../os/logging/printable.js';
-import { startProgram } from '../os/processes/program.js';
+import { condense, printable } from '../os/logging/printable.js';
+import { type ProgramEnd, startProgram } from '../os/processes/program.js';
 import type { AgentRecords } from './agent-records.js';
-import { type AgentRun, type AgentTraits, traitsOf } from './device.js';
+import { type AgentRun, type AgentTraits, succeeded, traitsOf } from './device.js';
 
 const MAX_LOGGED_LINES = 500;
 const MAX_REASON_LENGTH = 200;
+const MAX_PRINTED_LENGTH = 256 * 1024;
+/** They are sent to all nodes. */
+const MAX_DIAGNOSTICS_LENGTH = 2048;
 
 const fileOf = (agent: string, env: Environment): string | undefined =>
   agentFile({ standard: 'stonith', type: fenceProgram(agent) }, env);
@@ -51,19 +56,15 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       else signal?.addEventListener('abort', program.kill);
       const ended = await program.ended;
       removeRecord?.();
-      const [output, stderr] = [plainOutput(ended.stdout), plainOutput(ended.stderr)];
+      const mask = textMask(actionSecrets({ resource: device, parameters }, env));
+      const printed = (text: string): string => mask(plainOutput(text).slice(-MAX_PRINTED_LENGTH));
+      const stderr = printed(ended.stderr);
       for (const line of stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))
         log('warning', `${agent} stderr: [ ${line} ]`);
-      switch (ended.kind) {
-        case 'exited':
-          return { status: 'done', exitStatus: ended.status, reason: parseExitReason(stderr), output };
-        case 'timeout':
-          return { status: 'timeout', exitStatus: 1, reason: 'Fence agent did not complete in time', output };
-        case 'signalled':
-          return { status: 'error', exitStatus: 1, reason: `Fence agent was terminated by ${ended.signal}`, output };
-        case 'refused':
-          return { status: 'error', exitStatus: 4, reason: `Could not execute fence agent: ${ended.code}`, output };
-      }
+      const result = { ...outcomeOf(ended, stderr), output: plainOutput(ended.stdout) };
+      if (succeeded(result)) return result;
+      const diagnostics = condense(`${printed(ended.stdout)}\n${stderr}`.split('\n'), MAX_DIAGNOSTICS_LENGTH);
+      return diagnostics === '' ? result : { ...result, diagnostics };
     },
 
     async describe(agent: string): Promise<AgentTraits | undefined> {
@@ -78,6 +79,19 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       }
     },
   };
+}
+
+function outcomeOf(ended: ProgramEnd, stderr: string): Omit<DeviceResult, 'output'> {
+  switch (ended.kind) {
+    case 'exited':
+      return { status: 'done', exitStatus: ended.status, reason: parseExitReason(stderr) };
+    case 'timeout':
+      return { status: 'timeout', exitStatus: 1, reason: 'Fence agent did not complete in time' };
+    case 'signalled':
+      return { status: 'error', exitStatus: 1, reason: `Fence agent was terminated by ${ended.signal}` };
+    case 'refused':
+      return { status: 'error', exitStatus: 4, reason: `Could not execute fence agent: ${ended.code}` };
+  }
 }
 
 const LEGACY_TRAITS: AgentTraits = {

@@ -10,6 +10,17 @@ const FILES = {
   'systemd/system/web@.service': '[Service]\nExecStart=/bin/tail -f /dev/null',
   'systemd/system/dies.service': '[Service]\nExecStart=/bin/false',
   'systemd/system/skipped.service': '[Unit]\nConditionPathExists=/absent\n[Service]\nExecStart=/bin/tail -f /dev/null',
+  'systemd/system/real.service': `[Service]\nExecStart=/bin/ls /absent-real\n[Install]\nAlias=aliased.service`,
+  'systemd/system/userless.service': '[Service]\nUser=absent\nExecStart=/bin/true',
+  'systemd/system/wordy.service': `[Service]\nExecStart=/bin/ls /absent${'/x'.repeat(2500)}/wordy`,
+  'systemd/system/apart.service': '[Service]\nLogNamespace=app\nExecStart=/bin/ls /absent-apart',
+};
+/** The error of each unit, which `journalctl --unit` with the configured name would miss. */
+const ERRORS = {
+  aliased: /cannot access .\/absent-real/,
+  userless: /Failed to determine user credentials/,
+  wordy: /\/x\/wordy.: File name too long/,
+  apart: /cannot access .\/absent-apart/,
 };
 const REEXEC = 'for i in 1 2 3 4 5 6; do systemctl daemon-reexec || true; done';
 
@@ -31,6 +42,14 @@ const STEPS: readonly Step[] = [
     ['node1', 'crm_mon -1f', new RegExp(`${unit}: .*fail-count=1000000`)],
     ['node1', `! ${logged('start', unit)}`],
   ]),
+  ['node1', 'systemctl enable real'],
+  ...Object.entries(ERRORS).flatMap(([unit, error]): Step[] => [
+    ['node1', `crm configure primitive ${unit} systemd:${unit}`],
+    ['node1', `crm resource logs ${unit}`, error],
+  ]),
+  ...(['aliased', 'apart'] as const).map(
+    (unit): Step => ['node1', `crm resource logs ${unit} | sed -n 's/^Journal on node1: //p' | sh`, ERRORS[unit]],
+  ),
   // Corosync's shutdown is vetoed, until the node exits for good.
   ['node1', 'corosync-cfgtool -H', /Could not shutdown/],
   ['node1', 'crm_attribute -n stonith-watchdog-timeout -v 30 || true'],

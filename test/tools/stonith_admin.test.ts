@@ -41,6 +41,17 @@ t.test('an empty list has its count', async (t) => {
     t.same(await invoke(stonithAdmin, args, { fencer }), { code: 0, stdout, stderr: '' }, args.join(' '));
 });
 
+t.test('the history names the devices only on a terminal', async (t) => {
+  const action = { id: '1', target: 'n3', action: 'off', state: 'failed', origin: 'n1', client: 'c' };
+  const history = async () => [{ ...action, delegate: 'n2', device: 'pdu' }];
+  const fencer = { history, close: () => {} } as unknown as Fencer;
+  const line = 'turning off of n3 failed: delegate=n2, client=c, origin=n1\n';
+  const shown = async (terminal: boolean) =>
+    (await invoke(stonithAdmin, ['--history', 'n3', '--verbose'], { fencer, terminal })).stdout;
+  t.equal(await shown(false), `${line}1 event found\n`);
+  t.equal(await shown(true), `${line}  Device: pdu\n1 event found\n`);
+});
+
 t.test('commands that need the fencer', async (t) => {
   const cases: [string[], string][] = [
     [['-L'], 'Could not connect to fencer: Transport endpoint is not connected\n'],

@@ -15,7 +15,9 @@ import type {
 import { codeOf } from '../../lib/clients/fencer/result-code.js';
 import type { CommandResult } from '../../lib/command/command.js';
 import { HIGHEST_LEVEL } from '../../lib/fencing/topology.js';
+import type { EventContext } from '../../lib/history/live/access.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
+import { quotedLines } from '../../lib/scheduler/explain/output-text.js';
 import { fencingText, fencingXml, laterSuccess } from '../../lib/status/fencing-history.js';
 import type { CommandName, OPTIONS } from './options.js';
 
@@ -33,6 +35,8 @@ export type FencerReport =
       readonly notes: readonly string[];
       readonly actions: readonly FencingAction[];
       readonly shown: 'all' | 'last' | 'time';
+      /** The lines to show below an action, by its id. */
+      readonly details?: ReadonlyMap<string, readonly string[]>;
     }
   | { readonly kind: 'last'; readonly target: string; readonly at: number | undefined }
   | { readonly kind: 'nothing'; readonly notes: readonly string[] };
@@ -45,6 +49,8 @@ export interface FencerCall {
   readonly timeout: number;
   readonly parameters: ReadonlyMap<string, string>;
   readonly verbose: boolean;
+  /** Only on a terminal, because scripts expect one line for each action. */
+  readonly eventContext?: EventContext | undefined;
   /** The target's name, if the command line gives its Corosync ID. */
   readonly nodeName?: string | undefined;
 }
@@ -156,7 +162,7 @@ async function fence(
 async function history(
   fencer: Fencer,
   target: string | undefined,
-  { args, verbose }: FencerCall,
+  { args, verbose, eventContext }: FencerCall,
 ): Promise<CommandResult<FencerReport>> {
   const notes = [
     ...(args.has('cleanup') ? [`cleaning up fencing-history${target === undefined ? '' : ` for node ${target}`}`] : []),
@@ -170,7 +176,22 @@ async function history(
   const actions = await fencer.history(target);
   const shown = args.has('quiet') ? 'time' : verbose ? 'all' : 'last';
   const last = actions.filter(({ state }) => state === 'success').slice(0, 1);
-  return { value: { kind: 'history', notes, actions: shown === 'all' ? actions : last, shown } };
+  const details = shown === 'all' && eventContext && { details: await detailsOf(actions, eventContext) };
+  return { value: { kind: 'history', notes, actions: shown === 'all' ? actions : last, shown, ...details } };
+}
+
+/** Each action's device, and the last lines of those that failed. */
+async function detailsOf(actions: readonly FencingAction[], context: EventContext): Promise<Map<string, string[]>> {
+  const { fencingOutputs, isDeviceFailure } = await import('../../lib/history/live/failed-fencing.js');
+  const failures = actions.filter(isDeviceFailure);
+  const outputs = await fencingOutputs(context, failures);
+  const quotes = new Map(outputs.map((output, at) => [failures[at]?.id, quotedLines(output)]));
+  return new Map(
+    actions.map(({ id, device }) => [
+      id,
+      device === undefined ? [] : [`  Device: ${device}`, ...(quotes.get(id) ?? [])],
+    ]),
+  );
 }
 
 /** One line per item, followed by the item count, even if it is 0. */
@@ -188,10 +209,13 @@ export function reportText(report: FencerReport): string {
         ? `Node ${report.target} has never been fenced\n`
         : `Node ${report.target} last fenced at: ${ctime(Math.trunc(report.at / 1000)).trimEnd()}\n`;
     case 'history': {
-      const { actions, shown, notes } = report;
+      const { actions, shown, notes, details } = report;
       if (shown === 'time') return actions.map(({ completedAt = 0 }) => `${Math.trunc(completedAt / 1000)}\n`).join('');
       const lines = actions.map((action) =>
-        fencingText(action, { full: shown === 'all', detailed: true }, laterSuccess(action, actions)),
+        [
+          fencingText(action, { full: shown === 'all', detailed: true }, laterSuccess(action, actions)),
+          ...(details?.get(action.id) ?? []),
+        ].join('\n'),
       );
       return [...notes, countedList(lines, 'event')].join('\n');
     }

@@ -97,6 +97,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
           timeout: timeoutMs,
           parameters,
           verbose: verbosity > 0,
+          eventContext: context.terminal ? context : undefined,
           nodeName,
         });
         fencer.close();

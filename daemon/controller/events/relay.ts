@@ -21,6 +21,7 @@ import { Wakeup } from '../../../lib/os/time/wakeup.js';
 import { type RequestResult, resultOf } from '../clients/requests.js';
 import type { ControllerMessage } from '../protocol/messages.js';
 import type { LocalEventLog } from './local-log.js';
+import { Recoveries } from './recoveries.js';
 import { isEventRequest, type RelayMessage, readEventRequest, unwrap, wrap } from './wire.js';
 
 export interface RelayHost {
@@ -50,6 +51,7 @@ function tailOf(output: string): string {
 export class EventRelay {
   /** The latest failures of all nodes, oldest first. A node may be fenced before a client asks for its output. */
   private readonly recent: ActionRecord[] = [];
+  private readonly recoveries = new Recoveries();
   private announced = { second: 0, count: 0 };
   private members: readonly GroupMember[] = [];
   private readonly ready = new Set<number>();
@@ -94,17 +96,21 @@ export class EventRelay {
 
   /** Announces a failed action. One that exceeds the limits can still be found in this node's log. */
   noteLogged(logged: ClusterEvent | undefined): void {
-    if (logged?.kind !== 'action' || !logged.failed) return;
+    if (logged?.kind !== 'action') return;
     const { clock, membership } = this.host;
-    const second = Math.floor(clock.monotonic() / 1000);
-    if (this.announced.second !== second) this.announced = { second, count: 0 };
-    if (this.isBusy || ++this.announced.count > MAX_ANNOUNCEMENTS_PER_SECOND) return;
-    const origin = {
+    const event: ActionRecord = {
       time: new Date(clock.now()).toISOString(),
       node: membership.self.name,
       program: 'pacemaker-controld',
+      ...logged,
+      output: logged.output && tailOf(logged.output),
     };
-    this.send({ kind: 'failure', event: { ...origin, ...logged, output: logged.output && tailOf(logged.output) } });
+    const recovers = this.recoveries.note(event)?.time;
+    if (!logged.failed) return;
+    const second = Math.floor(clock.monotonic() / 1000);
+    if (this.announced.second !== second) this.announced = { second, count: 0 };
+    if (this.isBusy || ++this.announced.count > MAX_ANNOUNCEMENTS_PER_SECOND) return;
+    this.send({ kind: 'failure', event: { ...event, recovers } });
   }
 
   private get isBusy(): boolean {

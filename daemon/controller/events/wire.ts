@@ -31,7 +31,7 @@ const NO_NODE = 0;
 const isCount: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
 
 const search = record({
-  of: oneOf('action', 'ignored', 'slow'),
+  of: oneOf('action', 'ignored', 'slow', 'fenced'),
   count: isCount,
   maxLines: optional(isCount),
   selectors: listOf(
@@ -41,6 +41,7 @@ const search = record({
       action: optional(isText),
       intervalMs: optional(isNumber),
       time: optional(isNumber),
+      fencing: optional(isText),
     }),
   ),
 });

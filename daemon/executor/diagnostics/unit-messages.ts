@@ -26,6 +26,32 @@ export const journalctl =
   async (args) =>
     (await startProgram('journalctl', args, { env, timeout: JOURNALCTL_TIMEOUT_MS }).ended).stdout;
 
+export interface UnitIdentity {
+  /** The unit's primary name. The journal does not know its aliases. */
+  readonly id: string;
+  /** The id of its last run, if that is known. */
+  readonly invocation?: string | undefined;
+  readonly namespace?: string | undefined;
+}
+
+export interface Systemd {
+  readonly journalctl: Journalctl;
+  identify(unit: string): Promise<UnitIdentity>;
+}
+
+/** The matches of `journalctl --unit`, and those for lines of a process that exited before journald found its unit. */
+function selectionOf({ id, invocation, namespace }: UnitIdentity): string[] {
+  const alternatives = [
+    [`_SYSTEMD_UNIT=${id}`],
+    ['_PID=1', `UNIT=${id}`],
+    ['_UID=0', `COREDUMP_UNIT=${id}`],
+    ['_UID=0', `OBJECT_SYSTEMD_UNIT=${id}`],
+    ...(invocation ? [[`_SYSTEMD_INVOCATION_ID=${invocation}`], [`INVOCATION_ID=${invocation}`]] : []),
+  ];
+  const matches = alternatives.flatMap((each) => ['+', ...each]).slice(1);
+  return namespace ? [`--namespace=+${namespace}`, ...matches] : matches;
+}
+
 /** A unit's journal since its start or stop began. For a monitor, the journal of the unit's last run. */
 export class UnitMessages implements MessageSource {
   private entries: readonly Entry[] = [];
@@ -35,20 +61,20 @@ export class UnitMessages implements MessageSource {
   constructor(
     private readonly request: Pick<ResourceAction, 'action' | 'agent'>,
     private readonly clock: Clock,
-    private readonly run: Journalctl,
+    private readonly systemd: Systemd,
     private readonly secrets: () => readonly string[],
   ) {
     this.begunAt = clock.now();
   }
 
   async refresh(hasEnded: boolean): Promise<void> {
-    const unit = unitName(this.request.agent.type);
+    const unit = await this.systemd.identify(unitName(this.request.agent.type));
     await this.read(unit);
     if (hasEnded && !this.entries.some(isFailureResult)) {
       await new Promise<void>((resolve) => this.clock.after(REREAD_DELAY_MS, resolve));
       await this.read(unit);
     }
-    if (this.entries.at(-1)?.['JOB_RESULT'] === 'dependency') await this.readDependency(unit);
+    if (this.entries.at(-1)?.['JOB_RESULT'] === 'dependency') await this.readDependency(unit.id);
   }
 
   /** The service's lines come first, because journald does not keep the order between processes. */
@@ -60,8 +86,8 @@ export class UnitMessages implements MessageSource {
     return [...own, ...(own.length > 0 ? relevant.slice(0, 2) : relevant)].map(textMask(this.secrets()));
   }
 
-  private async read(unit: string): Promise<void> {
-    const entries = await this.query(`--unit=${unit}`);
+  private async read(unit: UnitIdentity): Promise<void> {
+    const entries = await this.query(...selectionOf(unit));
     // With --since, some versions of journalctl print the first lines instead of the last.
     const recent = entries.filter((entry) => Number(entry['__REALTIME_TIMESTAMP']) >= 1000 * this.begunAt);
     const found = ['start', 'stop'].includes(this.request.action) ? recent : lastRun(entries);
@@ -73,11 +99,14 @@ export class UnitMessages implements MessageSource {
     const jobs = (await this.query('_PID=1', 'JOB_TYPE=start')).filter((entry) => entry['JOB_RESULT'] !== undefined);
     const own = jobs.findLastIndex((entry) => entry['UNIT'] === unit);
     const failed = jobs.slice(0, own + 1).findLast((entry) => entry['JOB_RESULT'] !== 'dependency');
-    if (typeof failed?.['UNIT'] === 'string' && failed['JOB_RESULT'] !== 'done') await this.read(failed['UNIT']);
+    if (typeof failed?.['UNIT'] === 'string' && failed['JOB_RESULT'] !== 'done')
+      await this.read(await this.systemd.identify(failed['UNIT']));
   }
 
   private async query(...matches: readonly string[]): Promise<Entry[]> {
-    const output = await this.run(['--quiet', '--boot', '--output=json', `--lines=${MAX_ENTRIES}`, ...matches]);
+    // Without --all, a field of more than 4,096 bytes is null.
+    const options = ['--quiet', '--boot', '--all', '--output=json', `--lines=${MAX_ENTRIES}`];
+    const output = await this.systemd.journalctl([...options, ...matches]);
     return output.split('\n').flatMap<Entry>((line) => (tryParseJson(line) as Entry) ?? []);
   }
 }

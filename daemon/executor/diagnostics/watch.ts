@@ -3,7 +3,7 @@ import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Execution, RunningOperation } from '../../../lib/agents/execute.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { Log } from '../../../lib/os/logging/log.js';
-import { abridged } from '../../../lib/os/logging/printable.js';
+import { condense } from '../../../lib/os/logging/printable.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 
 export interface MessageSource {
@@ -87,18 +87,4 @@ function watchWhileRunning(
     hasEnded = true;
     cancel();
   };
-}
-
-/** The last lines that fit. A repeated line counts once, so that a retry loop does not displace the first error. */
-function condense(lines: readonly string[], maxLength: number): string {
-  const kept = new Set<string>();
-  let length = 0;
-  for (const whole of lines.flatMap((line) => line.split('\r')).reverse()) {
-    const line = abridged(whole.trimEnd());
-    if (line === '' || kept.has(line)) continue;
-    length += line.length + 1;
-    if (length > maxLength) break;
-    kept.add(line);
-  }
-  return [...kept].reverse().join('\n');
 }

@@ -33,6 +33,8 @@ export interface FencingAction {
   readonly client: string;
   /** Node that carried it out, if any has; `a human` after a manual confirmation. */
   readonly delegate?: string | undefined;
+  /** The last device that this node ran; after a failure, only if that device failed. Older builds omit it. */
+  readonly device?: string | undefined;
   /** Milliseconds since 1970-01-01 UTC; absent while it is pending. */
   readonly completedAt?: number | undefined;
   /** `noFenceDevice` if no node can fence the target. Absent while it is pending. */
@@ -88,6 +90,8 @@ export interface DeviceResult {
   /** Why it failed; empty if that is not known. */
   readonly reason: string;
   readonly output: string;
+  /** The last lines of a failed agent, masked. They are only for those who may read the event log. */
+  readonly diagnostics?: string | undefined;
 }
 
 /** The fencer's notifications, on all nodes. */

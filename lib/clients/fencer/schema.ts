@@ -11,6 +11,7 @@ export const FENCING_ACTION: Schema<FencingAction> = {
   origin: 'string',
   client: 'string',
   delegate: maybe('string'),
+  device: maybe('string'),
   completedAt: maybe('number'),
   status: maybe('string'),
   reason: maybe('string'),

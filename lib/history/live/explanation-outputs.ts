@@ -11,15 +11,17 @@ import { int } from '../../../cib/number/int.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { isSameName } from '../../clients/membership/registry.js';
 import { withClient } from '../../clients/with-client.js';
 import { type ActionRecord, isSelected } from '../../os/logging/event-search.js';
 import type { Explanation, OperationOutput } from '../../scheduler/explain/explanation.js';
 import { destinationOf, subjectNamed } from '../../scheduler/explain/subject.js';
 import { type EventAccess, type EventContext, openEventAccess } from './access.js';
-import { failedStops, QUOTE_TIMEOUT_MS } from './failed-stops.js';
+import { fencingHistory, fencingOutputs, unresolvedFailures } from './failed-fencing.js';
+import { failedStops } from './failed-stops.js';
 import { type FailedOperation, failureOutputs } from './outputs.js';
 import { QUOTED_LINES, type Quote, quoting } from './quote.js';
-import { searchNode } from './search.js';
+import { QUOTE_TIMEOUT_MS, searchNode } from './search.js';
 
 /** More would push the cause off the first screen. */
 const MAX_OUTPUTS = 2;
@@ -37,6 +39,7 @@ export async function withOutputs(
   const outputs = await withClient(openEventAccess(context), async (access) => {
     const waits = (explanation.waits ?? []).slice(0, MAX_LOOKUPS);
     const found = await Promise.all([
+      outputsOfFencing(context, waits, secretNames),
       ...waits.map((wait) => outputSoFar(access, wait, quote)),
       outputsOfFailures(context, access, cluster, explanation, quote),
     ]);
@@ -47,14 +50,32 @@ export async function withOutputs(
 
 /** Equal output from several nodes is quoted once. */
 function mostRelevant(outputs: readonly OperationOutput[]): OperationOutput[] {
-  const shown = [...outputs.filter(({ lines }) => lines.length > 0), ...outputs.filter((each) => each.unavailable)];
-  const groups = groupBy(shown, ({ resource, operation, state, lines, unavailable }) =>
-    JSON.stringify([resource, operation, state, lines, unavailable]),
+  // The name of a fence device is news even without lines.
+  const shown = [
+    ...outputs.filter(({ lines, target }) => lines.length > 0 || target),
+    ...outputs.filter((each) => each.unavailable),
+  ];
+  const groups = groupBy(shown, ({ resource, operation, target, state, lines, unavailable }) =>
+    JSON.stringify([resource, operation, target, state, lines, unavailable]),
   );
   return [...groups.values()].slice(0, MAX_OUTPUTS).map((same) => ({
     ...(same[0] as OperationOutput),
     nodes: [...new Set(same.flatMap(({ nodes }) => nodes))].sort(),
   }));
+}
+
+async function outputsOfFencing(
+  context: EventContext,
+  waits: readonly Wait[],
+  secretNames: RegExp | undefined,
+): Promise<OperationOutput[]> {
+  const awaited = waits.filter(({ kind }) => kind === 'fencing' || kind === 'unfencing');
+  if (awaited.length === 0) return [];
+  const failures = unresolvedFailures((await fencingHistory(context).catch(ignoreCibError)) ?? []).filter(
+    ({ target, action }) =>
+      awaited.some(({ node = '', kind }) => isSameName(node, target) && (kind === 'unfencing') === (action === 'on')),
+  );
+  return fencingOutputs(context, failures, secretNames);
 }
 
 async function outputSoFar(access: EventAccess, wait: Wait, quote: Quote): Promise<OperationOutput[]> {

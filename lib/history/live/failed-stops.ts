@@ -1,7 +1,6 @@
 /** Fencing erases a node's failures from the CIB, including the failed stop that led to it. Controllers remember them. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
 import { isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
@@ -9,10 +8,10 @@ import { metaOf } from '../../../cib/cluster/operations/shared-meta.js';
 import { BOOT, isInFencedBoot } from '../../../cib/document/boots.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { FencingAction } from '../../clients/fencer/fencer.js';
-import { withClient } from '../../clients/with-client.js';
 import type { ActionRecord } from '../../os/logging/event-search.js';
 import type { EventAccess, EventContext } from './access.js';
-import { inTime } from './search.js';
+import { fencingHistory } from './failed-fencing.js';
+import { inTime, QUOTE_TIMEOUT_MS } from './search.js';
 
 export interface FailedStop {
   readonly stop: ActionRecord;
@@ -22,13 +21,11 @@ export interface FailedStop {
 
 /** For how long a failed stop is reported, unless its node is still offline. */
 const MAX_AGE_MS = 3_600_000;
-/** An earlier failure is unlikely to have caused the stop. */
-const MAX_RECOVERY_DELAY_MS = 120_000;
+/** The values of `on-fail` with which a failure causes no stop. */
+const WITHOUT_STOP: ReadonlySet<string | undefined> = new Set(['ignore', 'block', 'demote']);
 /** How long after a stop the fencing for it may end. The two times are by the clocks of different nodes. */
 const FENCING_DELAY_MS = { min: -60_000, max: 3_600_000 } as const;
 const MAX_FAILURES = 16;
-/** The status and the explanation matter more than a quote from a node that hangs. */
-export const QUOTE_TIMEOUT_MS = 2000;
 
 /**
  * The last recent failed stop of each resource that is still in the CIB or got its node fenced, newest first.
@@ -49,16 +46,7 @@ export async function failedStops(
   const stops = current.filter((stop) => isInCib(cluster, stop) || causedFencing(cluster, stop, history));
   return stops
     .filter((stop) => stops.find(({ resource }) => resource === stop.resource) === stop)
-    .map((stop) => ({ stop, trigger: failures.slice(failures.indexOf(stop)).find((each) => leadsTo(each, stop)) }));
-}
-
-async function fencingHistory(context: EventContext): Promise<readonly FencingAction[]> {
-  const opening =
-    context.fencer?.() ?? (await import('../../clients/fencer/live.js')).connectFencer(context.env, 'events');
-  return inTime(
-    withClient(opening, (fencer) => inTime(fencer.history(), QUOTE_TIMEOUT_MS)),
-    QUOTE_TIMEOUT_MS,
-  );
+    .map((stop) => ({ stop, trigger: triggerOf(cluster, stop, failures) }));
 }
 
 function isCurrent(cluster: Cluster, { target, time }: ActionRecord): boolean {
@@ -80,7 +68,7 @@ const isInCib = ({ failedOperations }: Cluster, { resource, target }: ActionReco
 
 function causedFencing(cluster: Cluster, stop: ActionRecord, history: readonly FencingAction[]): boolean {
   const node = findNode(cluster, stop.target);
-  if (!node || blocksOnFailedStop(cluster, stop.resource, node)) return false;
+  if (!node || onFailOf(cluster, stop) === 'block') return false;
   // A guest node is fenced by stopping its container, which the fencer does not record.
   if (isGuest(node)) return true;
   return history.some(({ target, action, state, completedAt = 0 }) => {
@@ -90,14 +78,18 @@ function causedFencing(cluster: Cluster, stop: ActionRecord, history: readonly F
   });
 }
 
-function blocksOnFailedStop(cluster: Cluster, resource: string, node: Node): boolean {
+/** The configured `on-fail` of a failed operation. */
+function onFailOf(cluster: Cluster, { resource, target, action, interval }: ActionRecord): string | undefined {
+  const node = findNode(cluster, target);
   const primitive = primitivesOf(cluster).find(({ id }) => withoutInstance(id) === withoutInstance(resource));
-  const meta = primitive && metaOf(primitive, node, 'stop', 0, findConfig(primitive, 'stop', 0));
-  return meta?.get('on-fail')?.toLowerCase() === 'block';
+  const meta = node && primitive && metaOf(primitive, node, action, interval, findConfig(primitive, action, interval));
+  return meta?.get('on-fail')?.toLowerCase();
 }
 
-const leadsTo = ({ resource, target, action, time }: ActionRecord, stop: ActionRecord): boolean =>
-  resource === stop.resource &&
-  target === stop.target &&
-  !['stop', 'notify'].includes(action) &&
-  Date.parse(stop.time) - stop.took - Date.parse(time) < MAX_RECOVERY_DELAY_MS;
+function triggerOf(cluster: Cluster, stop: ActionRecord, failures: readonly ActionRecord[]): ActionRecord | undefined {
+  const failure = failures.find(
+    ({ resource, target, action, time }) =>
+      resource === stop.resource && target === stop.target && action !== 'stop' && time === stop.recovers,
+  );
+  return failure && !WITHOUT_STOP.has(onFailOf(cluster, failure)) ? failure : undefined;
+}

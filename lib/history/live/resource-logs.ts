@@ -1,17 +1,15 @@
 /** A resource's recent failed operations with their output, from the event logs and the CIB. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
-import { unitName } from '../../agents/list.js';
 import { withClient } from '../../clients/with-client.js';
 import type { SetupContext } from '../../hosts/context.js';
 import { type ActionRecord, type FailureSearch, isSelected, MAX_FOUND_LENGTH } from '../../os/logging/event-search.js';
-import { shellLine } from '../../os/processes/shell-line.js';
 import { subjectNamed } from '../../scheduler/explain/subject.js';
 import { failureRows } from '../../status/rows/rows.js';
 import { type EventContext, openEventAccess, reasonOf, requireLive } from './access.js';
+import { type JournalCommand, journalCommands } from './journals.js';
 import { MAX_LINES, type Quote, quoting } from './quote.js';
 import { inTime, type NodeFailures, problemText, searchByLogin, searchNode } from './search.js';
 
@@ -33,7 +31,7 @@ export interface ResourceLogs {
   /** Oldest first. */
   readonly failures: readonly LoggedFailure[];
   /** For systemd units, on the nodes where they run or have failed. */
-  readonly journals: readonly { readonly node: string; readonly command: string }[];
+  readonly journals: readonly JournalCommand[];
   /** Why event logs could not be read. */
   readonly unavailable: readonly string[];
 }
@@ -72,7 +70,12 @@ export async function resourceLogs(
   const failures = [...events.map((event) => failureOf(event, quote)), ...onlyInCib]
     .sort((a, b) => Date.parse(a.time) - Date.parse(b.time))
     .slice(-count);
-  return { resource, failures, journals: journalsOf(primitives ?? [], failures, node), unavailable };
+  const periods = failures.map(({ resource, node, time, interval_ms }) => {
+    // An event has the time of the operation's end, and the CIB that of its start.
+    const took = events.find((event) => event.time === time && event.resource === resource)?.took ?? 0;
+    return { resource, node, since: Date.parse(time) - took - interval_ms };
+  });
+  return { resource, failures, journals: await journalCommands(context, primitives ?? [], periods, node), unavailable };
 }
 
 async function searchCluster(
@@ -154,19 +157,3 @@ const isLogged = (
   events.some((event) =>
     isSelected(event, { resource, node, action: operation, intervalMs: interval_ms, time: Date.parse(time) }),
   );
-
-function journalsOf(
-  primitives: readonly Primitive[],
-  failures: readonly LoggedFailure[],
-  only: string | undefined,
-): ResourceLogs['journals'] {
-  const journals = primitives
-    .filter(({ agent }) => ['systemd', 'service'].includes(agent.class.toLowerCase()))
-    .flatMap(({ id, agent, activeNodes }) => {
-      const failed = failures.filter(({ resource }) => withoutInstance(resource) === withoutInstance(id));
-      const nodes =
-        only === undefined ? [...failed.map(({ node }) => node), ...activeNodes.map(({ name }) => name)] : [only];
-      return nodes.map((node) => ({ node, command: shellLine(['journalctl', '-e', '-u', unitName(agent.type)]) }));
-    });
-  return [...new Map(journals.map((each) => [`${each.node} ${each.command}`, each])).values()];
-}

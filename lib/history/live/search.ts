@@ -13,6 +13,8 @@ import { withTimeout } from '../../os/time/timeout.js';
 import { type EventAccess, reasonOf, SOURCE_PROBLEMS } from './access.js';
 
 export const SEARCH_TIMEOUT_MS = 5000;
+/** The status and the explanation matter more than a quote from a node that hangs. */
+export const QUOTE_TIMEOUT_MS = 2000;
 
 export interface NodeFailures {
   readonly node: string;

@@ -42,10 +42,12 @@ export function eventText(event: ClusterEvent): string {
     case 'fencing':
       return `${event.client} requested fencing of ${event.target} (${event.action})`;
     case 'fenced': {
-      const { target, action, succeeded, delegate, client, origin, reason } = event;
+      const { target, action, succeeded, delegate, device, client, origin, reason, output } = event;
       const how = succeeded ? 'was fenced' : 'COULD NOT BE FENCED';
       const by = delegate === undefined ? '' : ` by ${delegate}`;
-      return `${target} ${how} (${action})${by} for ${client} on ${origin}${reasonSuffix(reason)}`;
+      const lines = quote(output, QUOTED_LINES).join(' | ');
+      const cause = succeeded || device === undefined ? '' : ` (device ${device}${reasonSuffix(lines)})`;
+      return `${target} ${how} (${action})${by} for ${client} on ${origin}${reasonSuffix(reason)}${cause}`;
     }
     case 'refusal':
       return `the interlock refused the ${describeRefusal(event)}`;

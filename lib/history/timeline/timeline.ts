@@ -43,7 +43,7 @@ export function timelineOf(logs: ReadonlyMap<string, readonly EventRecord[]>): T
   const timeOf = ({ node, at }: LoggedEvent) => at - (errors.get(node) ?? 0);
   const rank = ({ event }: LoggedEvent) => ORDER.indexOf(event.kind);
   const ordered = events.sort((a, b) => timeOf(a) - timeOf(b) || rank(a) - rank(b));
-  const entries: (TimelineEntry & { nodes: string[] })[] = [];
+  const entries: { nodes: string[]; readonly at: number; event: EventRecord }[] = [];
   const state = new Map<string, boolean>();
   const shared = new Map<string, { entry: (typeof entries)[number]; since: number }>();
   for (const logged of ordered) {
@@ -53,6 +53,7 @@ export function timelineOf(logs: ReadonlyMap<string, readonly EventRecord[]>): T
     const isRepeated = event.kind === 'problem' || !known?.entry.nodes.includes(node);
     if (known && isRepeated && timeOf(logged) - known.since <= MERGE_WINDOW_MS) {
       if (!known.entry.nodes.includes(node)) known.entry.nodes.push(node);
+      if ('device' in event && !('device' in known.entry.event)) known.entry.event = event;
       continue;
     }
     if (!updateState(state, event)) continue;
@@ -76,6 +77,8 @@ export function updateState(state: Map<string, boolean>, event: EventRecord): bo
   return true;
 }
 
-/** Ignores fields that differ between nodes, including `took`, which only the fencing delegate records. */
+/** Only a fencing's delegate records `took`, and older builds record neither its device nor its output. */
+const UNSHARED_FIELDS: ReadonlySet<string> = new Set(['time', 'node', 'program', 'took', 'device', 'output']);
+
 export const mergeKey = (event: EventRecord): string =>
-  JSON.stringify({ ...event, time: undefined, node: undefined, program: undefined, took: undefined });
+  JSON.stringify(event, (name, value) => (UNSHARED_FIELDS.has(name) ? undefined : value));

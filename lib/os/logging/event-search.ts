@@ -2,7 +2,7 @@
 import type { EventRecord } from './events.js';
 
 export type ActionRecord = Extract<EventRecord, { kind: 'action' }>;
-export type FailureRecord = Extract<EventRecord, { kind: 'action' | 'ignored' | 'slow' }>;
+export type FailureRecord = Extract<EventRecord, { kind: 'action' | 'ignored' | 'slow' | 'fenced' }>;
 
 /** An absent field matches anything. */
 export interface FailureSelector {
@@ -13,10 +13,15 @@ export interface FailureSelector {
   readonly intervalMs?: number | undefined;
   /** The CIB's `last-rc-change` in milliseconds, or the time of the event itself. */
   readonly time?: number | undefined;
+  /** The id of a fencing operation, whose resource is its device. */
+  readonly fencing?: string | undefined;
 }
 
 export interface FailureSearch {
-  /** Failed actions, monitor failures within `max-fail-ignore`, or slow actions. Only the resource selects the last two. */
+  /**
+   * Failed actions; monitor failures within `max-fail-ignore` or slow actions, which only the resource selects; or
+   * fencing operations, which only their id selects.
+   */
   readonly of: FailureRecord['kind'];
   readonly selectors: readonly FailureSelector[];
   /** The most events for each selector. */
@@ -26,7 +31,12 @@ export interface FailureSearch {
 }
 
 /** Every line of such a failure has this text, so other lines need not be parsed. */
-export const FAILURE_MARKERS = { action: '"failed":true', ignored: '"kind":"ignored"', slow: '"kind":"slow"' } as const;
+export const FAILURE_MARKERS = {
+  action: '"failed":true',
+  ignored: '"kind":"ignored"',
+  slow: '"kind":"slow"',
+  fenced: '"succeeded":false',
+} as const;
 
 /** A node ends the search of its log once the events found have this many characters as JSON. */
 export const MAX_FOUND_LENGTH = 256 * 1024;
@@ -49,8 +59,9 @@ const isAction = ({ action }: ActionRecord, recorded: string): boolean =>
 
 export function isSelected(
   event: FailureRecord,
-  { resource, node, action, intervalMs, time }: FailureSelector,
+  { resource, node, action, intervalMs, time, fencing }: FailureSelector,
 ): boolean {
+  if (event.kind === 'fenced') return event.id === fencing;
   if (event.resource !== resource && !event.resource.startsWith(`${resource}:`)) return false;
   if (event.kind !== 'action') return true;
   return (

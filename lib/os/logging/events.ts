@@ -48,6 +48,8 @@ export type ClusterEvent =
       readonly output?: string | undefined;
       /** A failure's `last-rc-change`, in seconds by the target's clock. Absent in the logs of older builds. */
       readonly changedAt?: number | undefined;
+      /** Only in the controllers' memory of a failed stop: the `time` of the failure that it was to recover from. */
+      readonly recovers?: string | undefined;
       /** Milliseconds. */
       readonly took: number;
     }
@@ -75,9 +77,13 @@ export type ClusterEvent =
       readonly succeeded: boolean;
       /** The node that executed it, if any. */
       readonly delegate?: string | undefined;
+      /** The last device that it ran. Absent in the logs of older builds, as is `output`. */
+      readonly device?: string | undefined;
       readonly client: string;
       readonly origin: string;
       readonly reason?: string | undefined;
+      /** If it failed: the last lines of that device's agent. */
+      readonly output?: string | undefined;
       /** The operation's id in the fencing history. */
       readonly id: string;
       /** Only in the delegate's log: the milliseconds that its device took, delays included. */

@@ -25,3 +25,17 @@ const MAX_LINE_LENGTH = 1000;
 /** Keeps both ends of a long line, because an error often follows a command or a progress bar. */
 export const abridged = (line: string): string =>
   line.length <= MAX_LINE_LENGTH ? line : `${line.slice(0, MAX_LINE_LENGTH / 2)}...${line.slice(-MAX_LINE_LENGTH / 2)}`;
+
+/** The last lines that fit. A repeated line counts once, so that a retry loop does not displace the first error. */
+export function condense(lines: readonly string[], maxLength: number): string {
+  const kept = new Set<string>();
+  let length = 0;
+  for (const whole of lines.flatMap((line) => line.split('\r')).reverse()) {
+    const line = abridged(whole.trimEnd());
+    if (line === '' || kept.has(line)) continue;
+    length += line.length + 1;
+    if (length > maxLength) break;
+    kept.add(line);
+  }
+  return [...kept].reverse().join('\n');
+}

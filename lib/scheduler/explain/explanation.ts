@@ -33,12 +33,14 @@ export interface Explanation {
 export interface OperationOutput {
   readonly resource: string;
   readonly operation: string;
+  /** The node that was to be fenced or unfenced. The resource is then the fence device. */
+  readonly target?: string;
   /** The nodes with this output. */
   readonly nodes: readonly string[];
   readonly state: 'failed' | 'running';
   /** ISO 8601. */
   readonly time: string;
-  /** Only if the CIB no longer has the failure. */
+  /** Only if the CIB does not have the failure. */
   readonly result?: string;
   readonly lines: readonly string[];
   /** Why there are no lines. */

@@ -63,10 +63,11 @@ const WAIT = object({
 const OUTPUT = object({
   resource: text(),
   operation: text(),
+  target: maybe(text('The node that was to be fenced or unfenced; the resource is then the fence device')),
   nodes: list('node', text(), 'The nodes with this output'),
   state: oneOf(['failed', 'running']),
   time: text('ISO 8601'),
-  result: maybe(text('Only if the CIB no longer has the failure')),
+  result: maybe(text('Only if the CIB does not have the failure')),
   lines: list('line', text()),
   unavailable: maybe(text('Why there are no lines')),
 });

@@ -10,12 +10,28 @@ import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { queryCib, requireVisibleRoot } from '../../../lib/clients/cib/find.js';
 import { withClient } from '../../../lib/clients/with-client.js';
 import { type EventContext, openEventAccess } from '../../../lib/history/live/access.js';
+import { fencingHistory, fencingOutputs, unresolvedFailures } from '../../../lib/history/live/failed-fencing.js';
 import { failedStops } from '../../../lib/history/live/failed-stops.js';
+import { outputLines } from '../../../lib/scheduler/explain/output-text.js';
 
 const MAX_NAMED = 3;
 
 /** @throws CibError */
-export async function failureHints(context: EventContext, waits: readonly Wait[], now: number): Promise<string[]> {
+export async function failureHints(
+  context: EventContext,
+  waits: readonly Wait[],
+  now: number,
+  secretNames?: RegExp,
+): Promise<string[]> {
+  return (await Promise.all([fencingHints(context, secretNames), resourceHints(context, waits, now)])).flat();
+}
+
+async function fencingHints(context: EventContext, secretNames: RegExp | undefined): Promise<string[]> {
+  const history = (await fencingHistory(context).catch(ignoreCibError)) ?? [];
+  return outputLines(await fencingOutputs(context, unresolvedFailures(history).slice(0, MAX_NAMED), secretNames));
+}
+
+async function resourceHints(context: EventContext, waits: readonly Wait[], now: number): Promise<string[]> {
   const { root } = await upgradeConfigured(requireVisibleRoot(await queryCib(await context.cib())));
   const cluster = unpack(root, { now, noCounts: true });
   const primitives = primitivesOf(cluster);

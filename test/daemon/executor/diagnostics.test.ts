@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { AgentMessages } from '../../../daemon/executor/diagnostics/agent-messages.js';
-import { UnitMessages } from '../../../daemon/executor/diagnostics/unit-messages.js';
+import { type Journalctl, UnitMessages } from '../../../daemon/executor/diagnostics/unit-messages.js';
 import { type MessageSource, READ_TIMEOUT_MS, withDiagnostics } from '../../../daemon/executor/diagnostics/watch.js';
 import type { Execution } from '../../../lib/agents/execute.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
@@ -87,6 +87,11 @@ Jan 01 10:00:03 apache(web)[42]:    ERROR: Could not start
   t.same(messages.lines(), ['WARNING: rejected ******', ...Object.values(printed()), 'ERROR: Address in use']);
 });
 
+function unitMessages(action: string, journalctl: Journalctl): UnitMessages {
+  const systemd = { journalctl, identify: async (id: string) => ({ id }) };
+  return new UnitMessages(actionOf(action), new Host(new Timeline()).clock, systemd, () => ['hunter2']);
+}
+
 t.test("a unit's messages are those of this attempt, its own first", async (t) => {
   const entry = (second: number, run: string, pid: number, message: unknown): string =>
     JSON.stringify({
@@ -104,12 +109,7 @@ t.test("a unit's messages are those of this attempt, its own first", async (t) =
     '{"truncated',
   ].join('\n');
   for (const [action, ...earlier] of [['stop'], ['monitor', 'listening']] as const) {
-    const messages = new UnitMessages(
-      actionOf(action),
-      new Host(new Timeline()).clock,
-      async () => journal,
-      () => [],
-    );
+    const messages = unitMessages(action, async () => journal);
     await messages.refresh(false);
     t.same(messages.lines(), [...earlier, 'disk full', exited]);
   }
@@ -119,20 +119,20 @@ t.test('a unit whose dependency has failed gets the messages of that unit', asyn
   const job = (unit: string, result: string) => ({ _PID: '1', UNIT: unit, JOB_RESULT: result });
   const own = job('web.service', 'dependency');
   const replies: Record<string, object[]> = {
-    '--unit=web.service': [own],
+    'OBJECT_SYSTEMD_UNIT=web.service': [own],
     'JOB_TYPE=start': [job('a', 'failed'), job('keys', 'failed'), job('b', 'dependency'), own, job('c', 'failed')],
-    '--unit=keys': [{ MESSAGE: 'no key' }],
+    'OBJECT_SYSTEMD_UNIT=keys': [{ MESSAGE: 'no key' }],
   };
   const line = (entry: object): string => JSON.stringify({ ...entry, __REALTIME_TIMESTAMP: 1000 * EPOCH_MS });
   const run = async (args: readonly string[]) => (replies[args.at(-1) ?? ''] ?? []).map(line).join('\n');
-  const messages = new UnitMessages(actionOf('start'), new Host(new Timeline()).clock, run, () => []);
+  const messages = unitMessages('start', run);
   await messages.refresh(true);
   t.same(messages.lines(), ['no key']);
 });
 
 t.test("a unit's messages are masked", async (t) => {
   const run = async () => JSON.stringify({ MESSAGE: 'postgres://app:s3cret@db/x password=abc123 hunter2' });
-  const messages = new UnitMessages(actionOf('monitor'), new Host(new Timeline()).clock, run, () => ['hunter2']);
+  const messages = unitMessages('monitor', run);
   await messages.refresh(false);
   t.same(messages.lines(), ['postgres://app:******@db/x password=****** ******']);
 });

@@ -6,6 +6,7 @@ import { aloneMembership } from '../../../lib/clients/membership/alone.js';
 import type { GroupListener, Membership } from '../../../lib/clients/membership/membership.js';
 import { readConfiguration } from '../../../lib/fencing/configuration.js';
 import type { AgentRun, AgentTraits } from '../../../lib/fencing/device.js';
+import type { ClusterEvent } from '../../../lib/os/logging/events.js';
 import { Host } from '../../simulator/host.js';
 import { Timeline } from '../../simulator/timeline.js';
 
@@ -22,7 +23,7 @@ const MEMBERS = [1, 2, 3].map((id) => ({ id, name: `n${id}` }));
 export interface Setup {
   /**
    * Parameters by device. `takes_ACTION` (seconds), `fails` (an action), `unkillable` (an action and the node that runs
-   * it) and `lists` steer the fake agent.
+   * it), `says` (an error) and `lists` steer the fake agent.
    */
   readonly devices?: Readonly<Record<string, Pairs>>;
   /** The devices of each level of n3. */
@@ -69,6 +70,8 @@ export class Fencers {
   readonly events: string[] = [];
   /** The log lines of all nodes. */
   readonly log: string[] = [];
+  /** The entries in the event logs of all nodes. */
+  readonly logged: ClusterEvent[] = [];
   readonly drivers = new Map<number, FencerDriver>();
   describe = async (_agent: string): Promise<AgentTraits | undefined> => TRAITS;
   /** Milliseconds that a message takes. */
@@ -85,7 +88,10 @@ export class Fencers {
       membership: this.membershipOf(id),
       clock: this.host.clock,
       followsCib: true,
-      log: (level, text) => this.log.push(`n${id} ${level}: ${text}`),
+      log: (level, text, event) => {
+        this.log.push(`n${id} ${level}: ${text}`);
+        if (event) this.logged.push(event);
+      },
       random: () => 0.999,
       uuid: () => `operation${++this.operations}`,
       describe: (agent) => this.describe(agent),
@@ -159,8 +165,9 @@ export class Fencers {
     const result = {
       status: duration > timeout ? 'timeout' : 'done',
       exitStatus: fails === action ? 1 : 0,
-      reason: '',
+      reason: parameters['says'] ?? '',
       output: lists,
+      diagnostics: parameters['says'],
     } as const;
     return new Promise<typeof result>((resolve) => this.host.after(Math.min(duration, timeout), () => resolve(result)));
   }

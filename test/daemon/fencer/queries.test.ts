@@ -89,11 +89,11 @@ t.test('what a request cancels', async (t) => {
 
 t.test("a running agent does not extend the time for the peers' replies, which decides the result", async (t) => {
   const fencers = new Fencers();
-  const failing = { fails: 'reboot', takes_reboot: '4', pcmk_reboot_retries: '1' };
+  const failing = { fails: 'reboot', takes_reboot: '4', pcmk_reboot_retries: '1', says: 'no route' };
   await fencers.start(1);
   fencers.configure({ devices: { a: failing, b: failing } });
   await fencers.host.timeline.play(10);
   fencers.fence({ timeout: 5000 });
   await fencers.host.timeline.play(60_000);
-  t.match(fencers.log.join(), /All nodes failed, or are unable, to fence target/);
+  t.match(fencers.log.join(), /All nodes failed, or are unable, to fence target; last error: no route/);
 });

@@ -68,6 +68,21 @@ t.test('the `on` of a reboot is spared at shutdown under any name, and no other 
   t.equal(added().length, 1, 'unfencing');
 });
 
+t.test('a failed agent leaves its last lines, masked', async (t) => {
+  const run = (script: string) =>
+    agents.run({
+      ...{ kind: 'run', run: 1, device: 'd', agent: install('fence_loud', script), action: 'off' },
+      parameters: { password: 'hunter22' },
+      timeout: 60_000,
+    });
+  t.has(await run('echo connecting; echo "hunter22 is refused" >&2; exit 1'), {
+    reason: '****** is refused',
+    diagnostics: 'connecting\n****** is refused',
+  });
+  t.match((await run('seq 9999; exit 1')).diagnostics, /^9591\n[\d\n]+9999$/);
+  t.equal((await run('echo switched')).diagnostics, undefined);
+});
+
 t.test("an agent's output and exit reason are plain text", async (t) => {
   const agent = install(
     'fence_colour',

@@ -9,7 +9,9 @@ import { EVENTS_DENIED } from '../../../../lib/clients/controller/events.js';
 import { followEvents } from '../../../../lib/history/live/follow.js';
 import { type FailedOperation, failureOutputs } from '../../../../lib/history/live/outputs.js';
 import { resourceLogs } from '../../../../lib/history/live/resource-logs.js';
+import type { Runner } from '../../../../lib/hosts/runner.js';
 import type { Caller } from '../../../../lib/ipc/service.js';
+import type { ClusterEvent } from '../../../../lib/os/logging/events.js';
 import { failedStart, lineOf, NOW, RESOURCES, startRelays } from './relays.js';
 
 const start = (node: string, seconds: number, resource = 'web'): FailedOperation => ({
@@ -127,7 +129,7 @@ t.test("a group's logs list each failure once, with the unit's journal", async (
   t.same(await sizes('web', 5, 'b'), ['b 20']);
   t.same(await sizes('removed', 5), ['c 1']);
   t.has(await resourceLogs(context, cluster, { resource: 'shop', count: 1 }), {
-    journals: [{ node: 'c', command: 'journalctl -e -u nginx.service' }],
+    journals: [{ node: 'c', command: "journalctl --since '2027-01-15 07:58:59 UTC' -u nginx.service" }],
     unavailable: ['cannot read the event log of old: no SSH'],
   });
   for (let at = 10; at < 40; at++) b.log(failedStart('b', at, `${'long '.repeat(60)}\n`.repeat(50)));
@@ -135,6 +137,43 @@ t.test("a group's logs list each failure once, with the unit's journal", async (
     (await resourceLogs(context, cluster, { resource: 'web', count })).unavailable;
   t.match(await warnings(100), [/^older failures in the event log of b may be missing/, /of old/]);
   t.match(await warnings(16), [/of old/]);
+});
+
+t.test('the journal command names the unit as the journal does', async (t) => {
+  const { contextOf } = startRelays(t);
+  const cib = `<cib><configuration><nodes><node id="2" uname="b"/></nodes>${RESOURCES}</configuration></cib>`;
+  const runner = {
+    run: async () => ({ status: 0, stdout: 'LogNamespace=app\nId=nginx-full.service\n' }),
+  } as unknown as Runner;
+  const context = { ...contextOf(), runner: async () => runner };
+  t.has(await resourceLogs(context, unpack(parseXml(cib), { now: NOW }), { resource: 'web', node: 'b', count: 1 }), {
+    journals: [{ node: 'b', command: 'journalctl -e -u nginx-full.service --namespace=+app' }],
+  });
+});
+
+t.test('a failed stop names the failure that it was to recover from', async (t) => {
+  const CASES: Readonly<Record<string, boolean>> = {
+    '!monitor': true,
+    '!start': true,
+    '!monitor notify demote': true,
+    '!monitor monitor': true,
+    '!monitor stop start monitor': false,
+    '!monitor probe': false,
+    '!notify': false,
+  };
+  for (const [steps, recovers] of Object.entries(CASES)) {
+    const { b, service } = startRelays(t);
+    for (const step of `${steps} !stop`.split(' ')) {
+      const action = step.replace('!', '').replace('probe', 'monitor');
+      const interval = step.endsWith('monitor') ? 1000 : 0;
+      b.log({ ...failedStart('b', 1, ''), action, interval, failed: step.startsWith('!') } as ClusterEvent);
+    }
+    const search = { of: 'action', count: 1, selectors: [{ resource: 'web' }] };
+    const [stop] = (await service.request({ kind: 'events-recent', search }, {
+      privileged: true,
+    } as Caller)) as object[];
+    t.equal(stop && 'recovers' in stop, recovers, steps);
+  }
 });
 
 t.test('a follower gets shared events once, catches up, and reports gaps', async (t) => {

@@ -6,6 +6,8 @@ import type { EventRequest } from '../../../../lib/clients/controller/events.js'
 import type { Fencer } from '../../../../lib/clients/fencer/fencer.js';
 import type { EventContext } from '../../../../lib/history/live/access.js';
 import { withOutputs } from '../../../../lib/history/live/explanation-outputs.js';
+import { eventText } from '../../../../lib/history/timeline/event-text.js';
+import { timelineOf } from '../../../../lib/history/timeline/timeline.js';
 import { selectFailures } from '../../../../lib/os/logging/event-search.js';
 import type { EventRecord } from '../../../../lib/os/logging/events.js';
 import { explain } from '../../../../lib/scheduler/explain/explain.js';
@@ -27,6 +29,9 @@ const failure = (action: string, target: string, output: string, age = 400): Eve
   ...{ kind: 'action', resource: 'db', action, interval: 0, target, result: 'Error', failed: true, took: 0, output },
 });
 
+const failedStop = (age: number, ageOfCause: number): EventRecord =>
+  ({ ...failure('stop', 'n3', 'busy', age), recovers: origin('n3', ageOfCause).time }) as EventRecord;
+
 const fenced = (target: string, age: number): EventRecord => ({
   ...origin('n1', age),
   ...{ kind: 'fenced', id: '1', target, action: 'reboot', succeeded: true, client: 'test', origin: 'n1' },
@@ -37,14 +42,19 @@ function contextOf(incident: Incident, log: readonly EventRecord[], user?: strin
     'search' in request ? selectFailures(log, request.search) : { sources: [{ node: 'n1', state: 'unsupported' }] };
   const call = async () => ({ output: incidentCib(incident) });
   const history = async () =>
-    log.flatMap((each) =>
-      each.kind === 'fenced' ? { ...each, state: 'success', completedAt: Date.parse(each.time) } : [],
-    );
+    log
+      .flatMap((each) =>
+        each.kind === 'fenced'
+          ? { ...each, state: each.succeeded ? 'success' : 'failed', completedAt: Date.parse(each.time) }
+          : [],
+      )
+      .reverse();
   return {
     fencer: async () => ({ history, close() {} }) as unknown as Fencer,
     env: { CIB_user: user },
     cib: async () => ({ backend: 'live', call }) as unknown as CibClient,
-    controller: async () => ({ events, close() {} }) as unknown as ControllerClient,
+    controller: async () =>
+      ({ events, nodes: async () => ({ self: { name: 'n1' } }), close() {} }) as unknown as ControllerClient,
   };
 }
 
@@ -82,7 +92,7 @@ t.test('a hanging start has the output of this attempt', async (t) => {
 t.test('a failed stop and its trigger outlast the fencing', async (t) => {
   const log = (age: number) => [
     failure('start', 'n3', 'typo', age + 1),
-    failure('stop', 'n3', 'busy', age),
+    failedStop(age, age + 1),
     fenced('n3', age - 5),
   ];
   t.same(await quoted('db', BASE, log(60)), [
@@ -93,6 +103,45 @@ t.test('a failed stop and its trigger outlast the fencing', async (t) => {
   t.same(await hints(BASE, log(60), 'alice'), []);
   t.same(await quoted('db', BASE, log(7200)), [], 'for an hour');
   t.equal((await quoted('db', { ...BASE, nodes: ['n1', 'n2', '!n3'] }, log(7200))).length, 5, 'or while it is offline');
+});
+
+t.test('a failure that did not cause the stop is not quoted', async (t) => {
+  const old = failure('start', 'n3', 'typo', 61);
+  const heading = /^Output of the failed stop/;
+  t.match((await quoted('db', BASE, [old, failure('stop', 'n3', 'busy', 60), fenced('n3', 55)]))[0], heading);
+  const operations = '><operations><op id="s" name="start" interval="0" on-fail="ignore"/></operations></primitive>';
+  const ignoring: Incident = { resources: primitive('db').replace('/>', operations) };
+  t.match((await quoted('db', ignoring, [old, failedStop(60, 61), fenced('n3', 55)]))[0], heading);
+});
+
+t.test('a failed fencing is shown with its device and output, until one succeeds', async (t) => {
+  const lost: Incident = {
+    resources: `${primitive('db')}${primitive('other')}<primitive id="pdu" class="stonith" type="fence_pdu"/>`,
+    options: { 'fencing-enabled': 'true' },
+    active: { db: 'n3', other: 'n1', pdu: 'n1' },
+    states: { n3: { in_ccm: 'false', crmd: 'offline', expected: 'member' } },
+  };
+  const attempt = (id: string, output: string, age: number): EventRecord =>
+    ({
+      ...fenced('n3', age),
+      id,
+      succeeded: false,
+      delegate: 'n2',
+      device: 'pdu',
+      reason: 'Timeout',
+      output,
+    }) as EventRecord;
+  const log = [attempt('a', 'earlier', 120), attempt('b', 'password=abc\nlogin:', 60)];
+  const heading = 'Fence device pdu on n2 failed to fence n3 (2025-12-31T23:59:00Z, Timeout)';
+  const expected = [`${heading}:`, '  | password=******', '  | login:'];
+  t.same(await quoted('db', lost, log), expected);
+  t.same(await hints(lost, log), expected);
+  t.same(await hints(lost, log, 'alice'), [`${heading}.`], 'no output for a user who may not read the event log');
+  t.same(await hints(BASE, [...log, fenced('n3', 30)]), []);
+  t.match(eventText(log[1] as EventRecord), /: Timeout \(device pdu: password=\*+ \| login:\)$/);
+  const { device, output, ...older } = log[1] as Extract<EventRecord, { kind: 'fenced' }>;
+  const { entries } = timelineOf(new Map(Object.entries({ n1: [older], n2: log.slice(1) })));
+  t.match(entries, [{ nodes: ['n1', 'n2'], event: { device, output } }], 'an older node logs the same event');
 });
 
 t.test('a failed stop that is gone from the CIB is reported only if the node was fenced for it', async (t) => {

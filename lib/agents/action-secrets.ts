@@ -1,7 +1,7 @@
-import { SECRET_NAMES, secretsOf } from '../../../cib/options/secrets.js';
-import { lastRevealed, SECRET } from '../../../lib/agents/secrets.js';
-import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
-import type { Environment } from '../../../lib/os/environment.js';
+import { SECRET_NAMES, secretsOf } from '../../cib/options/secrets.js';
+import type { ResourceAction } from '../clients/executor/executor.js';
+import type { Environment } from '../os/environment.js';
+import { lastRevealed, SECRET } from './secrets.js';
 
 /**
  * The values to mask in an action's output. A reader could not do that: by then they may have been changed, and those

@@ -1,6 +1,6 @@
 import t from 'tap';
 import { textMask } from '../../../cib/options/secret-text.js';
-import { actionSecrets } from '../../../daemon/executor/diagnostics/secrets.js';
+import { actionSecrets } from '../../../lib/agents/action-secrets.js';
 import { revealSecrets, SECRET, SecretStore } from '../../../lib/agents/secrets.js';
 
 t.test('output is masked with the secrets that the agent got', async (t) => {
