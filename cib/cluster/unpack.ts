@@ -20,6 +20,7 @@ import { ConfigurationCache } from './model/configuration-cache.js';
 import { indexHistory } from './model/history.js';
 import { Role } from './model/role.js';
 import { ScoreTrace } from './model/score-trace.js';
+import type { PredictedCib, PredictedCluster, PresentCluster } from './model/tense.js';
 import { createNode, findNode, unpackNodes } from './nodes.js';
 import { unpackOptions } from './options.js';
 import { unpackResources } from './resources.js';
@@ -31,6 +32,8 @@ import { isDisabled } from './target-role.js';
  * Unpacks a CIB's configuration and status, without changing it.
  * @throws CibError `EPROTONOSUPPORT` if its feature set is newer than ours
  */
+export function unpack(cib: PredictedCib, run: RunOptions): PredictedCluster;
+export function unpack(cib: Element, run: RunOptions): PresentCluster;
 export function unpack(cib: Element, run: RunOptions): Cluster {
   const cluster = blankCluster(cib, run);
   const configuration = cib.child('configuration');

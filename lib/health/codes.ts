@@ -51,6 +51,7 @@ export const CODES = {
   'ordering-cycle': ['takeover', 'error'],
   'transition-stalled': ['takeover', 'error'],
   'recovery-blocked': ['takeover', 'error'],
+  'resource-failed': ['takeover', 'warning'],
   'resource-down': ['takeover', 'warning'],
   'no-failover': ['takeover', 'warning'],
 

@@ -4,6 +4,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { NodeSbd } from '../clients/sbd/description.js';
 import { defaultVotes } from '../corosync/votes.js';
@@ -14,6 +15,7 @@ import { Durations } from './durations.js';
 import type { MembershipFacts, NodeFacts, SbdFacts } from './facts.js';
 
 export interface Survey extends Protection {
+  readonly cluster: PresentCluster;
   /** By node name; a node that was not asked is absent. */
   readonly facts: ReadonlyMap<string, NodeFacts>;
   readonly membership: MembershipFacts | undefined;

@@ -6,8 +6,9 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { toleratingMonitors } from '../../cib/cluster/operations/tolerance.js';
-import { existingOutages, governorsOf, outagesIn } from '../../cib/cluster/placement/services.js';
+import { governorsOf, outagesIn } from '../../cib/cluster/placement/services.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { isRelocation } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -19,6 +20,7 @@ import { failPermanently, failureByParts } from './engine/parts.js';
 import { type Outcome, predict } from './engine/predict.js';
 import { isolate } from './engine/split.js';
 import type { DoubleRun } from './engine/strays.js';
+import { serviceFaults } from './outages.js';
 
 /** The predicted effects of one failure. */
 export interface Consequence extends Effects {
@@ -191,13 +193,17 @@ export const harmsOnlyPinned = (consequence: Consequence): boolean =>
   consequence.twice.length === 0 &&
   !consequence.losesAllNodes;
 
-/** Outages and faults that exist before any simulated failure. */
-export function existingFaults(start: Outcome): string[] {
-  const { down, unpromoted } = existingOutages(start.cluster, start.placement);
+/** Outages and faults that exist before any simulated failure. @param start the baseline of that cluster */
+export function existingFaults(cluster: PresentCluster, start: Outcome): string[] {
+  const { present, coming } = serviceFaults(cluster, start);
+  const listed = (what: string, services: readonly string[]): string | undefined =>
+    services.length > 0 ? `${what}: ${services.join(', ')} (see \`resource why\`)` : undefined;
   return [
     ...orderingCycles(start.cluster).map(({ text }) => text),
     blockageOf(start),
-    down.length > 0 ? `already down: ${down.join(', ')} (see \`resource why\`)` : undefined,
-    unpromoted.length > 0 ? `no promoted instance: ${unpromoted.join(', ')} (see \`resource why\`)` : undefined,
+    listed('already down', present.down),
+    listed('no promoted instance', present.unpromoted),
+    listed('down after the pending actions', coming.down),
+    listed('no promoted instance after the pending actions', coming.unpromoted),
   ].filter((text) => text !== undefined);
 }

@@ -1,5 +1,6 @@
 /** The state of a running scenario, and the resolution of its resource and node references. */
 
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import type { Instance } from '../../cib/cluster/placement/instances.js';
 import { nodesOf, serviceOf } from '../../cib/cluster/placement/services.js';
@@ -13,7 +14,8 @@ import { StepFailure } from './step-failure.js';
 
 /** One state of a cluster, which is either predicted or real. */
 export interface Scene {
-  readonly current: Pick<Outcome, 'cluster' | 'placement' | 'doubtful'> & Partial<Pick<Outcome, 'facts' | 'members'>>;
+  readonly current: { readonly cluster: Cluster } & Pick<Outcome, 'placement' | 'doubtful'> &
+    Partial<Pick<Outcome, 'facts' | 'members'>>;
   /** The current values of `each node` and `that node`. */
   readonly each: string | undefined;
   readonly that: readonly string[];

@@ -1,4 +1,6 @@
 /** Runs the scenarios of a test file, each from the same predicted cluster. */
+
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
 import { onlineNodes } from '../prediction/audit.js';
 import { blockageOf, doubleRunTexts } from '../prediction/engine/effects.js';
@@ -141,7 +143,7 @@ function failureOf(
 }
 
 /** The answer of `resource why`. It suggests no command, which would be run on a cluster in another state. */
-export function whyText({ cib, run }: Pick<Outcome, 'cib' | 'run'>, resource: string): string {
+export function whyText({ cib, run }: Pick<Cluster, 'cib' | 'run'>, resource: string): string {
   const cluster = schedule(cib, { ...run, explain: true });
   return explanationText(explain(cluster, resource, undefined, { remedy: false }), { remedy: false });
 }

@@ -7,6 +7,7 @@
 import { epoch, recheckBy } from '../../cib/cluster/context.js';
 import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../cib/cluster/model/graph.js';
+import type { PredictedCib, PredictedCluster, PresentCluster } from '../../cib/cluster/model/tense.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Element } from '../../cib/xml/element.js';
 import { createActions } from './actions/actions.js';
@@ -30,6 +31,8 @@ import { awaitOrphans } from './orderings/renamed.js';
  * Calculates a transition without modifying the CIB.
  * @throws CibError if the CIB's feature set is newer than ours
  */
+export function schedule(cib: PredictedCib, run: RunOptions): PredictedCluster;
+export function schedule(cib: Element, run: RunOptions): PresentCluster;
 export function schedule(cib: Element, run: RunOptions): Cluster {
   return decide(unpack(cib, run));
 }

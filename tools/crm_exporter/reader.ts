@@ -1,7 +1,7 @@
 /** Reads the cluster for the exporter. Concurrent requests share one read, which limits the load on the daemons. */
 
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { ConfigurationCache } from '../../cib/cluster/model/configuration-cache.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Trial } from '../../cib/document/trial.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
@@ -26,7 +26,7 @@ const UNPACK_LIFETIME_MS = 10_000;
 
 export interface Snapshot {
   /** The next read may update `cluster.cib` in place. */
-  readonly cluster: Cluster;
+  readonly cluster: PresentCluster;
   /** The name of this node in the cluster. */
   readonly node: string;
   readonly isQuorate: boolean;
@@ -83,7 +83,7 @@ export class ClusterReader {
   private cib: CibClient | undefined;
   private controller: ControllerClient | undefined;
   private mirror: CibMirror | undefined;
-  private last: { readonly mirrored: MirroredCib; readonly cluster: Cluster; readonly at: number } | undefined;
+  private last: { readonly mirrored: MirroredCib; readonly cluster: PresentCluster; readonly at: number } | undefined;
 
   constructor(
     private readonly env: ClientEnvironment,
@@ -134,7 +134,7 @@ export class ClusterReader {
     });
   }
 
-  private async unpacked(mirrored: MirroredCib): Promise<Cluster> {
+  private async unpacked(mirrored: MirroredCib): Promise<PresentCluster> {
     const { last, clock } = this;
     const at = clock.monotonic();
     if (last?.mirrored === mirrored && at - last.at <= UNPACK_LIFETIME_MS) return last.cluster;

@@ -1,5 +1,5 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { CibError } from '../../cib/result/error.js';
 import { remarkText } from '../../cib/upgrade/report.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -25,7 +25,7 @@ export interface DisplayOptions extends SectionSelection {
 }
 
 export interface Status {
-  readonly cluster: Cluster;
+  readonly cluster: PresentCluster;
   readonly view: View;
 }
 

@@ -2,6 +2,7 @@ import { historyKey } from '../../cib/cluster/history/operation.js';
 import { exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
 import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
@@ -26,7 +27,7 @@ const MAX_FENCING_ACTIONS = 50;
 
 /** @param fencing newest first */
 export const viewOf = (
-  cluster: Cluster,
+  cluster: PresentCluster,
   fencing: readonly FencingAction[],
   trial?: Trial,
   secret = configuredSecrets(),

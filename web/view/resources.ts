@@ -1,8 +1,8 @@
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { cloneOf, contentOf, instancesOf, isClone, isGroup, isPrimitive } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
-import { existingOutages, placementOf } from '../../cib/cluster/placement/services.js';
+import { outagesOf, placementOf } from '../../cib/cluster/placement/services.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { hasReachedThreshold } from '../../lib/scheduler/assignment/criteria.js';
@@ -10,8 +10,8 @@ import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';
 
 /** One row for each configured resource, however many instances it has. A cloned primitive shares its clone's row. */
-export function rowsOf(cluster: Cluster): ResourceView[] {
-  const { unpromoted } = existingOutages(cluster, placementOf(cluster));
+export function rowsOf(cluster: PresentCluster): ResourceView[] {
+  const { unpromoted } = outagesOf(cluster, placementOf(cluster));
   return cluster.resources
     .flatMap((resource) => rows([resource], 0, undefined))
     .map((row) => (unpromoted.includes(row.child ?? row.id) ? { ...row, lacksPrimary: true } : row));

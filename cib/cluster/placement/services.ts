@@ -68,7 +68,7 @@ export interface Outages {
 export const outagesIn = ({ down, unpromoted }: Outages): string[] => [...down, ...unpromoted];
 
 /** The services that do not reach the role which `target-role` and tickets allow them. */
-export function existingOutages(cluster: Cluster, placement: Placement): Outages {
+export function outagesOf(cluster: Cluster, placement: Placement): Outages {
   const [down, unpromoted] = [new Set<string>(), new Set<string>()];
   for (const primitive of primitivesOf(cluster)) {
     const service = serviceOf(primitive);

@@ -1,6 +1,6 @@
 /** Simulates the loss of each node: which resources come back, how soon, and what keeps the others down. */
 
-import { existingOutages, outagesIn } from '../../../cib/cluster/placement/services.js';
+import { outagesIn } from '../../../cib/cluster/placement/services.js';
 import { audit } from '../../prediction/audit.js';
 import { downtimeText } from '../../prediction/downtime.js';
 import { baseline, type Outcome } from '../../prediction/engine/predict.js';
@@ -13,6 +13,7 @@ import type { Survey } from '../survey.js';
 import { timingOf } from '../timing.js';
 import { withDrillFailures } from './drilled.js';
 import { type Obstacle, obstaclesIn } from './obstacles.js';
+import { checkServices } from './services.js';
 
 /** Testing whether an obstacle causes an outage costs one prediction for each lost node. */
 const MAX_OBSTACLES_TESTED = 16;
@@ -27,7 +28,7 @@ export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
   yield* obstacles.map((each) => each.finding);
   const start = baselineOf(survey);
   // The drill's own findings explain what cannot start.
-  yield* alreadyDown(survey === surveyed ? start : baselineOf(surveyed));
+  yield* checkServices(surveyed.cluster, survey === surveyed ? start : baselineOf(surveyed));
   for (const consequence of audit(start, { timing: timingOf(survey), nodes: true, resources: false })) {
     const { node } = consequence.failure;
     const losesQuorum = membership?.essential.includes(node) && cluster.options.noQuorumPolicy !== 'ignore';
@@ -40,14 +41,6 @@ export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
       const { resource } = downtime;
       yield finding('downtime', `if this node fails, ${downtimeText(downtime)}`, { node, resource, downtime });
     }
-  }
-}
-
-function* alreadyDown(start: Outcome): Iterable<HealthFinding> {
-  const outages = existingOutages(start.cluster, start.placement);
-  for (const resource of outagesIn(outages)) {
-    const problem = outages.down.includes(resource) ? 'is enabled, but does not run' : 'has no promoted instance';
-    yield finding('resource-down', `${resource} ${problem}`, { resource, inspect: crm('resource', 'why', resource) });
   }
 }
 

@@ -1,9 +1,9 @@
 /** Adds to an explanation the output of the failed and slow operations behind it. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { Exit, intervalOf, isMaskedProbe } from '../../../cib/cluster/history/operation.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { topResource } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
 import { isProbe } from '../../../cib/cluster/operations/key.js';
 import type { Wait } from '../../../cib/cluster/waits/wait.js';
 import { noticeTime } from '../../../cib/document/notices.js';
@@ -30,7 +30,7 @@ const MAX_LOOKUPS = 16;
 /** Adds nothing if there is no event log, or the user may not read it. */
 export async function withOutputs(
   context: EventContext,
-  cluster: Cluster,
+  cluster: PresentCluster,
   explanation: Explanation,
   secretNames?: RegExp,
 ): Promise<Explanation> {
@@ -93,7 +93,7 @@ async function outputSoFar(access: EventAccess, wait: Wait, quote: Quote): Promi
 const operationName = (action: string, interval: number): string => (isProbe(action, interval) ? 'probe' : action);
 
 /** Its own primitives and, if it does not run, those of its dependencies that do not either. */
-function suspectsOf(cluster: Cluster, { standings, chain, runs, node }: Explanation): Set<string> {
+function suspectsOf(cluster: PresentCluster, { standings, chain, runs, node }: Explanation): Set<string> {
   const others = runs ? [] : chain.flatMap(({ other }) => subjectNamed(cluster, other)?.primitives ?? []);
   const down = [...groupBy(others, ({ id }) => withoutInstance(id))].filter(([, instances]) =>
     instances.every((instance) => {
@@ -106,7 +106,11 @@ function suspectsOf(cluster: Cluster, { standings, chain, runs, node }: Explanat
 }
 
 /** Those on the requested node first, then fatal errors, which explain every node, then the latest. */
-function failuresInCib(cluster: Cluster, ids: ReadonlySet<string>, { node, runs }: Explanation): FailedOperation[] {
+function failuresInCib(
+  cluster: PresentCluster,
+  ids: ReadonlySet<string>,
+  { node, runs }: Explanation,
+): FailedOperation[] {
   const rank = (entry: Element): number =>
     2 * Number(entry.get('uname') === node) + Number(entry.get('rc-code') === `${Exit.notConfigured}`);
   const timeOf = (entry: Element): number => 1000 * int(entry.get('last-rc-change'), 0);
@@ -127,7 +131,7 @@ function failuresInCib(cluster: Cluster, ids: ReadonlySet<string>, { node, runs 
 async function outputsOfFailures(
   context: EventContext,
   access: EventAccess,
-  cluster: Cluster,
+  cluster: PresentCluster,
   explanation: Explanation,
   quote: Quote,
 ): Promise<OperationOutput[]> {

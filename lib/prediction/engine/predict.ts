@@ -4,6 +4,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { PredictedCib, PredictedCluster } from '../../../cib/cluster/model/tense.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import {
   nodesOf,
@@ -34,7 +35,8 @@ export const hasNeverRun = (cib: Element): boolean => !cib.child('status')?.chil
 
 /** An idle cluster, and how it got there. It is the starting point for further events. */
 export interface Outcome extends WorldState {
-  readonly cluster: Cluster;
+  readonly cib: PredictedCib;
+  readonly cluster: PredictedCluster;
   /** The placement before the events. */
   readonly before: Placement;
   readonly placement: Placement;
@@ -216,7 +218,8 @@ function outcomeOf(
     infrastructure,
     facts,
     ...history,
-    cluster,
+    // If nothing was pending, the present is also the prediction.
+    cluster: cluster as PredictedCluster,
     placement,
     doubtful: () => reallyActive(world, cluster, ({ state }) => state === 'failed'),
     assumptions: [...world.assumptions],

@@ -1,5 +1,6 @@
 /** Finds the part of a configuration that a change or a failure can affect, so that only this part is simulated. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { PredictedCib } from '../../../cib/cluster/model/tense.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 
 const SECTIONS: ReadonlySet<string> = new Set(['resources', 'constraints', 'tags']);
@@ -91,6 +92,8 @@ export function relatedIds(before: Element, after: Element): ReadonlySet<string>
 }
 
 /** A view of a CIB with only the given objects and their history. It shares elements with the CIB. */
+export function restrictedTo(cib: PredictedCib, ids: ReadonlySet<string>): PredictedCib;
+export function restrictedTo(cib: Element, ids: ReadonlySet<string>): Element;
 export function restrictedTo(cib: Element, ids: ReadonlySet<string>): Element {
   const excluded = objectsOf(cib).filter(({ id }) => !ids.has(id ?? ''));
   const dropped = new Set<string | undefined>();

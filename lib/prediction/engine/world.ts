@@ -1,8 +1,9 @@
 /** The state of a predicted cluster: its CIB, and the facts that no CIB records. */
-import type { Cluster, RunOptions } from '../../../cib/cluster/model/cluster.js';
+import type { RunOptions } from '../../../cib/cluster/model/cluster.js';
 import { ConfigurationCache } from '../../../cib/cluster/model/configuration-cache.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { PredictedCib, PredictedCluster } from '../../../cib/cluster/model/tense.js';
 import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
 import type { Instance } from '../../../cib/cluster/placement/instances.js';
 import { SNAPSHOT_ELEMENT } from '../../../cib/document/snapshot.js';
@@ -95,7 +96,7 @@ export const transientPairs = (state: Element): Element[] =>
 
 /** A private copy of a state. The configuration is shared with the original, and is never changed. */
 export class World {
-  readonly cib: Element;
+  readonly cib: PredictedCib;
   readonly facts: Facts;
   readonly times: ActionTimes | undefined;
   readonly assumptions: Set<string>;
@@ -116,7 +117,7 @@ export class World {
     /** Set while a change of the configuration is played. */
     readonly agents?: AgentModel,
   ) {
-    this.cib = cib.cloneShallow();
+    this.cib = cib.cloneShallow() as PredictedCib;
     this.cib.children.push(...cib.elements('configuration'));
     const status = this.cib.append(new Element('status'));
     for (const each of cib.child('status')?.elements() ?? [])
@@ -134,7 +135,7 @@ export class World {
     this.simulated = new SimulatedCluster(this.cib, Math.floor(run.now / 1000));
   }
 
-  schedule(): Cluster {
+  schedule(): PredictedCluster {
     // `startup-fencing` applies to a node that has no state.
     for (const state of this.cib.child('status')?.elements('node_state') ?? [])
       if (this.facts.off.has(state.get('uname') ?? '') && !state.has('in_ccm') && state.children.length === 0)

@@ -70,11 +70,11 @@ export const AUDIT = command({
     const { auditDetails, auditSummary } = await import('../../../lib/prediction/audit-text.js');
     const { fencingWarnings } = await import('../../../lib/prediction/engine/fencing-warnings.js');
     const { timedBaseline } = await import('../../../lib/health/timed-baseline.js');
-    const { start, timing } = await timedBaseline(session, await stagedCib(session));
+    const { present, start, timing } = await timedBaseline(session, await stagedCib(session));
     await warnIfUnreliable(session, await session.cib());
     const isText = session.options.format === 'text';
     const progress = session.isOnTerminal ? session.console.progress : undefined;
-    const faults = existingFaults(start);
+    const faults = existingFaults(present, start);
     for (const fault of faults) session.say('error', fault);
     for (const warning of fencingWarnings(start.cluster)) session.say('warning', warning);
     const consequences: Consequence[] = [];

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../../lib/command/suggest.js';
 import { COLUMNS, type Column, type Row, type TableName } from '../../../lib/status/rows/columns.js';
@@ -80,7 +80,11 @@ ${TABLE_NAMES.map((name) => `  ${name}\n      ${Object.keys(COLUMNS[name]).join(
 
 An <id> selects the rows of a resource, group, clone, tag, node, constraint or ticket. Resources and nodes together select those resources on those nodes.`;
 
-export async function clusterFor(session: Session, needsConstraints: boolean, stored?: Element): Promise<Cluster> {
+export async function clusterFor(
+  session: Session,
+  needsConstraints: boolean,
+  stored?: Element,
+): Promise<PresentCluster> {
   const { unpack } = await import('../../../cib/cluster/unpack.js');
   let cib = await currentCib(session, stored);
   if (cib.get('have-quorum') === '0' && (await session.cib()).backend === 'live')

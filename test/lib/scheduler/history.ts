@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
@@ -44,5 +44,5 @@ export function incidentCib(incident: Incident): Element {
   return cib;
 }
 
-export const scheduled = (incident: Incident): Cluster =>
+export const scheduled = (incident: Incident): PresentCluster =>
   schedule(incidentCib(incident), { now: NOW * 1000, explain: true });

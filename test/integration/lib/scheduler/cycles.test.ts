@@ -115,7 +115,7 @@ t.test('why names the cycle, and promises no start', async (t) => {
 t.test('audit finds that running resources would not recover', async (t) => {
   const constraints = `${CYCLE.constraints}<rsc_location id="l" rsc-pattern=".*" node="n1" score="1"/>`;
   const cib = parseXml(cibOf({ ...CYCLE, constraints, active: { a: 'n1', b: 'n1', c: 'n1' } }));
-  t.match(existingFaults(baselineOf(cib)), [/^ordering cycle/]);
+  t.match(existingFaults(schedule(cib, { now: NOW }), baselineOf(cib)), [/^ordering cycle/]);
   t.match(
     [...audit(baselineOf(cib), { nodes: ['n1'], resources: false })],
     [{ down: ['a', 'b', 'c'], stalled: /cannot complete/ }],

@@ -1,0 +1,21 @@
+/** Services that are failed or down without any simulated failure. */
+import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
+import type { Outcome } from '../../prediction/engine/predict.js';
+import { serviceFaults } from '../../prediction/outages.js';
+import { crm } from '../../protection/fixes.js';
+import { finding, type HealthCode, type HealthFinding } from '../codes.js';
+
+/** @param idle the baseline of that cluster */
+export function* checkServices(cluster: PresentCluster, idle: Outcome): Iterable<HealthFinding> {
+  const { failed, present, coming } = serviceFaults(cluster, idle);
+  const about = (code: HealthCode, resource: string, problem: string): HealthFinding =>
+    finding(code, `${resource} ${problem}`, { resource, inspect: crm('resource', 'why', resource) });
+  for (const [resource, nodes] of failed) yield about('resource-failed', resource, `has failed on ${nodes.join(', ')}`);
+  for (const [resources, problem] of [
+    [present.down, 'is enabled, but does not run'],
+    [present.unpromoted, 'has no promoted instance'],
+    [coming.down, 'is enabled, but will be stopped'],
+    [coming.unpromoted, 'will have no promoted instance'],
+  ] as const)
+    for (const resource of resources) yield about('resource-down', resource, problem);
+}
