@@ -4,7 +4,7 @@ import { isMaskedProbe } from '../../cib/cluster/history/operation.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
-import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { type Instance, type InstanceState, instancesWithin } from '../../cib/cluster/placement/instances.js';
 import {
   type Outages,
   outagesIn,
@@ -21,6 +21,8 @@ import { hasNeverRun, type Outcome } from './engine/predict.js';
 export interface ServiceFaults {
   /** The nodes on which a service is failed now. */
   readonly failed: ReadonlyMap<string, readonly string[]>;
+  /** The lost nodes on which a service may still be running. */
+  readonly unreachable: ReadonlyMap<string, readonly string[]>;
   /** Present outages that follow a fault, or that the pending actions do not end. A planned move is none. */
   readonly present: Outages;
   /** Services that work now, and that the pending actions take down. */
@@ -33,7 +35,8 @@ export const lastingOutages = ({ cluster, placement }: Outcome): Outages => outa
 /** @param idle the baseline of that cluster */
 export function serviceFaults(cluster: PresentCluster, idle: Outcome): ServiceFaults {
   const lasting = lastingOutages(idle);
-  if (hasNeverRun(cluster.cib)) return { failed: new Map(), present: lasting, coming: { down: [], unpromoted: [] } };
+  if (hasNeverRun(cluster.cib))
+    return { failed: new Map(), unreachable: new Map(), present: lasting, coming: { down: [], unpromoted: [] } };
   const now = outagesOf(
     cluster,
     placementOf(cluster, (primitive) => instancesWithin(primitive).filter(works)),
@@ -41,7 +44,8 @@ export function serviceFaults(cluster: PresentCluster, idle: Outcome): ServiceFa
   const absent = new Set(outagesIn(now));
   const unplanned = new Set([...outagesIn(lasting), ...(absent.size > 0 ? hitByFaults(cluster) : [])]);
   return {
-    failed: failedServices(cluster),
+    failed: nodesInState(cluster, 'failed'),
+    unreachable: nodesInState(cluster, 'unreachable'),
     present: selected(now, (service) => unplanned.has(service)),
     coming: selected(lasting, (service) => !absent.has(service)),
   };
@@ -55,12 +59,12 @@ const selected = ({ down, unpromoted }: Outages, isSelected: (service: string) =
 const works = ({ state, primitive }: Instance): boolean =>
   state === 'active' || (state === 'changing' && primitive.pendingAction !== 'start');
 
-function failedServices(cluster: PresentCluster): Map<string, string[]> {
+function nodesInState(cluster: PresentCluster, wanted: InstanceState): Map<string, string[]> {
   const placement = placementOf(cluster, (primitive) =>
-    servesClients(primitive) ? instancesWithin(primitive).filter(({ state }) => state === 'failed') : [],
+    servesClients(primitive) ? instancesWithin(primitive).filter(({ state }) => state === wanted) : [],
   );
-  const failed = [...placement].filter(([, instances]) => instances.length > 0);
-  return new Map(failed.map(([service, instances]) => [service, [...new Set(instances.map(({ node }) => node))]]));
+  const found = [...placement].filter(([, instances]) => instances.length > 0);
+  return new Map(found.map(([service, instances]) => [service, [...new Set(instances.map(({ node }) => node))]]));
 }
 
 /** The services whose outage a failed operation or a lost node can explain. */

@@ -7,12 +7,19 @@ import { finding, type HealthCode, type HealthFinding } from '../codes.js';
 
 /** @param idle the baseline of that cluster */
 export function* checkServices(cluster: PresentCluster, idle: Outcome): Iterable<HealthFinding> {
-  const { failed, present, coming } = serviceFaults(cluster, idle);
+  const { failed, unreachable, present, coming } = serviceFaults(cluster, idle);
   const about = (code: HealthCode, resource: string, problem: string): HealthFinding =>
     finding(code, `${resource} ${problem}`, { resource, inspect: crm('resource', 'why', resource) });
   for (const [resource, nodes] of failed) yield about('resource-failed', resource, `has failed on ${nodes.join(', ')}`);
+  for (const resource of present.down) {
+    const lost = unreachable.get(resource)?.join(', ');
+    yield about(
+      'resource-down',
+      resource,
+      lost ? `was lost with ${lost}, and is not recovered yet` : 'is enabled, but does not run',
+    );
+  }
   for (const [resources, problem] of [
-    [present.down, 'is enabled, but does not run'],
     [present.unpromoted, 'has no promoted instance'],
     [coming.down, 'is enabled, but will be stopped'],
     [coming.unpromoted, 'will have no promoted instance'],

@@ -39,7 +39,10 @@ const CASES: Readonly<Record<string, readonly [Partial<Incident>, ...string[]]>>
     down('db'),
     down('web'),
   ],
-  'on a lost node': [{ states: LOST }, down('db'), down('web')],
+  'on a lost node': [
+    { states: LOST },
+    ...['db', 'web'].map((id) => `${id} was lost with n1, and is not recovered yet`),
+  ],
   'starting after a fencing': [
     { ...FENCED, active: { web: 'n2', other: 'n2' }, operations: [['db', 'start', 'n3', PENDING]] },
     down('db'),
