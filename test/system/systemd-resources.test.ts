@@ -13,7 +13,8 @@ const FILES = {
   'systemd/system/real.service': `[Service]\nExecStart=/bin/ls /absent-real\n[Install]\nAlias=aliased.service`,
   'systemd/system/userless.service': '[Service]\nUser=absent\nExecStart=/bin/true',
   'systemd/system/wordy.service': `[Service]\nExecStart=/bin/ls /absent${'/x'.repeat(2500)}/wordy`,
-  'systemd/system/apart.service': '[Service]\nLogNamespace=app\nExecStart=/bin/ls /absent-apart',
+  'systemd/system/apart.service':
+    '[Service]\nLogNamespace=app\nExecStart=/bin/sh -c "ls /absent-apart; sleep 1; false"',
 };
 /** The error of each unit, which `journalctl --unit` with the configured name would miss. */
 const ERRORS = {

@@ -14,6 +14,8 @@ const MAX_ENTRIES = 200;
 const JOURNALCTL_TIMEOUT_MS = 2000;
 /** A result can arrive before journald has stored the unit's last lines. */
 const REREAD_DELAY_MS = 50;
+/** The journald of a namespace starts only when a service writes to it. */
+const MAX_NAMESPACE_REREADS = 6;
 /** The messages of systemd that add nothing to the operation's result. */
 const BOILERPLATE =
   /^(?:Starting|Started|Stopping|Stopped|Failed to start) |: (?:Consumed |Failed with result '(?:exit-code|signal)')/;
@@ -70,11 +72,16 @@ export class UnitMessages implements MessageSource {
   async refresh(hasEnded: boolean): Promise<void> {
     const unit = await this.systemd.identify(unitName(this.request.agent.type));
     await this.read(unit);
-    if (hasEnded && !this.entries.some(isFailureResult)) {
+    for (let rereads = 0; hasEnded && this.mayBeIncomplete(unit, rereads); rereads++) {
       await new Promise<void>((resolve) => this.clock.after(REREAD_DELAY_MS, resolve));
       await this.read(unit);
     }
     if (this.entries.at(-1)?.['JOB_RESULT'] === 'dependency') await this.readDependency(unit.id);
+  }
+
+  private mayBeIncomplete({ namespace }: UnitIdentity, rereads: number): boolean {
+    if (namespace && this.entries.every(isOfSystemd)) return rereads < MAX_NAMESPACE_REREADS;
+    return rereads === 0 && !this.entries.some(isFailureResult);
   }
 
   /** The service's lines come first, because journald does not keep the order between processes. */

@@ -130,6 +130,17 @@ t.test('a unit whose dependency has failed gets the messages of that unit', asyn
   t.same(messages.lines(), ['no key']);
 });
 
+t.test("a namespace's journal is read again until its journald has stored a line", async (t) => {
+  const entries = [{ _PID: '1', UNIT_RESULT: 'exit-code' }, { MESSAGE: 'no key' }].map((each) => JSON.stringify(each));
+  const { clock, timeline } = new Host(new Timeline());
+  const journalctl: Journalctl = async (args) =>
+    entries.slice(0, timeline.now >= 200 && args.includes('--namespace=+app') ? 2 : 1).join('\n');
+  const identify = async (id: string) => ({ id, namespace: 'app' });
+  const messages = new UnitMessages(actionOf('monitor'), clock, { journalctl, identify }, () => []);
+  await Promise.all([messages.refresh(true), timeline.play(1000)]);
+  t.same(messages.lines(), ['no key']);
+});
+
 t.test("a unit's messages are masked", async (t) => {
   const run = async () => JSON.stringify({ MESSAGE: 'postgres://app:s3cret@db/x password=abc123 hunter2' });
   const messages = unitMessages('monitor', run);

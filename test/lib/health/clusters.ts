@@ -444,7 +444,7 @@ export const BROKEN: Broken = {
   'a masked unit': [unit('masked'), 'agent-missing'],
   'a unit enabled at boot': [unit('enabled'), 'unit-enabled'],
   'a probe that misses software': [{ probe: 5 }, 'software-missing'],
-  'a service whose recovery is pending': [{ probe: 1, active: {} }, 'resource-failed', 'resource-down'],
+  'a service whose recovery is pending': [{ probe: 1, active: {} }, 'resource-down', 'resource-failed'],
   'a failed start on the spare node': [
     { ...PAIR, transient: { n2: { 'fail-count-web#start_0': 'INFINITY' } } },
     'fail-count',

@@ -27,11 +27,18 @@ t.test('two nodes need a device each', async (t) => {
 });
 
 t.test('a database without scores is down', async (t) => {
-  const { step, file, saved } = await running(t, WITH_PRIMARY);
+  const cluster = await running(t, WITH_PRIMARY);
+  const { step, file, saved } = cluster;
   writeFileSync(file, saved().replace(/<nvpair [^>]*"master-db"[^>]*>/g, ''));
+  t.match(await step('audit'), {
+    ok: false,
+    said: /down after the pending actions: ip.*\n.*no promoted instance after/,
+  });
+  t.match((await step('cluster health')).said, 'db will have no promoted instance [resource-down]');
+  t.match((await step('resource why dbs')).said, /no instance will be promoted.*no promotion score exists/s);
+  start(cluster);
   t.match(await step('audit'), { ok: false, said: /already down: ip.*\n.*no promoted instance: db/ });
   t.match((await step('cluster health')).said, 'db has no promoted instance [resource-down]');
-  t.match((await step('resource why dbs')).said, /no instance will be promoted.*no promotion score exists/s);
 });
 
 t.test('nothing to simulate is no approval', async (t) => {
