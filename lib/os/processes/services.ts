@@ -47,6 +47,8 @@ export const isStopped = ({ active }: ServiceState): boolean => ['inactive', 'fa
 /** Prints a lab node's directory, and fails on a real host. */
 const PRINT_LAB_DIRECTORY = ['printenv', 'METRONOME_DIR'];
 
+const JOURNAL_LINES = 8;
+
 const ABSENT: ServiceState = { active: 'unknown', sub: '', enabled: '' };
 
 /**
@@ -102,20 +104,24 @@ async function failedDependency(
   return undefined;
 }
 
-async function journalOf(runner: ProgramRunner, host: ServiceHost, name: string): Promise<string[]> {
-  const query = ['journalctl', '--quiet', '--output=cat', '--since=-2min', '--lines=8', '--unit', name];
-  return (await runner.run(host, query)).stdout.split('\n').filter(Boolean);
+/** The last lines that match. With `--since`, some releases of journalctl give the first ones for `--lines`. */
+async function journalOf(runner: ProgramRunner, host: ServiceHost, since: string, match: string): Promise<string[]> {
+  await runner.run(host, ['journalctl', '--sync']);
+  const { stdout } = await runner.run(host, ['journalctl', '--quiet', '--output=cat', `--since=${since}`, match]);
+  return stdout.split('\n').filter(Boolean).slice(-JOURNAL_LINES);
 }
 
 /** systemctl reports success for a unit that it has skipped. @throws CibError */
 async function checkStartCondition(runner: ProgramRunner, host: ServiceHost, service: string): Promise<void> {
-  const properties = '--property=ActiveState,Result,ConditionResult';
+  const properties = '--property=ActiveState,Result,ConditionResult,ConditionTimestamp';
   const { stdout } = await runner.run(host, ['systemctl', 'show', properties, unit(service)]);
   const lines = stdout.split('\n');
   if (!lines.includes('ActiveState=inactive')) return;
   if (!lines.includes('Result=exec-condition') && !lines.includes('ConditionResult=no')) return;
-  const journal = await journalOf(runner, host, unit(service));
-  throw new HostError('EIO', host, `cannot start ${service}: a start condition of its unit is not met`, journal);
+  const since = /^ConditionTimestamp=\w+ (\S+ \S+)/m.exec(stdout)?.[1] ?? '-10s';
+  const message = (await journalOf(runner, host, since, `_SYSTEMD_UNIT=${unit(service)}`)).at(-1);
+  const reason = `cannot start ${service}: a start condition of its unit is not met`;
+  throw new HostError('EIO', host, message === undefined ? reason : `${reason}: ${message}`);
 }
 
 function systemd(runner: ProgramRunner): Services {
@@ -132,7 +138,12 @@ function systemd(runner: ProgramRunner): Services {
     const reason = dependency
       ? `cannot start ${service}: it requires ${dependency}, which failed. Repair that, or disable it if the cluster does not use it`
       : error.reason;
-    throw new HostError('EIO', host, reason, await journalOf(runner, host, dependency ?? unit(service)));
+    throw new HostError(
+      'EIO',
+      host,
+      reason,
+      await journalOf(runner, host, '-2min', `--unit=${dependency ?? unit(service)}`),
+    );
   };
   return {
     async state(host, service) {
