@@ -9,6 +9,8 @@ export interface AgentModel extends ActionTimes {
   readonly keepsScores: boolean;
   /** The next change is written as soon as the held resources have stopped, and aborts the transition. */
   readonly commitsEarly?: boolean;
+  /** Whether the score of an instance that restarts on this node reaches the DC early, and so wins a tie. */
+  readonly scoresFirst?: (node: string) => boolean;
 }
 
 export const CLEANUP_TASKS: readonly string[] = ['clear_failcount', 'delete', 'lrm_delete'];
@@ -54,6 +56,7 @@ function sampled(sample: number): AgentModel {
   return {
     keepsScores: false,
     commitsEarly: sample % 3 === 0,
+    scoresFirst: (node) => fractionOf(`${sample} ${node} score`) < 1 / 3,
     durationOf: (action) =>
       (CLEANUP_TASKS.includes(action.task) ? 50 : usualDuration(action)) * 16 ** (draw('duration', action) - 0.5),
     delayOf: (action) => (sample % 2 === 0 ? 0 : 400 * draw('delay', action) ** 2),

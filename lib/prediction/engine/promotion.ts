@@ -79,7 +79,7 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
     const scores = peers.flatMap(({ value }) => (value !== undefined && value > 0 ? value : []));
     const former = peers.find(({ holder, peer }) => holder.name === own.holder.name && peer.role !== Role.promoted);
     if (world.agents && own.value === undefined && former?.value !== undefined) {
-      world.setAttribute(own.holder, own.name, String(former.value));
+      world.setAttribute(own.holder, own.name, String(former.value + headStart(world, primitive, node, peers)));
       return true;
     }
     // An agent that has given no running instance a score will not give this one a score either.
@@ -98,6 +98,19 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
     world.setAttribute(old.holder, old.name, String(own.value));
   world.assumptions.add(`a new primary of ${primitive.xml.id} gets the promotion score of the old one`);
   return true;
+}
+
+/** When the primary has stopped too, the first of the equal scores to arrive decides which instance is promoted. */
+function headStart(
+  { agents }: World,
+  primitive: Primitive,
+  node: Node,
+  peers: readonly { readonly peer: Primitive }[],
+): number {
+  const isPrimary = ({ role }: Primitive): boolean => role === Role.promoted;
+  const isVacant =
+    peers.some(({ peer }) => isPrimary(peer)) && !instancesBefore(primitive.cluster, primitive).some(isPrimary);
+  return isVacant && agents?.scoresFirst?.(node.name) ? 1 : 0;
 }
 
 /**
