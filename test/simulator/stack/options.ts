@@ -22,6 +22,10 @@ export const EXCLUDED: Readonly<Record<string, readonly string[]>> = {
     'multiple-active=stop_only',
     'enabled',
   ],
+  'keeps a node out until an operator comes, so it has scenarios of its own': [
+    'fencing-loop-limit',
+    'fencing-loop-period',
+  ],
   'affects only placement, which the scheduler tests cover': [
     ...['symmetric-cluster', 'placement-strategy', 'allow-unhealthy-nodes', 'container-attribute-target'],
     ...['strategy', 'base', 'green', 'yellow', 'red'].map((name) => `node-health-${name}`),

@@ -11,7 +11,7 @@ const env = { PATH: directory, PCS_SETTINGS_corosync_qdevice_net_server_certs_di
 /** Mock programs that log their arguments. */
 const PROGRAMS = {
   test: '',
-  systemctl: `echo "systemctl $*" >> ${log}`,
+  systemctl: `[ "$1" = show ] || echo "systemctl $*" >> ${log}`,
   sbd: `echo "sbd $*" >> ${log}`,
   chgrp: `echo "chgrp $*" >> ${log}`,
   killall: `echo "killall $*" >> ${log}; exit 1`,
