@@ -69,8 +69,8 @@ export function millisecondsOf(text: string): number | undefined {
 }
 
 /** An operation without settings or a recurrence. All that it does is to hide those of the resource's template. */
-export const onlyHides = (operation: Element, resource: Element): boolean =>
-  resource.has('template') &&
+export const onlyHides = (operation: Element, template: Element | undefined): boolean =>
+  (template?.child('operations')?.elements('op') ?? []).some((each) => overrideKey(each) === overrideKey(operation)) &&
   operation.get('interval') === '0' &&
   operation.elements().length === 0 &&
   operation.attributeNames().every((name) => ['id', 'name', 'interval', 'role'].includes(name));

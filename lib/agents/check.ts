@@ -148,7 +148,7 @@ function checkInterval({ metadata, resource, intervals }: Context, name: string,
   const advice = advised(metadata, name, 'interval', selectorOf(op));
   const suffix = advice === undefined ? '' : `, advised is ${advice}`;
   const fault = (problem: string) => onOption(name, 'interval', given, `interval in monitor ${problem}${suffix}`);
-  if (intervalMs === undefined || onlyHides(op, resource.element)) return [];
+  if (intervalMs === undefined || onlyHides(op, resource.template)) return [];
   if (intervalMs === 0) return [fault('should be larger than 0')];
   if (intervals.has(intervalMs))
     return [{ ...fault('must be unique'), hint: 'use a different one for each monitor, even if their roles differ' }];

@@ -146,6 +146,28 @@ t.test('metadata checks parameters and operations', async (t) => {
   }
 });
 
+t.test("a monitor without an interval passes only if it hides a template's monitor", async (t) => {
+  const directory = t.testdir();
+  installAgent(directory);
+  const metadata = parseMetadata(readFileSync(join(directory, 'metadata.xml'), 'utf8'));
+  for (const [inherited, isReported] of [
+    ['name="monitor" interval="10s"', false],
+    ['name="monitor" interval="10s" role="Promoted"', true],
+    ['name="start" interval="0"', true],
+  ] as const) {
+    const cib = parseXml(`<configuration><resources>
+      <primitive id="r" template="t"><operations><op name="monitor" interval="0"/></operations></primitive>
+      <template id="t" class="ocf" type="Thing"><operations><op ${inherited}/></operations></template>
+      </resources></configuration>`);
+    const found = checkOperations(resourcesIn(cib)[0] as ResourceView, metadata, true);
+    t.equal(
+      found.some(({ problem }) => problem.includes('larger than 0')),
+      isReported,
+      inherited,
+    );
+  }
+});
+
 t.test('completion knows the parameters and operations of agents', async (t) => {
   const directory = t.testdir();
   installAgent(directory);

@@ -136,7 +136,7 @@ export function putOperation(
   const created = operationElement(editor, resource.id ?? '', operation);
   assignSetIds(created);
   for (const op of list.elements('op'))
-    if (onlyHides(op, resource) && overrideKey(op) === overrideKey(created)) op.remove();
+    if (onlyHides(op, resourceView(resource).template) && overrideKey(op) === overrideKey(created)) op.remove();
   const seconds = (op: Element): string => String(secondsIn(op.get('interval') ?? '') ?? op.get('interval'));
   const sameAction = list.elements('op').filter((op) => op.get('name') === created.get('name'));
   /** A template's operation for the same role is overridden instead. */
