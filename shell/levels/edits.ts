@@ -48,20 +48,21 @@ interface Immediate {
   readonly withoutQuorum?: boolean | undefined;
 }
 
-/** A command that writes at once warns of the problems that it adds, and asks nothing. */
+/** A command that writes at once warns of the problems that it adds, and asks nothing. Binding findings refuse it. */
 async function immediately(
   session: Session,
   { named, withoutQuorum }: Immediate,
 ): Promise<[TransactionSettings, Reviewer]> {
   const { advisoryChecks } = await import('../../lib/editing/checks.js');
   const checks = advisoryChecks(await checkSettings(session), named);
+  const { force } = session.options;
   const verified: Reviewer['verified'] = ({ findings }) => {
-    for (const each of findings) session.tell({ ...each, level: 'warning' });
+    for (const each of findings) session.tell({ ...each, level: each.isBinding && !force ? 'error' : 'warning' });
     session.change.findings = [...(session.change.findings ?? []), ...findings.map(({ text }) => text)];
   };
   const isShadow = Boolean(session.env['CIB_shadow']);
   const [confirmWithin, impactOf] = [trialTime(session, isShadow), isShadow ? impactInShadow(session) : undefined];
-  return [{ now: session.now, checks, acceptsErrors: true, withoutQuorum, confirmWithin, impactOf }, { verified }];
+  return [{ now: session.now, checks, acceptsErrors: force, withoutQuorum, confirmWithin, impactOf }, { verified }];
 }
 
 /** Commit the edits of a command that writes at once. */

@@ -104,6 +104,11 @@ export const CODES = {
   ],
   'removes-blocked': ['error', 'A change deletes or renames a blocked resource, which may get its node fenced.'],
   'erases-running': ['error', 'A change erases the configuration while resources are running.'],
+  'removes-online-node': [
+    'error',
+    'A change deletes an online node, which returns without its attributes. A warning if it has none.',
+  ],
+  'copy-unfinished': ['error', "An unfinished copy would be probed, so the cluster could stop the original's service."],
   'discarded-edit': ['warning', 'A merge discards an edit.'],
 
   // Advice

@@ -28,6 +28,8 @@ export interface CheckFinding extends Culprit {
 
   /** It blocks a commit, regardless of its level and the check mode. */
   readonly serious?: boolean;
+  /** It also refuses a command whose findings otherwise only warn, unless that is forced. */
+  readonly isBinding?: boolean;
   /** The resources involved. A later finding on a subset of them counts as the same problem. */
   readonly resources?: readonly string[];
   /** The constraints that cause it. */

@@ -19,6 +19,8 @@ export interface CheckSettings {
   readonly refusesRunning?: boolean;
   /** Omit all problems that a changed object had before, for a command that changes only one of its values. */
   readonly onlyNew?: boolean;
+  /** Only binding findings refuse the change. */
+  readonly isAdvisory?: boolean;
   /** The CIB that files will replace, if they are checked in an empty configuration. */
   readonly deployed?: Element | undefined;
   /** The `cluster-name` in the files of `apply`, which does not store it. */
@@ -43,11 +45,12 @@ export const defaultChecks = (env: Environment): CheckSettings => ({
 /** An agent that hangs must not hold up a repair for the sake of a warning. */
 const ADVISORY_TIMEOUT_MS = 3000;
 
-/** The settings for a command that writes at once, and only warns of the problems that it adds. */
+/** The settings for a command that writes at once, and only warns of most problems that it adds. */
 export const advisoryChecks = (usual: CheckSettings, named: CheckSettings['named']): CheckSettings => ({
   ...usual,
   named,
   onlyNew: true,
+  isAdvisory: true,
   agents: agentCatalog(usual.env, ADVISORY_TIMEOUT_MS),
 });
 

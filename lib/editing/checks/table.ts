@@ -16,6 +16,7 @@ import { heuristicsFindings } from './heuristics.js';
 import { checkIgnored } from './ignored.js';
 import { checkMisplaced } from './misplaced.js';
 import { secretFindings } from './missing-secrets.js';
+import { onlineNodeFindings } from './online-nodes.js';
 import { checkOverriddenRules, hasKnownPrecedence, overriddenRules } from './overridden.js';
 import { checkPermissions } from './permissions.js';
 import { checkGroupedRemotes, checkOrderedActions, checkReferences } from './references.js';
@@ -26,6 +27,7 @@ import { unsupportedSettings } from './snapshot-release.js';
 import { stallFindings } from './stall.js';
 import { checkDates, checkMisreadDurations } from './times.js';
 import { unreportedTypos } from './typos.js';
+import { hasGuards, unfinishedFindings } from './unfinished.js';
 import { watchdogFindings } from './watchdog.js';
 
 export interface Check {
@@ -104,6 +106,12 @@ export const CHECKS: readonly Check[] = [
       (await finds(scope)) || (needsAgents(scope) && mayShareUnique(scope.objects, whole, scope.settings.agents)),
   },
   { run: identityFindings },
+  { run: onlineNodeFindings },
+  {
+    run: ({ workspace }) => unfinishedFindings(workspace),
+    existing: 'omit',
+    isConcerned: (_, whole) => hasGuards(whole),
+  },
   { run: secretFindings },
   { run: unsupportedSettings, when: isOnSnapshot },
   { run: unreportedTypos, when: checksObjects, existing: 'demote' },

@@ -177,6 +177,8 @@ function verdictOn(
     violations: violations.filter(isProblem),
     findings,
     ...(settings.notes && { notes: shown.filter((each) => !isProblem(each)) }),
-    accepted: violations.length === 0 && !findings.some((each) => blocks(each, settings)),
+    accepted: settings.isAdvisory
+      ? !findings.some(({ isBinding }) => isBinding)
+      : violations.length === 0 && !findings.some((each) => blocks(each, settings)),
   };
 }

@@ -1,12 +1,47 @@
 /** Keeps the ban of an unfinished copy on exactly the resources of that copy. */
+import { posixPattern } from '../../../cib/posix/pattern.js';
+import { resourcesOf } from '../../../cib/references/constraints.js';
 import { UNFINISHED_SUFFIX } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
-import { configuredPrimitives, resourceView, sectionEntries } from '../../../cib/view/view.js';
+import { configuredPrimitives, type ResourceView, resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 export const guardId = (resource: string): string => resource + UNFINISHED_SUFFIX;
 export const isGuardId = (id = ''): boolean => id.endsWith(UNFINISHED_SUFFIX);
+
+export function matchesPattern(location: Element, id: string): boolean {
+  const pattern = location.get('rsc-pattern');
+  return (
+    pattern !== undefined && Boolean(posixPattern(pattern.replace(/^!/, ''))?.exec(id)) !== pattern.startsWith('!')
+  );
+}
+
+/** The locations that have a part of a resource probed despite its guard, because `exclusive` overrides `never`. */
+export function probingLocations(configuration: Configuration, resource: ResourceView): Element[] {
+  const { top } = resource;
+  const ids = new Set(
+    [top, resource.parent ?? top, ...resource.within()].flatMap(({ id, template }) => [id, template?.id]),
+  );
+  const expanded = (name: string): string[] => {
+    const element = configuration.findResource(name)?.element;
+    const list = element?.name === 'tag' ? element.elements() : [];
+    return [name, ...list.flatMap(({ id }) => id ?? [])];
+  };
+  const sets = sectionEntries(configuration.cib, 'constraints').flatMap((each) => each.elements('resource_set'));
+  const sharedSets = (location: Element): Element[] =>
+    sets.filter(({ id }) => id && location.elements('resource_set').some((set) => set.get('id-ref') === id));
+  const namedBy = (location: Element): string[] =>
+    [
+      ...resourcesOf(location),
+      ...sharedSets(location).flatMap((set) => set.elements().flatMap(({ id }) => id ?? [])),
+    ].flatMap(expanded);
+  return sectionEntries(configuration.cib, 'constraints', 'rsc_location').filter(
+    (location) =>
+      location.get('resource-discovery')?.toLowerCase() === 'exclusive' &&
+      (matchesPattern(location, top.id) || namedBy(location).some((id) => ids.has(id))),
+  );
+}
 
 /** The state before an edit. It has only ids, because the edit may change the elements. */
 export interface Unfinished {

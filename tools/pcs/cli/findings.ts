@@ -1,17 +1,17 @@
-/** pcs's side of a transaction. Its commands refuse by their own validation, so findings only warn. */
+/** pcs's side of a transaction. Its commands refuse by their own validation, so only binding findings refuse. */
 import { advisoryChecks, defaultChecks, type FindingCode } from '../../../lib/editing/checks.js';
 import type { RemovalPolicy, Reviewer, TransactionSettings } from '../../../lib/editing/transaction.js';
 import type { PcsContext } from './context.js';
 
 /** @param changed the objects that the command has edited on purpose; by default, all that differ */
 export function settingsFor(
-  { env, world, reports }: PcsContext,
+  { env, world, reports, isAboutCluster }: PcsContext,
   removal: RemovalPolicy | undefined,
   changed?: Iterable<string>,
 ): TransactionSettings {
   const named = changed && new Set([...world.argv, ...reports.mentioned, ...changed]);
   const checks = advisoryChecks(defaultChecks(env), named);
-  return { now: () => world.now(), checks, acceptsErrors: true, removal };
+  return { now: () => world.now(), checks, acceptsErrors: reports.forced || !isAboutCluster, removal };
 }
 
 /** pcs validates these itself. If it has warned, it has done so in its own words. */
@@ -33,10 +33,11 @@ const ON_FILES: ReadonlySet<FindingCode> = new Set([
 export const reviewerFor = ({ reports, isAboutCluster }: PcsContext): Reviewer => ({
   verified({ findings }) {
     const { hasWarned } = reports;
-    for (const { code, text } of findings) {
+    for (const { code, text, isBinding } of findings) {
       reports.debug(`Finding: ${code}`);
       // pcs reports the stop when it begins.
       if (code === 'removes-running' || (hasWarned && OWN.has(code))) continue;
+      if (isBinding && isAboutCluster && !reports.forced) reports.fatal(text);
       if (isAboutCluster || ON_FILES.has(code)) reports.warning(text);
     }
   },

@@ -113,14 +113,14 @@ export const CLUSTER: Noun = {
       actsLive: false,
       syntax: '<file> [--wait[=<n>]] [diff-against=<file> | scope=<scope> | --config]',
       help: 'Push a CIB file to the cluster: all of it, one section, or its differences from another file.',
-      options: ['wait', 'config', 'f'],
+      options: ['wait', 'config', 'f', 'force'],
       run: pushCib,
     },
     edit: {
       actsLive: false,
       syntax: '[scope=<scope> | --config] [--wait[=<n>]]',
       help: 'Edit the CIB or one section in $EDITOR, and push the changes.',
-      options: ['config', 'wait', 'f'],
+      options: ['config', 'wait', 'f', 'force'],
       run: editCib,
     },
     'cib-upgrade': {

@@ -137,6 +137,10 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'removes-running': staged('', RUNNING, true),
   'removes-blocked': staged('', RUNNING.replaceAll('start', 'stop').replaceAll('rc-code="0"', 'rc-code="1"'), true),
   'erases-running': staged('', RUNNING, true),
+  'removes-online-node': staged('', RUNNING, true),
+  'copy-unfinished': file(
+    `${PAIR}location a-unfinished a resource-discovery=never rule -inf: defined #uname; location l a resource-discovery=exclusive 1: n1`,
+  ),
   async 'discarded-edit'(directory) {
     const { run, output } = withAgent(directory, JSON_OUTPUT);
     await run('cib new draft', 'configure property batch-limit=1', 'cib use', 'configure property batch-limit=2');

@@ -1,0 +1,84 @@
+/** A probe of an unfinished copy finds the original's address or process, and the cluster then stops that. */
+import { booleanValue } from '../../../cib/options/boolean.js';
+import { type ResourceView, resourcesIn, sectionEntries } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { isGuardId, probingLocations } from '../workspace/unfinished.js';
+import { Workspace } from '../workspace/workspace.js';
+import { type CheckFinding, finding } from './finding.js';
+
+const guardsIn = (cib: Element): Element[] =>
+  sectionEntries(cib, 'constraints', 'rsc_location').filter(({ id }) => isGuardId(id));
+
+export const hasGuards = (cib: Element): boolean => guardsIn(cib).length > 0;
+
+/** Whether it bans its resource from every node, and keeps it from being probed there. */
+function isIntact(guard: Element): boolean {
+  const isEverywhere = (rule: Element): boolean =>
+    /^-inf/i.test(rule.get('score') ?? '') &&
+    !rule.has('role') &&
+    rule.elements().every((each) => each.get('operation') === 'defined' && each.get('attribute') === '#uname');
+  return guard.get('resource-discovery') === 'never' && !guard.has('role') && guard.elements('rule').some(isEverywhere);
+}
+
+interface Copy {
+  readonly guard: string;
+  readonly resource: ResourceView;
+}
+
+function copiesIn(cib: Element): Copy[] {
+  return guardsIn(cib)
+    .filter(isIntact)
+    .flatMap((guard) => {
+      const resource = resourcesIn(cib).find(({ id }) => id === guard.get('rsc'));
+      return resource ? { guard: guard.id as string, resource } : [];
+    });
+}
+
+const leavesOf = (resource: ResourceView): ResourceView[] =>
+  resource.within().filter(({ members }) => members.length === 0);
+
+const isUnmanaged = (resource: ResourceView): boolean =>
+  leavesOf(resource).every(({ meta }) => booleanValue(meta.usual('is-managed')) === false);
+
+export function unfinishedFindings(workspace: Workspace): CheckFinding[] {
+  const { base, cib, renames } = workspace;
+  if (!hasGuards(cib)) return [];
+  const earlier = copiesIn(base);
+  const copies = copiesIn(cib);
+  const newIds = new Map(renames);
+  const newId = (id: string): string => newIds.get(id) ?? id;
+
+  const before = new Workspace(base);
+  const unprobed = earlier.filter(({ resource }) => probingLocations(before, resource).length === 0);
+  // The copy of a resource with exclusive discovery is probed from the start. While it is unmanaged, nothing is stopped.
+  const needsProtection = ({ resource }: Copy): boolean =>
+    !isUnmanaged(resource) || unprobed.some((each) => newId(each.resource.id) === resource.id);
+  const overridden = copies.filter(needsProtection).flatMap((copy) =>
+    probingLocations(workspace, copy.resource).map(({ id }) => ({
+      ...refusal(copy, `resource-discovery=exclusive in ${id} has it probed`),
+      object: id,
+      word: 'exclusive',
+      detail: copy.guard,
+    })),
+  );
+
+  const guarded = new Set(copies.flatMap(({ resource }) => leavesOf(resource).map(({ id }) => id)));
+  const uncovered = earlier.flatMap((copy) => {
+    const guard = newId(copy.guard);
+    if (!guardsIn(cib).some(({ id }) => id === guard)) return [];
+    const ids = leavesOf(copy.resource).map(({ id }) => newId(id));
+    const exposed = ids.filter((id) => !guarded.has(id) && workspace.findResource(id));
+    const cause = `${guard} no longer keeps ${exposed.join(', ')} from being probed or started`;
+    return exposed.length > 0 ? { ...refusal({ ...copy, guard }, cause), object: guard } : [];
+  });
+  return [...overridden, ...uncovered];
+}
+
+const refusal = ({ guard, resource }: Copy, cause: string): CheckFinding => ({
+  ...finding(
+    'copy-unfinished',
+    `${resource.id} is an unfinished copy, and ${cause}, which can stop the original: give it its own values and delete ${guard} first`,
+  ),
+  serious: true,
+  isBinding: true,
+});
