@@ -4,7 +4,7 @@ import { resourceView } from '../../../cib/view/view.js';
 import { constraintsOn } from '../../../lib/editing/edits.js';
 import type { Configuration } from '../../../lib/editing/workspace.js';
 import { isAgentConstraint } from '../../plan/maintained.js';
-import { idReplacer, stemsOf } from './copy/ids.js';
+import { idReplacer, namesIn, stemsOf } from './copy/ids.js';
 
 /** No id contains it, so as a prefix it marks the ids that lack the name. */
 const UNMATCHED = ' ';
@@ -17,7 +17,12 @@ export function derivedIds(configuration: Configuration, from: string, to: strin
   const constraints = resources
     .flatMap(({ id }) => constraintsOn(configuration, id))
     .filter((each) => !isRelocation(each.element) && !isAgentConstraint(each.element));
-  const newId = idReplacer(new Map([stemsOf(from, to), [from, to]]), UNMATCHED);
-  const ids = new Map([...resources, ...constraints].map(({ id }) => [id, newId(id)]));
+  const names = new Map([stemsOf(from, to), [from, to]]);
+  const ids = new Map(resources.map(({ id }) => [id, idReplacer(names, UNMATCHED)(id)]));
+  const members = new Set(ids.keys());
+  for (const { id, element: constraint } of constraints) {
+    const kept = namesIn(configuration, constraint).filter((name) => !members.has(name));
+    ids.set(id, idReplacer(names, UNMATCHED, kept)(id));
+  }
   return [...ids].filter(([old, fresh]) => old !== from && !fresh.startsWith(UNMATCHED));
 }

@@ -1,6 +1,5 @@
 /** Chooses the constraints of a copy: it depends on all that the original depends on, and nothing depends on it. */
 
-import { posixPattern } from '../../../../cib/posix/pattern.js';
 import {
   dropReference,
   hasNoEffect,
@@ -13,48 +12,55 @@ import { isRelocation } from '../../../../cib/references/relocation.js';
 import { plainTree } from '../../../../cib/references/tree.js';
 import { sectionEntries } from '../../../../cib/view/view.js';
 import { Element } from '../../../../cib/xml/element.js';
-import { guardId } from '../../../../lib/editing/edits.js';
+import { guardId, matchesPattern } from '../../../../lib/editing/edits.js';
 import type { Configuration } from '../../../../lib/editing/workspace.js';
 import { isAgentConstraint } from '../../../plan/maintained.js';
 import { resourceIds } from '../../selector.js';
 
-export interface Copying {
-  readonly configuration: Configuration;
+/** A resource that the command names, and the id of its copy. */
+export interface Pair {
   readonly from: string;
   readonly to: string;
+}
+
+export interface Original extends Pair {
+  readonly element: Element;
+  /** Its own id, and those of its members. */
+  readonly ids: readonly string[];
+}
+
+export interface Copying {
+  readonly configuration: Configuration;
+  readonly originals: readonly Original[];
   /** The new id of each copied resource. */
   readonly names: ReadonlyMap<string, string>;
   say(level: 'info' | 'warning', text: string): void;
 }
 
-export function matchesPattern(location: Element, id: string): boolean {
-  const pattern = location.get('rsc-pattern');
-  return (
-    pattern !== undefined && Boolean(posixPattern(pattern.replace(/^!/, ''))?.exec(id)) !== pattern.startsWith('!')
-  );
-}
-
 /** @returns detached constraints, which still have the original's ids */
 export function constraintsFor(copying: Copying): Element[] {
-  const { configuration, from, names, say } = copying;
+  const { configuration, originals, names, say } = copying;
   const all = sectionEntries(configuration.cib, 'constraints');
   const sets = new Map(all.flatMap((each) => each.elements('resource_set')).map((set) => [set.id, set]));
   return all.flatMap((original) => {
-    if (isRelocation(original) || isAgentConstraint(original) || original.id === guardId(from)) return [];
-    if (original.has('rsc-pattern')) return fromPattern(copying, original);
+    const isGuard = originals.some(({ from }) => original.id === guardId(from));
+    if (isRelocation(original) || isAgentConstraint(original) || isGuard) return [];
+    if (original.has('rsc-pattern')) return originals.flatMap((pair) => fromPattern(copying, pair, original));
     const constraint = original.cloneShallow();
     for (const child of original.children) {
       const shared = child.kind === 'element' && child.has('id-ref') ? sets.get(child.get('id-ref')) : undefined;
       constraint.append((shared ?? child).clone());
     }
-    if (!resourceIds(configuration, resourcesOf(constraint)).some((id) => names.has(id))) return [];
+    const named = resourceIds(configuration, resourcesOf(constraint));
+    if (!named.some((id) => names.has(id))) return [];
     const copies = constraint.child('resource_set') ? fromSets(copying, constraint) : fromPlain(copying, constraint);
-    if (copies.length === 0) say('info', `${original.id} is not copied: it constrains other resources by ${from}`);
+    const by = originals.flatMap(({ from, ids }) => (ids.some((id) => named.includes(id)) ? from : [])).join(', ');
+    if (copies.length === 0) say('info', `${original.id} is not copied: it constrains other resources by ${by}`);
     return copies;
   });
 }
 
-function fromPattern({ from, to, say }: Copying, location: Element): Element[] {
+function fromPattern({ say }: Copying, { from, to }: Pair, location: Element): Element[] {
   if (!matchesPattern(location, from) || matchesPattern(location, to)) return [];
   if (location.some(({ flat }) => flat.some((text) => /%\d/.test(text)))) {
     say('warning', `${location.id} is not copied: it uses submatches of a pattern that does not match ${to}`);
@@ -74,8 +80,30 @@ function fromPlain({ configuration, names }: Copying, constraint: Element): Elem
   return copies.flatMap((copy) => idsAt(primary).map((id) => copy.clone().set(primary, id)));
 }
 
-/** Keeps the copied resources, and the others that precede them all. */
-function fromSets({ configuration, names, say }: Copying, constraint: Element): Element[] {
+/**
+ * A resource that stands between two copied ones must not come to depend on the first copy. So the second one's
+ * dependency on it needs a constraint of its own.
+ */
+function fromSets(copying: Copying, constraint: Element): Element[] {
+  const { configuration, originals, names, say } = copying;
+  const copies = reducedTo(copying, [...names.keys()], constraint.clone());
+  const covered = new Set(copies.flatMap(resourcesOf));
+  for (const { ids } of originals.length > 1 ? originals : []) {
+    const own = reducedTo(copying, ids, constraint.clone());
+    if (own.flatMap(resourcesOf).some((id) => !covered.has(id))) copies.push(...own);
+  }
+  const kept = resourceIds(configuration, copies.flatMap(resourcesOf));
+  const omitted = resourceIds(configuration, resourcesOf(constraint)).filter((id) => !kept.includes(id));
+  if (copies.length > 0 && isRelative(constraint) && omitted.length > 0)
+    say('info', `the copy of ${constraint.id} leaves out ${omitted.join(', ')}`);
+  return copies;
+}
+
+const isRelative = ({ name }: Element): boolean => name === 'rsc_order' || name === 'rsc_colocation';
+
+/** Keeps the resources with these ids, and the uncopied ones that precede them all. */
+function reducedTo({ configuration, names }: Copying, ids: readonly string[], constraint: Element): Element[] {
+  const isWanted = ({ id = '' }: Element): boolean => ids.includes(id);
   const isCopied = ({ id = '' }: Element): boolean => names.has(id);
   for (const reference of [...referencesOf(constraint)]) {
     const set = reference.parent as Element;
@@ -87,21 +115,18 @@ function fromSets({ configuration, names, say }: Copying, constraint: Element): 
   // A colocated set depends on the next set, but a member on the previous member.
   if (constraint.name === 'rsc_colocation') sets.reverse();
   const dropped: Element[] = [];
-  const isRelative = constraint.name === 'rsc_order' || constraint.name === 'rsc_colocation';
-  let precedes = isRelative;
+  let precedes = isRelative(constraint);
   for (const set of sets) {
     const members = set.elements('resource_ref');
-    if (!isSequential(set) && members.some(isCopied)) precedes = false;
+    if (!isSequential(set) && members.some(isWanted)) precedes = false;
     for (const member of members) {
-      if (isCopied(member)) precedes = false;
-      else if (!precedes) dropped.push(member);
+      if (isWanted(member)) precedes = false;
+      else if (!precedes || isCopied(member)) dropped.push(member);
     }
   }
   const tree = plainTree(configuration.cib);
   for (const member of dropped) dropReference(tree, member);
   if (hasNoEffect(tree, constraint)) return [];
-  if (isRelative && dropped.length > 0)
-    say('info', `the copy of ${constraint.id} leaves out ${dropped.map(({ id }) => id).join(', ')}`);
   if (dropped.length > 0) simplify(tree, constraint);
   return [constraint];
 }

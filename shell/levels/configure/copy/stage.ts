@@ -1,64 +1,113 @@
-/** Adds the copy of a resource to a configuration. */
+/** Adds the copies of resources to a configuration. */
 
 import { ATTRIBUTE_SETS, RESOURCES } from '../../../../cib/document/elements.js';
+import { resourcesOf } from '../../../../cib/references/constraints.js';
 import { rewrite } from '../../../../cib/references/names.js';
 import { isReferable } from '../../../../cib/references/tree.js';
 import { CibError } from '../../../../cib/result/error.js';
-import { nameOfPair, resourceView, sectionEntries } from '../../../../cib/view/view.js';
+import { nameOfPair, resourceView } from '../../../../cib/view/view.js';
 import { Element } from '../../../../cib/xml/element.js';
-import { constraintsOn, freeId, guardId, setAttribute } from '../../../../lib/editing/edits.js';
+import { freeId, guardId, probingLocations, setAttribute } from '../../../../lib/editing/edits.js';
 import { enclosingObject, isValidId, noSuchObject, withIds } from '../../../../lib/editing/objects.js';
 import type { Configuration, ConfigurationEditor } from '../../../../lib/editing/workspace.js';
 import { knownState } from '../../../plan/maintained.js';
 import { OF_RESOURCE } from '../../../plan/operations.js';
-import { type Copying, constraintsFor, matchesPattern } from './constraints.js';
-import { idReplacer, stemsOf } from './ids.js';
+import { type Copying, constraintsFor, type Original, type Pair } from './constraints.js';
+import { idReplacer, namesIn, stemsOf } from './ids.js';
+import { reportNodes } from './links.js';
 
 const TRACE_PARAMETERS = ['trace_ra', 'trace_dir'];
 
 /** @returns the ids of the new objects */
-export function stageCopy(editor: ConfigurationEditor, from: string, to: string, say: Copying['say']): string[] {
-  const original = editor.find(from)?.element;
-  if (!original) throw noSuchObject(from);
-  if (!RESOURCES.has(original.name))
-    throw new CibError('EINVAL', `cannot copy ${from}: expected a primitive, group, clone or bundle`);
-  const stems = stemsOf(from, to);
-  const memberId = idReplacer(new Map([stems, [from, to]]), stems[1]);
-  const resources = resourceView(original).within();
-  const names = new Map(resources.map(({ id }) => [id, memberId(id)]));
-  const guests = resources.flatMap(({ guestNode }) => guestNode ?? []);
-  const { ids } = editor;
-  for (const id of [...names.values(), ...guests.map(memberId), guardId(to)]) {
-    if (!isValidId(id)) throw new CibError('EINVAL', `${id}: invalid object id`, { object: id });
-    if (ids.has(id) || editor.isNode(id))
-      throw new CibError('EINVAL', `cannot copy ${from} to ${to}: the id ${id} is already in use`);
-    ids.add(id);
+export function stageCopies(editor: ConfigurationEditor, pairs: readonly Pair[], say: Copying['say']): string[] {
+  const originals = pairs.map((pair) => originalOf(editor, pair));
+  const names = new Map<string, string>();
+  const guests = new Map<string, string>();
+  for (const original of originals) reserveNames(editor, original, names, guests);
+  const copying: Copying = { configuration: editor, originals, names, say };
+  const copies = originals.map(({ element }) => withoutState(editor, element));
+  const constraints = constraintsFor(copying);
+  for (const original of originals) {
+    reportMemberships(copying, original);
+    reportNodes(copying, original.element);
   }
-  const copying: Copying = { configuration: editor, from, to, names, say };
-  const [copy, constraints] = [withoutState(editor, original), constraintsFor(copying)];
-  reportMemberships(copying, original);
-  const partId = idReplacer(new Map([stems, ...names]), stems[1]);
-  const renamed = new Map(names);
-  const parts = [copy, ...constraints].flatMap((each) => [...each.walk()]);
-  for (const part of parts.filter(isReferable)) {
-    const old = part.id as string;
-    const id = names.get(old) ?? freeId(partId(old), ids);
-    renamed.set(old, id);
-    part.set('id', id);
-  }
-  const nodeName = (name: string): string => (guests.includes(name) ? memberId(name) : name);
-  for (const part of parts)
-    rewrite(part, (name, kind) => (kind === 'node' ? nodeName(name) : (renamed.get(name) ?? name)));
-  constraints.push(guardOf(editor, to));
-  editor.insert(editor.section('resources'), copy);
+  renameParts(editor, copying, guests, [...copies, ...constraints]);
+  constraints.push(...pairs.map(({ to }) => guardOf(editor, to)));
+  for (const copy of copies) editor.insert(editor.section('resources'), copy);
   for (const constraint of constraints) editor.insert(editor.section('constraints'), constraint);
-  for (const text of sharedState(copy)) say('warning', text);
-  if (isProbedAnyway(editor, copy)) {
+  for (const copy of copies) {
+    for (const text of sharedState(copy)) say('warning', text);
+    // No commit accepts a managed copy that is probed.
+    if (probingLocations(editor, resourceView(copy)).length === 0) continue;
     setAttribute(copy, 'meta_attributes', ['is-managed', 'false']);
-    const advice = `once it has its own values, run \`resource refresh ${to}\` and \`resource manage ${to}\``;
-    say('warning', `${to} is unmanaged, because resource-discovery=exclusive has it probed: ${advice}`);
+    const id = copy.id as string;
+    const advice = `once it has its own values, run \`resource refresh ${id}\`, delete ${guardId(id)} and run \`resource manage ${id}\``;
+    say('warning', `${id} is unmanaged, because resource-discovery=exclusive has it probed: ${advice}`);
   }
   return [...names.values(), ...constraints.map(({ id }) => id as string)];
+}
+
+function originalOf(configuration: Configuration, pair: Pair): Original {
+  const element = configuration.find(pair.from)?.element;
+  if (!element) throw noSuchObject(pair.from);
+  if (!RESOURCES.has(element.name))
+    throw new CibError('EINVAL', `cannot copy ${pair.from}: expected a primitive, group, clone or bundle`);
+  const resources = resourceView(element).within();
+  return { ...pair, element, ids: resources.map(({ id }) => id) };
+}
+
+/** Adds the new ids of a resource and its members to `names`, and the new names of their guest nodes to `guests`. */
+function reserveNames(
+  editor: ConfigurationEditor,
+  { from, to, element }: Original,
+  names: Map<string, string>,
+  guests: Map<string, string>,
+): void {
+  const stems = stemsOf(from, to);
+  const memberId = idReplacer(new Map([stems, [from, to]]), stems[1]);
+  const reserve = (id: string): string => {
+    if (!isValidId(id)) throw new CibError('EINVAL', `${id}: invalid object id`, { object: id });
+    if (editor.ids.has(id) || editor.isNode(id))
+      throw new CibError('EINVAL', `cannot copy ${from} to ${to}: the id ${id} is already in use`);
+    editor.ids.add(id);
+    return id;
+  };
+  for (const { id, guestNode } of resourceView(element).within()) {
+    if (names.has(id)) throw new CibError('EINVAL', `cannot copy ${id} twice in one command`);
+    names.set(id, reserve(memberId(id)));
+    if (guestNode) guests.set(guestNode, reserve(memberId(guestNode)));
+  }
+  reserve(guardId(to));
+}
+
+/** Gives the parts of detached resources and constraints their new ids, and points their references at the copies. */
+function renameParts(
+  editor: ConfigurationEditor,
+  { originals, names }: Copying,
+  guests: ReadonlyMap<string, string>,
+  entries: readonly Element[],
+): void {
+  const { ids } = editor;
+  const renamed = new Map(names);
+  const allStems = originals.map(({ from, to }) => stemsOf(from, to));
+  for (const entry of entries) {
+    const named = RESOURCES.has(entry.name) ? [entry.id as string] : resourcesOf(entry);
+    const stems = allStems[originals.findIndex((each) => each.ids.some((id) => named.includes(id)))] as [
+      string,
+      string,
+    ];
+    const shared = RESOURCES.has(entry.name) ? [] : namesIn(editor, entry);
+    const kept = shared.filter((name) => !names.has(name) && !guests.has(name));
+    const partId = idReplacer(new Map([...allStems, stems, ...names]), stems[1], kept);
+    for (const part of [...entry.walk()].filter(isReferable)) {
+      const old = part.id as string;
+      const id = names.get(old) ?? freeId(partId(old), ids);
+      renamed.set(old, id);
+      part.set('id', id);
+    }
+  }
+  for (const part of entries.flatMap((each) => [...each.walk()]))
+    rewrite(part, (name, kind) => (kind === 'node' ? guests : renamed).get(name) ?? name);
 }
 
 /**
@@ -70,17 +119,6 @@ function guardOf(configuration: Configuration, rsc: string): Element {
   const anyNode = new Element('expression', { operation: 'defined', attribute: '#uname' });
   const rule = withIds(configuration, new Element('rule', { score: '-INFINITY' }, [anyNode]), id);
   return new Element('rsc_location', { id, rsc, 'resource-discovery': 'never' }, [rule]);
-}
-
-/** `exclusive` overrides the guard's `never`. */
-function isProbedAnyway(editor: ConfigurationEditor, copy: Element): boolean {
-  const ids = resourceView(copy)
-    .within()
-    .flatMap(({ id, template }) => [id, template?.id ?? id]);
-  return [
-    ...ids.flatMap((id) => constraintsOn(editor, id)).map(({ element }) => element),
-    ...sectionEntries(editor.cib, 'constraints').filter((each) => matchesPattern(each, copy.id as string)),
-  ].some((constraint) => constraint.get('resource-discovery') === 'exclusive');
 }
 
 /** A clone of the element without the pairs that operators' commands and agents write. A set with a rule is policy. */
@@ -112,10 +150,11 @@ const sharedState = (copy: Element): string[] =>
         .map((name) => `${name} is still set for ${resource.id}, by a template or set that it shares`),
     );
 
-function reportMemberships({ configuration, names, to, say }: Copying, original: Element): void {
-  const resource = resourceView(original);
+function reportMemberships({ configuration, say }: Copying, original: Original): void {
+  const { to } = original;
+  const resource = resourceView(original.element);
   const usersOf = (id: string) => configuration.referrersOf(id).flatMap((each) => enclosingObject(each) ?? []);
-  const lists = [...names.keys()].flatMap(usersOf).filter(({ kind }) => kind.section !== 'constraints');
+  const lists = original.ids.flatMap(usersOf).filter(({ kind }) => kind.section !== 'constraints');
   const ids = new Set([...(resource.parent ? [resource.parent] : []), ...lists].map(({ id }) => id));
   if (ids.size > 0) say('info', `${to} is not added to ${[...ids].join(', ')}`);
   for (const id of new Set(resource.parent ? [resource.parent.id, resource.top.id] : [])) {
