@@ -108,7 +108,7 @@ export const CODES = {
     'error',
     'A change deletes an online node, which returns without its attributes. A warning if it has none.',
   ],
-  'copy-unfinished': ['error', "An unfinished copy would be probed, so the cluster could stop the original's service."],
+  'copy-unfinished': ['error', 'An unfinished copy would be probed or stopped, which can stop the original.'],
   'discarded-edit': ['warning', 'A merge discards an edit.'],
 
   // Advice

@@ -8,6 +8,7 @@ import { removedIds } from '../workspace/removed-ids.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { FindingCode } from './codes.js';
 import { type CheckFinding, finding } from './finding.js';
+import { activeCopyFinding } from './unfinished.js';
 
 /**
  * Warnings about running resources that edits delete or rename. Removing a blocked one is an error: without its
@@ -41,6 +42,8 @@ export async function removalFindings(
   const findings = removed.flatMap((id): CheckFinding[] => {
     const presence = active.get(id);
     if (!presence) return [];
+    const ofCopy = leavesOrphans ? undefined : activeCopyFinding(workspace.base, id);
+    if (ofCopy) return [ofCopy];
     const nodes = [...presence.nodes].join(', ');
     if (refusesRunning)
       return [

@@ -40,6 +40,13 @@ const leavesOf = (resource: ResourceView): ResourceView[] =>
 const isUnmanaged = (resource: ResourceView): boolean =>
   leavesOf(resource).every(({ meta }) => booleanValue(meta.usual('is-managed')) === false);
 
+/** Refuses to remove a part of an unfinished copy that a probe has found active, because that stops the original. */
+export function activeCopyFinding(base: Element, id: string): CheckFinding | undefined {
+  if (!copiesIn(base).some(({ resource }) => leavesOf(resource).some((each) => each.id === id))) return undefined;
+  const text = `${id} is an unfinished copy, and its probe may have found the original, which removing it would stop: give it its own values and run \`crm resource refresh ${id}\` first`;
+  return { ...finding('copy-unfinished', text), serious: true, isBinding: true, object: id };
+}
+
 export function unfinishedFindings(workspace: Workspace): CheckFinding[] {
   const { base, cib, renames } = workspace;
   if (!hasGuards(cib)) return [];

@@ -181,3 +181,10 @@ t.test('the warning about a removed resource says which kinds of maintenance pre
   ])
     t.match(await staged(kept, xml, true)(directory), `resource a is running on n1 and ${fate}`);
 });
+
+t.test('an unfinished copy that a probe has found active cannot be removed', async (t) => {
+  const rule = '<rule id="r" score="-INFINITY"><expression id="e" operation="defined" attribute="#uname"/></rule>';
+  const guard = `<rsc_location id="g-unfinished" rsc="g" resource-discovery="never">${rule}</rsc_location>`;
+  const output = await staged('', RUNNING.replace('</constraints>', `${guard}$&`), true)(t.testdir());
+  t.same(output.match(/\w+(?= is an unfinished copy)/g), ['a', 'b']);
+});
