@@ -94,7 +94,7 @@ async function sharedParameters(session: Session, original: ResourceView, copy: 
 
 /** The values of a bundle, and the address of a guest node. */
 function sharedEndpoints(workspace: Workspace, original: ResourceView, copy: ResourceView): Shared[] {
-  const isBundle = copy.kind === 'bundle';
+  const isBundle = copy.element.name === 'bundle';
   const valuesIn = ({ element }: ResourceView) =>
     valuesOf(objectAt(element) as ConfiguredObject).filter(({ name, scope }) =>
       isBundle ? scope.type === 'attributes' : name === 'remote-addr' || name === 'remote-port',
