@@ -1,0 +1,79 @@
+/** What deferred stops and deferred starts share: the probes that count, the actions that must not wait, and the wait. */
+import type { Action } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Synapse } from '../../../cib/cluster/model/graph.js';
+import { cloneOf, isPrimitive, outermost, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { pseudoAction } from '../actions/cluster-action.js';
+import { addInputs } from './inputs.js';
+import { isProbe } from './probe-guards.js';
+
+const INTERRUPTIONS: ReadonlySet<string> = new Set(['stop', 'demote', 'migrate_to']);
+
+export const interrupts = ({ task, resource }: Action): boolean => INTERRUPTIONS.has(task) && isPrimitive(resource);
+
+/** A probe with inputs does not count: it may never run, or wait for a deferred action. */
+export function mayChangePlan({ action, inputs }: Synapse): boolean {
+  const { resource } = action;
+  if (inputs.length > 0 || !resource || !isProbe(action)) return false;
+  return resource.activeNodes.length === 0 || cloneOf(resource) !== undefined;
+}
+
+/** Lets actions wait for probes. One pseudo-action between them keeps the number of inputs linear. */
+export function awaitProbes(
+  cluster: Cluster,
+  synapses: Synapse[],
+  name: string,
+  probes: readonly Action[],
+  waiting: readonly Synapse[],
+): void {
+  const barrier = pseudoAction(cluster, name);
+  barrier.optional = false;
+  barrier.inGraph = true;
+  const own = { id: synapses.length, priority: 0, action: barrier, inputs: [] };
+  synapses.push(own);
+  addInputs(synapses, own, new Set(probes));
+  for (const synapse of waiting) addInputs(synapses, synapse, new Set([barrier]));
+}
+
+/** Agents act on the notification of an action, so that waits too. */
+export function withAnnouncement(action: Action): Action[] {
+  const announcement = action.resource && cloneOf(action.resource)?.notifications.get(action.task)?.pre;
+  return announcement ? [action, announcement] : [action];
+}
+
+/** Those of the actions that are necessary whatever the probes find, and all that they wait for. */
+export function urgentActions(
+  cluster: Cluster,
+  synapses: readonly Synapse[],
+  isKind: (action: Action) => boolean,
+): Set<Action> {
+  const actions = synapses.map(({ action }) => action);
+  if (!cluster.quorate && cluster.options.noQuorumPolicy !== 'ignore') return new Set(actions.filter(isKind));
+  const causes = actions.filter(interrupts).filter(hasOwnCause);
+  const services = withColocated(causes.map(({ resource }) => outermost(resource as Resource)));
+  const urgent = new Set(
+    actions.filter(isKind).filter(({ resource }) => services.has(outermost(resource as Resource))),
+  );
+  const inputs = new Map(synapses.map(({ action, inputs }) => [action, inputs]));
+  for (const action of urgent) for (const input of inputs.get(action) ?? []) urgent.add(input);
+  return urgent;
+}
+
+function hasOwnCause({ resource, node }: Action): boolean {
+  if (!resource || !node) return false;
+  if (node.unclean || node.shutdown || node.standby) return true;
+  if (resource.failed || resource.removed || resource.activeNodes.length > 1) return true;
+  return resource.banned || resource.meta.get('target-role')?.toLowerCase() === 'stopped';
+}
+
+/** Adds the resources that must move together with these. */
+function withColocated(resources: readonly Resource[]): Set<Resource> {
+  const reached = new Set(resources);
+  for (const resource of reached)
+    for (const { thisWithColocations, withThisColocations } of within(resource))
+      for (const { dependent, primary, score } of [...thisWithColocations, ...withThisColocations])
+        if (score >= INFINITY_SCORE) reached.add(outermost(dependent)).add(outermost(primary));
+  return reached;
+}
