@@ -37,7 +37,7 @@ fi
 # A volume that can hold overlays, which the root cannot, and one that all hosts share
 mkdir -p $disk/volume /run/shared-volume mnt/local mnt/shared
 mount --bind $disk/volume mnt/local
-mount --bind /run/shared-volume mnt/shared
+mount --rbind /run/shared-volume mnt/shared
 mkdir run/old
 pivot_root . run/old
 cd /

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { InitProcess } from '../init-process.js';
 import { bootImage, discardDisk } from '../systemd.js';
 import type { Machine } from './machine.js';
@@ -39,6 +39,14 @@ export class Container implements Machine {
     // First, so that the kernel cannot close the host's connections
     this.unplug();
     this.init?.kill();
+  }
+
+  freeze(): void {
+    const [top] = execFileSync('findmnt', ['-n', '-o', 'TARGET', '-t', 'cgroup2'], { encoding: 'utf8' }).split('\n');
+    const groups = readFileSync(`/proc/${this.init?.pid}/cgroup`, 'utf8');
+    const [, group] = /^0::(.*\/test-[^/]+)\/init\.scope$/m.exec(groups) ?? [];
+    if (!group) throw new Error(`${this.name} has no control group of its own: ${groups}`);
+    writeFileSync(`${top}${group}/cgroup.freeze`, '1');
   }
 
   private unplug(): void {

@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import type { Server } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pauseBeforeRetry } from '../eventually.js';
@@ -12,7 +11,7 @@ import { Container } from './container.js';
 import { debianImage } from './image.js';
 import type { Machine } from './machine.js';
 import { addressOf, GATEWAY, ip } from './network.js';
-import { fenceAgent, servePowerSwitch } from './power-switch.js';
+import { fenceAgent, PowerSwitch } from './power-switch.js';
 
 export { addressOf, GATEWAY };
 
@@ -47,10 +46,10 @@ export class DebianHosts {
   bootsAfterFencing = true;
   /** The fence device waits for this before it acts. */
   fencingAllowed = Promise.resolve();
+  readonly powerSwitch: PowerSwitch;
   private readonly machines: ReadonlyMap<string, Machine>;
   /** The last power operation of each host: they run one at a time. */
   private readonly operations = new Map<string, Promise<void>>();
-  private readonly powerSwitch: Server;
 
   private constructor(
     count: number,
@@ -61,7 +60,7 @@ export class DebianHosts {
     ip('link add switch address 02:00:00:00:00:fe up type bridge');
     ip(`address add ${GATEWAY}/24 dev switch`);
     this.machines = new Map(this.names.map((host) => [host, machineFor(host)]));
-    this.powerSwitch = servePowerSwitch(this, GATEWAY);
+    this.powerSwitch = new PowerSwitch(this, GATEWAY);
   }
 
   /** @param packages as given to `withDebianHosts` */
@@ -169,6 +168,13 @@ export class DebianHosts {
       await this.poweredOff(host);
     });
 
+  /** Suspends all processes of a host until it loses power. */
+  freeze(host: string): void {
+    const machine = this.machine(host);
+    if (!machine.freeze) throw new Error(`${host} cannot be frozen`);
+    machine.freeze();
+  }
+
   /** Shuts a host down cleanly and boots it. */
   async reboot(host: string): Promise<void> {
     await this.attempt(host, 'systemctl --no-block start poweroff.target');
@@ -220,7 +226,7 @@ export class DebianHosts {
 
   async end(): Promise<void> {
     this.bootsAfterFencing = false;
-    this.powerSwitch.close().closeAllConnections();
+    this.powerSwitch.close();
     await this.each(this.crash);
     for (const machine of this.machines.values()) machine.discard();
     ip('link delete switch');

@@ -5,6 +5,8 @@ export interface Machine {
   powerOn(): Promise<void>;
   /** Cuts the power, so that no connection is closed. `isOn` follows shortly. */
   powerOff(): void;
+  /** Suspends all its processes until it loses power. Its kernel still accepts connections. */
+  freeze?(): void;
   /** The command line that runs a program on it as root. */
   commandLine(words: readonly string[]): [string, ...string[]];
   /** Drops the packets of these hosts, and of no others, also after the next boot. */

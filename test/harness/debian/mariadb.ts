@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { Client } from './client.js';
 import { mountImage } from './image.js';
 
 export const MARIADB_PACKAGES = ['mariadb-server'];
@@ -10,9 +11,6 @@ export const DATABASE_ADDRESS = '192.168.1.100';
 
 const IMAGE_ROOT = '/run/mariadb-image';
 const QUERY_TIMEOUT_MS = 5000;
-const WRITE_INTERVAL_MS = 200;
-const RECOVERY_TIMEOUT_MS = 300_000;
-const WRITES_PER_CHECK = 10;
 
 /** The root directory of a Debian system with MariaDB. */
 export function mariadbImage(): string {
@@ -34,45 +32,31 @@ export interface SqlClient {
   readonly selectIds: string;
 }
 
-const MARIADB: SqlClient = { query, selectIds: 'SET wsrep_sync_wait = 1; SELECT id FROM writes' };
+export const MARIADB: SqlClient = { query, selectIds: 'SET wsrep_sync_wait = 1; SELECT id FROM writes' };
 
-/** A client that keeps inserting numbered rows. It runs outside the hosts, so it reaches both sides of a partition. */
-export class DatabaseWriter {
-  readonly acknowledged: number[] = [];
-  private lastError: unknown;
-  private isStopped = false;
-
-  constructor(private readonly client = MARIADB) {}
-
-  async start(): Promise<void> {
-    await this.client.query(DATABASE_ADDRESS, 'CREATE TABLE writes (id INT PRIMARY KEY)');
-    void this.write();
+/** Inserts numbered rows. */
+export class DatabaseWriter extends Client {
+  /** @param paddingBytes of random text in each row, so that the database keeps needing disk space */
+  constructor(
+    private readonly client = MARIADB,
+    private readonly paddingBytes = 0,
+  ) {
+    super();
   }
 
-  stop(): void {
-    this.isStopped = true;
+  override async start(): Promise<void> {
+    await this.client.query(DATABASE_ADDRESS, 'CREATE TABLE writes (id INT PRIMARY KEY, padding TEXT)');
+    await super.start();
   }
 
-  private async write(): Promise<void> {
-    for (let id = 1; !this.isStopped; id++) {
-      try {
-        await this.client.query(DATABASE_ADDRESS, `INSERT INTO writes VALUES (${id})`);
-        this.acknowledged.push(id);
-      } catch (error) {
-        this.lastError = error;
-      }
-      await sleep(WRITE_INTERVAL_MS);
-    }
+  protected request(id: number): Promise<unknown> {
+    const padding = randomBytes(this.paddingBytes / 2).toString('hex');
+    return this.client.query(DATABASE_ADDRESS, `INSERT INTO writes VALUES (${id}, '${padding}')`);
   }
 
   /** Waits until further writes are acknowledged. @returns the acknowledged rows that a server lacks */
   async lostWrites(address = DATABASE_ADDRESS): Promise<number[]> {
-    const wanted = this.acknowledged.length + WRITES_PER_CHECK;
-    const deadline = performance.now() + RECOVERY_TIMEOUT_MS;
-    while (this.acknowledged.length < wanted) {
-      if (performance.now() > deadline) throw new Error(`The database accepts no writes: ${this.lastError}`);
-      await sleep(WRITE_INTERVAL_MS);
-    }
+    await this.served();
     const expected = [...this.acknowledged];
     const rows = await this.client.query(address, this.client.selectIds);
     const stored = new Set(rows.split('\n').map(Number));

@@ -26,7 +26,10 @@ export async function activeHost(hosts: DebianHosts): Promise<string> {
 }
 
 /** Waits until all instances run and the cluster is idle. */
-export async function waitForDatabase(hosts: DebianHosts, { resource, isReplicated }: Database): Promise<void> {
+export async function waitForDatabase(
+  hosts: DebianHosts,
+  { resource, isReplicated }: Omit<Database, 'writer'>,
+): Promise<void> {
   const [role, count] = isReplicated ? ['Promoted', hosts.names.length] : ['Started', 1];
   const instances = new RegExp(
     `(?:<resource id="${resource}" [^>]* role="${role}"[^>]*failed="false".*){${count}}`,

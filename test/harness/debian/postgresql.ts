@@ -24,7 +24,8 @@ async function query(host: string, sql: string): Promise<string> {
   }
 }
 
-export const postgresqlWriter = (): DatabaseWriter => new DatabaseWriter({ query, selectIds: 'SELECT id FROM writes' });
+export const postgresqlWriter = (paddingBytes = 0): DatabaseWriter =>
+  new DatabaseWriter({ query, selectIds: 'SELECT id FROM writes' }, paddingBytes);
 
 export const psql = (sql: string): string => `cd /; runuser -u postgres -- psql -XAtc "${sql}"`;
 

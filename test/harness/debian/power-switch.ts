@@ -44,11 +44,31 @@ async function operate(outlets: Outlets, action: string, host: string): Promise<
   return 'Success';
 }
 
-export const servePowerSwitch = (outlets: Outlets, address: string): Server =>
-  createServer(({ url = '' }, response) => {
-    const [, action = '', host = ''] = url.split('/');
-    operate(outlets, action, host).then(
-      (text) => response.end(text),
-      (error) => response.writeHead(400).end(String(error)),
-    );
-  }).listen(PORT, address);
+export class PowerSwitch {
+  /** While it hangs, it accepts requests, and never performs or answers them. */
+  hangs = false;
+  /** The actions of those requests. */
+  readonly unanswered: string[] = [];
+  private readonly server: Server;
+
+  constructor(outlets: Outlets, address: string) {
+    this.server = createServer(({ url = '' }, response) => {
+      const [, action = '', host = ''] = url.split('/');
+      if (this.hangs) return void this.unanswered.push(action);
+      operate(outlets, action, host).then(
+        (text) => response.end(text),
+        (error) => response.writeHead(400).end(String(error)),
+      );
+    }).listen(PORT, address);
+  }
+
+  /** Closes the open connections, so that the agents that still wait fail. */
+  disconnect(): void {
+    this.unanswered.length = 0;
+    this.server.closeAllConnections();
+  }
+
+  close(): void {
+    this.server.close().closeAllConnections();
+  }
+}
