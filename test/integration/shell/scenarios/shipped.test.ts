@@ -44,6 +44,8 @@ interface Shipped {
   readonly nodes?: number;
   /** A change that must fail the tests, beside the deletion of each constraint. */
   readonly mistake?: string;
+  /** The mistakes for which the test file is refused before it runs, with the error. */
+  readonly refusals?: Readonly<Record<string, RegExp>>;
 }
 
 const RECIPES: Readonly<Record<string, Shipped>> = {
@@ -58,7 +60,10 @@ const RECIPES: Readonly<Record<string, Shipped>> = {
   'drbd-nfs': { crm: statementsOf('drbd-nfs') + POWER, nodes: 2 },
   galera: { crm: statementsOf('galera') + POWER },
   gfs2: { crm: statementsOf('gfs2') + DELAYED_POWER, nodes: 2, mistake: 'modgroup storage remove dlm' },
-  postgresql: { crm: statementsOf('postgresql') + POWER },
+  postgresql: {
+    crm: statementsOf('postgresql') + POWER,
+    refusals: { 'delete primary-needs-space': /unknown node attribute 'pgsql-space'/ },
+  },
 };
 
 const FILES: [string, Shipped][] = [
@@ -66,7 +71,7 @@ const FILES: [string, Shipped][] = [
   ...Object.entries(RECIPES).map(([name, recipe]): [string, Shipped] => [`docs/recipes/${name}.test`, recipe]),
 ];
 
-for (const [file, { crm, pcs = [], nodes = 3, mistake }] of FILES) {
+for (const [file, { crm, pcs = [], nodes = 3, mistake, refusals }] of FILES) {
   t.test(file, async (t) => {
     const cluster = await clusterOf(t.testdir(), crm, { nodes });
     for (const line of pcs) {
@@ -91,7 +96,7 @@ for (const [file, { crm, pcs = [], nodes = 3, mistake }] of FILES) {
     await cluster.run('configure');
     for (const line of mistakes) {
       t.match(await cluster.step(line), { ok: true });
-      t.match(await cluster.test(readPage(file)), { ok: false, said: /^FAIL /m }, line);
+      t.match(await cluster.test(readPage(file)), { ok: false, said: refusals?.[line] ?? /^FAIL /m }, line);
       await cluster.run('undo');
     }
   });
