@@ -1,4 +1,4 @@
-/** The commands of docs/recipes/postgresql.md, on three fresh hosts. */
+/** The commands of docs/recipes/postgresql.md, on three fresh hosts. faults.test.ts has the faults of the primary. */
 import t from 'tap';
 import { withDebianHosts } from '../harness/debian/hosts.js';
 import { blocksOf, followManual } from '../harness/debian/manual.js';
@@ -17,24 +17,6 @@ import { findingsIn } from '../harness/health.js';
 
 const writer = postgresqlWriter();
 
-const losePrimary =
-  (fault: 'crash' | 'cut'): Stage =>
-  async (t, hosts) => {
-    const victim = await activeHost(hosts);
-    await hosts[fault](victim);
-    await hosts.until(victim, 'journalctl -b -u pacemaker', /PostgreSQL was not shut down cleanly/);
-    hosts.heal();
-    t.equal((await hosts.attempt(victim, 'systemctl is-active corosync pacemaker')).output, 'inactive\ninactive\n');
-    await assertNoLostRows(t, writer);
-    const primary = await activeHost(hosts);
-    t.not(primary, victim);
-    await assertStartsResource(t, hosts, primary);
-    await hosts.run(victim, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
-    await waitForReplication(hosts);
-    await assertNoLostRows(t, writer);
-    t.same(hosts.fenced.splice(0), [`reboot ${victim}`], 'it is fenced only once');
-  };
-
 const STAGES: Record<string, Stage> = {
   async 'the recipe starts a primary and two standbys'(t, hosts) {
     await setUpPostgresql(hosts);
@@ -51,9 +33,6 @@ const STAGES: Record<string, Stage> = {
     await assertNoLostRows(t, writer);
     t.notMatch(await hosts.run('node1', 'crm_mon -1'), 'Failed');
   },
-
-  'the primary crashes': losePrimary('crash'),
-  'the primary is cut off': losePrimary('cut'),
 
   async 'all nodes lose power'(t, hosts) {
     const former = await activeHost(hosts);

@@ -1,0 +1,95 @@
+/** The faults that every recipe meets. Each strikes the host that has the service's address. */
+import { type Client, RECOVERY_TIMEOUT_MS } from '../../harness/debian/client.js';
+import type { DebianHosts } from '../../harness/debian/hosts.js';
+import { DatabaseWriter } from '../../harness/debian/mariadb.js';
+import { eventually } from '../../harness/eventually.js';
+import { fillDisk, freeDisk } from './disks.js';
+
+/** Where a fault strikes. */
+export interface Site {
+  readonly hosts: DebianHosts;
+  readonly victim: string;
+  /** Another host, for the operator's commands. */
+  readonly survivor: string;
+  readonly client: Client;
+  /** A script that prints the process ids of the service. */
+  readonly processes: string;
+  /** The disk that holds the victim's data. */
+  readonly disk: string;
+}
+
+export interface Fault {
+  /** Resolves once a request can succeed only if the service has survived the fault, or has been restored. */
+  inject(site: Site): Promise<unknown>;
+  /** Removes what is left of the fault. */
+  repair?(site: Site): Promise<unknown>;
+}
+
+/** Waits until the victim has been fenced, and has booted again. */
+export async function rebooted({ hosts, victim }: Site): Promise<void> {
+  await eventually(`${victim} is fenced`, () => hosts.fenced.includes(`reboot ${victim}`), RECOVERY_TIMEOUT_MS);
+  await hosts.boot(victim);
+}
+
+const signal = (name: string): Fault => ({
+  inject: ({ hosts, victim, processes }) =>
+    // Only the main process, which comes first, is sure to exist still.
+    hosts.run(victim, `set -- $(${processes}); kill -${name} $1; shift; kill -${name} "$@" || true`),
+});
+
+export const FAULTS = {
+  'power-cut': {
+    async inject(site) {
+      await site.hosts.crash(site.victim);
+      await rebooted(site);
+    },
+  },
+
+  /** Clients and the fence device still reach the victim. It boots alone, and then meets the others. */
+  'cut-network': {
+    async inject(site) {
+      site.hosts.cut(site.victim);
+      await rebooted(site);
+      site.hosts.heal();
+    },
+  },
+
+  'frozen-node': {
+    async inject(site) {
+      site.hosts.freeze(site.victim);
+      await rebooted(site);
+    },
+  },
+
+  'killed-service': signal('KILL'),
+  'frozen-service': signal('STOP'),
+
+  'full-disk': {
+    async inject({ client, disk }) {
+      fillDisk(disk);
+      if (client instanceof DatabaseWriter) await client.refused();
+    },
+    repair: async ({ disk }) => freeDisk(disk),
+  },
+
+  /** A power cut while the device hangs. It recovers after a failed fencing, but its monitor keeps hanging. */
+  'hung-fence-device': {
+    async inject(site) {
+      const { hosts, victim, survivor } = site;
+      const { powerSwitch } = hosts;
+      await hosts.run(survivor, `crm -w resource ban power ${victim}`);
+      powerSwitch.hangs = true;
+      await eventually('a monitor of the device hangs', () => powerSwitch.unanswered.includes('monitor'));
+      await hosts.crash(victim);
+      await hosts.until(survivor, 'crm_mon -1', /Failed Fencing Actions/);
+      powerSwitch.hangs = false;
+      await rebooted(site);
+    },
+    async repair({ hosts, survivor }) {
+      hosts.powerSwitch.disconnect();
+      await hosts.run(survivor, "crm resource clear power; stonith_admin --cleanup --history '*'");
+    },
+  },
+} satisfies Record<string, Fault>;
+
+export type FaultName = keyof typeof FAULTS;
