@@ -22,6 +22,9 @@ const SERVICES: Readonly<Record<string, Service>> = {
 };
 
 const HOSTS = ['node1', 'node2', 'node3'];
+/** Like the devices of docs/first-cluster.md, it has a monitor and a list of hosts. */
+const CONFIGURE_DEVICE = `crm resource param power set pcmk_host_list ${HOSTS.join(',')}
+crm configure show power | grep -q monitor || crm configure monitor power 20s`;
 const SELECTED = new RegExp(process.env['CELLS'] ?? '');
 
 type NamedCell = readonly [string, Cell];
@@ -44,7 +47,7 @@ async function runOnFreshHosts(t: Test, service: Service, cells: NamedCell[]): P
   t.teardown(() => hosts.end());
   const client = await service.setUp(hosts);
   t.teardown(() => client.stop());
-  await hosts.run('node1', 'crm configure show power | grep -q monitor || crm configure monitor power 20s');
+  await hosts.run('node1', CONFIGURE_DEVICE);
   await service.complete(hosts);
   await client.start();
   await client.served();

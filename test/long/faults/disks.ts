@@ -35,9 +35,13 @@ export const moveToDisk = (hosts: DebianHosts, host: string, directory: string, 
 const resize = (disk: string, size: string): unknown =>
   execFileSync('mount', ['-o', `remount,size=${size}`, pathOf(disk)]);
 
-export function fillDisk(disk: string): void {
+export function shrinkDisk(disk: string, freeMib: number): void {
   const { blocks, bfree, bsize } = statfsSync(pathOf(disk));
-  resize(disk, String((blocks - bfree) * bsize + FILLER_MIB * 2 ** 20));
+  resize(disk, String((blocks - bfree) * bsize + freeMib * 2 ** 20));
+}
+
+export function fillDisk(disk: string): void {
+  shrinkDisk(disk, FILLER_MIB);
   const words = ['if=/dev/zero', `of=${pathOf(disk)}/filler`, 'bs=1M', `count=${16 * FILLER_MIB}`];
   const { stderr } = spawnSync('dd', words, { encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } });
   if (!stderr.includes('No space left on device')) throw new Error(`The disk of ${disk} is not full: ${stderr}`);

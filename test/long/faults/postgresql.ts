@@ -13,10 +13,12 @@ import {
   waitForReplication,
 } from '../../harness/debian/postgresql.js';
 import { pauseBeforeRetry } from '../../harness/eventually.js';
+import { holdFencing } from '../../harness/vm/faults.js';
 import { FENCED, NOT_FENCED, type Service } from './cell.js';
-import { fillDisk, moveToDisk, ROW_BYTES } from './disks.js';
+import { fillDisk, moveToDisk, ROW_BYTES, shrinkDisk } from './disks.js';
 import { FAULTS, type Fault, type Site } from './table.js';
 
+const DATA = '/var/lib/postgresql/15/main';
 const STAYS_OUT = `journalctl -q -b -u pacemaker | grep 'not shut down cleanly' && ! systemctl is-active pacemaker`;
 const HAS_DIVERGED = `journalctl -q -t postgres _PID=$(pgrep -f '^postgres:.* startup') | grep 'forked off current'`;
 
@@ -33,6 +35,15 @@ async function reasonToCopy({ hosts, victim }: Site): Promise<string | undefined
   }
 }
 
+/** Less space than the recipe's limit, but enough for a switchover. */
+const LOW_DISK: Fault = {
+  ...FAULTS['full-disk'],
+  async inject({ hosts, victim, disk }) {
+    shrinkDisk(disk, 500);
+    await hosts.until(victim, 'crm_mon -1', new RegExp(`vip.*Started (?!${victim})node`));
+  },
+};
+
 /** The disk fills faster than the cluster checks it: the server panics, and its crash recovery dies. */
 const FULL_WAL: Fault = {
   ...FAULTS['full-disk'],
@@ -44,9 +55,23 @@ const FULL_WAL: Fault = {
   },
 };
 
+/**
+ * The primary loses quorum, and is fenced during its shutdown checkpoint. That is too brief to hit here, so an
+ * unreadable directory ends the checkpoint, and the fence device waits for it.
+ */
+const CUT_DURING_SHUTDOWN: Fault = {
+  async inject(site) {
+    const { hosts, victim } = site;
+    await hosts.run(victim, `chmod 0 ${DATA}/pg_logical/snapshots`);
+    const release = holdFencing(hosts);
+    const state = hosts.until(victim, `/usr/lib/postgresql/15/bin/pg_controldata ${DATA}`, /state: +shutting down/);
+    await Promise.all([FAULTS['cut-network'].inject(site), state.finally(release)]);
+  },
+};
+
 export const POSTGRESQL: Service = {
   packages: POSTGRESQL_PACKAGES,
-  processes: 'pid=$(head -n 1 /var/lib/postgresql/15/main/postmaster.pid); echo $pid; pgrep -P $pid',
+  processes: `pid=$(head -n 1 ${DATA}/postmaster.pid); echo $pid; pgrep -P $pid`,
 
   async setUp(hosts) {
     await hosts.each((host) => hosts.run(host, 'systemctl stop postgresql@15-main'));
@@ -75,12 +100,14 @@ export const POSTGRESQL: Service = {
     'frozen-node': FENCED,
     'killed-service': NOT_FENCED,
     'frozen-service': FENCED,
-    // PAF cannot stop a server that has run out of space for its WAL.
+    // PAF cannot stop a server that has no space for its shutdown checkpoint.
     'full-disk': { fencings: [0, 1] },
     'hung-fence-device': FENCED,
   },
 
   extraCells: {
+    'cut-during-shutdown': { ...FENCED, fault: CUT_DURING_SHUTDOWN },
+    'low-disk': { ...NOT_FENCED, fault: LOW_DISK },
     'full-wal': { ...FENCED, fault: FULL_WAL },
   },
 };

@@ -72,7 +72,7 @@ export const FAULTS = {
     repair: async ({ disk }) => freeDisk(disk),
   },
 
-  /** A power cut while the device hangs. It recovers after a failed fencing, but its monitor keeps hanging. */
+  /** A power cut while the device hangs. It recovers, but never answers the monitor and the fencing that hung. */
   'hung-fence-device': {
     async inject(site) {
       const { hosts, victim, survivor } = site;
@@ -81,7 +81,7 @@ export const FAULTS = {
       powerSwitch.hangs = true;
       await eventually('a monitor of the device hangs', () => powerSwitch.unanswered.includes('monitor'));
       await hosts.crash(victim);
-      await hosts.until(survivor, 'crm_mon -1', /Failed Fencing Actions/);
+      await eventually('a fencing hangs', () => powerSwitch.unanswered.includes('reboot'), RECOVERY_TIMEOUT_MS);
       powerSwitch.hangs = false;
       await rebooted(site);
     },
