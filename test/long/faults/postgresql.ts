@@ -12,7 +12,7 @@ import {
   setUpPostgresql,
   waitForReplication,
 } from '../../harness/debian/postgresql.js';
-import { pauseBeforeRetry } from '../../harness/eventually.js';
+import { eventually, pauseBeforeRetry } from '../../harness/eventually.js';
 import { holdFencing } from '../../harness/vm/faults.js';
 import { FENCED, NOT_FENCED, type Service } from './cell.js';
 import { fillDisk, moveToDisk, ROW_BYTES, shrinkDisk } from './disks.js';
@@ -69,6 +69,35 @@ const CUT_DURING_SHUTDOWN: Fault = {
   },
 };
 
+const GUARD = '/usr/local/sbin/postgresql-not-crashed';
+/** The start condition of the recipe in 0.6.0, which lets such a primary rejoin. */
+const OLD_GUARD = `#!/bin/sh
+data=${DATA}
+PATH=/usr/lib/postgresql/15/bin:$PATH
+[ -e $data/backup_label ] && exit 0
+ctl() { runuser -u postgres -- pg_ctl -D $data "$@"; }
+ctl status > /dev/null && exit 0
+case $(LC_ALL=C pg_controldata $data) in
+  *'in production'*) exit 1 ;;
+  *'in archive recovery'*)
+    ctl start -o '-c config_file=/etc/postgresql/15/main/postgresql.conf -c listen_addresses= -c primary_conninfo='
+    ctl stop ;;
+esac
+`;
+
+/** Only `fencing-loop-limit` keeps the crashed primary out. */
+const WITH_OLD_GUARD: Fault = {
+  async inject(site) {
+    const { hosts, victim, survivor } = site;
+    await hosts.run(victim, `cp ${GUARD} /root/guard`);
+    await hosts.write(victim, GUARD, OLD_GUARD, '755');
+    await CUT_DURING_SHUTDOWN.inject(site);
+    await eventually(`${victim} is fenced again`, () => hosts.fenced.length > 1, RECOVERY_TIMEOUT_MS);
+    await hosts.until(survivor, 'crm status', new RegExp(`${victim} is held out of the cluster`));
+  },
+  repair: ({ hosts, victim }) => hosts.run(victim, `cp /root/guard ${GUARD}; systemctl start pacemaker`),
+};
+
 export const POSTGRESQL: Service = {
   packages: POSTGRESQL_PACKAGES,
   processes: `pid=$(head -n 1 ${DATA}/postmaster.pid); echo $pid; pgrep -P $pid`,
@@ -107,6 +136,7 @@ export const POSTGRESQL: Service = {
 
   extraCells: {
     'cut-during-shutdown': { ...FENCED, fault: CUT_DURING_SHUTDOWN },
+    'old-guard': { fencings: [2], fault: WITH_OLD_GUARD },
     'low-disk': { ...NOT_FENCED, fault: LOW_DISK },
     'full-wal': { ...FENCED, fault: FULL_WAL },
   },
