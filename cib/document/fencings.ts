@@ -80,12 +80,18 @@ export const countedFencings = (records: readonly FencingRecord[]): CompletedFen
 
 /**
  * @param records of one node
- * @returns the record that holds the node, if its last fencing has reached the limit and it has not rejoined since
+ * @returns the record that holds the node, if its last fencing has reached the limit and it has not rejoined since.
+ *   A node that has not been held within the period is free.
  */
-export function dueHold(records: readonly FencingRecord[], limit: LoopLimit): CompletedFencing | undefined {
+export function dueHold(
+  records: readonly FencingRecord[],
+  limit: LoopLimit,
+  now: number,
+): CompletedFencing | undefined {
   const counted = countedFencings(records);
   const last = counted.at(-1);
   if (!last || last.outcome === 'rejoined' || limit.count === 0) return undefined;
+  if (last.outcome !== 'held' && now - last.time > limit.periodSeconds) return undefined;
   const count = counted.filter(({ time }) => last.time - time <= limit.periodSeconds).length;
   return count >= limit.count ? { ...last, outcome: 'held', count } : undefined;
 }

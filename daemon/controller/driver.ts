@@ -1,7 +1,6 @@
-import { FENCING_RECORDS, readFencingRecord } from '../../cib/document/fencings.js';
 import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../../cib/document/product.js';
 import type { Request } from '../../cib/operations/request.js';
-import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { withRootAttribute } from '../../cib/xml/root-attribute.js';
@@ -15,7 +14,6 @@ import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { MessageGroup, type MessageListener } from '../../lib/clients/membership/messages.js';
 import type { Scheduler } from '../../lib/clients/scheduler/scheduler.js';
-import type { Tally } from '../../lib/corosync/tally.js';
 import type { Caller, Service } from '../../lib/ipc/service.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
@@ -34,7 +32,7 @@ import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
 import { EventRelay, type RelayHost } from './events/relay.js';
 import { FencerLink } from './fencing/link.js';
-import type { LoopFacts } from './fencing/loop-limit.js';
+import { type LoopFactsHost, readLoopFacts } from './fencing/loop-facts.js';
 import type { Mark } from './mark.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
 import { type LoadHost, LoadMonitor } from './nodes/load-monitor.js';
@@ -45,7 +43,7 @@ import { readGraph } from './transition/graph.js';
 import { readKey } from './transition/key.js';
 
 /** The controller's I/O. */
-export interface ControllerHost extends LoadHost, OptionHost {
+export interface ControllerHost extends LoadHost, OptionHost, LoopFactsHost {
   readonly clock: Clock;
   readonly log: Log;
   readonly uuid: () => string;
@@ -68,10 +66,8 @@ export interface ControllerHost extends LoadHost, OptionHost {
   readonly isRespawned?: boolean;
   /** No operator has started this node. */
   readonly isAutomaticStart?: boolean;
-  /** The running votes. @throws CibError */
-  readonly readTally?: () => Promise<Tally | undefined>;
   /** Asks these nodes to start, if `fencing-loop-limit` holds them. */
-  callHeld?(nodes: readonly string[]): void;
+  callHeld?(from: string, nodes: readonly string[]): void;
   /** Without it, clients get no events. */
   readonly eventLog?: Pick<RelayHost, 'file' | 'clock'>;
   exit(status: number): void;
@@ -306,7 +302,7 @@ export class ControllerDriver implements Service {
         this.background(this.flush(effect));
         return;
       case 'call-held':
-        host.callHeld?.(effect.nodes);
+        host.callHeld?.(host.membership.self.name, effect.nodes);
         return;
       case 'ping':
         void Promise.allSettled([this.pingCib(), this.fencer.ping()]).then(() =>
@@ -441,15 +437,7 @@ export class ControllerDriver implements Service {
   private async flush({ id, readsLoopFacts }: Extract<ControllerEffect, { kind: 'flush' }>): Promise<void> {
     // A node whose CIB manager hangs must not join, even if it has nothing to write.
     await Promise.all([...this.writes, this.pingCib()]);
-    this.machine.post({ kind: 'flushed', id, loopFacts: readsLoopFacts ? await this.readLoopFacts() : undefined });
-  }
-
-  /** What cannot be read holds no node. */
-  private async readLoopFacts(): Promise<LoopFacts> {
-    const { cib, readTally } = this.host;
-    const found = (await findElements(cib, FENCING_RECORDS).catch(ignoreCibError)) ?? [];
-    const tally = found.length > 0 ? await readTally?.().catch(ignoreCibError) : undefined;
-    return { records: found.map(readFencingRecord), tally };
+    this.machine.post({ kind: 'flushed', id, loopFacts: readsLoopFacts ? await readLoopFacts(this.host) : undefined });
   }
 
   /** An error reply also shows that the CIB manager is responsive. */

@@ -15,6 +15,7 @@ import { sendQuorumCall } from '../../lib/hosts/corosync/quorum-call.js';
 import { runDirectories } from '../../lib/ipc/location.js';
 import { serve } from '../../lib/ipc/service.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
+import { isLab } from '../../lib/os/lab.js';
 import { createExitMarker } from '../../lib/os/processes/exit-marker.js';
 import { runDaemon } from '../../lib/os/processes/lifetime.js';
 import { findSbd } from '../../lib/os/processes/panic.js';
@@ -54,7 +55,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
         const engine = await openAdministration(env, NAME);
         return readTally(engine).finally(() => engine.close());
       },
-      callHeld: (nodes) => void sendQuorumCall(env, nodes, log),
+      ...(!isLab(env) && { callHeld: (from, nodes) => void sendQuorumCall(env, from, nodes, log) }),
       // The nodes of a lab share a host, so its load average does not reflect any one node.
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),

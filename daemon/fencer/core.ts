@@ -1,5 +1,5 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
-import { type FencingAction, type FencingEvent, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
+import { type FencingAction, type FencingEvent, HUMAN, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import { includesName } from '../../lib/fencing/device.js';
@@ -17,7 +17,7 @@ import type { Message, Operation, Order } from './messages.js';
 import { type Outcome, OwnedOperation } from './operation.js';
 import { Peers } from './peers.js';
 import { Readiness } from './readiness.js';
-import { endEvent, endText, HUMAN } from './texts.js';
+import { endEvent, endText } from './texts.js';
 
 /**
  * The fencer's state machine. Every node keeps the pending and finished operations. Each operation has one owner,

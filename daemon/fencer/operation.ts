@@ -1,7 +1,7 @@
 import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { ExecutionStatus } from '../../lib/clients/executor/executor.js';
-import { type DeviceResult, mayBeSameBoot, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
+import { type DeviceResult, HUMAN, mayBeSameBoot, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
 import type { CapableDevice } from '../../lib/fencing/device.js';
 import { succeeded } from '../../lib/fencing/device.js';
 import type { Levels } from '../../lib/fencing/topology.js';
@@ -23,7 +23,7 @@ import {
 import { HEARTBEAT_INTERVAL_MS } from './delivery.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
-import { HUMAN, statusText } from './texts.js';
+import { statusText } from './texts.js';
 
 export interface Outcome {
   readonly isSuccess: boolean;

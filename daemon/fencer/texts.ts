@@ -2,9 +2,6 @@ import type { ExecutionStatus } from '../../lib/clients/executor/executor.js';
 import type { DeviceResult, FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { ClusterEvent } from '../../lib/os/logging/events.js';
 
-/** The delegate of a manual confirmation. */
-export const HUMAN = 'a human';
-
 const STATUS: Readonly<Record<ExecutionStatus, string>> = {
   done: 'Done',
   cancelled: 'Cancelled',

@@ -24,15 +24,15 @@ export function recordMigration({ task, node, resource, parameters }: GraphActio
 
 /**
  * Marks the migrations from a fenced node that are not known to have ended: a history shows one, or the node has no
- * result for the resource, as after a respawn of its controller. It must precede the erasure of those histories.
+ * result for the resource, as after a respawn of its controller. The other records are
+ * deleted, or a later DC would take the erased history for a missing result. It must precede that erasure.
  */
-export function migrationsInterrupted(source: string): Request {
+export function migrationsInterrupted(source: string): Request[] {
   const has = (entry: string): string => `@id=${statePath(source)}/${HISTORIES}[lrm_rsc_op[${entry}]]/@id`;
   const isPending = has("@call-id='-1' and @operation='migrate_to'");
   const isAnnounced = `@id=${migrationTargetsPath(source)}/@id`;
-  return removeAll(
-    `${recordsFrom(source)}[${isPending} or not(${has("@call-id!='-1'")}) or ${isAnnounced}]/@${TRACKED}`,
-  );
+  const interrupted = `${recordsFrom(source)}[${isPending} or not(${has("@call-id!='-1'")}) or ${isAnnounced}]`;
+  return [removeAll(`${interrupted}/@${TRACKED}`), removeAll(`${recordsFrom(source)}[@${TRACKED}]`)];
 }
 
 /** No migration from this node can complete any more. The interrupted ones may have, so their targets are probed. */

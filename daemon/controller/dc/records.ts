@@ -93,7 +93,7 @@ export const fencedBoot = (id: string, boot: string): Request =>
 /** The requests that record a node as fenced and erase its history. @param time seconds since 1970-01-01 UTC */
 export function fenced({ id, name, kind, boot }: FencedNode, time: number): Request[] {
   // Erase the attributes too, or `terminate` would get the node fenced again.
-  const erasure = [migrationsInterrupted(id), ...removeHistory(id, false), withoutAttributes(id)];
+  const erasure = [...migrationsInterrupted(id), ...removeHistory(id, false), withoutAttributes(id)];
   // Fencing an unseen node must not overwrite the boot id from an earlier fencing: that boot may still be running.
   const hasBootId = boot !== undefined && boot !== UNSEEN_BOOT;
   if (kind === 'cluster') return hasBootId ? [fencedBoot(id, boot), ...erasure] : erasure;

@@ -10,11 +10,13 @@ import { hasQuorum, type Tally, withoutNodes } from '../../../lib/corosync/tally
 import type { DcHost } from '../dc/host.js';
 
 /** A partition without quorum calls the held nodes after this time, and then at this interval. */
-const CALL_INTERVAL_MS = 5000;
+const CALL_INTERVAL_MS = 2000;
 
 export interface LoopFacts {
   /** Of all nodes. */
   readonly records: readonly FencingRecord[];
+  /** Ids of the nodes that are in standby or maintenance mode. */
+  readonly resting: readonly number[];
   /** Undefined if the votes are unknown. */
   readonly tally: Tally | undefined;
 }
@@ -56,7 +58,7 @@ export class LoopLimit {
     const { host } = this;
     this.hasDecided = true;
     const records = recordsOf(facts, host.self.id);
-    const hold = this.isAutomaticStart ? dueHold(records, host.options.loopLimit) : undefined;
+    const hold = this.isAutomaticStart ? dueHold(records, host.options.loopLimit, host.time()) : undefined;
     const isSpare = hold !== undefined && this.isSpare(facts);
     const isHeld = isSpare && host.isEmpty && !host.isLeaving;
     if (isHeld) {
@@ -67,22 +69,24 @@ export class LoopLimit {
       return false;
     }
     if (hold) {
-      const reason = isSpare ? 'this node may be running resources' : 'quorum may need this node';
+      const reason = isSpare ? 'this node may be running resources' : 'the cluster may need this node';
       host.log('warning', `Joining although fencing-loop-limit is reached, because ${reason}`);
     }
     this.write(this.rejoined(records));
     return true;
   }
 
-  /** Whether the partition keeps quorum without this node, and without the others that are about to leave. */
+  /** Whether quorum and a node that can run resources remain, without this node and the others that may leave. */
   private isSpare(facts: LoopFacts): boolean {
     const { self, ledger, nodes, options } = this.host;
     const mayLeave = (id: number): boolean =>
       id === self.id ||
-      dueHold(recordsOf(facts, id), options.loopLimit) !== undefined ||
+      dueHold(recordsOf(facts, id), options.loopLimit, this.host.time()) !== undefined ||
       ledger.pendingFor(nodes.get(id)?.name ?? '').length > 0;
-    const { tally } = facts;
-    return tally !== undefined && hasQuorum(withoutNodes(tally, tally.members.map(({ id }) => id).filter(mayLeave)));
+    const { tally, resting } = facts;
+    if (!tally) return false;
+    const rest = withoutNodes(tally, tally.members.map(({ id }) => id).filter(mayLeave));
+    return hasQuorum(rest) && rest.members.some(({ id }) => !resting.includes(id));
   }
 
   /** Keeps only the records that can count again, and an excuse for a fencing that is still to come. */
@@ -101,10 +105,10 @@ export class LoopLimit {
     if (requests.length > 0) this.host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
   }
 
-  /** Called after every event. The records may have been lost with a restart, so all absent nodes are called. */
+  /** Called after every event. A hold can outlast its record and the option, so all absent nodes are called. */
   callIfDue(): void {
     const { host } = this;
-    if (host.isQuorate() || host.isLeaving || host.options.loopLimit.count === 0) {
+    if (host.isQuorate() || host.isLeaving) {
       this.deadline = undefined;
       return;
     }

@@ -53,8 +53,11 @@ export interface FencingAction {
  */
 export const UNSEEN_BOOT = 'unseen';
 
+/** The delegate of a manual confirmation. */
+export const HUMAN = 'a human';
+
 /** Whether an operator has confirmed that the target is off. */
-export const isManual = ({ delegate }: FencingAction): boolean => delegate === 'a human';
+export const isManual = ({ delegate }: FencingAction): boolean => delegate === HUMAN;
 
 /** Whether two boot ids may be the same. An absent id matches any boot. */
 export const mayBeSameBoot = (a: string | undefined, b: string | undefined): boolean =>

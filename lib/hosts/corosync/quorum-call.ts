@@ -20,30 +20,47 @@ const SEND_TIMEOUT_MS = 1000;
 
 const anyAddress = ({ address }: Endpoint): string => (isIPv6(address) ? '::' : '0.0.0.0');
 
+interface LinkEndpoint extends Endpoint {
+  readonly link: number;
+}
+
+const nodesNamed = (root: Section, names: readonly string[]): Section[] =>
+  nodeSections(root).filter((node) => labelsOf(node).some((label) => names.some((name) => isSameName(name, label))));
+
 /** The addresses of these nodes on all links. A name that cannot be resolved has none. */
-async function endpointsOf(root: Section, nodes: readonly Section[]): Promise<Endpoint[]> {
-  const endpoints: Endpoint[] = [];
+async function endpointsOf(root: Section, nodes: readonly Section[]): Promise<LinkEndpoint[]> {
+  const endpoints: LinkEndpoint[] = [];
   for (let link = 0; link < MAX_LINKS; link++) {
     const options = interfacesOf(root, link).at(-1);
     const port = Number((options && valueIn(options, 'mcastport')) ?? DEFAULT_PORT + link);
     for (const name of nodes.flatMap((node) => valueIn(node, addressKey(link)) ?? []))
-      for (const { address } of await lookup(name, { all: true }).catch(() => [])) endpoints.push({ address, port });
+      for (const { address } of await lookup(name, { all: true }).catch(() => []))
+        endpoints.push({ address, port, link });
   }
   return endpoints;
 }
 
-export async function sendQuorumCall(env: Environment, names: readonly string[], log: Log): Promise<void> {
-  const isCalled = (node: Section): boolean =>
-    labelsOf(node).some((label) => names.some((name) => isSameName(name, label)));
+/** Each call comes from the caller's address on that link, which need not be the one that the kernel would choose. */
+export async function sendQuorumCall(
+  env: Environment,
+  from: string,
+  names: readonly string[],
+  log: Log,
+): Promise<void> {
+  const fail = (error: unknown): void => log('info', `Could not call the absent nodes: ${(error as Error).message}`);
   try {
     const root = readConfiguration(env);
-    for (const endpoint of await endpointsOf(root, nodeSections(root).filter(isCalled))) {
-      const socket = await openDatagrams({ address: anyAddress(endpoint), port: 0 }, () => {});
-      socket.send(endpoint, CALL);
+    const targets = await endpointsOf(root, nodesNamed(root, names));
+    for (const own of await endpointsOf(root, nodesNamed(root, [from]))) {
+      const socket = await openDatagrams({ address: own.address, port: 0 }, () => {}).catch(fail);
+      if (!socket) continue;
+      const isOnLink = (target: LinkEndpoint): boolean =>
+        target.link === own.link && anyAddress(target) === anyAddress(own);
+      for (const target of targets.filter(isOnLink)) socket.send(target, CALL);
       systemClock.after(SEND_TIMEOUT_MS, () => socket.close());
     }
   } catch (error) {
-    log('info', `Could not call the absent nodes: ${(error as Error).message}`);
+    fail(error);
   }
 }
 

@@ -23,7 +23,10 @@ const MAX_ATTEMPTS = 64;
 export async function openDatagrams(at: Endpoint, receive: (from: Endpoint, data: Buffer) => void): Promise<Datagrams> {
   const socket = createSocket(isIPv6(at.address) ? 'udp6' : 'udp4');
   await new Promise<void>((resolve, reject) => {
-    socket.once('error', reject);
+    socket.once('error', (error) => {
+      socket.close();
+      reject(error);
+    });
     socket.bind(at.port, at.address, resolve);
   });
   socket.removeAllListeners('error');

@@ -172,7 +172,7 @@ function runController(spawned: Spawned): Promise<ControllerDriver> {
     uuid: () => site.uuid(),
     processors: () => ({ average: 0, cores: CORES }),
     readTally: async () => site.tallyOf(machine),
-    callHeld: (nodes) => site.callHeld(machine.node.name, nodes),
+    callHeld: (from, nodes) => site.callHeld(from, nodes),
     findWatchdog: () => machine.watchdogSeconds,
     openMembership: async () => openMembership(spawned),
     openCib: () => machine.openCib(process, 'pacemaker-controld'),

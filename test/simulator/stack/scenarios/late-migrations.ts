@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { fencerOver } from '../../../../lib/clients/fencer/live.js';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
-import { move, standby } from '../operator.js';
+import { metaAttributes, move, standby } from '../operator.js';
 import type { Run } from '../run.js';
 import { readStatus } from '../status.js';
 import { place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
@@ -85,6 +85,52 @@ export const LATE_MIGRATIONS: Readonly<Record<string, Scenario>> = {
       await run.pass(30_000);
       void site.change(site.dc, move('vm', dc));
       await untilOnlyOn(run, dc);
+    },
+  },
+  'a migration that has failed does not confine a resource after a later change of the DC': {
+    features: { ...FEATURES, nodes: 5 },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, target, source] = rolesOf(site);
+      const home = site.nodelist.find((node) => ![dc, target, source].includes(node)) as Member;
+      await place(run, 'vm', source);
+      const { fault } = site;
+      site.fault = (_, { action }) => action === 'migrate_to';
+      await place(run, 'vm', target);
+      site.fault = fault;
+      await run.pass(5000);
+      // A second migration would replace the record.
+      void site.change(site.dc, metaAttributes('vm', { 'allow-migrate': 'false' }));
+      await run.pass(5000);
+      await place(run, 'vm', home);
+      faults.rebootsFencedNodes = false;
+      faults.crash(source.name);
+      await run.pass(60_000);
+      assert.deepEqual(site.reality.places('vm'), [home.name]);
+      site.machines.get(dc.id)?.shutDown();
+      await run.pass(120_000);
+      assert.deepEqual(site.reality.places('vm'), [home.name]);
+    },
+  },
+  'a migration that has failed does not stop the failover from its target after a change of the DC': {
+    features: { ...FEATURES, nodes: 5 },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, target, source] = rolesOf(site);
+      await place(run, 'vm', source);
+      const { fault } = site;
+      site.fault = (_, { action }) => action === 'migrate_to';
+      await place(run, 'vm', target);
+      site.fault = fault;
+      await run.pass(5000);
+      faults.rebootsFencedNodes = false;
+      faults.crash(source.name);
+      await run.pass(60_000);
+      site.machines.get(dc.id)?.shutDown();
+      await run.pass(60_000);
+      void site.change(site.dc, standby(target, true));
+      await run.pass(120_000);
+      assert.equal(site.reality.places('vm').length, 1, 'vm runs nowhere');
     },
   },
 };

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { excuseFencing } from '../../../../cib/document/fencings.js';
 import { attributesOver } from '../../../../lib/clients/attributes/live.js';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
+import { pairs } from '../../../harness/cib.js';
 import type { Features } from '../features.js';
 import type { Machine } from '../machine.js';
+import { merge, standby } from '../operator.js';
 import type { Run } from '../run.js';
 import { readStatus } from '../status.js';
 import type { Scenario } from './steps.js';
@@ -127,9 +129,49 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
   'one of two nodes with a quorum device stays out': staysOut({ nodes: 2, hasQdevice: true }),
   'a node that its watchdog resets twice stays out': staysOut({ fencing: 'watchdog' }),
   'a held node returns when a second failure takes quorum': returnsForQuorum({}),
+  'a held node returns when a second failure resets the last node': returnsForQuorum({ fencing: 'watchdog' }),
   'a held node returns when its only peer has rebooted': returnsForQuorum({ nodes: 2 }),
   'a hold does not outlast the power loss of three nodes': survivesPowerLoss({}),
   'a hold does not outlast the power loss of two nodes': survivesPowerLoss({ nodes: 2 }),
+
+  'a node is not held if no other may run resources': {
+    features: { ...LIMITED, nodes: 2 },
+    async play(run) {
+      const { site } = run;
+      const node = lastNode(run);
+      void site.change(site.dc, standby(site.nodelist[0] as Member, true));
+      await run.pass(SETTLE_MS);
+      for (let round = 0; round < 2; round++) {
+        await crash(run, node);
+        await run.until('it serves again', () => site.isIdle && site.reality.of(node.name).has('a'));
+      }
+    },
+  },
+
+  'a node that stays off for longer than the period is not held': {
+    features: LIMITED,
+    async play(run) {
+      const node = lastNode(run);
+      await crash(run, node);
+      await hasJoined(run);
+      run.faults.crash(node.name);
+      await run.pass(35 * 60_000);
+      run.site.boot(node);
+      await hasJoined(run);
+    },
+  },
+
+  'a held node returns for quorum after the limit is switched off': {
+    features: LIMITED,
+    async play(run) {
+      const { site } = run;
+      const node = await hold(run);
+      void site.change(site.dc, merge('crm_config', pairs('cluster_property_set', 'o', { 'fencing-loop-limit': '0' })));
+      await run.pass(5000);
+      run.faults.crash((site.nodelist[0] as Member).name);
+      await run.until(`${node.name} is back`, () => !isHeld(run, node));
+    },
+  },
 
   'a held node is not probed': {
     features: LIMITED,
