@@ -127,7 +127,8 @@ export class PacemakerCib implements LiveClient {
       const { from, version } = await perform(cib, { ...request, options, origin: undefined }, environment);
       refuseIgnoredSettings(before, cib.root);
       const patch = conditionalPatch(before, cib.root);
-      const sending = patch ? await this.optionsFor(patch, before) : [];
+      // A replacement carries an outdated history, which the DC must restore.
+      const sending = patch && request.operation !== 'replace' ? await this.optionsFor(patch, before) : [];
       return async () => {
         if (dryRun) return { version };
         if (!patch) return { version: from };

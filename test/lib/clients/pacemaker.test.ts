@@ -120,6 +120,11 @@ t.test('a change of the resource history is sent only if Pacemaker keeps it', as
     const call = new PacemakerCib({ user: undefined, run }).call({ operation: 'modify', section: 'status', input });
     await (expected ? call : t.rejects(call, /lacks --update-status; nothing was changed/));
     t.equal(sent, expected, version);
+    const stale = parseXml(
+      (await run('cibadmin', ['--query'])).replace('"old"', '"older"').replace(' epoch="7"', ' epoch="8"'),
+    );
+    await new PacemakerCib({ user: undefined, run }).call({ operation: 'replace', input: stale });
+    t.equal(sent, '--patch --xml-pipe', `${version}: the DC corrects the history of a pushed CIB`);
   }
 });
 
