@@ -88,12 +88,14 @@ function fromSets(copying: Copying, constraint: Element): Element[] {
   const { configuration, originals, names, say } = copying;
   const copies = reducedTo(copying, [...names.keys()], constraint.clone());
   const covered = new Set(copies.flatMap(resourcesOf));
-  for (const { ids } of originals.length > 1 ? originals : []) {
+  const named = resourceIds(configuration, resourcesOf(constraint));
+  const involved = originals.filter(({ ids }) => ids.some((id) => named.includes(id)));
+  for (const { ids } of involved.length > 1 ? involved : []) {
     const own = reducedTo(copying, ids, constraint.clone());
     if (own.flatMap(resourcesOf).some((id) => !covered.has(id))) copies.push(...own);
   }
   const kept = resourceIds(configuration, copies.flatMap(resourcesOf));
-  const omitted = resourceIds(configuration, resourcesOf(constraint)).filter((id) => !kept.includes(id));
+  const omitted = named.filter((id) => !kept.includes(id));
   if (copies.length > 0 && isRelative(constraint) && omitted.length > 0)
     say('info', `the copy of ${constraint.id} leaves out ${omitted.join(', ')}`);
   return copies;

@@ -89,6 +89,12 @@ const EDITS: readonly (readonly [setup: string, line: string, changes: readonly 
     [...H, '+primitive x Thing', guard('x'), '+order h-o x h', '+order h-o-0 vip h'],
     /leaves out c\n/,
   ],
+  [
+    'order o Mandatory: vip g c',
+    'copy g h d x',
+    [...H, '+primitive x Thing', guard('x'), '+order h-o Mandatory: vip h'],
+    /leaves out c\n/,
+  ],
   ['', 'copy g h a x', [], /cannot copy a twice/],
   ['', 'copy g h d h', [], /h is already in use/],
   ['tag h-a vip', 'copy g h', [], /h-a is already in use/],
