@@ -42,7 +42,7 @@ export function serviceFaults(cluster: PresentCluster, idle: Outcome): ServiceFa
     placementOf(cluster, (primitive) => instancesWithin(primitive).filter(works)),
   );
   const absent = new Set(outagesIn(now));
-  const unplanned = new Set([...outagesIn(lasting), ...(absent.size > 0 ? hitByFaults(cluster) : [])]);
+  const unplanned = new Set([...outagesIn(lasting), ...(absent.size > 0 ? hitByFaults(cluster, absent) : [])]);
   return {
     failed: nodesInState(cluster, 'failed'),
     unreachable: nodesInState(cluster, 'unreachable'),
@@ -67,21 +67,27 @@ function nodesInState(cluster: PresentCluster, wanted: InstanceState): Map<strin
   return new Map(found.map(([service, instances]) => [service, [...new Set(instances.map(({ node }) => node))]]));
 }
 
-/** The services whose outage a failed operation or a lost node can explain. */
-function hitByFaults(cluster: PresentCluster): string[] {
+/**
+ * The services whose outage an unrecovered failure or a lost node can explain.
+ * @param absent the services that are down or unpromoted now
+ */
+function hitByFaults(cluster: PresentCluster, absent: ReadonlySet<string>): string[] {
   const servicesOf = (primitives: readonly Primitive[]): string[] =>
     primitives.flatMap((each) => serviceOf(each) ?? []);
   const primitives = primitivesOf(cluster);
-  // Fencing erases what ran on the node. A resource that awaits its probes after a cleanup may well be running.
-  if (hasLostNode(cluster))
-    return servicesOf(primitives.filter(({ probed, activeNodes }) => probed.size + activeNodes.length > 0));
+  // A resource that awaits its probes is new, or may well be running after a cleanup.
+  const known = primitives.filter(({ probed, activeNodes }) => probed.size + activeNodes.length > 0);
+  // Fencing erases what ran on the node.
+  if (hasLostNode(cluster)) return servicesOf(known);
   const failures = cluster.failedOperations.filter((entry) => !isMaskedProbe(entry));
   const failed = new Set(failures.map((entry) => withoutInstance(entry.get('rsc-id') ?? '')));
-  if (failed.size === 0) return [];
+  // A failure stays in the history after its recovery.
+  const isUnrecovered = (each: Primitive): boolean => each.failed || absent.has(serviceOf(each) ?? '');
+  const own = servicesOf(primitives.filter((each) => failed.has(withoutInstance(each.id)) && isUnrecovered(each)));
+  if (own.length === 0) return [];
   const relationsOf = relationsIn(dependencyGraph(cluster));
-  const own = servicesOf(primitives.filter(({ id }) => failed.has(withoutInstance(id))));
   const ids = new Set(own.flatMap((service) => [service, ...relationsOf(service).stopsWith]));
-  return [...ids, ...servicesOf(primitives.filter(({ xml }) => ids.has(xml.id ?? '')))];
+  return [...own, ...servicesOf(known.filter((each) => ids.has(serviceOf(each) ?? '') || ids.has(each.xml.id ?? '')))];
 }
 
 const hasLostNode = ({ nodes, cib }: PresentCluster): boolean =>

@@ -22,6 +22,9 @@ const FENCED: Partial<Incident> = {
   states: { n1: { ...LOST.n1, join: 'down', expected: 'down' } },
   status: '<fenced_boot id="1" boot-id="b"/>',
 };
+type Operation = NonNullable<Incident['operations']>[number];
+const FAILURE: Operation = ['db', 'monitor', 'n1', 1];
+const STOPPED: readonly Operation[] = [FAILURE, ['db', 'stop', 'n1', 0]];
 const down = (id: string): string => `${id} is enabled, but does not run`;
 
 const CASES: Readonly<Record<string, readonly [Partial<Incident>, ...string[]]>> = {
@@ -34,10 +37,20 @@ const CASES: Readonly<Record<string, readonly [Partial<Incident>, ...string[]]>>
   ],
   failed: [{ operations: [['db', 'monitor', 'n1', 1]] }, 'db has failed on n1', down('db')],
   'down with a failed dependency, while another service moves': [
-    { active: { db: 'n1' }, operations: [['db', 'monitor', 'n1', 1]] },
+    { active: { db: 'n1' }, operations: [FAILURE, ['web', 'stop', 'n1', 0]] },
     'db has failed on n1',
     down('db'),
     down('web'),
+  ],
+  'stopped after a failure, and not started yet': [{ active: { web: 'n1' }, operations: STOPPED }, down('db')],
+  'a new dependant of a failed service': [
+    { active: { db: 'n1' }, operations: [FAILURE] },
+    'db has failed on n1',
+    down('db'),
+  ],
+  'a new dependant of a recovered service': [{ active: { db: 'n2' }, operations: STOPPED }],
+  'a dependant of a recovered service is about to start': [
+    { active: { db: 'n2' }, operations: [...STOPPED, ['web', 'stop', 'n1', 0]] },
   ],
   'on a lost node': [
     { states: LOST },

@@ -9,7 +9,7 @@ export const NOW = Date.UTC(2026, 0, 1) / 1000;
 export const PENDING = 193;
 
 export interface Incident extends Situation {
-  /** Operations that began 400 s ago, and have failed or are pending. */
+  /** Operations that began 400 s ago, and have failed or are pending. A successful stop follows a failure. */
   readonly operations?: readonly (readonly [
     resource: string,
     task: string,
@@ -33,7 +33,8 @@ export function incidentCib(incident: Incident): Element {
       if (node !== name) continue;
       if (!list.child('lrm_resource', id))
         list.append(new Element('lrm_resource', { id, class: 'ocf', provider: 'pacemaker', type: 'Dummy' }));
-      const [suffix, call, status] = rc === PENDING ? ['last_0', -1, -1] : ['last_failure_0', 9, 0];
+      const ended = rc === 0 && task === 'stop' ? ['last_0', 10, 0] : ['last_failure_0', 9, 0];
+      const [suffix, call, status] = rc === PENDING ? ['last_0', -1, -1] : ended;
       list.child('lrm_resource', id)?.append(
         parseXml(`<lrm_rsc_op id="${id}_${suffix}" operation_key="${id}_${task}_0" operation="${task}" call-id="${call}"
           rc-code="${rc}" op-status="${status}" interval="0" exit-reason="${reason}" last-rc-change="${NOW - 400}"
