@@ -62,6 +62,13 @@ export async function wipe(node: NodeAccess, reason: WipeReason, now: number): P
   const history = reason === 'leave' ? ['/var/lib/pacemaker/pengine', '/var/lib/corosync', PATHS.records] : [];
   await eraseCib(node);
   for (const directory of history) await node.remove(await listPaths(node, directory));
-  await node.remove([PATHS.qdevice, PATHS.recovery, PATHS.corosyncKey, PATHS.pacemakerKey, PATHS.corosync]);
+  await node.remove([
+    PATHS.outdated,
+    PATHS.qdevice,
+    PATHS.recovery,
+    PATHS.corosyncKey,
+    PATHS.pacemakerKey,
+    PATHS.corosync,
+  ]);
   return copy;
 }

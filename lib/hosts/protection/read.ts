@@ -45,7 +45,7 @@ async function readFiles({ hosts, context }: HostEngine, candidates: readonly st
 /**
  * @param candidates cluster nodes; the first one with a corosync.conf supplies the full node list
  * @param isEdited the operator has edited that file, so the state before is in the running votes, or in a peer's file
- * @returns undefined if the edit has changed nothing
+ * @returns undefined if the edit has changed nothing, and no skipped node is on record
  */
 async function readSetup(
   engine: HostEngine,
@@ -57,8 +57,11 @@ async function readSetup(
   const root = parseLeniently(text);
   const views = await viewsOf(engine, [...files.keys()]);
   const view = views.get(engine.context.host) ?? [...views.values()][0];
-  const configuration = isEdited ? (view ? withRunningVotes(text, view) : differing) : text;
-  if (configuration === undefined) return undefined;
+  const records = await readOutdated(engine, [...files.keys()]);
+  const recorded = new Map([...records.values()].flatMap((record) => Object.entries(record)));
+  const former = isEdited ? (view ? withRunningVotes(text, view) : differing) : text;
+  if (former === undefined && recorded.size === 0) return undefined;
+  const configuration = former ?? text;
   const sbd = new Map<string, NodeSbd>();
   const reachable = namesIn(root).filter((node) => files.has(node));
   await everywhere(reachable, async (node) => sbd.set(node, await hosts.readSbd(node)));
@@ -71,8 +74,6 @@ async function readSetup(
   await everywhere(unaware, async (node) => void sbd.set(node, await hosts.readSbd(node, written)));
   // Corosync suspends the tie breaker while the votes are odd, and then does not report it.
   const isSuspended = quorumOption(root, 'auto_tie_breaker') === '1' && !votesIn(root).tieBreaker;
-  const records = await readOutdated(engine, [...files.keys()]);
-  const recorded = new Map([...records.values()].flatMap((record) => Object.entries(record)));
   return {
     configuration,
     cib,

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { NODE_PATHS } from '../../../../lib/clients/node/access.js';
-import { backUp, eraseCib } from '../../../../lib/clients/node/wipe.js';
+import { backUp, eraseCib, wipe } from '../../../../lib/clients/node/wipe.js';
 import type { Setup } from '../../../../lib/hosts/setup.js';
 import { sshRunner } from '../../../../lib/hosts/ssh.js';
 import { accessTo as accessByCommands } from '../../../../lib/hosts/ssh-access.js';
@@ -26,3 +26,12 @@ t.same(
   ['good', 'damaged'],
 );
 t.same(readdirSync(join(directory, 'cib')), []);
+
+const removed: string[] = [];
+const recording = {
+  ...node,
+  disable: async () => {},
+  remove: async (paths: readonly string[]) => removed.push(...paths),
+};
+await wipe({ ...recording, read: async () => undefined }, 'join', 0);
+t.ok(removed.includes(NODE_PATHS.outdated), "a new cluster does not inherit the old one's skipped nodes");
