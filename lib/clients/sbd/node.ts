@@ -5,7 +5,16 @@ import type { NodeAccess, NodeUnit } from '../node/access.js';
 import type { NodeSbd, SbdDisk, SbdSetup } from './description.js';
 import { singlePathsOf } from './multipath.js';
 import { sbdOption } from './settings.js';
-import { devicesOf, effectiveSetting, readSettings, type Settings, SYSCONFIG_FILE, settingOf } from './sysconfig.js';
+import {
+  devicesOf,
+  effectiveSetting,
+  type Reader,
+  readSettings,
+  type Settings,
+  SYSCONFIG_FILE,
+  sbdFiles,
+  settingOf,
+} from './sysconfig.js';
 
 /** The timeouts that `sbd create` writes by default, in seconds, and in the order of its options `-1` to `-4`. */
 export const DEFAULTS = { watchdog: 5, allocate: 2, loop: 1, msgwait: 10 };
@@ -58,8 +67,12 @@ async function readHeader(host: NodeAccess, path: string): Promise<Header[]> {
   return Object.values(timeouts).some(Number.isNaN) ? [] : [{ path, uuid: field('UUID'), ...timeouts }];
 }
 
-export const settingsOn = (host: NodeAccess): Promise<Settings> =>
-  readSettings({ read: (_, path) => host.read(path) }, undefined);
+const readerOf = (host: NodeAccess): Reader => ({
+  read: (_, path) => host.read(path),
+  run: async (_, argv) => ({ stdout: (await host.run(...argv)) ?? '' }),
+});
+
+export const settingsOn = (host: NodeAccess): Promise<Settings> => readSettings(readerOf(host), undefined);
 
 interface SavedSetup {
   readonly setup: SbdSetup;
@@ -144,11 +157,25 @@ export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
   }
   const seconds = withMargin(startDelayIn(text, headers));
   if (seconds > SYSTEMD_START_SECONDS) await writeDropIn(host, '/etc', 'sbd_delay_start', `TimeoutSec=${seconds}`);
-  const { exists, path } = await settingsOn(host);
+  await writeSettings(host, text);
+}
+
+async function writeSettings(host: NodeAccess, text: string): Promise<void> {
+  const { exists, path, text: former } = await settingsOn(host);
   await host.write(exists || (await host.isPresent('/etc/sysconfig', 'directory')) ? path : '/etc/default/sbd', text);
-  // In the cluster's units, this file overrides Debian's. It must not give the daemons other values than sbd has.
-  const overriding = path === SYSCONFIG_FILE ? undefined : await host.read(SYSCONFIG_FILE);
-  if (overriding && overriding.toString('utf8') !== text) await host.write(SYSCONFIG_FILE, text);
+  // The cluster's units read the sysconfig file in any case. No file may give them, or sbd, other values.
+  for (const other of new Set([...(await sbdFiles(readerOf(host), undefined)), SYSCONFIG_FILE])) {
+    const content = other === path ? undefined : await host.read(other);
+    if (!content || String(content) === text) continue;
+    if (String(content) !== former) await saveCopy(host, other, content);
+    await host.write(other, text);
+  }
+}
+
+async function saveCopy(host: NodeAccess, path: string, content: Buffer): Promise<void> {
+  let number = 1;
+  while (await host.read(`${path}.saved-${number}`)) number++;
+  await host.write(`${path}.saved-${number}`, content, 0o600);
 }
 
 /** The start delay is meant for a node that boots after fencing, so a manual start disables it until reboot. */

@@ -11,31 +11,48 @@ export interface Settings {
   readonly exists: boolean;
 }
 
-interface Reader {
+export interface Reader {
   read(host: string | undefined, path: string): Promise<Buffer | undefined>;
+  run(host: string | undefined, argv: readonly string[]): Promise<{ readonly stdout: string }>;
 }
 
 /** Debian has its units here. Elsewhere the directory is a link, or sbd reads the first of `SBD_FILES`. */
 const UNIT_FILE = '/lib/systemd/system/sbd.service';
 
-/** The file that sbd's unit names, since sbd ignores the other one. */
-async function sbdFiles(runner: Reader, host: string | undefined): Promise<readonly string[]> {
-  const named = /^EnvironmentFile=-?(\S+)/m.exec(String((await runner.read(host, UNIT_FILE)) ?? ''))?.[1] ?? '';
-  return SBD_FILES.includes(named) ? [named] : SBD_FILES;
+/** Those of `SBD_FILES` that sbd's unit and its drop-ins name, in the order in which systemd reads them. */
+export async function sbdFiles(runner: Reader, host: string | undefined): Promise<string[]> {
+  const { stdout } = await runner.run(host, ['systemctl', 'show', '-p', 'EnvironmentFiles', 'sbd.service']);
+  const named =
+    stdout.match(/(?<=^EnvironmentFiles=)\S+/gm) ??
+    String((await runner.read(host, UNIT_FILE)) ?? '').match(/(?<=^EnvironmentFile=-?)\/\S+/gm) ??
+    [];
+  return named.filter((path) => SBD_FILES.includes(path));
 }
 
-/** @param candidates the first one that exists is read; by default sbd's file */
+/** @param candidates the first one that exists is read; by default sbd's files, of which the last one has priority */
 export async function readSettings(
   runner: Reader,
   host: string | undefined,
   candidates?: readonly string[],
 ): Promise<Settings> {
-  const files = candidates ?? (await sbdFiles(runner, host));
+  const named = candidates ? [] : await sbdFiles(runner, host);
+  const files = candidates ?? (named.length > 0 ? named.toReversed() : SBD_FILES);
+  let found: Settings | undefined;
   for (const path of files) {
-    const content = await runner.read(host, path);
-    if (content) return { path, text: content.toString('utf8'), exists: true };
+    const text = (await runner.read(host, path))?.toString('utf8');
+    if (text === undefined) continue;
+    found = found ? { ...found, text: overlaid(text, found.text) } : { path, text, exists: true };
+    if (named.length === 0) break;
   }
-  return { path: files[0] as string, text: '', exists: false };
+  return found ?? { path: files[0] as string, text: '', exists: false };
+}
+
+/** The later file, preceded by the settings that only the earlier one has. */
+function overlaid(earlier: string, later: string): string {
+  const nameIn = (line: string): string | undefined => LINE.exec(line)?.[1];
+  const overridden = new Set(later.split('\n').map(nameIn));
+  const inherited = earlier.split('\n').filter((line) => nameIn(line) && !overridden.has(nameIn(line)));
+  return [...inherited, later].join('\n');
 }
 
 /** systemd also accepts CRLF, and spaces around the equals sign. */
