@@ -1,8 +1,9 @@
 /** Cuts one node off from the cluster, for `test --live` and `crash_test`. */
 import { isIPv4, isIPv6 } from 'node:net';
-import { type Section, valueIn, valuesAt } from '../corosync/document.js';
-import { addressKey, interfacesOf, linkNumbers, nodeSections } from '../hosts/corosync/edit.js';
+import { type Section, valueIn } from '../corosync/document.js';
+import { addressKey, linkNumbers, linkOption, nodeSections } from '../hosts/corosync/edit.js';
 import { readConfiguration } from '../hosts/corosync/file.js';
+import { portOf } from '../hosts/corosync/port.js';
 import type { Host, Runner } from '../hosts/runner.js';
 import { runOrThrow } from '../hosts/setup.js';
 import type { Environment } from '../os/environment.js';
@@ -19,18 +20,12 @@ export interface ClusterFilter {
 }
 
 const CHAIN = 'metronome-split';
-const DEFAULT_PORT = 5405;
 
 /** The matches for the packets of each link. Corosync sends them to the same port on every node. */
 function portMatches(root: Section): string[] {
-  const isKnet = (valuesAt(root, 'totem.transport').at(-1) ?? 'knet') === 'knet';
   const matches = linkNumbers(root).map((link) => {
-    const option = (name: string): string | undefined =>
-      interfacesOf(root, link)
-        .flatMap((section) => valueIn(section, name) ?? [])
-        .at(-1);
-    const port = Number(option('mcastport')) || DEFAULT_PORT + (isKnet ? link : 0);
-    return `-p ${option('knet_transport') === 'sctp' ? 'sctp' : 'udp'} --dport ${port}`;
+    const protocol = linkOption(root, link, 'knet_transport') === 'sctp' ? 'sctp' : 'udp';
+    return `-p ${protocol} --dport ${portOf(root, link)}`;
   });
   return [...new Set(matches)];
 }

@@ -1,4 +1,5 @@
 import { parseDocument, type Section, valuesAt } from '../../corosync/document.js';
+import { defaultPort } from './port.js';
 
 /** The parameters of a new corosync.conf. */
 export interface NewCluster {
@@ -11,9 +12,6 @@ export interface NewCluster {
   /** Groups for `udp`, one for each link. */
   readonly multicast?: readonly string[];
 }
-
-/** Corosync's default port for a link. The firewall rules cover eight knet links. `udp` also uses `port - 1`. */
-const portOf = (link: number, transport: string): number => 5405 + (transport === 'knet' ? link : 2 * link);
 
 /** The deprecation warning for the configured transport; undefined for encrypted knet. */
 export function transportWarning(root: Section): string | undefined {
@@ -36,7 +34,7 @@ export function newConfiguration({ name, transport, addresses, node, ipv6, multi
       ...(transport === 'udp'
         ? [`		bindnetaddr: ${address}`, `		mcastaddr: ${multicast?.[link]}`, '		ttl: 1']
         : []),
-      `		mcastport: ${portOf(link, transport)}`,
+      `		mcastport: ${defaultPort(link, transport)}`,
       '	}',
     ].join('\n'),
   );

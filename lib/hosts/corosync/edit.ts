@@ -77,6 +77,12 @@ export const interfacesOf = (root: Section, link: number | string): Section[] =>
     (section) => (valueIn(section, 'linknumber') ?? valueIn(section, 'ringnumber') ?? '0') === String(link),
   );
 
+/** The last value of a link's option. */
+export const linkOption = (root: Section, link: number, name: string): string | undefined =>
+  interfacesOf(root, link)
+    .flatMap((section) => valueIn(section, name) ?? [])
+    .at(-1);
+
 /** Sets a link's options, and removes its interface section if no option remains. */
 export function setLinkOptions(root: Section, link: number | string, options: Values): void {
   const sections = interfacesOf(root, link);

@@ -10,12 +10,12 @@ import type { Environment } from '../../os/environment.js';
 import type { Log } from '../../os/logging/log.js';
 import { type Datagrams, type Endpoint, openDatagrams } from '../../os/net/datagrams.js';
 import { systemClock } from '../../os/time/clock.js';
-import { addressKey, interfacesOf, MAX_LINKS, nodeSections } from './edit.js';
+import { addressKey, MAX_LINKS, nodeSections } from './edit.js';
 import { readConfiguration } from './file.js';
 import { labelsOf } from './nodes.js';
+import { portOf } from './port.js';
 
 const CALL = Buffer.from('metronome: quorum needs this node\n');
-const DEFAULT_PORT = 5405;
 const SEND_TIMEOUT_MS = 1000;
 
 const anyAddress = ({ address }: Endpoint): string => (isIPv6(address) ? '::' : '0.0.0.0');
@@ -31,8 +31,7 @@ const nodesNamed = (root: Section, names: readonly string[]): Section[] =>
 async function endpointsOf(root: Section, nodes: readonly Section[]): Promise<LinkEndpoint[]> {
   const endpoints: LinkEndpoint[] = [];
   for (let link = 0; link < MAX_LINKS; link++) {
-    const options = interfacesOf(root, link).at(-1);
-    const port = Number((options && valueIn(options, 'mcastport')) ?? DEFAULT_PORT + link);
+    const port = portOf(root, link);
     for (const name of nodes.flatMap((node) => valueIn(node, addressKey(link)) ?? []))
       for (const { address } of await lookup(name, { all: true }).catch(() => []))
         endpoints.push({ address, port, link });
