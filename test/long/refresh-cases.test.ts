@@ -50,7 +50,7 @@ async function idleCluster(file: string): Promise<Cluster | undefined> {
   const { root } = await upgradeConfigured(parseXml(readFileSync(file, 'utf8')), {});
   const run = { now: Number(root.get('execution-date')) * 1000 || DEFAULT_TIME_MS, safeguards: true };
   normalize(root, run);
-  let cluster = schedule(root, run);
+  let cluster: Cluster = schedule(root, run);
   for (let round = 0; round < MAX_ROUNDS; round++) {
     if (wholeTransition(cluster).operations.length === 0) return cluster;
     cluster = rescheduled(cluster, reactionTo(cluster, { agents: USUAL_AGENTS }).status());
