@@ -91,3 +91,9 @@ function fenceRemote(cluster: Cluster, node: Node, reason: string): RequiredFenc
   node.unclean = true;
   return { kind: 'fence', node, reason, priorityDelay: false };
 }
+
+/** Why a node must not be forgotten: its resources would start elsewhere, although they may still run there. */
+export function unfencedProblem({ name, unclean, online, running }: Node): string | undefined {
+  if (!unclean || online || running.length === 0) return undefined;
+  return `node ${name} is UNCLEAN, and may still run resources: fence it, or power it off and only then run \`stonith_admin --confirm ${name}\``;
+}

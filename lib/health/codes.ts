@@ -40,6 +40,7 @@ export const CODES = {
   'drill-failed': ['takeover', 'error'],
   'mount-point-missing': ['takeover', 'warning'],
   'node-offline': ['takeover', 'warning'],
+  'node-unclean': ['takeover', 'error'],
   'node-held': ['takeover', 'warning'],
   'corosync-only': ['takeover', 'error'],
   'long-wait': ['takeover', 'warning'],

@@ -106,7 +106,7 @@ export const CODES = {
   'erases-running': ['error', 'A change erases the configuration while resources are running.'],
   'removes-online-node': [
     'error',
-    'A change deletes an online node, which returns without its attributes. A warning if it has none.',
+    'A change deletes an UNCLEAN node, or an online one, which returns without its attributes. A warning if that has none.',
   ],
   'copy-unfinished': ['error', 'An unfinished copy would be probed or stopped, which can stop the original.'],
   'discarded-edit': ['warning', 'A merge discards an edit.'],

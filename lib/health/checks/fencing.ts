@@ -17,7 +17,7 @@ export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
   const problems = [...checkDevices(survey), ...judge(survey)];
   yield* problems;
   yield* checkLoopLimit(survey);
-  for (const { name } of cluster.options.fencingEnabled ? fencingTargets(cluster) : []) {
+  for (const { name, unclean } of cluster.options.fencingEnabled ? fencingTargets(cluster) : []) {
     if (![...fencers.keys()].some((survivor) => survivor !== name)) {
       yield finding('not-checked', 'cannot check fencing: no other cluster node is online', { node: name });
       continue;
@@ -26,7 +26,7 @@ export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
     const found = [...checkSbd(survey, plan)];
     yield* found;
     const hasError = problems.some(({ node, state }) => node === name && state === 'error');
-    if (canFence(plan) && found.length === 0 && !hasError) yield* reportReadiness(survey, plan);
+    if (canFence(plan) && found.length === 0 && !hasError && !unclean) yield* reportReadiness(survey, plan);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { holdOf } from '../../../cib/cluster/held-nodes.js';
 import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
+import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import { crm, onNode, setCorosync } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';
@@ -28,6 +29,11 @@ export function* checkCorosyncOnly({ cluster }: Survey): Iterable<HealthFinding>
 export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<HealthFinding> {
   for (const host of hostsOf(cluster).filter(({ online }) => !online)) {
     const { name: node, kind, remote } = host;
+    const fencing = host.unclean && waitsOf(cluster).find((wait) => wait.kind === 'fencing' && wait.node === node);
+    if (fencing) {
+      yield finding('node-unclean', `is UNCLEAN, and must be fenced. ${fencing.detail} ${fencing.remedy}`, { node });
+      continue;
+    }
     const hold = holdOf(cluster, host);
     if (hold) {
       yield finding('node-held', `${hold}: remove the cause first`, { node, fix: crm('cluster', 'start', node) });

@@ -1,3 +1,4 @@
+import { unfencedProblem } from '../../../cib/cluster/fence.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
@@ -15,6 +16,14 @@ import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
 const TRUE = /^(true|online|[1-9]\d*)$/;
+
+/** The daemons forget the node before the CIB changes, so the commit's check would come too late. */
+async function refuseUnfenced(cib: Element, name: string, now: number): Promise<void> {
+  const { unpack } = await import('../../../cib/cluster/unpack.js');
+  const node = unpack(cib, { now }).nodes.find((each) => each.name === name);
+  const problem = node && unfencedProblem(node);
+  if (problem) throw new CibError('EBUSY', problem);
+}
 
 export const DELETE = command({
   name: 'delete',
@@ -42,6 +51,7 @@ export const DELETE = command({
       await session.disconnect();
       return remarks(`node ${name} deleted`);
     }
+    if (client.backend === 'live' && !session.options.force) await refuseUnfenced(cib, name, session.now().getTime());
     await beforeRequests(session);
     const [problem, ...rest] =
       client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];

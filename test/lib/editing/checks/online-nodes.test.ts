@@ -42,3 +42,23 @@ for (const [name, sets, state, backend, level] of CASES) {
     }
   });
 }
+
+t.test('deleting an UNCLEAN node is refused while it may run a resource', async (t) => {
+  const start =
+    '<lrm_rsc_op id="a_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0" transition-key="1:1:0:x"/>';
+  const history = `<lrm id="2"><lrm_resources><lrm_resource id="a" class="lsb" type="a">${start}</lrm_resource></lrm_resources></lrm>`;
+  const lost = (node: string, lrm: string): string =>
+    cibText(node, 'in_ccm="false" crmd="offline" join="down" expected="member"')
+      .replace('<resources/>', '<resources><primitive id="a" class="lsb" type="a"/></resources>')
+      .replace('/></status>', `>${lrm}</node_state></status>`);
+  for (const lrm of [history, '']) {
+    const base = parseXml(lost('<node id="2" uname="n2"/>', lrm));
+    const client: CibClient = { ...documentClient(base.clone(), 0), backend: 'live' };
+    const settings = { checks: defaultChecks({}), now: () => new Date('2026-01-01') };
+    const { findings } = await Transaction.of(client, { base, cib: parseXml(lost('', lrm)) }, settings).verify();
+    t.equal(
+      findings.some(({ text }) => /n2 is UNCLEAN.*--confirm n2/.test(text)),
+      lrm !== '',
+    );
+  }
+});
