@@ -1,5 +1,6 @@
 /** Checks that all nodes take part, and that quorum survives the loss of any one node. */
 
+import { unfencedProblem } from '../../../cib/cluster/fence.js';
 import { holdOf } from '../../../cib/cluster/held-nodes.js';
 import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
@@ -29,7 +30,8 @@ export function* checkCorosyncOnly({ cluster }: Survey): Iterable<HealthFinding>
 export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<HealthFinding> {
   for (const host of hostsOf(cluster).filter(({ online }) => !online)) {
     const { name: node, kind, remote } = host;
-    const fencing = host.unclean && waitsOf(cluster).find((wait) => wait.kind === 'fencing' && wait.node === node);
+    const fencing =
+      unfencedProblem(host) && waitsOf(cluster).find((wait) => wait.kind === 'fencing' && wait.node === node);
     if (fencing) {
       yield finding('node-unclean', `is UNCLEAN, and must be fenced. ${fencing.detail} ${fencing.remedy}`, { node });
       continue;

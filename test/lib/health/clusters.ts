@@ -427,6 +427,20 @@ export const BROKEN: Broken = {
     'node-offline',
     'quorum-at-risk',
   ],
+  'a node that is held': [
+    {
+      stateOfN2: 'in_ccm="false" crmd="offline" join="down" expected="down"',
+      notices: '<fencing_record id="2-b" node="2" boot="b" time="1" outcome="held" count="2"/>',
+    },
+    'no-failover',
+    'node-held',
+  ],
+  'a lost node that is not fenced yet': [
+    { active: { web: 'n2' }, stateOfN2: 'in_ccm="false" crmd="offline" join="down" expected="member"' },
+    'no-failover',
+    'node-unclean',
+    'resource-down',
+  ],
   'a node missing from the host list': [{ facts: { rehearsal: [answers('on', ['n1', 'n2'])] } }, 'fencing-impossible'],
   'a device that only its target may use': [
     { ...PAIR, constraints: ban('n2', 'never', 'power') },
