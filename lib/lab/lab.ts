@@ -301,18 +301,12 @@ export class Lab {
   }
 
   private async statusOf(node: string): Promise<LabNodeStatus> {
-    const timeout = new Promise<LabNodeStatus>((resolve) => {
-      setTimeout(() => resolve({ node, state: 'frozen' }), FROZEN_TIMEOUT_MS).unref();
-    });
-    return Promise.race([timeout, this.queryStatus(node)]);
-  }
-
-  private async queryStatus(node: string): Promise<LabNodeStatus> {
     try {
       const client = await connectController(this.layout.environment(node, this.env), 'crm');
-      const controller = await client.status();
-      client.close();
-      return { node, state: 'running', controller };
+      const timeout = new Promise<undefined>((resolve) => setTimeout(resolve, FROZEN_TIMEOUT_MS, undefined).unref());
+      // An open request would keep this process alive.
+      const controller = await Promise.race([client.status(), timeout]).finally(() => client.close());
+      return controller ? { node, state: 'running', controller } : { node, state: 'frozen' };
     } catch (error) {
       if (error instanceof CibError) return { node, state: this.runs(node) ? 'starting' : 'down' };
       throw error;

@@ -83,6 +83,15 @@ t.test('an isolated node loses quorum, and rejoins', async (t) => {
   await until('node3', '1');
 });
 
+t.test('the status ends although a node is frozen', async (t) => {
+  const single = mkdtempSync(join(tmpdir(), 'metronome-lab-'));
+  const other = (...words: readonly string[]) => crm({ METRONOME_LAB: single }, 'lab', ...words);
+  t.teardown(() => other('down', '--delete'));
+  await other('up', '1');
+  await other('freeze', 'node1');
+  t.match(await other('status'), 'node1: frozen');
+});
+
 t.test('a node that is started several times at once boots once', async (t) => {
   await lab('kill', 'node2');
   await Promise.all([1, 2, 3, 4].map(() => lab('start', 'node2')));
