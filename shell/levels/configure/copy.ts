@@ -43,6 +43,7 @@ export const COPY = command({
     const { stage } = await import('./paths/stage.js');
     const messages: Message[] = [];
     let ids: string[] = [];
+    let copied: string[] = [];
     await workspace.atomically(async () => {
       workspace.edit((editor) => {
         ids = stageCopies(editor, pairs, (level, text) => messages.push({ level, text }));
@@ -55,10 +56,11 @@ export const COPY = command({
           );
         return ids;
       });
+      copied = sharedLinks(workspace, pairs, ids);
       if (assignments.length > 0) await stage(session, workspace, { selectors: [], assignments });
     });
     for (const pair of pairs) messages.push(...(await sharedValues(session, workspace, pair)));
-    const links = sharedLinks(workspace, pairs, ids);
+    const links = sharedLinks(workspace, pairs, ids).filter((link) => copied.includes(link));
     if (links.length > 0) messages.push({ level: 'info', text: `links shared with the original: ${links.join(', ')}` });
     for (const { to } of pairs)
       messages.push({ level: 'info', text: `${to} cannot start until you run \`configure delete ${guardId(to)}\`` });

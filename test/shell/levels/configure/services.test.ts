@@ -61,6 +61,12 @@ const EDITS: readonly (readonly [setup: string, line: string, changes: readonly 
     ['-group g a b', '+group h a b', '-order g-after-g-db g-db g', '+order h-after-g-db g-db h'],
   ],
   [
+    'primitive f-beta stonith:fence_x params pcmk_host_list=beta',
+    'copy f-beta f-alpha f-alpha.params.pcmk_host_list=alpha',
+    ['+primitive f-alpha stonith:fence_x params pcmk_host_list=alpha', guard('f-alpha')],
+    /^(?!.*shared with)/s,
+  ],
+  [
     'primitive f-beta stonith:fence_x params pcmk_host_list=beta; location f-beta-not-on-beta f-beta -inf: beta',
     'copy f-beta f-alpha',
     [
