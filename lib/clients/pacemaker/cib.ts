@@ -126,9 +126,9 @@ export class PacemakerCib implements LiveClient {
       const cib = new Cib(before.clone());
       const { from, version } = await perform(cib, { ...request, options, origin: undefined }, environment);
       refuseIgnoredSettings(before, cib.root);
+      if (request.operation === 'replace' && request.input?.name === 'cib') keepStatus(before, cib.root);
       const patch = conditionalPatch(before, cib.root);
-      // A replacement carries an outdated history, which the DC must restore.
-      const sending = patch && request.operation !== 'replace' ? await this.optionsFor(patch, before) : [];
+      const sending = patch ? await this.optionsFor(patch, before) : [];
       return async () => {
         if (dryRun) return { version };
         if (!patch) return { version: from };
@@ -177,6 +177,12 @@ export class PacemakerCib implements LiveClient {
     clearTimeout(this.timer);
     this.timer = undefined;
   }
+}
+
+/** A pushed CIB has an outdated status, and a DC before 2.1.7 does not restore its own after a patch. */
+function keepStatus(before: Element, after: Element): void {
+  after.child('status')?.remove();
+  after.append((before.child('status') as Element).clone());
 }
 
 /** @throws CibError if no conditional patch can be made from this snapshot */

@@ -113,18 +113,20 @@ t.test('a change of the resource history is sent only if Pacemaker keeps it', as
     ['3.0.3', '--update-status', '--patch --xml-pipe --update-status'],
   ] as const) {
     let sent: string | undefined;
-    const run = async (_: string, args: readonly string[]) => {
+    let patch = '';
+    const run = async (_: string, args: readonly string[], { input = '' } = {}) => {
       if (args[0] === '--patch') sent = args.join(' ');
+      patch = input || patch;
       return args[0] === '--query' ? RUNNING.replace('2.1.4', version).replace('<node_state id="1"/>', history) : help;
     };
     const call = new PacemakerCib({ user: undefined, run }).call({ operation: 'modify', section: 'status', input });
     await (expected ? call : t.rejects(call, /lacks --update-status; nothing was changed/));
     t.equal(sent, expected, version);
-    const stale = parseXml(
-      (await run('cibadmin', ['--query'])).replace('"old"', '"older"').replace(' epoch="7"', ' epoch="8"'),
-    );
-    await new PacemakerCib({ user: undefined, run }).call({ operation: 'replace', input: stale });
-    t.equal(sent, '--patch --xml-pipe', `${version}: the DC corrects the history of a pushed CIB`);
+    const saved = (await run('cibadmin', ['--query'])).replace('"old"', '"older"').replace(' epoch="7"', ' epoch="8"');
+    const pushed = parseXml(saved.replace('</group>', `${member('added')}$&`));
+    await new PacemakerCib({ user: undefined, run }).call({ operation: 'replace', input: pushed });
+    t.match(patch, '"added"');
+    t.notMatch(patch, 'status', `${version}: the status of a pushed CIB is not sent`);
   }
 });
 
