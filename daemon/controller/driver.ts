@@ -67,7 +67,7 @@ export interface ControllerHost extends LoadHost, OptionHost, LoopFactsHost {
   /** No operator has started this node. */
   readonly isAutomaticStart?: boolean;
   /** Asks these nodes to start, if `fencing-loop-limit` holds them. */
-  callHeld?(from: string, nodes: readonly string[]): void;
+  callHeld?(from: number, nodes: readonly number[]): void;
   /** Without it, clients get no events. */
   readonly eventLog?: Pick<RelayHost, 'file' | 'clock'>;
   exit(status: number): void;
@@ -302,7 +302,7 @@ export class ControllerDriver implements Service {
         this.background(this.flush(effect));
         return;
       case 'call-held':
-        host.callHeld?.(host.membership.self.name, effect.nodes);
+        host.callHeld?.(host.membership.self.id, effect.nodes);
         return;
       case 'ping':
         void Promise.allSettled([this.pingCib(), this.fencer.ping()]).then(() =>

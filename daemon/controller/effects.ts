@@ -94,7 +94,7 @@ export type ControllerEffect =
   /** `readsLoopFacts`: the answer has them, as they are after the writes. */
   | { readonly kind: 'flush'; readonly id: number; readonly readsLoopFacts?: boolean }
   /** Ask these nodes to start, if `fencing-loop-limit` holds them. */
-  | { readonly kind: 'call-held'; readonly nodes: readonly string[] }
+  | { readonly kind: 'call-held'; readonly nodes: readonly number[] }
   /** Whether the CIB reports the daemons' status changes, which only the DC needs. */
   | { readonly kind: 'watch-status'; readonly isOn: boolean }
   | (Ticket & { readonly kind: 'dc-write'; readonly request: Request })

@@ -11,7 +11,7 @@ import { openAdministration, openMembership } from '../../lib/clients/membership
 import { readTally } from '../../lib/clients/membership/tally.js';
 import { reconnecting } from '../../lib/clients/retry.js';
 import { connectScheduler } from '../../lib/clients/scheduler/live.js';
-import { sendQuorumCall } from '../../lib/hosts/corosync/quorum-call.js';
+import { quorumCaller } from '../../lib/hosts/corosync/quorum-call.js';
 import { runDirectories } from '../../lib/ipc/location.js';
 import { serve } from '../../lib/ipc/service.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
@@ -55,7 +55,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
         const engine = await openAdministration(env, NAME);
         return readTally(engine).finally(() => engine.close());
       },
-      ...(!isLab(env) && { callHeld: (from, nodes) => void sendQuorumCall(env, from, nodes, log) }),
+      ...(!isLab(env) && { callHeld: quorumCaller(env, log) }),
       // The nodes of a lab share a host, so its load average does not reflect any one node.
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),

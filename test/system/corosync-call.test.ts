@@ -1,11 +1,11 @@
 import t from 'tap';
 import { parseDocument } from '../../lib/corosync/document.js';
-import { awaitQuorumCall, sendQuorumCall } from '../../lib/hosts/corosync/quorum-call.js';
+import { awaitQuorumCall, quorumCaller } from '../../lib/hosts/corosync/quorum-call.js';
 import { inNamespace } from '../harness/namespace.js';
 
 const configuration = (links: readonly (readonly [string, string])[]): string => {
   const node = (at: number) =>
-    `node {\nname: n${at + 1}\n${links.map((link, number) => `ring${number}_addr: ${link[at]}\n`).join('')}}\n`;
+    `node {\nnodeid: ${at + 1}\n${links.map((link, number) => `ring${number}_addr: ${link[at]}\n`).join('')}}\n`;
   return `totem {\ninterface {\nlinknumber: 0\nmcastport: 6405\n}\n}\nnodelist {\n${node(0)}${node(1)}}\n`;
 };
 
@@ -26,6 +26,7 @@ if (inNamespace([]))
     t.test(`a held node hears the call over ${name}`, async (t) => {
       const text = configuration(links);
       const env = { COROSYNC_MAIN_CONFIG_FILE: `${t.testdir({ 'corosync.conf': text })}/corosync.conf` };
-      const calling = setInterval(() => void sendQuorumCall(env, 'n1', ['N2'], () => {}), 50);
+      const call = quorumCaller(env, () => {});
+      const calling = setInterval(() => void call(1, [2]), 50);
       t.equal(await awaitQuorumCall(parseDocument(text)).finally(() => clearInterval(calling)), caller);
     });

@@ -14,15 +14,16 @@ export interface LoopFactsHost {
   readonly readTally?: () => Promise<Tally | undefined>;
 }
 
-const isResting = (node: Element): boolean =>
-  ['standby', 'maintenance'].some((name) => mayBe(settingsOf(node, 'instance_attributes').get(name), isTrue));
+/** @param owner a `node`, or its `transient_attributes`, which have the same id */
+const isResting = (owner: Element): boolean =>
+  ['standby', 'maintenance'].some((name) => mayBe(settingsOf(owner, 'instance_attributes').get(name), isTrue));
 
 const NO_FACTS: LoopFacts = { records: [], resting: [], tally: undefined };
 
 async function read({ cib, readTally }: LoopFactsHost): Promise<LoopFacts> {
   const records = (await findElements(cib, FENCING_RECORDS)).map(readFencingRecord);
   if (records.length === 0) return NO_FACTS;
-  const nodes = await findElements(cib, '/cib/configuration/nodes/node');
+  const nodes = await findElements(cib, '/cib/configuration/nodes/node | /cib/status/node_state/transient_attributes');
   const resting = nodes.filter(isResting).map(({ id }) => Number(id));
   return { records, resting, tally: await readTally?.().catch(ignoreCibError) };
 }

@@ -116,6 +116,6 @@ export class LoopLimit {
     if (host.now < this.deadline) return;
     this.deadline = host.now + CALL_INTERVAL_MS;
     const absent = host.nodes.all().filter(({ member }) => member === 0);
-    host.emit({ kind: 'call-held', nodes: absent.map(({ name }) => name) });
+    host.emit({ kind: 'call-held', nodes: absent.map(({ id }) => id) });
   }
 }

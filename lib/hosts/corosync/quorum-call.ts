@@ -4,7 +4,6 @@
  */
 import { lookup } from 'node:dns/promises';
 import { isIPv6 } from 'node:net';
-import { isSameName } from '../../clients/membership/registry.js';
 import { type Section, valueIn } from '../../corosync/document.js';
 import type { Environment } from '../../os/environment.js';
 import type { Log } from '../../os/logging/log.js';
@@ -12,7 +11,6 @@ import { type Datagrams, type Endpoint, openDatagrams } from '../../os/net/datag
 import { systemClock } from '../../os/time/clock.js';
 import { addressKey, MAX_LINKS, nodeSections } from './edit.js';
 import { readConfiguration } from './file.js';
-import { labelsOf } from './nodes.js';
 import { portOf } from './port.js';
 
 const CALL = Buffer.from('metronome: quorum needs this node\n');
@@ -24,8 +22,8 @@ interface LinkEndpoint extends Endpoint {
   readonly link: number;
 }
 
-const nodesNamed = (root: Section, names: readonly string[]): Section[] =>
-  nodeSections(root).filter((node) => labelsOf(node).some((label) => names.some((name) => isSameName(name, label))));
+const nodesWith = (root: Section, ids: readonly number[]): Section[] =>
+  nodeSections(root).filter((node) => ids.includes(Number(valueIn(node, 'nodeid'))));
 
 /** The addresses of these nodes on all links. A name that cannot be resolved has none. */
 async function endpointsOf(root: Section, nodes: readonly Section[]): Promise<LinkEndpoint[]> {
@@ -40,27 +38,42 @@ async function endpointsOf(root: Section, nodes: readonly Section[]): Promise<Li
 }
 
 /** Each call comes from the caller's address on that link, which need not be the one that the kernel would choose. */
-export async function sendQuorumCall(
-  env: Environment,
-  from: string,
-  names: readonly string[],
-  log: Log,
+async function sendCall(
+  root: Section,
+  from: number,
+  ids: readonly number[],
+  fail: (error: unknown) => void,
 ): Promise<void> {
-  const fail = (error: unknown): void => log('info', `Could not call the absent nodes: ${(error as Error).message}`);
-  try {
-    const root = readConfiguration(env);
-    const targets = await endpointsOf(root, nodesNamed(root, names));
-    for (const own of await endpointsOf(root, nodesNamed(root, [from]))) {
-      const socket = await openDatagrams({ address: own.address, port: 0 }, () => {}).catch(fail);
-      if (!socket) continue;
-      const isOnLink = (target: LinkEndpoint): boolean =>
-        target.link === own.link && anyAddress(target) === anyAddress(own);
-      for (const target of targets.filter(isOnLink)) socket.send(target, CALL);
-      systemClock.after(SEND_TIMEOUT_MS, () => socket.close());
-    }
-  } catch (error) {
-    fail(error);
+  const targets = await endpointsOf(root, nodesWith(root, ids));
+  for (const own of await endpointsOf(root, nodesWith(root, [from]))) {
+    const socket = await openDatagrams({ address: own.address, port: 0 }, () => {}).catch(fail);
+    if (!socket) continue;
+    const isOnLink = (target: LinkEndpoint): boolean =>
+      target.link === own.link && anyAddress(target) === anyAddress(own);
+    for (const target of targets.filter(isOnLink)) socket.send(target, CALL);
+    systemClock.after(SEND_TIMEOUT_MS, () => socket.close());
   }
+}
+
+/** Calls nodes by their ids. It skips a call while the last one waits for a name server, and logs each error once. */
+export function quorumCaller(env: Environment, log: Log): (from: number, ids: readonly number[]) => Promise<void> {
+  const logged = new Set<string>();
+  let isCalling = false;
+  const fail = (error: unknown): void => {
+    const { message } = error as Error;
+    if (!logged.has(message)) log('info', `Could not call the absent nodes: ${message}`);
+    logged.add(message);
+  };
+  return async (from, ids) => {
+    if (isCalling) return;
+    isCalling = true;
+    try {
+      await sendCall(readConfiguration(env), from, ids, fail);
+    } catch (error) {
+      fail(error);
+    }
+    isCalling = false;
+  };
 }
 
 /** Waits for a call from a configured node, and then frees the ports. @returns the caller's address @throws system errors */

@@ -257,9 +257,9 @@ export class Site {
   }
 
   /** A partition without quorum calls these nodes. */
-  callHeld(from: string, names: readonly string[]): void {
+  callHeld(from: number, ids: readonly number[]): void {
     for (const node of this.nodelist) {
-      const hears = names.includes(node.name) && this.isCutOff(node.name) === this.isCutOff(from);
+      const hears = ids.includes(node.id) && this.cutOff.includes(node.id) === this.cutOff.includes(from);
       if (hears && this.held.has(node.name)) this.start(node, true, true, true);
     }
   }

@@ -104,6 +104,20 @@ const survivesPowerLoss = (features: Partial<Features>): Scenario => ({
   },
 });
 
+const isNeeded = (rest: (run: Run, peer: Member) => Promise<unknown>): Scenario => ({
+  features: { ...LIMITED, nodes: 2 },
+  async play(run) {
+    const { site } = run;
+    const node = lastNode(run);
+    void rest(run, site.nodelist[0] as Member);
+    await run.pass(SETTLE_MS);
+    for (let round = 0; round < 2; round++) {
+      await crash(run, node);
+      await run.until('it serves again', () => site.isIdle && site.reality.of(node.name).has('a'));
+    }
+  },
+});
+
 const isNotCounted = (
   fence: (run: Run, node: Member) => Promise<void>,
   features: Partial<Features> = LIMITED,
@@ -134,19 +148,14 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
   'a hold does not outlast the power loss of three nodes': survivesPowerLoss({}),
   'a hold does not outlast the power loss of two nodes': survivesPowerLoss({ nodes: 2 }),
 
-  'a node is not held if no other may run resources': {
-    features: { ...LIMITED, nodes: 2 },
-    async play(run) {
-      const { site } = run;
-      const node = lastNode(run);
-      void site.change(site.dc, standby(site.nodelist[0] as Member, true));
-      await run.pass(SETTLE_MS);
-      for (let round = 0; round < 2; round++) {
-        await crash(run, node);
-        await run.until('it serves again', () => site.isIdle && site.reality.of(node.name).has('a'));
-      }
-    },
-  },
+  'a node is not held if the other is in standby': isNeeded(({ site }, peer) =>
+    site.change(site.dc, standby(peer, true)),
+  ),
+  'a node is not held if the other is in standby until its reboot': isNeeded(async ({ site }, { id, name }) => {
+    const peer = site.machines.get(id) as Machine;
+    const attributes = attributesOver(await peer.connect(peer.system, 'attributes'));
+    return attributes.update([{ node: name, name: 'standby', value: 'on' }]);
+  }),
 
   'a node that stays off for longer than the period is not held': {
     features: LIMITED,
