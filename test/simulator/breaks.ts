@@ -228,8 +228,8 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/results.js`,
-    from: 'ledger.markFenced(action.target, action.boot)',
-    to: 'dc && ledger.markFenced(action.target, action.boot)',
+    from: 'ledger.markFenced(action.target, action.boot,',
+    to: 'dc && ledger.markFenced(action.target, action.boot,',
     violation: /the services are recovered/,
   },
   {

@@ -78,7 +78,8 @@ for (const [name, { given, command, expected }] of Object.entries(CASES))
 t.test('an operation that only hides those of a template gives way, and is no mistake', async (t) => {
   const file = join(t.testdir(), 'cib.xml');
   const hiding = '<op id="m" name="monitor" interval="0"/><op id="s" name="stop" interval="0"/>';
-  const resources = `<template id="t" class="lsb" type="t"/>
+  const hidden = '<op id="tm" name="monitor" interval="10s"/><op id="ts" name="stop" interval="0" timeout="30s"/>';
+  const resources = `<template id="t" class="lsb" type="t"><operations>${hidden}</operations></template>
     <primitive id="b" template="t"><operations>${hiding}</operations></primitive>`;
   const [view] = resourcesIn(parseXml(cibWith({ resources }))).filter(({ id }) => id === 'b');
   const metadata = parseMetadata(
@@ -88,5 +89,5 @@ t.test('an operation that only hides those of a template gives way, and is no mi
   writeFileSync(file, cibWith({ resources }));
   for (const words of ['stop timeout=50s', 'monitor interval=20s'])
     t.match(await pcs(`-f ${file} resource op add b ${words}`), { code: 0 }, words);
-  t.equal(readFileSync(file, 'utf8').match(/<op /g)?.length, 2);
+  t.equal(readFileSync(file, 'utf8').split('<primitive')[1]?.match(/<op /g)?.length, 2);
 });
