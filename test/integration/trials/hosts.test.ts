@@ -14,7 +14,7 @@ const logging = (name: string, output: string): string =>
   `#!/bin/sh\necho "${name} $*" > ${HOME}/ran\necho "${output}"\n`;
 put(HOME, {
   'bin/test': '#!/bin/sh\n',
-  'bin/systemctl': logging('systemctl', ''),
+  'bin/systemctl': `#!/bin/sh\n[ "$1" = show ] || echo "systemctl $*" > ${HOME}/ran\n`,
   'bin/booth': logging('booth', 'booth $1'),
   'bin/sbd': logging('sbd', '[1] /dev/watchdog7\nIdentity: Software Watchdog\nDriver: softdog'),
   'bin/corosync-qnetd-tool': logging('qnetd-tool', ''),

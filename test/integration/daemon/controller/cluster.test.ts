@@ -93,9 +93,9 @@ t.test('the event log records a recovery', async (t) => {
       '1: node3 is elected DC',
       '1: transition 1 begins with 8 actions (unknown): DC election',
       '1: stop of c on node3 ended: OK',
-      '1: start of c on node1 ended: OK',
       '1: start of a on node3 ended: OK',
       '1: start of b on node3 ended: OK',
+      '1: start of c on node1 ended: OK',
       '1: transition 1 is complete',
     ],
   );
