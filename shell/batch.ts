@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { fromFileError } from '../cib/result/error.js';
 import { STANDARD_INPUT } from '../lib/os/fs/text.js';
+import { onlyReports } from './effect.js';
 import { type LogicalLine, logicalLines } from './grammar/words.js';
 import { goUp } from './navigate.js';
 import { answer, concluded, type LineResult, runLine } from './run.js';
 import { type ScriptPart, scriptParts } from './script-input.js';
 import type { Session } from './session.js';
+import { effectOfLine, targetOf } from './target.js';
 import { scriptEcho } from './transcript.js';
 
 /** Exit status if there is no such file. */
@@ -47,7 +49,8 @@ async function runPart(session: Session, part: ScriptPart, state: ScriptState): 
     if (line.text.trimStart().startsWith('#')) continue;
     if (state.isOnWrongCib && !(await isHarmless(session, line.text))) return stopOnWrongCib(session, line.text);
     const result = await runLine(session, line.text);
-    if (SWITCHES_CIB.test(session.command) && !(result.ok && HELP_OPTION.test(line.text)))
+    // A line that only shows help has started no command.
+    if (SWITCHES_CIB.test(session.command) && (!result.ok || session.change.effect))
       state.isOnWrongCib = !result.ok && session.cibName === 'live';
     // Later lines may build on the change.
     if (result.isFailedChange) return result.status;
@@ -77,19 +80,18 @@ async function reportUnreadable(session: Session, file: string | undefined, erro
   return EXIT_UNREADABLE;
 }
 
-const HELP_OPTION = /\s(['"]?)(-h|--help)\1(\s|$)/;
 const SWITCHES_CIB = /(^|\.)cib\.(new|use|import)$/;
 /** With these commands of `cib`, a script can recover from a failed switch. */
 const SHADOW_COMMANDS = ['new', 'use', 'import', 'reset', 'delete'];
 
 /** Whether a line that was meant for a shadow copy leaves the live CIB unchanged. */
-async function isHarmless({ level }: Session, line: string): Promise<boolean> {
-  const { isReadOnly, targetOf } = await import('./target.js');
-  const target = await targetOf(level, line);
+async function isHarmless(session: Session, line: string): Promise<boolean> {
+  const target = await targetOf(session.level, line);
   const { command, levels, words } = target;
   if (!command) return words.length === 0;
-  if (['cd', 'up', 'quit', 'help', 'ls'].includes(command.name) || isReadOnly(target)) return true;
-  const { name } = levels.at(-1) ?? level;
+  const effect = effectOfLine(session, target);
+  if (onlyReports(effect) || effect === 'session') return true;
+  const { name } = levels.at(-1) ?? session.level;
   return name === 'options' || (name === 'cib' && SHADOW_COMMANDS.includes(command.name));
 }
 

@@ -1,6 +1,8 @@
 /** Resolves `ID-clone` and `ID-master` in a command's arguments. The editor does that for the references in statements. */
+
 import { CibError } from '../cib/result/error.js';
 import type { Configuration } from '../lib/editing/workspace.js';
+import { expectationsAfter } from './grammar/take-options.js';
 import type { Word } from './grammar/words.js';
 import type { Command } from './level.js';
 import type { Session } from './session.js';
@@ -14,7 +16,6 @@ export async function withActualIds(session: Session, command: Command, words: r
   for (const [at, word] of words.entries()) {
     const [, prefix = '', name, rest = ''] = ARGUMENT.exec(word.text) ?? [];
     if (name === undefined || at === 0) continue;
-    const { expectationsAfter } = await import('./complete/complete.js');
     if (!expectationsAfter(session, command, words.slice(0, at)).some(({ mayNameClone }) => mayNameClone)) continue;
     configuration ??= await configurationFor(session, command);
     const id = configuration?.actualId(name) ?? name;

@@ -1,12 +1,11 @@
 import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
 import { noting } from '../lib/clients/cib/forced.js';
 import type { Environment, Session } from './session.js';
+import { suppliedCib } from './supply.js';
 
 /** The CIB that an environment names. A live connection reconnects, so that the shell survives the loss of its node. */
 export async function connect(session: Session, env: Environment, { warnsOfTrials = true } = {}): Promise<CibClient> {
-  const client = await openClient(session, env, warnsOfTrials);
-  if (session.options.format === 'text') return client;
-  return (await import('./answer/writes.js')).recordingWrites(session, client);
+  return suppliedCib(session, await openClient(session, env, warnsOfTrials));
 }
 
 async function openClient(session: Session, env: Environment, warnsOfTrials: boolean): Promise<CibClient> {
@@ -20,7 +19,7 @@ async function openClient(session: Session, env: Environment, warnsOfTrials: boo
   const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');
   const { watchingTrials } = await import('../lib/editing/transaction.js');
   const reconnecting = new ReconnectingClient(first as LiveClient, open as () => Promise<LiveClient>);
-  const client = noting(reconnecting, () => ({ subcommand: subcommandOf(session) }));
+  const client = noting(reconnecting, () => ({ subcommand: subcommandOf(session), comment: session.options.comment }));
   return warnsOfTrials ? watchingTrials(client, session.now, (text) => session.say('warning', text)) : client;
 }
 

@@ -1,5 +1,6 @@
 import type { Option } from '../cib/options/option.js';
 import type { Environment } from '../lib/os/environment.js';
+import { optionsHelp } from './grammar/options.js';
 import { groupedByTask, HELP_LAYOUTS, type HelpLayout } from './help-groups.js';
 import { type Command, type Entry, isLevel, type Level } from './level.js';
 import { allEntries, entryOf, isNamed, visibleIn } from './lookup.js';
@@ -131,11 +132,16 @@ async function findAnywhere(root: Level, name: string): Promise<Entry[]> {
   return [];
 }
 
+function paragraphsOf({ help, grammar: { options } }: Command): Pick<CommandHelp, 'help'> {
+  const parts = [...(help ? [help] : []), ...(options ? [optionsHelp(options)] : [])];
+  return parts.length > 0 ? { help: parts.join('\n\n') } : {};
+}
+
 export const commandHelp = (command: Command): CommandHelp => ({
   kind: 'command',
   name: command.name,
   summary: command.summary,
-  ...(command.help === undefined ? {} : { help: command.help }),
+  ...paragraphsOf(command),
   usage: [command.name, command.grammar.usage].filter(Boolean).join(' '),
   aliases: command.aliases ?? [],
   examples: command.examples ?? [],

@@ -2,6 +2,7 @@ import type { Element } from '../cib/xml/element.js';
 import type { Goal } from '../lib/editing/live.js';
 import type { Reason } from './answer/reason.js';
 import type { Shape } from './answer/shape.js';
+import type { Effect } from './effect.js';
 import type { Grammar } from './grammar/argument.js';
 import type { Word } from './grammar/words.js';
 import type { Help } from './help.js';
@@ -58,31 +59,20 @@ export interface Command<Input = any, Value = any> {
   /** Whole command lines. */
   readonly examples?: readonly string[];
   readonly grammar: Grammar<Input>;
-  /** The rest of the line is one verbatim argument, including quotes. */
+  /** What it does. It gets only the CIB, daemons and hosts that this allows. */
+  readonly effect: Effect | ((input: Input) => Effect);
+  /** Its argument is XML, JSON or a command, in which crm colours nothing and finds no pipe. */
   readonly raw?: boolean;
   /** Split the arguments again, where shell quoting does not fit their syntax. */
   split?(words: readonly Word[], line: string): readonly Word[];
   /** Works on a running cluster only. */
   readonly needsLive?: boolean;
-  /** Overrides the level's `actsLive`. */
-  readonly actsLive?: boolean;
-  /** Overrides the level's `previews`. */
-  readonly previews?: boolean;
-  /** Whether this invocation acts on hosts although `actsLive` is not set, so that a safeguard must refuse it. */
-  isUnguardable?(words: readonly string[]): boolean;
   /** Its result depends on the status section, which is outdated in a shadow copy. */
   readonly readsStatus?: boolean;
-  /** Its words after the first are another program's, so a final `--help` is that program's too. */
-  readonly runsProgram?: boolean;
   /** The exit status for a usage error; 1 by default. */
   readonly usageExitStatus?: number;
   /** The minimum `core.skill_level`. */
   readonly skill?: 'administrator' | 'expert';
-  /**
-   * Whether this invocation edits the configuration, at a level with `edits` set. The default is true if
-   * the command has no `output`, or if its arguments include `set`, `delete` or `edit`.
-   */
-  edits?(words: readonly string[]): boolean;
   readonly hidden?: boolean;
   /** Newer than the other commands of its level, which keep their abbreviations. */
   readonly later?: true;
@@ -116,15 +106,11 @@ export interface Level {
   /** Paragraphs of help. */
   readonly help: string;
   readonly entries: readonly Entry[];
-  /** Its commands change hosts or run agents, whichever CIB is in use. In a shadow copy or file, they warn first. */
-  readonly actsLive: boolean;
   /**
-   * The level's commands edit the configuration. They mark a shadow copy as edited, even if they fail or change
-   * nothing.
+   * Its commands are expected to edit the CIB. So a mistyped one marks a shadow copy as edited, and a document says
+   * whether anything has changed.
    */
   readonly edits?: boolean;
-  /** Its commands change nothing but the session and its CIB, so a dry run can preview them. */
-  readonly previews?: boolean;
   /** @throws CibError if the level cannot be used now */
   enter?(session: Session): Promise<void>;
   /**
@@ -137,6 +123,9 @@ export interface Level {
 }
 
 export const isLevel = (entry: Entry): entry is Sublevel => 'load' in entry;
+
+export const effectOf = <Input>({ effect }: Command<Input>, input: Input): Effect =>
+  typeof effect === 'string' ? effect : effect(input);
 
 /** Infers the types of a table entry. */
 export const command = <Input, Value>(entry: Command<Input, Value>): Command<Input, Value> => entry;

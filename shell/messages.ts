@@ -14,12 +14,14 @@ export class MessageSink {
   errors: string[] = [];
   private heldWarnings: string[] | undefined;
 
-  constructor(private readonly session: Pick<Session, 'console' | 'isOnTerminal' | 'mask' | 'narrate' | 'previews'>) {}
+  constructor(
+    private readonly session: Pick<Session, 'console' | 'isOnTerminal' | 'mask' | 'narrate' | 'isPreviewing'>,
+  ) {}
 
   add({ level, text, code, object }: Message): void {
     if (level === 'error') this.errors.push(text);
     // A command reports what it has done, but a dry run does nothing.
-    if (level === 'info' && this.session.previews?.isReading === false) return;
+    if (level === 'info' && this.session.isPreviewing) return;
     text = this.session.mask.hide(text);
     if (this.answer) {
       this.answer.messages.push({ level, text, ...(code !== undefined && { code, object }) });

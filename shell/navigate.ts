@@ -11,7 +11,8 @@ export async function goDown(session: Session, { load }: Sublevel): Promise<void
 /** Leave the current level. Parameters and result are those of `Level.leave`. */
 export async function goUp(session: Session, isSingleCommand: boolean, acceptsInterruption = false): Promise<boolean> {
   if (session.stack.length < 2) return true;
-  const ok = (await session.level.leave?.(session, isSingleCommand, acceptsInterruption)) ?? true;
+  const leave = async () => (await session.level.leave?.(session, isSingleCommand, acceptsInterruption)) ?? true;
+  const ok = await session.withEffect('edits', leave);
   session.stack.pop();
   return ok;
 }

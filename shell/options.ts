@@ -1,6 +1,8 @@
 import { optionLine } from '../lib/os/arguments/help.js';
 import { flag, type OptionSpec, value } from '../lib/os/arguments/option.js';
 import { type Args, parseArgs, UsageError } from '../lib/os/arguments/parse.js';
+import { SyntaxFault } from './grammar/fault.js';
+import type { GivenValues, OptionRow, OptionTable } from './grammar/options.js';
 import type { ShellOptions } from './session.js';
 import { DISPLAYS, type Display } from './terminal/colors.js';
 
@@ -28,6 +30,7 @@ export const OPTIONS = {
   'no-interrupt': flag('refuse a change that would or might interrupt a running resource'),
   follow: flag('print each action that a change causes, then a verdict; exit with 3 if it failed'),
   'rollback-on-failure': flag('as --follow, but roll the change back if it fails, or if this command dies'),
+  comment: value('TEXT', 'record this comment with each change, for `cib log`'),
   display: value('TYPE', 'output style', { short: 'D', values: DISPLAYS }),
   opt: value(
     'FORMAT',
@@ -45,25 +48,62 @@ export const OPTIONS = {
   scriptdir: value('DIR', 'extra directory of cluster scripts', { complete: 'directory' }),
 };
 
-/** The options, as help lists them. */
-export const optionsText = (): string => Object.entries<OptionSpec>(OPTIONS).map(optionLine).join('\n');
+type OptionName = keyof typeof OPTIONS;
+
+/** The options that also work on a line. `-n` does not, because it would be taken for a dry run. */
+const ON_LINES = [
+  'force',
+  'dry-run',
+  'wait',
+  'if-plan',
+  'no-interrupt',
+  'follow',
+  'rollback-on-failure',
+  'comment',
+  'opt',
+  'help',
+] as const satisfies readonly OptionName[];
+
+/** A command that ran without one of these could do harm, so they are never taken for a value. */
+export const PROTECTIONS = ['--dry-run', '--if-plan', '--no-interrupt', '--rollback-on-failure'];
 
 export const FORMATS = ['text', 'xml', 'json'];
 
-/** Options precede the command; all later arguments belong to it. @throws UsageError */
-export function parseCommandLine(args: readonly string[]): CommandLine {
-  return interpret(parseArgs(OPTIONS, args, { leading: true }));
+function rowOf(name: OptionName, hasShort: boolean): [string, OptionRow] {
+  const { short, arg, help }: OptionSpec = OPTIONS[name];
+  const flags = [...(short && hasShort ? [`-${short}`] : []), `--${name}`];
+  const row = { flags, summary: help, ...(arg && { value: arg }) };
+  return [name, name === 'opt' ? { ...row, summary: 'output format', choices: FORMATS } : row];
 }
 
-function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
+export const LINE_OPTIONS: OptionTable = Object.fromEntries(ON_LINES.map((name) => rowOf(name, true)));
+
+/** The others. A line refuses them by name. */
+export const PROCESS_OPTIONS: OptionTable = Object.fromEntries(
+  (Object.keys(OPTIONS) as OptionName[]).filter((name) => !(name in LINE_OPTIONS)).map((name) => rowOf(name, false)),
+);
+
+/** The options, as help lists them. */
+export const optionsText = (): string => Object.entries<OptionSpec>(OPTIONS).map(optionLine).join('\n');
+
+/** The options before the command hold for the whole run; all later arguments are a line. @throws UsageError */
+export function parseCommandLine(args: readonly string[]): CommandLine {
+  return interpret(parseArgs(OPTIONS, args, { leading: true, abbreviates: true }));
+}
+
+const NO_PLAN_ID = 'Expected a plan id for --if-plan';
+const isPlanId = (text: string): boolean => /^\s*[^\s-]/.test(text);
+const planIdOf = (text: string): string => text.trim().toLowerCase();
+
+function interpret(args: Args<OptionName>): CommandLine {
   const [cib, display] = [args.value('cib'), args.value('display')];
   // An unset variable in a script must not select the live cluster.
   if (cib?.trim() === '') throw new UsageError('Empty value not allowed for -c/--cib');
   if (cib?.startsWith('-')) throw new UsageError(`Invalid value '${cib}' for -c/--cib: expected a shadow copy`);
   if (display !== undefined && !DISPLAYS.includes(display as Display))
     throw new UsageError(`unknown output type: ${display}`);
-  const ifPlan = args.value('if-plan')?.trim().toLowerCase();
-  if (ifPlan === '' || ifPlan?.startsWith('-')) throw new UsageError('Expected a plan id for --if-plan');
+  const ifPlan = args.value('if-plan');
+  if (ifPlan !== undefined && !isPlanId(ifPlan)) throw new UsageError(NO_PLAN_ID);
   const optValues = args.values('opt');
   const format = optValues.findLast((text) => FORMATS.includes(text)) ?? 'text';
   const settings = optValues
@@ -81,7 +121,8 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
       no: args.has('no'),
       dryRun: args.has('dry-run'),
       wait: args.has('wait'),
-      ifPlan,
+      ifPlan: ifPlan && planIdOf(ifPlan),
+      comment: args.value('comment'),
       noInterrupt: args.has('no-interrupt'),
       follow: args.has('follow'),
       rollbackOnFailure: args.has('rollback-on-failure'),
@@ -99,6 +140,48 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
     ...(args.has('help') ? { show: 'help' } : args.has('version') ? { show: 'version' } : {}),
     words: args.positional,
   };
+}
+
+/** Only those that the line gives. */
+export type LineOptions = Partial<ShellOptions>;
+
+const FLAG_FIELDS = {
+  force: 'force',
+  'dry-run': 'dryRun',
+  wait: 'wait',
+  'no-interrupt': 'noInterrupt',
+  follow: 'follow',
+  'rollback-on-failure': 'rollbackOnFailure',
+} as const;
+
+/**
+ * A line can only add options, so it cannot relax those of its process.
+ * @returns the valid options, which apply to the report of a fault too
+ */
+export function lineOptionsOf(
+  given: GivenValues,
+  process: ShellOptions,
+): { readonly options?: LineOptions; readonly fault?: SyntaxFault } {
+  if (given.size === 0) return {};
+  const flags = Object.entries(FLAG_FIELDS).filter(([name]) => given.has(name));
+  let options: LineOptions = Object.fromEntries(flags.map(([, field]) => [field, true]));
+  try {
+    for (const { text, fail } of given.get('opt') ?? []) {
+      if (!FORMATS.includes(text)) fail('Expected -o text, xml or json');
+      options = { ...options, format: text as ShellOptions['format'] };
+    }
+    for (const { text, fail } of given.get('if-plan') ?? []) {
+      const earlier = options.ifPlan ?? process.ifPlan ?? planIdOf(text);
+      if (!isPlanId(text)) fail(NO_PLAN_ID);
+      if (earlier !== planIdOf(text)) fail(`--if-plan already names the plan ${earlier}`);
+      options = { ...options, ifPlan: earlier };
+    }
+    for (const { text } of given.get('comment') ?? []) options = { ...options, comment: text };
+    return { options };
+  } catch (fault) {
+    if (!(fault instanceof SyntaxFault)) throw fault;
+    return { options, fault };
+  }
 }
 
 export const USAGE = 'usage: crm [-h|--help] [OPTIONS] [SUBCOMMAND ARGS...]\nor crm help SUBCOMMAND\n';

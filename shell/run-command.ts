@@ -1,50 +1,36 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { liveNotice } from '../lib/command/live-notice.js';
 import { reportSuccess } from '../lib/command/success.js';
+import { admit } from './admit.js';
 import { HELP_OUTPUT } from './answer/help.js';
 import { withActualIds } from './clone-ids.js';
-import { admit, canPreview, isNavigation } from './dry-run/admit.js';
-import { isEditAttempt, noteEditAttempt } from './edit-attempt.js';
-import { Reader } from './grammar/reader.js';
+import { type Effect, onlyReports } from './effect.js';
+import { type Arguments, readArguments } from './grammar/take-options.js';
 import type { Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
-import type { Command, CommandResult } from './level.js';
-import { safeguardOf } from './outcome/change.js';
+import { type Command, type CommandResult, effectOf } from './level.js';
+import { COMMON, UP } from './levels/common.js';
 import { report } from './report.js';
 import type { Session } from './session.js';
 import { show, storeResult } from './show.js';
-import { isReadOnly } from './target.js';
 
-const SAFEGUARD = /^--(?:if-plan(?:=.*)?|no-interrupt|rollback-on-failure)$/;
-
-export const misplacedText = (option: string): string =>
-  `${option} is an option of crm itself: write it before the command`;
-
-/** Also those commands of an editing level that have no preview, such as `resource restart`. */
-const mayEdit = ({ level }: Session, command: Command, words: readonly Word[]): boolean =>
-  (command.previews || level.previews) === true &&
-  !isNavigation(command) &&
-  !isReadOnly({ levels: [], command, words });
-
-export async function runCommand(session: Session, command: Command, words: readonly Word[]): Promise<CommandResult> {
-  const last = words.at(-1)?.text;
+/**
+ * Parse a command's arguments, and run it with what its effect allows.
+ * @param typed its arguments with the options
+ */
+export async function runCommand(
+  session: Session,
+  command: Command,
+  given: Arguments,
+  typed: readonly Word[],
+): Promise<CommandResult> {
   if (session.answer) session.answer.ran = true;
-  if (words.length > 1 && (last === '--help' || last === '-h') && !(command.runsProgram && words.length > 2)) {
-    await help(session, command, words.slice(1, -1));
+  if (given.crm.has('help')) {
+    await help(session, command, given.words.slice(1));
     return {};
   }
-  if (session.answer && mayEdit(session, command, words)) session.answer.changed ??= false;
-  const changesCib = canPreview(command, session.level);
-  // As an argument, it could be taken for a name, and the command would run without its protection.
-  const misplaced =
-    changesCib && words.find(({ text, start, end }) => SAFEGUARD.test(text) && end - start === text.length);
-  if (misplaced) throw new CibError('EINVAL', misplacedText(misplaced.text));
-  if (session.previews) admit(session.previews, command, session.level, words);
-  else if (safeguardOf(session)) (await import('./outcome/safeguards.js')).admitCommand(session, command, words);
-  if (session.previews?.hasRun) session.messages.holdWarnings();
-  await noteEditAttempt(session, command, words);
-  if (session.options.force)
-    await (await import('./preferences/saved-force.js')).warnOfSavedForce(session, command, words);
+  const mayEdit = command.effect === 'edits' || (session.level.edits === true && !isPassive(command));
+  if (session.answer && mayEdit) session.answer.changed ??= false;
   if (command.needsLive && (await session.cib()).backend !== 'live') {
     throw new CibError('ENOTCONN', 'this command needs a running cluster');
   }
@@ -53,47 +39,94 @@ export async function runCommand(session: Session, command: Command, words: read
   if (command.isStatement && session.line > 0 && session.openWorkspace?.steps) session.mayBeStale = false;
   // Parsing a statement needs the CIB's schema, so reopen the workspace if a commit has closed it.
   if (command.isStatement) await session.workspace();
-  const resolved = await withActualIds(session, command, words);
+  const resolved = withOwnDryRun(session, command, {
+    ...given,
+    words: await withActualIds(session, command, given.words),
+  });
   let input: unknown;
   try {
-    input = parseArguments(session, command, resolved);
+    input = readArguments(session, command, resolved);
   } catch (error) {
+    if (mayEdit) await noteEditAttempt(session);
     report(session, fromFileError(error));
     return { failed: true, ...(command.usageExitStatus !== undefined && { status: command.usageExitStatus }) };
   }
-  if ((session.prompter || session.line > 0) && !command.isStatement) {
-    session.commandArguments = await recordedArguments(session, words);
-  }
-  const notice = (command.actsLive ?? session.level.actsLive) ? await liveNotice(session.env, 'crm') : undefined;
-  if (notice !== undefined) session.say('warning', notice);
-  if (command.readsStatus && session.env['CIB_shadow'])
-    await (await import('./levels/cib/present.js')).warnOfOwnStatus(session);
+  const effect = effectOf(command, input);
+  admit(session, effect);
+  await prepare(session, command, effect, typed);
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];
   const { change } = session;
-  if (changesCib) change.rerun = (other) => command.run(input, other);
-  const result = (await command.run(input, session)) ?? {};
+  change.effect = effect;
+  if (effect === 'edits') change.rerun = (other) => command.run(input, other);
+  const run = ownDryRunOf(command) && session.previews ? withoutPreviews : runIn;
+  const result = (await session.withEffect(effect, () => run(session, command, input))) ?? {};
   throwIfInterrupted();
   if (result.failed) session.answer?.failWith(result.reason);
-  await show(session, command, result);
-  const given = words.slice(1).map(({ text }) => text);
-  if (!result.failed && !result.status && !session.previews) reportSuccess(path, given);
-  if (!result.failed && command.previews !== false && isEditAttempt(command, given))
-    change.editedLevel = session.level.name;
+  await session.withEffect(effect, () => show(session, command, result));
+  const texts = typed.map(({ text }) => text);
+  if (!result.failed && !result.status && !session.previews) reportSuccess(path, texts);
+  if (!result.failed && effect === 'edits') change.editedLevel = session.level.name;
   change.written = { ...change.written, goals: result.goals };
   return result;
+}
+
+/** It only reports, or is one of the commands of every level. */
+const isPassive = ({ effect, run }: Command): boolean =>
+  onlyReports(effect) || [...COMMON, UP].some((each) => each.run === run);
+
+/** The name of the option with which a command shows its steps on the hosts, if it has one. */
+const ownDryRunOf = ({ grammar }: Command): string | undefined =>
+  Object.entries(grammar.options ?? {}).find(([, { flags }]) => flags.includes('--dry-run'))?.[0];
+
+/** That option is crm's `--dry-run`, wherever this was given. */
+function withOwnDryRun({ previews }: Session, command: Command, given: Arguments): Arguments {
+  const name = previews && ownDryRunOf(command);
+  return name ? { ...given, own: new Map([...given.own, [name, []]]) } : given;
+}
+
+const runIn = async (session: Session, command: Command, input: unknown): Promise<CommandResult | undefined> =>
+  command.run(input, session);
+
+/** The steps on the hosts depend on the running cluster, not on a dry run's copy of its CIB. */
+async function withoutPreviews(session: Session, command: Command, input: unknown): Promise<CommandResult | undefined> {
+  const other = session.fork({ dryRun: false });
+  other.messages = session.messages;
+  try {
+    return await command.run(input, other);
+  } finally {
+    await other.disconnect();
+  }
+}
+
+/** The warnings and records that precede a command. */
+async function prepare(session: Session, command: Command, effect: Effect, typed: readonly Word[]): Promise<void> {
+  if (effect === 'edits') await noteEditAttempt(session);
+  if (session.options.force && !onlyReports(effect) && effect !== 'session')
+    await (await import('./preferences/saved-force.js')).warnOfSavedForce(session);
+  if ((session.prompter || session.line > 0) && !command.isStatement)
+    session.commandArguments = await recordedArguments(session, command, typed);
+  const notice = effect === 'acts' ? await liveNotice(session.env, 'crm') : undefined;
+  if (notice !== undefined) session.say('warning', notice);
+  if (command.readsStatus && session.env['CIB_shadow'])
+    await (await import('./levels/cib/present.js')).warnOfOwnStatus(session);
+}
+
+/** Mark the shadow copy in use as edited, even if the edit fails or changes nothing. */
+export async function noteEditAttempt({ env, level, previews }: Session): Promise<void> {
+  if (env['CIB_shadow'] && level.edits && !previews)
+    (await import('../lib/clients/cib/shadow.js')).markEditAttempt(env);
 }
 
 /**
  * The arguments to record in the journal, cut off at the first that names a secret. `commit` records no arguments,
  * because its comment is stored separately.
  */
-async function recordedArguments(session: Session, [name, ...words]: readonly Word[]): Promise<string[]> {
-  if (name?.text === 'commit' || words.length === 0) return [];
+async function recordedArguments(session: Session, { name }: Command, words: readonly Word[]): Promise<string[]> {
+  // A probe of `test` can hold a password in any form.
+  if (name === 'commit' || name === 'test' || words.length === 0) return [];
   const texts = words.map(({ text }) => text);
-  // A probe can hold a password in any form.
-  if (/(?:^|\.)test$/.test(session.command)) return [];
-  if (name?.text === 'secret') return texts.slice(0, 3);
+  if (name === 'secret') return texts.slice(0, 3);
   const secret = await (await import('./levels/secrets.js')).secretNames(session);
   const { maskedLine } = await import('../lib/editing/objects.js');
   // The value may be the next argument.
@@ -106,15 +139,6 @@ async function help(session: Session, command: Command, words: readonly Word[]):
   const value = (await command.helpOn?.(words.map(({ text }) => text))) ?? commandHelp(command);
   if (!session.answer) session.console.out(helpText(value, session.console.paint, session.isOnTerminal));
   else await storeResult(session, session.answer, { output: HELP_OUTPUT }, value);
-}
-
-/** @throws CibError for invalid arguments */
-function parseArguments(session: Session, command: Command, words: readonly Word[]): unknown {
-  const reader = new Reader(words);
-  reader.any({ title: command.name });
-  const input = command.grammar.read(reader, session);
-  reader.finish();
-  return input;
 }
 
 const SKILLS = ['operator', 'administrator', 'expert'];

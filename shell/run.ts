@@ -1,18 +1,22 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { reasonOfExit } from './answer/reason.js';
-import { canPreview } from './dry-run/admit.js';
-import { noteEditAttempt } from './edit-attempt.js';
-import { hasLostBackslash, LOST_BACKSLASH, splitWords, typographicQuote, type Word } from './grammar/words.js';
+import { redirected } from './console.js';
+import { onlyReports } from './effect.js';
+import { looksLikeOption, OptionScanner } from './grammar/take-options.js';
+import { checkWords, hasLostBackslash, LOST_BACKSLASH, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
+import { type Line, readLine } from './line.js';
 import { entryOf, findEntry, findInOtherLevels, namesItself } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
-import { type LineChange, reportingOf } from './outcome/change.js';
+import { type LineChange, reportingOf, safeguardOf } from './outcome/change.js';
 import { report } from './report.js';
 import { noteStaged } from './result.js';
-import { misplacedText, runCommand } from './run-command.js';
+import { noteEditAttempt, runCommand } from './run-command.js';
 import type { Session } from './session.js';
 import { show } from './show.js';
+import { undeclared } from './supply.js';
+import { PLAIN } from './syntax/paint.js';
 
 export { show };
 
@@ -35,29 +39,38 @@ type PrintWhen = 'always' | 'failure' | 'never';
  * Run a line: level names, then a command. A line that ends at a level enters it; after a command, the previous level
  * is restored. With JSON or XML output, the line prints one document.
  */
-export async function runLine(session: Session, line: string, printWhen: PrintWhen = 'always'): Promise<LineResult> {
-  const text = line.trim();
+export async function runLine(session: Session, typed: string, printWhen: PrintWhen = 'always'): Promise<LineResult> {
+  const text = typed.trim();
   if (text === '' || text.startsWith('#')) return DONE;
   session.mask.add(text);
-  const execute = () => (printWhen === 'always' ? executeOrPreview(session, text) : executeLine(session, text));
-  if (session.options.format === 'text') return execute();
-  const path = session.stack.slice(1).map(({ name }) => name);
-  return answer(session, ['crm', ...path, text].join(' '), execute, printWhen);
+  session.effect = 'edits';
+  session.lineOptions = undefined;
+  const line = await readLine(session, text);
+  const { options, given, path } = line;
+  // An option can stand between the name of a secret and its value.
+  if (options && given) session.mask.add([...path, ...given.words].map((word) => word.text).join(' '));
+  session.lineOptions = options;
+  try {
+    return await printing(session, line, printWhen);
+  } finally {
+    // A cancelled line can end after the next one has begun.
+    if (session.lineOptions === options) session.lineOptions = undefined;
+  }
 }
 
-const DRY_RUN_WORD = /\s+--dry-run$/;
+function printing(session: Session, line: Line, printWhen: PrintWhen): Promise<LineResult> {
+  const execute = () => (printWhen === 'always' ? executeOrPreview(session, line) : executeLine(session, line));
+  if (session.options.format === 'text') return execute();
+  const path = session.stack.slice(1).map(({ name }) => name);
+  const print = () => answer(session, ['crm', ...path, line.line].join(' '), execute, printWhen);
+  return line.options?.format ? redirected({ ...session.console, paint: PLAIN, color: false }, print) : print();
+}
 
 /** In a dry run, a single command shows its preview. A script shows one at its end. */
-async function executeOrPreview(session: Session, text: string): Promise<LineResult> {
-  const line = text.replace(DRY_RUN_WORD, '');
-  if (line !== text) {
-    const { dryRunOf, isPreviewable } = await import('./dry-run/line.js');
-    if (await isPreviewable(session, line))
-      return session.previews
-        ? executeOrPreview(session, line)
-        : dryRunOf(session, (other) => executeLine(other, line));
-  }
-  const result = await executeLine(session, text);
+async function executeOrPreview(session: Session, line: Line): Promise<LineResult> {
+  if (line.options?.dryRun && !session.previews)
+    return (await import('./dry-run/line.js')).dryRunOf(session, (other) => executeLine(other, line));
+  const result = await executeLine(session, line);
   if (!session.previews || session.line > 0) return result;
   return (await import('./dry-run/report.js')).reportDryRun(session, result);
 }
@@ -106,10 +119,30 @@ export async function concluded(session: Session, action: () => Promise<LineResu
 }
 
 /** Run a non-empty line. */
-const executeLine = (session: Session, text: string): Promise<LineResult> =>
-  concluded(session, () => executeWords(session, text));
+const executeLine = (session: Session, line: Line): Promise<LineResult> =>
+  concluded(session, () => executeWords(session, line));
 
-async function executeWords(session: Session, text: string): Promise<LineResult> {
+/** Enter the line's levels, and run its command. @returns undefined if it has none */
+async function dispatch(session: Session, line: Line): Promise<CommandResult | undefined> {
+  const { line: text, path, leading, words, command, given } = line;
+  checkWords(text, words);
+  const quote = typographicQuote(text);
+  if (quote) session.say('warning', `typographic quote ${quote} is not treated as a quote: use " or '`);
+  const [name, ...typed] = words;
+  if (!name && leading.length > 0) throw new CibError('EINVAL', `${leading[0]?.text} needs a command`);
+  for (const word of [...path, ...(name ? [name] : [])]) {
+    if (namesItself(session.level, word.text)) continue;
+    const entry = await findEntryFor(session, word, words);
+    if (isLevel(entry)) await goDown(session, entry);
+  }
+  if (!command || !given) return undefined;
+  if ((command.split ? given.words : typed).some((word) => hasLostBackslash(word, text)))
+    session.say('warning', LOST_BACKSLASH);
+  return runCommand(session, command, given, typed);
+}
+
+async function executeWords(session: Session, line: Line): Promise<LineResult> {
+  const { line: text, command } = line;
   const { level, isConfiguring } = session;
   const depth = session.stack.length;
   session.messages.command = '';
@@ -118,25 +151,9 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
   session.wasConfiguring = isConfiguring;
   session.dropStaleWorkspace();
   session.mayBeStale = true;
-  let command: Command | undefined;
   let result: CommandResult | undefined;
   try {
-    let words = splitWords(text);
-    const quote = typographicQuote(text);
-    if (quote) session.say('warning', `typographic quote ${quote} is not treated as a quote: use " or '`);
-    for (; words.length > 0; words = words.slice(1)) {
-      const [first] = words as [Word];
-      if (namesItself(session.level, first.text)) continue;
-      const entry = await findEntryFor(session, first);
-      if (!isLevel(entry)) {
-        command = entry;
-        const args = argumentsOf(entry, words, text);
-        if (args.some((word) => hasLostBackslash(word, text))) session.say('warning', LOST_BACKSLASH);
-        result = await runCommand(session, entry, [{ ...first, text: entry.name }, ...args]);
-        break;
-      }
-      await goDown(session, entry);
-    }
+    result = await dispatch(session, line);
   } catch (error) {
     // File errors are expected failures too.
     report(session, fromFileError(error));
@@ -145,17 +162,12 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
   session.mayBeStale = false;
   if (result?.failed && /:\d+(\s|$)/.test(text))
     await (await import('./complete/correct.js')).explainInstance(session, text);
-  if (
-    result?.failed &&
-    /\s--follow$/.test(text) &&
-    (command ? canPreview(command, session.level) : session.level.previews)
-  )
-    session.say('error', misplacedText('--follow'));
   if (result?.failed && session.isOnTerminal)
     await (await import('./complete/correct.js')).correct(session, level, text);
   const staged = session.openWorkspace?.checkpoint(text);
+  if (staged && !keepsStaged(session, isConfiguring)) result = { failed: true };
   // Check only inside `configure`. A command run from another level is checked by the commit that follows.
-  if (staged && isConfiguring) {
+  else if (staged && isConfiguring) {
     const { acceptStaged } = await import('./levels/configure/mistakes.js');
     if (!(await acceptStaged(session, staged, command?.isStatement === true))) result = { failed: true };
     else noteStaged(session);
@@ -169,6 +181,21 @@ async function executeWords(session: Session, text: string): Promise<LineResult>
     ok = (await forceLeave(session, acceptsInterruption)) && ok;
   if (!ok) await completeFailure(session, command);
   return { ok, status: status || (ok ? 0 : 1), quits };
+}
+
+/** Undoes what a line has staged if its command only reports, or if its safeguard would not cover the later commit. */
+function keepsStaged(session: Session, isLeftStaged: boolean): boolean {
+  const { openWorkspace, lineOptions: options = {}, change } = session;
+  const safeguard = isLeftStaged && safeguardOf({ options });
+  if (safeguard || onlyReports(change.effect)) {
+    openWorkspace?.undo();
+    const misplaced = `${safeguard} holds only for its line, and this one commits nothing: give it to \`commit\``;
+    report(session, safeguard ? new CibError('EINVAL', misplaced) : undeclared(session, 'stage edits'));
+    return false;
+  }
+  const unused = (['wait', 'follow', 'comment'] as const).find((name) => options[name] !== undefined);
+  if (isLeftStaged && unused) session.say('warning', `the edit is only staged: give --${unused} to \`commit\``);
+  return true;
 }
 
 /** Completes the document of a line that has failed, perhaps only in the commit after its command. */
@@ -198,12 +225,14 @@ async function forceLeave(session: Session, acceptsInterruption: boolean | undef
   }
 }
 
-async function findEntryFor(session: Session, word: Word) {
+async function findEntryFor(session: Session, word: Word, words: readonly Word[]) {
   const path = session.stack.slice(1).map(({ name }) => name);
   session.messages.command = [...path, word.text].join('.');
   const entry = await requireEntry(session, word.text).catch(async (error) => {
     await noteEditAttempt(session);
-    throw error;
+    const scanner = new OptionScanner();
+    if (looksLikeOption(word.text)) scanner.read(words, 0);
+    throw scanner.fault ? new CibError('EINVAL', scanner.fault.problem) : error;
   });
   if (entry.name === word.text) return entry;
   if (entry.aliases?.includes(word.text) && !word.text.startsWith('-')) {
@@ -221,14 +250,4 @@ async function requireEntry({ level, stack: [root = level] }: Session, name: str
   const suggestions = (await findInOtherLevels(root, name)).map(({ path }) => `\`crm ${path.join(' ')}\``);
   if (suggestions.length === 0) return findEntry(level, name);
   throw new CibError('EINVAL', `No such command at this level (use ${suggestions.join(' or ')})`);
-}
-
-function argumentsOf(command: Command, words: readonly Word[], line: string): Word[] {
-  const rest = words.slice(1);
-  if (command.split) return [...command.split(rest, line)];
-  if (!command.raw || rest.length === 0) return [...rest];
-  const { start } = rest[0] as Word;
-  const raw = line.slice(start);
-  // A single quoted argument loses its quotes.
-  return rest.length === 1 && /^['"]/.test(raw) ? [...rest] : [{ text: raw, start, end: line.length }];
 }

@@ -12,14 +12,17 @@ import { connect } from './connection.js';
 import { type Console, redirectedConsole } from './console.js';
 import type { Draft } from './drafts/draft.js';
 import { Previews } from './dry-run/previews.js';
+import { allowanceOf, type Effect } from './effect.js';
 import type { StagedConflict } from './following.js';
 import { InputMask, obscuredNames } from './input-mask.js';
 import { throwIfInterrupted } from './interruption.js';
 import type { Level, Message } from './level.js';
 import { MessageSink } from './messages.js';
+import type { LineOptions } from './options.js';
 import type { LineChange } from './outcome/change.js';
 import type { Preferences } from './preferences/preferences.js';
 import { askYesOrNo } from './questions.js';
+import { suppliedDaemons, undeclared } from './supply.js';
 import type { ParseContext } from './syntax/kind.js';
 import type { Editor } from './terminal/editor/editor.js';
 
@@ -39,6 +42,8 @@ export interface ShellOptions {
   /** The id of the only plan that may be committed. */
   readonly ifPlan?: string | undefined;
   readonly noInterrupt?: boolean;
+  /** For the journal. */
+  readonly comment?: string | undefined;
   readonly format: 'text' | 'xml' | 'json';
   /** Print debug messages. */
   readonly debug?: boolean;
@@ -89,7 +94,11 @@ export class Session implements SetupContext {
   /** The arguments of the command being run, as the cluster's journal records them. */
   commandArguments: readonly string[] = [];
   /** The command-line options, combined with the user's preferences. */
-  options: ShellOptions;
+  private processOptions: ShellOptions;
+  /** crm's options that the current line gives. */
+  lineOptions: LineOptions | undefined;
+  /** That of the running command. Between commands, crm commits staged edits and follows changes. */
+  effect: Effect = 'edits';
   /** Present in a dry run. */
   readonly previews: Previews | undefined;
   /** Masks the secrets of all input so far. */
@@ -112,8 +121,32 @@ export class Session implements SetupContext {
     readonly now: () => Date,
     readonly outside: Outside = {},
   ) {
-    this.options = given;
+    this.processOptions = given;
     this.previews = given.dryRun ? new Previews() : undefined;
+  }
+
+  get options(): ShellOptions {
+    return this.lineOptions ? { ...this.processOptions, ...this.lineOptions } : this.processOptions;
+  }
+
+  set options(options: ShellOptions) {
+    this.processOptions = options;
+  }
+
+  /** A dry run shows only the plan of an edit, and gives it no daemons. */
+  get isPreviewing(): boolean {
+    return this.previews !== undefined && allowanceOf(this.effect).dryRun === 'previews';
+  }
+
+  async withEffect<T>(effect: Effect, action: () => Promise<T>): Promise<T> {
+    const { effect: before, change } = this;
+    this.effect = effect;
+    try {
+      return await action();
+    } finally {
+      // A cancelled command can end after the next line has begun.
+      if (this.change === change) this.effect = before;
+    }
   }
 
   get console(): Console {
@@ -122,11 +155,12 @@ export class Session implements SetupContext {
 
   /** A session at the top level that shares the user and the CIB, but not the staged edits. Disconnect it afterwards. */
   fork(options: Partial<ShellOptions> = {}): Session {
-    const given = { ...this.given, ...options };
+    const given = { ...this.given, ...this.lineOptions, ...options };
     const other = new Session({ ...this.env }, this.streams, given, this.host, this.now, this.outside);
     other.stack.push(...this.stack.slice(0, 1));
     other.options = { ...this.options, ...options };
     other.loadedPreferences = this.loadedPreferences;
+    other.effect = this.effect;
     other.mask = this.mask;
     other.prompter = this.prompter;
     other.editor = this.editor;
@@ -211,14 +245,15 @@ export class Session implements SetupContext {
   }
 
   daemons(program: string): Daemons {
-    if (this.previews?.isReading === false) return NO_DAEMONS;
-    return this.outside.daemons ?? localDaemons(this.env, program);
+    if (this.isPreviewing) return NO_DAEMONS;
+    return suppliedDaemons(this, this.outside.daemons ?? localDaemons(this.env, program));
   }
 
   /** Runs programs and accesses files on any node. */
   async runner(login?: Login): Promise<Runner> {
     throwIfInterrupted();
-    if (this.previews?.isReading === false) return refuseOutside();
+    if (this.isPreviewing) return refuseOutside();
+    if (!allowanceOf(this.effect).hosts) throw undeclared(this, 'run programs on the hosts');
     if (this.outside.runner) return this.outside.runner;
     const [{ runnerFor }, preferences] = await Promise.all([import('./ssh.js'), this.preferences()]);
     return runnerFor(this, preferences, login);

@@ -98,7 +98,7 @@ export async function showTool(
     const { status, output, errorOutput } = await runTool(session, name, args, given);
     if (errorOutput !== '') session.console.err(session.mask.hide(errorOutput));
     if (status !== 0) session.messages.errors.push(errorOutput);
-    if (output !== '') session.console.out(session.previews?.isReading === false ? session.mask.hide(output) : output);
+    if (output !== '') session.console.out(session.isPreviewing ? session.mask.hide(output) : output);
     return status === 0;
   }
   const { status, elements, errorOutput } = await askTool(session, name, args, given);

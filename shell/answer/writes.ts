@@ -8,17 +8,13 @@ import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient, Reply } from '../../lib/clients/cib/client.js';
-import { withCall } from '../../lib/clients/cib/forced.js';
-import type { Session } from '../session.js';
 import type { Answer } from './answer.js';
 
-/** Wraps a client so that it sets `changed` in the document of the current line. */
-export const recordingWrites = (session: Session, client: CibClient): CibClient =>
-  withCall(client, (request) => {
-    const { answer } = session;
-    const isWrite = (isChange(request.operation) || request.operation === 'confirm') && !request.options?.dryRun;
-    return answer && isWrite && !answer.changed ? write(answer, client, request) : client.call(request);
-  });
+/** Perform a write, and set `changed` in the document of its line. */
+export function recordedWrite(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
+  const isRecorded = isChange(request.operation) || request.operation === 'confirm';
+  return isRecorded && !answer.changed ? write(answer, client, request) : client.call(request);
+}
 
 async function write(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
   // A patch is the difference from the version that it applies to, so a commit needs no further read.

@@ -1,11 +1,12 @@
-import { ignoreCibError, tryOrUndefined } from '../../cib/result/error.js';
-import type { Candidate, Expectation } from '../grammar/expectation.js';
-import { Reader } from '../grammar/reader.js';
+import { ignoreCibError } from '../../cib/result/error.js';
+import type { Candidate } from '../grammar/expectation.js';
 import { scanWords, type Word } from '../grammar/words.js';
 import { type Command, isLevel, type Level } from '../level.js';
 import { CD } from '../levels/common.js';
 import { entryOf, visibleIn } from '../lookup.js';
 import type { Session } from '../session.js';
+import { optionsAt, targetOf } from '../target.js';
+import { argumentWords, expectedAfter } from './expected.js';
 import { completionSources } from './sources.js';
 
 export interface Completion {
@@ -36,14 +37,10 @@ export async function complete(session: Session, line: string, level = session.l
 
 /** The words of a line, as its command splits them. */
 export async function wordsOf(from: Level, line: string): Promise<readonly Word[]> {
-  const words = scanWords(line);
-  let level = from;
-  for (const [at, { text }] of words.slice(0, -1).entries()) {
-    const entry = entryOf(level, text);
-    if (entry && isLevel(entry)) level = await entry.load();
-    else return entry?.split ? [...words.slice(0, at + 1), ...entry.split(words.slice(at + 1), line)] : words;
-  }
-  return words;
+  const { command, words } = await targetOf(from, line);
+  const all = scanWords(line);
+  if (!command?.split || command.raw) return all;
+  return [...all.slice(0, all.length - words.length + 1), ...command.split(words.slice(1), line)];
 }
 
 export async function offerAfter(
@@ -53,7 +50,8 @@ export async function offerAfter(
   partial: string,
 ): Promise<Offer> {
   let level = from;
-  for (const [at, word] of before.entries()) {
+  for (let at = optionsAt(before, 0).length; at < before.length; at += 1 + optionsAt(before, at + 1).length) {
+    const word = before[at] as Word;
     const entry = entryOf(level, word.text);
     if (!entry) return { candidates: [], expected: [] };
     if (!isLevel(entry)) {
@@ -124,8 +122,8 @@ async function argumentsAfter(
   if (entry === CD && words.length === 1) {
     return { candidates: await levelPaths(session.stack, partial), expected: ['<path>'] };
   }
-  const sources = await completionSources(session, words);
-  const expectations = expectationsAfter(session, entry, words);
+  const sources = await completionSources(session, argumentWords(session, entry, words));
+  const expectations = expectedAfter(session, entry, words, partial.startsWith('-'));
   const found = await Promise.all(expectations.map(({ find }) => find?.(sources, partial).catch(ignoreCibError)));
   const all = [
     ...expectations.flatMap(({ complete }) => complete?.(sources, partial) ?? []),
@@ -136,15 +134,6 @@ async function argumentsAfter(
     ? all.filter(({ text }) => text.startsWith('-') && text !== '--all')
     : all;
   return { candidates, expected: [...new Set(expectations.map(({ title }) => title))].filter(Boolean) };
-}
-
-/** The arguments that a command's grammar would accept next. @param words the command's name and its arguments */
-export function expectationsAfter(session: Session, command: Command, words: readonly Word[]): Expectation[] {
-  const reader = new Reader(words);
-  reader.any({ title: command.name });
-  tryOrUndefined(() => command.grammar.read(reader, session));
-  // A grammar may try the same thing several times.
-  return [...new Set(reader.expected)];
 }
 
 function unique(candidates: readonly Candidate[]): Candidate[] {

@@ -1,16 +1,8 @@
-/** A single command as a dry run, because its line ends with `--dry-run`. */
+/** A single command as a dry run, because its line has `--dry-run`. */
 import { goUp } from '../navigate.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
-import { targetOf } from '../target.js';
-import { canPreview } from './admit.js';
 import { reportDryRun } from './report.js';
-
-/** Other commands either have an option of that name, or refuse it. */
-export async function isPreviewable({ level }: Session, line: string): Promise<boolean> {
-  const { command, levels } = await targetOf(level, line);
-  return command !== undefined && canPreview(command, levels.at(-1) ?? level);
-}
 
 /** Run a command in a session of its own, with a copy of the staged edits. */
 export async function dryRunOf(session: Session, run: (other: Session) => Promise<LineResult>): Promise<LineResult> {

@@ -5,8 +5,6 @@ import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 export class Previews {
   /** A command that can change the CIB has run. */
   hasRun = false;
-  /** The current command only reads, so it may reach daemons and hosts. */
-  isReading = false;
   /** By the name of the shadow copy; the empty name stands for the cluster. */
   readonly copies = new Map<string, PreviewClient>();
 

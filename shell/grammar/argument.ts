@@ -6,24 +6,17 @@ import type { Reader } from './reader.js';
 /** A parser for a command's arguments, which also provides their completions and usage line. */
 export interface Grammar<T> {
   readonly usage: string;
-  /** The options that `[<option> ...]` in the usage stands for. */
+  /** The command's options. `read` finds their values in the reader. */
   readonly options?: OptionTable;
   read(reader: Reader, session: Session): T;
 }
 
-/** A lone `-` and negative numbers are not options. */
-export const looksLikeOption = (text: string): boolean => /^--?[a-z]/i.test(text);
-
-/** One word. An unknown option is refused, because `delete web --dry-run` must not delete anything. */
+/** One word. */
 export const word = (expectation: Expectation): Grammar<string> => ({
   usage: expectation.title,
   read: (reader) => {
     reader.expect(expectation);
-    const { next } = reader;
-    const { title, options = [] } = expectation;
-    if (next === undefined) return reader.fail(`Expected ${title}`);
-    if (looksLikeOption(next) && options !== 'any' && !options.includes(next)) reader.fail(`Unknown option ${next}`);
-    return reader.any(expectation);
+    return reader.done ? reader.fail(`Expected ${expectation.title}`) : reader.any(expectation);
   },
 });
 

@@ -18,10 +18,10 @@ export interface Expectation {
   /** Placeholder, or the literal word. */
   readonly title: string;
   /**
-   * The options that may stand in place of this argument. With `any`, the argument is free text and may start with a
-   * dash.
+   * A word with a dash is no option here: it is a `value`, an option of the `tool` that the command runs, or part of a
+   * `foreign` command line. Only the last also takes `--dry-run` and the safeguards.
    */
-  readonly options?: readonly string[] | 'any';
+  readonly dashes?: 'value' | 'tool' | 'foreign';
   /** The argument is an id, or a path that begins with an id and a dot. */
   readonly isPath?: true;
   /** The argument can be the id of an existing clone, which `clone-ids.ts` then resolves. */
@@ -60,7 +60,9 @@ export const oneOf = (title: string, texts: readonly string[]): Expectation => (
 
 export const free = (title: string): Expectation => ({ title });
 
-export const verbatim = (title: string): Expectation => ({ title, options: 'any' });
+export const verbatim = (title: string): Expectation => ({ title, dashes: 'value' });
+
+export const foreign = (title: string): Expectation => ({ title, dashes: 'foreign' });
 
 export const fromSources = (title: string, list: (sources: CompletionSources) => readonly string[]): Expectation => ({
   title,

@@ -1,163 +1,166 @@
-import type { Grammar } from './argument.js';
-import { type Expectation, free, literal } from './expectation.js';
-import type { Reader } from './reader.js';
+/** The tables of the commands' options. `take-options.ts` reads them from a line. */
 
-/**
- * Options of the shell's commands. They are table-driven like those in `lib/os/arguments/`, but parsed by a grammar,
- * so that a partial line can be completed and an error has a position.
- */
+import type { Session } from '../session.js';
+import type { Grammar } from './argument.js';
+import { type Expectation, except, oneOf } from './expectation.js';
+import type { Reader } from './reader.js';
+import type { ValueType } from './value-type.js';
 
 /** A command-line option: `-y`, `--name NAME`. */
 export interface OptionRow {
   readonly flags: readonly string[];
+  /** A word without dashes that means the same, where the grammar calls `readKeywords`. */
+  readonly keyword?: string;
   readonly summary: string;
   /** The placeholder for its value, if it takes one. */
   readonly value?: string;
+  /** The value may be left out, and is then empty. The next word is the value if it matches this. */
+  readonly optionalValue?: RegExp;
+  readonly type?: ValueType<unknown>;
   /** Repeatable: all values are collected. */
   readonly many?: boolean;
   /** The allowed values. */
   readonly choices?: readonly string[];
-  /** Completes the value. */
+  /** Completes a value that has no type. */
   readonly expectation?: Expectation;
   /** Values are whole numbers. */
   readonly number?: boolean;
   readonly nonEmpty?: boolean;
   /** Deprecated: accepted, but omitted from help and completion. */
   readonly old?: boolean;
+  /** Newer than the other options of its table, which keep their abbreviations. */
+  readonly later?: true;
 }
 
 export type OptionTable = Readonly<Record<string, OptionRow>>;
 
-type ValueOf<Row extends OptionRow> = Row extends { value: string }
+/** One occurrence of an option. */
+export interface GivenValue {
+  /** As it was written. */
+  readonly flag: string;
+  /** Empty if there is no value. */
+  readonly text: string;
+  fail(problem: string): never;
+}
+
+/** By the name of the row. */
+export type GivenValues = Map<string, GivenValue[]>;
+
+export function addValue(given: GivenValues, name: string, value: GivenValue): void {
+  given.set(name, [...(given.get(name) ?? []), value]);
+}
+
+type ValueOf<Row extends OptionRow> = Row extends { type: ValueType<infer T> }
   ? Row extends { many: true }
-    ? readonly string[]
-    : string | undefined
-  : boolean;
+    ? readonly T[]
+    : T | undefined
+  : Row extends { value: string }
+    ? Row extends { many: true }
+      ? readonly string[]
+      : string | undefined
+    : boolean;
+
+export type OptionValues<Table extends OptionTable> = { readonly [Name in keyof Table]: ValueOf<Table[Name]> };
+
+export interface OptionsAnd<Table extends OptionTable, Input> {
+  readonly options: OptionValues<Table>;
+  readonly input: Input;
+}
+
+/** A grammar with options, whose keywords may follow it. It must be the command's whole grammar, or pass on its `options`. */
+export const optionsAnd = <const Table extends OptionTable, Input>(
+  table: Table,
+  grammar: Grammar<Input>,
+  usage = [...Object.values(table).map(optionUsage), grammar.usage].join(' ').trim(),
+): Grammar<OptionsAnd<Table, Input>> => ({
+  usage,
+  options: table,
+  read(reader, session) {
+    const input = grammar.read(reader, session);
+    readKeywords(reader, table);
+    return { options: valuesOf(table, reader.options, session), input };
+  },
+});
+
+const optionUsage = ({ flags, value }: OptionRow): string =>
+  `[${flags.at(-1)}${value === undefined ? '' : ` <${value.toLowerCase()}>`}]`;
 
 export interface GivenOptions<Table extends OptionTable> {
-  readonly options: { readonly [Name in keyof Table]: ValueOf<Table[Name]> };
+  readonly options: OptionValues<Table>;
   /** The positional arguments. */
   readonly words: readonly string[];
-  /** All arguments, unparsed. */
-  readonly line: readonly string[];
 }
 
 /**
- * Options and positional arguments in any order; `--` ends the options.
- * @param words describes the positional arguments; without it, none are accepted
+ * Options, their keywords, and any number of other words.
+ * @param words describes these; without it, none are accepted
  */
 export const withOptions = <const Table extends OptionTable>(
   table: Table,
   words?: Expectation,
+  usage = `[<option> ...]${words ? ` [${words.title} ...]` : ''}`,
 ): Grammar<GivenOptions<Table>> => ({
-  usage: `[<option> ...]${words ? ` [${words.title} ...]` : ''}`,
+  usage,
   options: table,
-  read(reader) {
-    const values = new Map<string, string[]>();
-    const positionals: string[] = [];
-    const { at } = reader;
-    while (!reader.done) {
-      const next = reader.next as string;
-      if (next === '--') {
-        reader.any(free('--'));
-        positionals.push(...reader.rest().map(({ text }) => text));
-      } else if (next.startsWith('-') && next.length > 1) readOption(reader, table, values);
-      else if (words) positionals.push(reader.any(words));
-      else break;
-    }
-    for (const row of Object.values(table)) {
-      if (!row.old) for (const flag of row.flags) reader.expect(literal(flag, row.summary));
-    }
-    if (words) reader.expect(words);
-    return {
-      options: collectValues(table, values),
-      words: positionals,
-      line: reader.words.slice(at).map(({ text }) => text),
-    };
+  read(reader, session) {
+    const given: string[] = [];
+    for (readKeywords(reader, table); words && !reader.done; readKeywords(reader, table)) given.push(reader.any(words));
+    if (words) reader.expect(except(words, given));
+    return { options: valuesOf(table, reader.options, session), words: given };
   },
 });
 
-function readOption(reader: Reader, table: OptionTable, values: Map<string, string[]>): void {
-  const { at } = reader;
-  const text = reader.any(free('<option>'));
-  const requireOption = (flag: string) => rowFor(table, flag) ?? reader.fail(`Unknown option ${flag}`, at);
-  if (text.startsWith('--')) {
-    const [flag, ...rest] = text.split('=');
-    const [name, row] = requireOption(flag as string);
-    if (row.value === undefined && rest.length > 0) reader.fail(`${flag} takes no value`, at);
-    storeValue(
-      reader,
-      name,
-      row,
-      { flag: flag as string, attached: rest.length > 0 ? rest.join('=') : undefined },
-      values,
-    );
-    return;
-  }
-  // Short options can be combined, and the last may have its value attached.
-  for (let letter = 1; letter < text.length; letter++) {
-    const flag = `-${text[letter]}`;
-    const [name, row] = requireOption(flag);
-    const takesRest = row.value !== undefined && letter + 1 < text.length;
-    storeValue(reader, name, row, { flag, attached: takesRest ? text.slice(letter + 1) : undefined }, values);
-    if (takesRest) return;
+export const valueExpectation = ({ type, expectation, value = '', choices = [] }: OptionRow): Expectation =>
+  type?.expectation ?? expectation ?? oneOf(`<${value.toLowerCase()}>`, choices);
+
+/** Read the keywords of a table's rows, with their values, in any order and each at most once. */
+export function readKeywords(reader: Reader, table: OptionTable): void {
+  const unread = new Map(Object.entries(table).flatMap(([name, { keyword }]) => (keyword ? [[keyword, name]] : [])));
+  for (let flag = reader.keyword(...unread.keys()); flag !== undefined; flag = reader.keyword(...unread.keys())) {
+    const name = unread.get(flag) as string;
+    const text = keywordValue(reader, table[name] as OptionRow);
+    const at = reader.at - 1;
+    unread.delete(flag);
+    addValue(reader.options, name, { flag, text, fail: (problem) => reader.fail(problem, at) });
   }
 }
 
-/** Find an option by its flag, or by an unambiguous prefix of a long flag. */
-function rowFor(table: OptionTable, flag: string): [string, OptionRow] | undefined {
-  const rows = Object.entries(table);
-  const exact = rows.find(([, { flags }]) => flags.includes(flag));
-  if (exact || !/^--./.test(flag)) return exact;
-  const prefixMatches = rows.filter(([, { flags }]) => flags.some((each) => each.startsWith(flag)));
-  return prefixMatches.length === 1 ? prefixMatches[0] : undefined;
+function keywordValue(reader: Reader, row: OptionRow): string {
+  if (row.value === undefined) return '';
+  const expectation = valueExpectation(row);
+  if (row.optionalValue) return reader.take(row.optionalValue, expectation)?.[0] ?? '';
+  return reader.any({ ...expectation, dashes: 'value' });
 }
 
-/** @param attached value that came with the flag, in the same word */
-function storeValue(
-  reader: Reader,
-  name: string,
-  { value: title, choices, number, many, nonEmpty, expectation: given }: OptionRow,
-  { flag, attached }: { readonly flag: string; readonly attached: string | undefined },
-  values: Map<string, string[]>,
-): void {
-  if (title === undefined) {
-    values.set(name, ['']);
-    return;
-  }
-  const expectation = given ?? {
-    title: `<${title.toLowerCase()}>`,
-    complete: () => (choices ?? []).map((text) => ({ text })),
-  };
-  reader.expect(expectation);
-  if (attached === undefined && reader.done) reader.fail(`${flag} needs a value: ${title}`);
-  const value = attached ?? reader.any(expectation);
-  if (choices && !choices.includes(value)) reader.fail(`${flag} must be one of ${choices.join(', ')}`, reader.at - 1);
-  if (nonEmpty && value.trim() === '') reader.fail(`Empty value not allowed for ${flag}`, reader.at - 1);
-  if (number && !/^\d+$/.test(value)) reader.fail(`${flag} must be a number`, reader.at - 1);
-  values.set(name, many ? [...(values.get(name) ?? []), value] : [value]);
-}
-
-function collectValues<Table extends OptionTable>(
-  table: Table,
-  values: ReadonlyMap<string, string[]>,
-): GivenOptions<Table>['options'] {
+/** @throws SyntaxFault for an invalid value */
+function valuesOf<Table extends OptionTable>(table: Table, given: GivenValues, session: Session): OptionValues<Table> {
   return Object.fromEntries(
-    Object.entries(table).map(([name, { value, many }]) => {
-      const given = values.get(name);
-      if (value === undefined) return [name, given !== undefined];
-      return [name, many ? (given ?? []) : given?.at(-1)];
+    Object.entries(table).map(([name, row]) => {
+      if (row.value === undefined) return [name, given.has(name)];
+      const values = (given.get(name) ?? []).map((value) => checkedValue(row, value, session));
+      return [name, row.many ? values : values.at(-1)];
     }),
-  ) as GivenOptions<Table>['options'];
+  ) as OptionValues<Table>;
+}
+
+function checkedValue({ type, choices, nonEmpty, number }: OptionRow, given: GivenValue, session: Session): unknown {
+  const { flag, text, fail } = given;
+  if (type) return type.parse(text, session) ?? fail(type.problem);
+  if (choices && !choices.includes(text)) fail(`${flag} must be one of ${choices.join(', ')}`);
+  if (nonEmpty && text.trim() === '') fail(`Empty value not allowed for ${flag}`);
+  if (number && !/^\d+$/.test(text)) fail(`${flag} must be a number`);
+  return text;
 }
 
 /** A table of options, as help shows it. */
 export function optionsHelp(table: OptionTable): string {
   const rows = Object.values(table)
     .filter(({ old }) => !old)
-    .map(
-      ({ flags, value, summary }) => [`${flags.join(', ')}${value === undefined ? '' : ` ${value}`}`, summary] as const,
-    );
+    .map(({ flags, keyword, value, optionalValue, summary }) => {
+      const names = [...flags, ...(keyword ? [keyword] : [])].join(', ');
+      const placeholder = value === undefined ? '' : optionalValue ? ` [${value}]` : ` ${value}`;
+      return [names + placeholder, summary] as const;
+    });
   const width = Math.min(34, Math.max(...rows.map(([left]) => left.length)));
   return rows.map(([left, summary]) => `  ${left.padEnd(width)}  ${summary}`).join('\n');
 }

@@ -1,5 +1,6 @@
 import { type Expectation, free, literal } from './expectation.js';
 import { SyntaxFault } from './fault.js';
+import type { GivenValues } from './options.js';
 import type { Word } from './words.js';
 
 export const KEYWORD_FROM_VARIABLE = 'A variable cannot stand for a keyword';
@@ -20,8 +21,6 @@ function anchor(pattern: RegExp): RegExp {
 export class Reader {
   private position = 0;
   private end: number;
-  /** The value in the last `--name=value`, and the index of that word. */
-  private attached: { readonly at: number; readonly value: string } | undefined;
   /** The arguments that the grammar expected after the last word. */
   readonly expected: Expectation[] = [];
   /** An optional argument was omitted, so later arguments are not offered as completions. */
@@ -29,7 +28,11 @@ export class Reader {
   /** The indexes of the words that `configure show` would put first in a line. */
   readonly clauses: number[] = [];
 
-  constructor(readonly words: readonly Word[]) {
+  /** @param options of the command, which are not among the words */
+  constructor(
+    readonly words: readonly Word[],
+    readonly options: GivenValues = new Map(),
+  ) {
     this.end = words.length;
   }
 
@@ -49,12 +52,7 @@ export class Reader {
   /** The word to be read next. */
   get next(): string | undefined {
     if (this.position >= this.end) return undefined;
-    return this.attachedValue ?? this.words[this.position]?.text;
-  }
-
-  /** The value of `--name=value`, from when `option` has read the name until the value is read. */
-  get attachedValue(): string | undefined {
-    return this.attached?.at === this.position ? this.attached.value : undefined;
+    return this.words[this.position]?.text;
   }
 
   /** Record an expected argument without consuming a word. */
@@ -86,14 +84,6 @@ export class Reader {
     if (this.words[this.position]?.isSubstituted) this.fail(KEYWORD_FROM_VARIABLE);
     this.position++;
     return lower;
-  }
-
-  /** Read the name of an option that takes a value. The value comes next, also in `--name=value`. */
-  option(name: string): string | undefined {
-    const { next } = this;
-    if (!next?.toLowerCase().startsWith(`${name}=`)) return this.keyword(name);
-    this.attached = { at: this.position, value: next.slice(name.length + 1) };
-    return name;
   }
 
   /** As `take`, but fails if the word does not match. */
@@ -150,7 +140,6 @@ export class Reader {
   finish(): void {
     if (this.done) return;
     const rest = this.words.slice(this.position, this.end).map(({ text }) => text);
-    const hint = rest.includes('--force') ? ' (put --force before the command: crm --force ...)' : '';
-    this.fail(`Unknown arguments: ${rest.join(' ')}${hint}`);
+    this.fail(`Unknown arguments: ${rest.join(' ')}`);
   }
 }

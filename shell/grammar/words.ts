@@ -71,15 +71,20 @@ export const UNPRINTABLE = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10fff
 
 /** @throws CibError if a quote is not closed, or there are characters that no configuration can hold */
 export function splitWords(line: string): Word[] {
+  const words = scanWords(line);
+  checkWords(line, words);
+  return words;
+}
+
+/** @param words the last words of the line @throws CibError as `splitWords` does */
+export function checkWords(line: string, words: readonly Word[]): void {
   const invalidAt = line.search(UNPRINTABLE);
   if (invalidAt >= 0) {
     const code = line.charCodeAt(invalidAt).toString(16).toUpperCase().padStart(4, '0');
     throw new CibError('EINVAL', `invalid character U+${code}`, { column: invalidAt + 1 });
   }
-  const words = scanWords(line);
   const open = words.at(-1);
   if (open?.open) throw new CibError('EINVAL', 'No closing quotation', { column: open.start + 1 });
-  return words;
 }
 
 /** A backslash that continues a line, with its 1-based line and column. */

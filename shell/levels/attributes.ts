@@ -13,7 +13,9 @@ import { changing } from './edits.js';
 /** Builds the tool's arguments for an action. Only `set` has a value. */
 export type ToolLine = (owner: string, attribute: string, value: string) => readonly string[];
 
-interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill' | 'previews'> {
+const QUERIES = ['show', 'get', 'check'];
+
+interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill'> {
   readonly owner: Expectation;
   readonly attribute: Expectation;
   /** The kind of set that the attribute is in, if its values can be listed. */
@@ -36,6 +38,10 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
   });
   return {
     ...about,
+    effect({ action }: AttributeArguments) {
+      if (onNodes) return QUERIES.includes(action) ? 'inspects' : 'operates';
+      return QUERIES.includes(action) ? 'reads' : 'edits';
+    },
     output: ATTRIBUTE_OUTPUT,
     grammar: {
       usage: `${owner.title} set ${attribute.title} <value> | ${owner.title} {${otherActions}} ${attribute.title}`,
@@ -43,7 +49,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
         const given = named.read(reader, session);
         const values: Expectation = {
           title: '<value>',
-          options: 'any',
+          ...(given.action === 'set' && !given.attribute.includes('=') && { dashes: 'value' }),
           complete: (sources) => (set && given.action === 'set' ? sources.values(set, given.attribute) : []),
         };
         return { ...given, value: optional(word(values)).read(reader, session) };
@@ -65,7 +71,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
         );
       }
       const args = line(id, name, value ?? '');
-      const input = ['show', 'get', 'check'].includes(action) ? {} : await changing(session);
+      const input = QUERIES.includes(action) ? {} : await changing(session);
       if (session.answer) return attributeFrom(session, tool, args, input, name);
       return succeeded(await showTool(session, tool, args, input));
     },

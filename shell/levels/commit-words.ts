@@ -1,15 +1,17 @@
-/** The options that `configure commit` and `cib commit` share. */
+/** The options that the commands which commit share. */
 
 import type { Side } from '../../cib/merge/conflict.js';
 import type { Note } from '../../cib/operations/request.js';
 import { parseSpan } from '../../cib/time/span.js';
 import { whyMissing } from '../../lib/clients/cib/capabilities.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { Grammar } from '../grammar/argument.js';
 import { FILE, free } from '../grammar/expectation.js';
-import type { Reader } from '../grammar/reader.js';
+import { type OptionTable, type OptionValues, optionsAnd } from '../grammar/options.js';
+import type { ValueType } from '../grammar/value-type.js';
 import { DEFAULT_TRIAL_MS } from '../outcome/change.js';
 import type { Session } from '../session.js';
-import { readRuleTime } from './rule-time.js';
+import { AT } from './rule-time.js';
 
 const MINUTE_MS = 60_000;
 
@@ -27,42 +29,81 @@ export interface CommitWords {
   at?: number | undefined;
 }
 
-const OPPOSITES: Readonly<Record<string, string>> = {
-  mine: 'theirs',
-  theirs: 'mine',
-  merge: 'replace',
-  replace: 'merge',
+const TIMER: ValueType<number> = {
+  expectation: free('<minutes>'),
+  problem: 'Expected a number of minutes',
+  parse: (text) => (text === '' ? DEFAULT_TRIAL_MS : (parseSpan(text) ?? parseSpan(`${text}min`)) || undefined),
 };
 
-export function commitWords(reader: Reader, session: Session, allowed: readonly string[]): CommitWords {
-  const words: CommitWords = { force: session.options.force };
-  let remaining = allowed;
-  for (;;) {
-    const word = remaining.find((each) => (each === '--at' ? reader.option(each) : reader.keyword(each)));
-    if (word === undefined) return words;
-    remaining = remaining.filter((other) => other !== word && other !== OPPOSITES[word]);
-    if (word === 'force') words.force = true;
-    else if (word === 'mine' || word === 'theirs') words.prefer = word;
-    else if (word === 'merge' || word === 'replace') words.mode = word;
-    else if (word === '--at') words.at = readRuleTime(reader, session);
-    else if (word === 'test') words.test = reader.any(FILE);
-    else if (word === 'comment') words.note = { comment: reader.any(free('<text>')) };
-    else words.confirmWithin = readTimer(reader);
-  }
+export const COMMIT_OPTIONS = {
+  merge: { flags: ['--merge'], keyword: 'merge', summary: 'merge with the changes that others have made' },
+  replace: { flags: ['--replace'], keyword: 'replace', summary: 'overwrite the changes that others have made' },
+  mine: { flags: ['--mine'], keyword: 'mine', summary: 'resolve every conflict with your version' },
+  theirs: { flags: ['--theirs'], keyword: 'theirs', summary: "resolve every conflict with the cluster's version" },
+  force: { flags: ['--force'], keyword: 'force', summary: 'accept verification errors, and ask nothing' },
+  confirm: {
+    flags: ['--confirm'],
+    keyword: 'confirm',
+    value: 'MINUTES',
+    optionalValue: /^\d.*$/,
+    type: TIMER,
+    summary: 'roll back unless `confirm` follows in time (default: 10)',
+  },
+  comment: { flags: ['--comment'], keyword: 'comment', value: 'TEXT', summary: 'for `cib log`' },
+  test: {
+    flags: ['--test'],
+    keyword: 'test',
+    value: 'FILE',
+    expectation: FILE,
+    summary: 'failover tests that the result must pass',
+  },
+  at: AT,
+} as const satisfies OptionTable;
+
+export type CommitOption = keyof typeof COMMIT_OPTIONS;
+
+/**
+ * A grammar that is followed by some of these options, or by their keywords.
+ * @param grammar stops before a keyword
+ */
+export function withCommitWords<Input extends object>(
+  grammar: Grammar<Input>,
+  names: readonly CommitOption[],
+): Grammar<Input & CommitWords> {
+  const table: OptionTable = Object.fromEntries(names.map((name) => [name, COMMIT_OPTIONS[name]]));
+  const whole = optionsAnd(table, grammar);
+  return {
+    usage: [grammar.usage, '[<option> ...]'].join(' ').trim(),
+    options: table,
+    read(reader, session) {
+      const { options, input } = whole.read(reader, session);
+      if (options['mine'] && options['theirs']) reader.fail('Expected either mine or theirs');
+      if (options['merge'] && options['replace']) reader.fail('Expected either merge or replace');
+      return { ...input, ...commitWordsOf(options, session) };
+    },
+  };
 }
 
-/** The optional value of `confirm`, in milliseconds. @param pattern of the words that are meant as one */
-export function readTimer(reader: Reader, pattern = /\d.*/): number {
-  const problem = 'Expected a number of minutes';
-  const time = reader.take(pattern, free('<minutes>'))?.[0];
-  if (time === undefined) return reader.attachedValue === undefined ? DEFAULT_TRIAL_MS : reader.fail(problem);
-  return (parseSpan(time) ?? parseSpan(`${time}min`)) || reader.fail(problem, reader.at - 1);
+export function commitWordsOf(options: Partial<OptionValues<typeof COMMIT_OPTIONS>>, session: Session): CommitWords {
+  const { merge, replace, mine, theirs, force, confirm, comment, test, at } = options;
+  return {
+    force: force === true || session.options.force,
+    ...((merge || replace) && { mode: merge ? 'merge' : 'replace' }),
+    ...((mine || theirs) && { prefer: mine ? 'mine' : 'theirs' }),
+    ...(confirm !== undefined && { confirmWithin: confirm }),
+    ...(comment !== undefined && { note: { comment } }),
+    test,
+    at,
+  };
 }
 
 /** Warns of a comment that will not be recorded. */
-export function warnOfLostComment(session: Session, client: CibClient, { note }: Pick<CommitWords, 'note'>): void {
-  const reason = note && whyMissing(client, 'comments');
-  if (reason) session.say('warning', reason + (client.backend === 'shadow' ? '; give it to `cib commit`' : ''));
+export function warnOfLostComment(session: Session, client: CibClient, note?: Note): void {
+  const { change, options } = session;
+  const reason = (note || options.comment !== undefined) && whyMissing(client, 'comments');
+  if (!reason || change.hasLostComment) return;
+  change.hasLostComment = true;
+  session.say('warning', reason + (client.backend === 'shadow' ? '; give it to `cib commit`' : ''));
 }
 
 export function reportDeadline(session: Session, { confirmWithin }: CommitWords): void {

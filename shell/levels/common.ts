@@ -1,23 +1,30 @@
 import { CibError } from '../../cib/result/error.js';
 import { HELP_OUTPUT } from '../answer/help.js';
 import { list, text } from '../answer/shape.js';
+import type { Grammar } from '../grammar/argument.js';
 import { many, nothing, optional, word } from '../grammar/argument.js';
-import { verbatim } from '../grammar/expectation.js';
+import { foreign, free } from '../grammar/expectation.js';
 import { type Command, command, isLevel } from '../level.js';
 import { findEntry, visibleIn } from '../lookup.js';
 import { goDown, goUp } from '../navigate.js';
 import type { Session } from '../session.js';
 
+/** The subject can be an option. */
+const SUBJECT: Grammar<string[]> = {
+  usage: '[<subject> ...]',
+  read: (reader, session) => many(word((reader.done ? foreign : free)('<subject>'))).read(reader, session),
+};
+
 const HELP = command({
   name: 'help',
-  actsLive: false,
   aliases: ['?', '-h', '--help'],
   summary: 'Show help for a command, level or topic',
   help:
     'Without an argument, lists the commands of the current level. The argument can be a command, a level, a level ' +
     'and its command, or a topic. `help topics` lists the topics. Any other word, such as rollback or postgres, is searched for in all levels and among the installed agents.',
   examples: ['help', 'help primitive', 'help configure show', 'help why', 'help topics'],
-  grammar: many(word(verbatim('<subject>'))),
+  effect: 'reads',
+  grammar: SUBJECT,
   argumentCompletion: 'topics',
   output: HELP_OUTPUT,
   async run(subject, session) {
@@ -32,13 +39,12 @@ const HELP = command({
 
 export const CD = command({
   name: 'cd',
-  actsLive: false,
-  edits: () => false,
   summary: 'Go to another level',
   help:
     'Levels are addressed like directories, with slashes: `..` is the parent level, and `/` or no argument is the ' +
     'top level.',
   examples: ['cd ..', 'cd ../cib', 'cd /configure'],
+  effect: 'session',
   grammar: optional(word({ title: '<path>' })),
   async run(path = '/', session) {
     let ok = true;
@@ -60,8 +66,8 @@ async function enter(session: Session, name: string): Promise<void> {
 
 const LS = command({
   name: 'ls',
-  actsLive: false,
   summary: 'List the sublevels and commands of the current level',
+  effect: 'reads',
   grammar: nothing,
   run: (_, session) => ({
     value: visibleIn(session.level)
@@ -88,11 +94,10 @@ function columns(names: readonly string[]): string {
 
 const QUIT = command({
   name: 'quit',
-  actsLive: false,
-  edits: () => false,
   aliases: ['bye', 'exit'],
   summary: 'Exit the shell',
   help: 'On a terminal, asks what to do with uncommitted edits; a script commits them.',
+  effect: 'session',
   grammar: nothing,
   async run(_, session) {
     let ok = true;
@@ -108,10 +113,9 @@ export const COMMON: readonly Command[] = [HELP, CD, LS, QUIT];
 /** Available at every level but the top one. */
 export const UP: Command = command({
   name: 'up',
-  actsLive: false,
-  edits: () => false,
   aliases: ['end', 'back'],
   summary: 'Go to the parent level',
+  effect: 'session',
   grammar: nothing,
   async run(_, session) {
     const ok = await goUp(session, false);

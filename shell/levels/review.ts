@@ -88,7 +88,7 @@ export async function commitReviewed(
   transaction: Transaction,
   options: ReviewOptions,
 ): Promise<Committed> {
-  warnOfLostComment(session, transaction.client, options);
+  warnOfLostComment(session, transaction.client, options.note);
   const held: Verdict[] = [];
   try {
     return await commitObserved(session, transaction, reviewerFor(session, options, held));
@@ -117,6 +117,7 @@ export async function commitObserved(
 }
 
 export async function observing(session: Session, client: CibClient, reviewer: Reviewer): Promise<Reviewer> {
+  warnOfLostComment(session, client);
   session.change.hasCommitted ||= client.backend === 'live';
   if (!isObserved(session, client)) return reviewer;
   const observer = (await import('../outcome/observe.js')).observer(session, client);

@@ -6,8 +6,7 @@ import { DAY_NAMES } from '../../cib/time/strftime.js';
 import { fromWallClock, wallClock } from '../../cib/time/wall-clock.js';
 import { parseMoment } from '../../lib/history/moment.js';
 import { free } from '../grammar/expectation.js';
-import type { Reader } from '../grammar/reader.js';
-import type { Session } from '../session.js';
+import type { ValueType } from '../grammar/value-type.js';
 
 const FORMS = '22:00, "Saturday 02:00", tomorrow, +2h or "2030-01-31 18:00"';
 const LAST_YEAR = 9999;
@@ -38,9 +37,18 @@ export function parseRuleTime(given: string, now: Date): number | undefined {
   return undefined;
 }
 
-/** Reads the value that follows `--at`. */
-export function readRuleTime(reader: Reader, session: Session): number {
-  const time = parseRuleTime(reader.any(free('<time>')), session.now());
-  if (time !== undefined && wallClock(time).getUTCFullYear() <= LAST_YEAR) return time;
-  return reader.fail(`Expected a time such as ${FORMS}`, reader.at - 1);
-}
+const RULE_TIME: ValueType<number> = {
+  expectation: free('<time>'),
+  problem: `Expected a time such as ${FORMS}`,
+  parse(text, session) {
+    const time = parseRuleTime(text, session.now());
+    return time !== undefined && wallClock(time).getUTCFullYear() <= LAST_YEAR ? time : undefined;
+  },
+};
+
+export const AT = {
+  flags: ['--at'],
+  value: 'TIME',
+  type: RULE_TIME,
+  summary: 'evaluate the rules at this time',
+} as const;

@@ -4,11 +4,12 @@ import { devNull } from 'node:os';
 import { resolve } from 'node:path';
 import { CibError, fromFileError } from '../../cib/result/error.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
-import { NO_DAEMONS } from '../../lib/command/daemons.js';
+import { localDaemons, NO_DAEMONS } from '../../lib/command/daemons.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { COLUMNS } from '../../lib/status/rows/columns.js';
 import { reasonOf } from '../answer/reason.js';
-import type { Outside, Session } from '../session.js';
+import type { Environment, Outside, Session } from '../session.js';
+import { checkedDaemons } from '../supply.js';
 import type { Cluster, OpenOptions } from './api.js';
 import { COMMIT_OPTIONS, checkOptions, documentOf, invalid, textOf, variablesOf } from './arguments.js';
 import { asCommand, Calls } from './calls.js';
@@ -30,7 +31,7 @@ export async function openCluster(options: OpenOptions): Promise<Cluster> {
   if (path) env['CIB_file'] = resolve(path);
   const calls = new Calls(
     env,
-    xml === undefined ? {} : await inMemory(documentOf(xml), env['CIB_user']).catch(rethrow),
+    xml === undefined ? limitsOfUser(env) : await inMemory(documentOf(xml), env['CIB_user']).catch(rethrow),
   );
   await query(calls, async (session) => {
     // The daemon refuses a user only at the first request.
@@ -42,6 +43,15 @@ export async function openCluster(options: OpenOptions): Promise<Cluster> {
 function rethrow(thrown: unknown): never {
   const error = fromFileError(thrown);
   throw new MetronomeError(reasonOf(error), [error.located, ...error.details].join('\n'));
+}
+
+/** The daemons other than the CIB manager ignore CIB_user, so such a handle may only query them. */
+function limitsOfUser(env: Environment): Outside {
+  if (!env['CIB_user']) return {};
+  const refuse = (): never => {
+    throw new CibError('EACCES', 'this change goes to a daemon that CIB_user cannot limit');
+  };
+  return { daemons: checkedDaemons(localDaemons(env, 'crm'), refuse) };
 }
 
 async function inMemory(xml: string, user: string | undefined): Promise<Outside> {
@@ -84,7 +94,8 @@ const handleOf = (calls: Calls, source: Source): Cluster => ({
     if (!Array.isArray(words)) throw invalid("expected an array of words, such as ['node', 'standby', name]");
     const texts = words.map((word, at) => textOf(word, `word ${at + 1}`));
     const { commandOf } = await import('./command.js');
-    return calls.run(await commandOf(texts, source), options, calls.session(texts.join(' ')));
+    const session = calls.session(texts.join(' '));
+    return calls.run(await commandOf(session, texts, source), options, session);
   },
   transaction: async () => (await import('./transaction.js')).beginTransaction(calls),
   close: () => calls.close(),

@@ -83,7 +83,10 @@ class StagedEdits implements Transaction {
       // The command would take a pattern or an option too.
       if (!workspace.find(id)) throw new CibError('ENXIO', `object ${id} does not exist`);
       const { DELETE } = await import('../levels/configure/delete.js');
-      const result = await DELETE.run(options.recursive ? ['--recursive', id] : [id], session);
+      const result = await DELETE.run(
+        { options: { force: false, recursive: options.recursive === true }, input: [id] },
+        session,
+      );
       for (const message of result?.messages ?? []) session.tell(message);
     });
   }

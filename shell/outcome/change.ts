@@ -3,11 +3,14 @@
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
+import type { Effect } from '../effect.js';
 import type { CommandResult } from '../level.js';
 import type { Preview } from '../plan/preview.js';
-import type { Session } from '../session.js';
+import type { Session, ShellOptions } from '../session.js';
 
 export interface LineChange {
+  /** That of its command, once this has started. */
+  effect?: Effect;
   /** It has committed to a running cluster, or found nothing left to commit. */
   hasCommitted?: boolean;
   /** Runs the line's command in another session. Absent if a dry run cannot preview it, or has done so. */
@@ -22,6 +25,8 @@ export interface LineChange {
   editedLevel?: string;
   /** The diff of the edits under review, if the review has needed it. */
   diff?: Preview;
+  /** It has warned that this CIB records no comment. */
+  hasLostComment?: boolean;
   isDiffShown?: boolean;
   isPlanShown?: boolean;
   /** Open from just before the change, on a connection of its own. */
@@ -35,14 +40,22 @@ export const EXIT_FAILED_CHANGE = 3;
 export const DEFAULT_TRIAL_MS = 600_000;
 
 /** The option that can refuse a change, if one is given. */
-export function safeguardOf({ options }: Session): string | undefined {
+export function safeguardOf({ options }: { readonly options: Partial<ShellOptions> }): string | undefined {
   if (options.ifPlan !== undefined) return '--if-plan';
   return options.noInterrupt ? '--no-interrupt' : options.rollbackOnFailure ? '--rollback-on-failure' : undefined;
 }
 
-/** In a script or at the prompt, the safeguards are meant for `cib commit`, and not for the edits of a copy. */
-export const isGuarded = (session: Session, isShadow: boolean): boolean =>
-  safeguardOf(session) !== undefined && !(isShadow && (session.line > 0 || session.prompter !== undefined));
+/** In a script or at the prompt, the safeguards of the process are meant for `cib commit`, not for a copy's edits. */
+export function isGuarded(session: Session, isShadow: boolean): boolean {
+  const isLeftToCommit = isShadow && (session.line > 0 || session.prompter !== undefined);
+  return safeguardOf(isLeftToCommit ? { options: session.lineOptions ?? {} } : session) !== undefined;
+}
+
+/** Whether the line may not write yet, because --if-plan or --no-interrupt has not seen its plan. */
+export function needsAdmission(session: Session, isShadow: boolean): boolean {
+  const { ifPlan, noInterrupt } = session.options;
+  return (ifPlan !== undefined || noInterrupt === true) && isGuarded(session, isShadow) && !session.change.admitted;
+}
 
 /** The timer of a commit that names none. */
 export const trialTime = (session: Session, isShadow: boolean): number | undefined =>

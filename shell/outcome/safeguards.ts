@@ -1,20 +1,15 @@
-/** --if-plan and --no-interrupt, and the commands that no safeguard can cover. */
+/** --if-plan and --no-interrupt. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { firstOf } from '../../cib/order/lists.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { restrictionWarning } from '../../lib/clients/cib/restricted.js';
 import { doubtOfInterruptions, possibleInterruptions } from '../../lib/editing/impact.js';
-import { canPreview, isNavigation } from '../dry-run/admit.js';
-import type { Word } from '../grammar/words.js';
-import type { Command } from '../level.js';
 import { withCluster } from '../levels/cib/shadow.js';
 import { diffKey, identified, interruptionKeys, planId } from '../plan/identity.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import { PREVIEW, type Preview } from '../plan/preview.js';
 import type { Session } from '../session.js';
-import { isReadOnly } from '../target.js';
-import { safeguardOf } from './change.js';
 
 const MAX_NAMED_RESOURCES = 10;
 
@@ -57,20 +52,4 @@ export async function admitPlan(session: Session, preview: Preview): Promise<voi
   else if (change.isDiffShown && preview.impact) session.narrate(impactTextFor(session, preview.impact));
   else session.narrate(PREVIEW.render.text(preview, session));
   throw new CibError(objection.code, `${objection.message}; nothing was changed`);
-}
-
-export const cannotGuard = (session: Session): CibError =>
-  new CibError(
-    'ENOTSUP',
-    `${safeguardOf(session)} cannot cover a command that does more than change the CIB; nothing was run`,
-  );
-
-/** @throws CibError for a command that acts on hosts or daemons, and so has no plan */
-export function admitCommand(session: Session, command: Command, words: readonly Word[]): void {
-  const { level } = session;
-  if (command.isUnguardable?.(words.slice(1).map(({ text }) => text))) throw cannotGuard(session);
-  if (isNavigation(command) || canPreview(command, level) || isReadOnly({ levels: [], command, words })) return;
-  // The other commands of `configure` only read or write files.
-  const isOperation = level.previews === true && level.name !== 'configure';
-  if ((command.actsLive ?? level.actsLive) || isOperation) throw cannotGuard(session);
 }

@@ -186,6 +186,7 @@ function readExpression(reader: Reader, context: ParseContext): Element {
   if (match[2]) expression.set('type', match[2].toLowerCase());
   const value = reader.any({
     title: '<value>',
+    dashes: 'value',
     complete: (sources) => (attribute === '#uname' ? sources.nodes().map((text) => ({ text })) : []),
   });
   const indirect = /^([^\s{}]+)\{(\S+)\}$/.exec(value);

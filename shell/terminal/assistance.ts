@@ -41,7 +41,7 @@ async function completionOf(session: Session, typed: string): Promise<Completion
     return here.candidates.length > 0 ? here : complete(session, line, top);
   }
   // The placeholder stands for the word being typed, so that the line does not seem to end before it.
-  const { route, program } = await pipelineOf(session.stack, `${line}_`);
+  const { route, program } = await pipelineOf(session, `${line}_`);
   if (program !== undefined) return { candidates: [], word: '', expected: ['<program>'] };
   return complete(session, route.line.slice(0, -1), route.level);
 }

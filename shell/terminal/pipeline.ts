@@ -3,7 +3,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { tokenize } from '../../cib/xpath/diagnose.js';
 import { type Console, redirected } from '../console.js';
-import type { Level } from '../level.js';
 import type { LineResult } from '../run.js';
 import { checkSkill } from '../run-command.js';
 import type { Session } from '../session.js';
@@ -26,18 +25,18 @@ const XPATH_OPERAND = /^\s*(\.?\/\/|\(|id\(|(\.?\/)?(cib\b|\*|[\w-]+::))/;
  * A `|` is a pipe if it is unquoted, follows a command with output, and either adjoins a space or directly follows the
  * command name. It is therefore literal in patterns (`a|b`), configuration statements and XPath expressions.
  */
-export async function pipelineOf(stack: readonly Level[], line: string, isResource?: IsResource): Promise<Pipeline> {
+export async function pipelineOf(session: Session, line: string, isResource?: IsResource): Promise<Pipeline> {
   for (const { 0: token, index } of line.matchAll(BARS)) {
     if (token !== '|') continue;
     const [before, after] = [line.slice(0, index), line.slice(index + 1)];
-    const route = await routeOf(stack, before, isResource);
+    const route = await routeOf(session, before, isResource);
     const { command, words } = await targetOf(route.level, route.line);
     if (!command?.output || command.raw || (command.isStatement && words.length > 1)) continue;
     if (words.length > 1 && !/\s$/.test(before) && !/^(\s|$)/.test(after)) continue;
     if (command.split && (XPATH_OPERAND.test(after) || tokenize(`${before}#`).at(-1)?.depth)) continue;
     return { route, program: after.trim() };
   }
-  return { route: await routeOf(stack, line, isResource) };
+  return { route: await routeOf(session, line, isResource) };
 }
 
 /**

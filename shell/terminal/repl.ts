@@ -38,7 +38,7 @@ const SIGHUP_EXIT_STATUS = 129;
  */
 export async function runRepl(session: Session, { input, output }: Streams, history: HistoryFile): Promise<number> {
   if (session.previews)
-    throw new CibError('EINVAL', '--dry-run needs a command or a script; at the prompt, end a command with it');
+    throw new CibError('EINVAL', '--dry-run needs a command or a script; at the prompt, give it to a command');
   const editor = new Editor(input, output, session.env);
   const names = new NameCache(session);
   const observer = new Observer(session, {
@@ -122,7 +122,7 @@ function promptOf(session: Session, observer: Observer, editor: Editor): () => s
 async function runTyped(session: Session, line: string): Promise<LineResult> {
   const namesResource = (id: string): Promise<boolean> => isResource(session, id);
   const { route, program } = await pipelineOf(
-    session.stack,
+    session,
     await withScriptLevel(session, line, namesResource),
     namesResource,
   );

@@ -1,14 +1,14 @@
 /** Routes a line typed at the prompt to the level that has its command. */
 
 import { COLUMNS } from '../../lib/status/rows/columns.js';
-import { isEditAttempt } from '../edit-attempt.js';
+import { onlyReports } from '../effect.js';
 import { scanWords } from '../grammar/words.js';
 import { throwIfInterrupted } from '../interruption.js';
 import { isLevel, type Level } from '../level.js';
 import { entryOf, findInOtherLevels, isNamed } from '../lookup.js';
 import { type LineResult, runLine } from '../run.js';
 import type { Session } from '../session.js';
-import { argumentsIn, isReadOnly, targetOf } from '../target.js';
+import { argumentsOf, effectOfLine, optionsAt, targetOf } from '../target.js';
 
 export interface Route {
   /** The depth in the session's level stack at which the line runs. */
@@ -33,7 +33,20 @@ const NAVIGATION_COMMANDS = ['cd', 'up', 'back', 'quit'];
  * Lookup order: the current level, its parents, the top level, then any other level if the name is unique.
  * An ambiguous command goes to `resource` if its first argument is a resource.
  */
-export async function routeOf(stack: readonly Level[], line: string, isResource?: IsResource): Promise<Route> {
+export async function routeOf(session: Session, line: string, isResource?: IsResource): Promise<Route> {
+  const words = scanWords(line);
+  const options = optionsAt(words, words[0]?.text === 'crm' ? 1 : 0);
+  const [first] = options;
+  const end = options.at(-1)?.end;
+  if (!first) return routeOfCommand(session, line, isResource);
+  const route = await routeOfCommand(session, line.slice(0, first.start) + line.slice(end), isResource);
+  // `runLine` refuses options that have no command.
+  if (route.enters) return { depth: 1, level: session.stack[0] as Level, line: line.slice(first.start) };
+  return { ...route, line: `${line.slice(first.start, end)} ${route.line}` };
+}
+
+async function routeOfCommand(session: Session, line: string, isResource?: IsResource): Promise<Route> {
+  const { stack } = session;
   const at = (depth: number, text: string): Route => ({ depth, level: stack[depth - 1] as Level, line: text });
   const [here, root] = [at(stack.length, line), stack[0] as Level];
   const [first, second] = scanWords(line);
@@ -64,24 +77,32 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
   if (command && (command.everywhere || NAVIGATION_COMMANDS.includes(command.name))) {
     return levels.length === 0 ? at(stack.length, absolute) : here;
   }
-  if (command && omitted.length > 0 && !isReadOnly(target)) {
-    // Do not infer the level for a lone word, which may be a typo that would change the cluster, or for a `configure`
-    // statement, which would be committed immediately.
-    const isStatement = omitted[0] === 'configure' && isEditAttempt(command, argumentsIn(target));
-    if (isStatement || words.length === 1) return here;
+  // An invalid line changes nothing, but a statement's words cannot be judged here.
+  const effect = effectOfLine(session, target) ?? (command?.isStatement ? 'edits' : 'reads');
+  if (command && omitted.length > 0 && !onlyReports(effect)) {
+    // Do not infer the level for a lone word, which may be a typo that would change the cluster, for a `configure`
+    // statement, which would be committed immediately, or for a command that acts on hosts.
+    const isStatement = omitted[0] === 'configure' && effect === 'edits';
+    const isLone = argumentsOf(session, command, target).words.length === 1;
+    if (isStatement || isLone || effect === 'acts') return here;
   }
   const routeDetails = {
-    ...(words.length === 0 && { enters: [...new Set(levels)].map(({ name }) => name) }),
+    ...(words.length === 0 && target.leading.length === 0 && { enters: [...new Set(levels)].map(({ name }) => name) }),
     ...(command &&
       omitted.length > 0 && {
         inferred: [...omitted, command.name].join(' '),
-        isUnstaged: stack.some(({ name }) => name === 'configure') && !isReadOnly(target),
+        isUnstaged: stack.some(({ name }) => name === 'configure') && !onlyReports(effect),
       }),
   };
   // Reuse a level that is already on the stack: re-entering `configure` would commit on leaving it again.
   const shared = stack.findLastIndex((level) => levels.includes(level));
-  const skipped = scanWords(absolute)[levels.indexOf(stack[shared] as Level)]?.end;
-  if (skipped !== undefined) return { ...at(shared + 1, absolute.slice(skipped)), ...routeDetails };
+  const skipped = target.path[levels.indexOf(stack[shared] as Level)]?.end;
+  if (skipped !== undefined) {
+    const options = target.leading
+      .filter(({ end }) => end < skipped)
+      .map(({ start, end }) => absolute.slice(start, end));
+    return { ...at(shared + 1, options.join(' ') + absolute.slice(skipped)), ...routeDetails };
+  }
   const parent = stack.findLastIndex(({ entries }) =>
     entries.some((entry) => isLevel(entry) && entry.name === levels[0]?.name),
   );
@@ -92,7 +113,7 @@ export async function routeOf(stack: readonly Level[], line: string, isResource?
 export async function runRouted(session: Session, route: Route): Promise<LineResult> {
   const [{ stack }, { depth, line, enters, inferred, isUnstaged }] = [session, route];
   const question = `\`${inferred}\` is not staged: it takes effect at once. Do you want to run it?`;
-  if (isUnstaged && !/\s(--dry-run|--help|-h)$/.test(line.trimEnd()) && !(await session.ask(question))) {
+  if (isUnstaged && !(await isHarmless(session, route)) && !(await session.ask(question))) {
     if (/^resource (param|meta|utilization)|^node (attribute|utilization)/.test(inferred ?? ''))
       session.say('info', '`set` and `unset` stage such a change');
     return { ok: false, status: 1 };
@@ -107,6 +128,13 @@ export async function runRouted(session: Session, route: Route): Promise<LineRes
   // The command may have changed the configuration that it read.
   if (depth === 1 && !session.openWorkspace?.isChanged) session.dropWorkspace();
   return result;
+}
+
+/** Whether a line only shows a plan or help. */
+async function isHarmless(session: Session, { level, line }: Route): Promise<boolean> {
+  const target = await targetOf(level, line);
+  const given = target.command && argumentsOf(session, target.command, target);
+  return given !== undefined && (given.crm.has('dry-run') || given.crm.has('help'));
 }
 
 /** Runs in a separate session, so that a command such as `resource stop` applies immediately and is not staged. */

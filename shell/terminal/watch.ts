@@ -1,4 +1,5 @@
 /** Runs a command again whenever the cluster changes, and shows its latest output. */
+
 import { spawnSync } from 'node:child_process';
 import { CibError } from '../../cib/result/error.js';
 import { Changes } from '../../lib/clients/cib/changes.js';
@@ -9,8 +10,9 @@ import { clockTextOf } from '../../lib/history/timeline/time.js';
 import { MAX_INPUT_BYTES } from '../../lib/os/fs/read.js';
 import { printable } from '../../lib/os/logging/printable.js';
 import { type Console, redirected } from '../console.js';
+import { onlyReports } from '../effect.js';
 import type { Session } from '../session.js';
-import { isReadOnly, targetOf } from '../target.js';
+import { effectOfLine, targetOf } from '../target.js';
 import { Editor } from './editor/editor.js';
 import { clipped } from './editor/width.js';
 import { outputFor, type Pipeline, pipelineOf } from './pipeline.js';
@@ -28,13 +30,13 @@ const inverse = (text: string): string => `\u001b[7m${text}\u001b[0m`;
 
 /** @throws CibError unless the line is a read-only command */
 export async function watch(session: Session, line: string): Promise<void> {
-  const pipeline = await pipelineOf(session.stack, line);
+  const pipeline = await pipelineOf(session, line);
   const target = await targetOf(pipeline.route.level, pipeline.route.line);
   if (!target.command) {
     if (target.words.length === 0) throw new CibError('EINVAL', `${line} is a level: expected a command`);
     throw new CibError('EINVAL', `unknown or ambiguous command '${target.words[0]?.text}'`);
   }
-  if (!isReadOnly(target))
+  if (!onlyReports(effectOfLine(session, target)))
     throw new CibError('EINVAL', `cannot repeat '${line}': expected a command that only reports`);
   const editor = session.editor ?? new Editor(process.stdin, process.stdout, session.env);
   const events = new Events(session);

@@ -6,7 +6,7 @@ import { bench, SMALL } from './harness.js';
 for (const [script, prints] of [
   ['cib use typo; cib use --help; resource stop vip', /3: script stopped/],
   ['cib use typo; cib use "--help"; resource stop vip', /3: script stopped/],
-  ['cib use -h typo; resource stop vip', /2: script stopped/],
+  ['cib use -x typo; resource stop vip', /2: script stopped/],
   ['cib use typo; resource stop vip', /2: script stopped/],
   ['cib new old; # comment; ; configure; configure delete web; commit', /5: script stopped/],
   ['configure; cib import missing.xml; delete web', /3: script stopped/],

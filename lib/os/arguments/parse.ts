@@ -79,6 +79,8 @@ export interface ParseOptions {
   readonly attached?: (option: string, value: string) => void;
   /** Stop parsing options at the first positional argument. */
   readonly leading?: boolean;
+  /** A long option may be shortened to a prefix that no other has. */
+  readonly abbreviates?: boolean;
 }
 
 /**
@@ -89,7 +91,7 @@ export interface ParseOptions {
 export function parseArgs<T extends OptionTable>(
   table: T,
   argv: readonly string[],
-  { attached, leading = false }: ParseOptions = {},
+  { attached, leading = false, abbreviates = false }: ParseOptions = {},
 ): Args<keyof T & string> {
   const names = lookup(table);
   const given: Occurrence<keyof T & string>[] = [];
@@ -116,7 +118,7 @@ export function parseArgs<T extends OptionTable>(
     if (word.startsWith('--')) {
       const equals = word.indexOf('=');
       const option = equals < 0 ? word : word.slice(0, equals);
-      const name = names.long.get(option.slice(2));
+      const name = names.long.get(option.slice(2)) ?? (abbreviates ? abbreviated(names.long, option) : undefined);
       if (name === undefined) throw new OptionError('unknown', option, word);
       const spec = table[name] as OptionSpec;
       if (spec.kind === 'flag' || spec.kind === 'count') {
@@ -154,4 +156,9 @@ export function parseArgs<T extends OptionTable>(
     }
   }
   return new Args(given, positional);
+}
+
+function abbreviated<Name>(long: ReadonlyMap<string, Name>, option: string): Name | undefined {
+  const matches = [...long].filter(([name]) => `--${name}`.startsWith(option));
+  return matches.length === 1 ? matches[0]?.[1] : undefined;
 }

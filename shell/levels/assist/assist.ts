@@ -32,6 +32,7 @@ const TEMPLATE = command({
   name: 'template',
   summary: 'Create a resource template from primitives that share an agent',
   examples: ['template web1 web2'],
+  effect: 'edits',
   grammar: PRIMITIVES,
   skill: 'administrator',
   async run(ids, session) {
@@ -68,6 +69,7 @@ const WEAK_BOND = command({
   summary: 'Colocate resources without making them depend on each other',
   help: 'Creates a dummy resource and colocates the others with it, so that none of them depends on another.',
   examples: ['weak-bond web db'],
+  effect: 'edits',
   grammar: PRIMITIVES,
   skill: 'administrator',
   async run(ids, session) {
@@ -94,8 +96,7 @@ const WEAK_BOND = command({
 
 export const ASSIST = level({
   name: 'assist',
-  actsLive: false,
-  previews: true,
+  edits: true,
   summary: 'Assistants for multi-step configuration changes',
   help: 'Each command stages changes to several configuration objects at once.',
   entries: [TEMPLATE, WEAK_BOND],

@@ -14,7 +14,6 @@ import { UNDO } from './undo.js';
 
 export const CIB = level({
   name: 'cib',
-  actsLive: false,
   summary: 'Shadow copies and the history of the configuration',
   help: 'A shadow copy is a working copy of the CIB: edit it, review it with `plan`, then commit or discard it. While one is in use, the prompt names it and every command works on it. The history shows each change of the live CIB with its time and user, and can revert a single change or go back to any revision.',
   entries: [

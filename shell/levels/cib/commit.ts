@@ -8,7 +8,8 @@ import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
+import type { CommitOption } from '../commit-words.js';
+import { type CommitWords, reportDeadline, withCommitWords } from '../commit-words.js';
 import {
   cancelled,
   commitNothing,
@@ -20,22 +21,19 @@ import {
 import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
 
 /** An optional shadow name, then options. A word that matches both an existing shadow and an option is the name. */
-export function nameAndOptions(
-  usage: string,
-  options: readonly string[],
-): Grammar<CommitWords & { name: string | undefined }> {
-  return {
-    usage: `[<shadow>] ${usage}`,
+export function nameAndOptions(options: readonly CommitOption[]): Grammar<CommitWords & { name: string | undefined }> {
+  const name: Grammar<{ name: string | undefined }> = {
+    usage: '[<shadow>]',
     read(reader, session) {
       reader.expect(SHADOW);
       const { next } = reader;
-      // The option `test` needs a file.
-      const isOption =
-        options.includes(next?.replace(/^(--\w+)=.*/s, '$1') ?? '') && (next !== 'test' || reader.left > 1);
-      const isName = next !== undefined && (!isOption || shadowNames(session.env).includes(next));
-      return { name: isName ? reader.any(SHADOW) : undefined, ...commitWords(reader, session, options) };
+      // The keyword `test` needs a file.
+      const isKeyword = options.some((each) => each === next && each !== 'at') && (next !== 'test' || reader.left > 1);
+      const isName = next !== undefined && (!isKeyword || shadowNames(session.env).includes(next));
+      return { name: isName ? reader.any(SHADOW) : undefined };
     },
   };
+  return withCommitWords(name, options);
 }
 
 export const COMMIT = command({
@@ -50,11 +48,8 @@ export const COMMIT = command({
     'commit trial test failover.test',
     'commit backup replace',
   ],
-  grammar: nameAndOptions(
-    '[merge|replace] [mine|theirs] [force] [confirm [<minutes>]] [comment <text>] [test <file>]',
-    ['merge', 'replace', 'mine', 'theirs', 'force', 'confirm', 'comment', 'test'],
-  ),
-  previews: true,
+  effect: 'edits',
+  grammar: nameAndOptions(['merge', 'replace', 'mine', 'theirs', 'force', 'confirm', 'comment', 'test']),
   async run(words, session) {
     if (!words.name && !session.env['CIB_shadow']) throw new CibError('EINVAL', 'There is nothing to commit');
     const shadow = await readShadow(session, words.name);
@@ -134,7 +129,8 @@ export const REBASE = command({
   summary: "Rebase a shadow copy on the cluster's current configuration",
   help: "Brings the cluster's changes and its current status into the copy (by default the one in use) and keeps the copy's edits. Conflicts are resolved as in `commit`. The cluster is not changed.",
   examples: ['rebase', 'rebase test theirs'],
-  grammar: nameAndOptions('[mine|theirs]', ['mine', 'theirs']),
+  effect: 'local',
+  grammar: nameAndOptions(['mine', 'theirs']),
   async run(words, session) {
     const shadow = await readShadow(session, words.name);
     const { name } = shadow.store;

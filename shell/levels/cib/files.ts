@@ -19,6 +19,7 @@ export const EXPORT = command({
   summary: 'Export a shadow copy with its base to one file',
   help: 'After `import` on another node, a commit still merges the edits. The file includes passwords, so only you can read it. `-` writes to standard output.',
   examples: ['export test test.draft'],
+  effect: 'local',
   grammar: sequence({ name: word(SHADOW), file: word(FILE) }),
   async run({ name, file }, session) {
     const shadow = await readShadow(session, name);
@@ -41,6 +42,7 @@ export const IMPORT = command({
   summary: 'Import a CIB file or an export as a shadow copy and switch to it',
   help: 'A file from `export` keeps its base, so that a commit merges; one from another cluster needs --force. The file may be compressed. The name defaults to that of the file. A copy that has been edited is overwritten only if crm runs with --force.',
   examples: ['import /var/lib/pacemaker/pengine/pe-input-12.bz2 problem'],
+  effect: 'local',
   grammar: sequence({
     file: word(FILE),
     name: optional(word(free('<shadow>'))),

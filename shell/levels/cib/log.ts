@@ -146,6 +146,7 @@ export const LOG = command({
   summary: 'List the changes of the configuration, newest last',
   help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members.\n\n\`user\` selects the changes of a user, also those made through sudo. The client reports who called sudo, so that name is marked as unverified. \`since\` and \`until\` take a time such as 2h, yesterday (24 hours ago), today (at 00:00) or 14:30, which is local unless you add UTC. \`since\` lifts the default limit.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
   examples: ['log', 'log 100', 'log website', 'log user alice since yesterday'],
+  effect: 'reads',
   grammar: SELECTION,
   async run(selection, session) {
     await loadTables(session);

@@ -12,15 +12,8 @@ export const PLAN = command({
     "Merges the copy (by default the one in use) with the cluster's present configuration, verifies the result, and lists what the cluster would start, stop or move in its present state. It also warns of a new single point of failure. Nothing is changed, so anyone can review a colleague's copy. The options are those of `commit`.\n\nThe exit status is 0 without changes, 2 with changes, and 1 if the commit would be refused.\n\n" +
     PLAN_AT_HELP,
   examples: ['plan', 'plan test', 'plan test theirs'],
-  grammar: nameAndOptions('[merge|replace] [mine|theirs] [force] [test <file>] [--at <time>]', [
-    'merge',
-    'replace',
-    'mine',
-    'theirs',
-    'force',
-    'test',
-    '--at',
-  ]),
+  effect: 'reads',
+  grammar: nameAndOptions(['merge', 'replace', 'mine', 'theirs', 'force', 'test', 'at']),
   async run(words, session) {
     const { planOfCopy, planResult, planStaged } = await import('../plans.js');
     if (!words.name && !session.env['CIB_shadow'] && session.openWorkspace?.isChanged)

@@ -1,18 +1,20 @@
-import { word } from '../../grammar/argument.js';
+import { sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
+import { withCommitWords } from '../commit-words.js';
 import { historyCommit } from '../review.js';
 import { journalOf } from './log.js';
-import { REVISION_AND_OPTIONS } from './undo.js';
+import { REVISION } from './revision.js';
+import { REVERSAL_OPTIONS } from './undo.js';
 
 export const REDO = command({
   name: 'redo',
-  previews: true,
   summary: 'Redo a change that was undone, or dropped in a merge',
   help: '`status` lists the changes that were dropped when partitions merged. Redo them oldest first, on the node where they were made. If two changes in the history have the same revision, the older one is redone. The change is merged, verified and confirmed as in `commit`.',
   examples: ['redo 0.12.0'],
-  grammar: REVISION_AND_OPTIONS,
+  effect: 'edits',
+  grammar: withCommitWords(sequence({ revision: word(REVISION) }), REVERSAL_OPTIONS),
   async run({ revision, ...words }, session) {
     const { redoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);
@@ -26,6 +28,7 @@ export const DISMISS = command({
   summary: 'Dismiss a dropped change or a failed rollback',
   help: 'Removes a change or configuration that was dropped in a merge, or a `commit confirm` whose rollback failed, from `status`. The configuration stays as it is. `all` dismisses every one.',
   examples: ['dismiss 0.12.0', 'dismiss all'],
+  effect: 'acknowledges',
   grammar: word(free('<revision>')),
   async run(revision, session) {
     const { dismissNotices } = await import('../../../lib/editing/journal.js');

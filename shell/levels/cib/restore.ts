@@ -18,13 +18,13 @@ import { planOf, planText } from '../../plan/plan.js';
 import { type Restored, restored } from '../../plan/restored.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
+import { reportDeadline, withCommitWords } from '../commit-words.js';
 import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 import { REVISION_OR_TIME, revisionFor, TIME_HELP, utcText } from './revision.js';
 
-const OPTIONS = ['force', 'confirm', 'comment', 'test'];
+const OPTIONS = ['force', 'confirm', 'comment', 'test'] as const;
 
 const OBJECT = orAnyName(fromSources('<id>', (sources) => sources.ids()));
 const TIME_WORD = /^(?:[^a-z_].*|.*[ ,].*|ago|utc|gmt|[ap]\.?m\.?|(?:mon|tues|wednes|thurs|fri|satur|sun)day)$/i;
@@ -48,15 +48,14 @@ export function splitTime(words: readonly string[]): { when: string; ids: string
   return { when: words.slice(0, length).join(' '), ids: words.slice(length) };
 }
 
-const GRAMMAR: Grammar<CommitWords & { when: string; ids: string[] }> = {
-  usage: '<revision>|<time> [<id> ...] [force] [confirm [<minutes>]] [comment <text>] [test <file>]',
-  read(reader, session) {
+const SOURCE: Grammar<{ when: string; ids: string[] }> = {
+  usage: '<revision>|<time> [<id> ...]',
+  read(reader) {
     const words = [reader.any(REVISION_OR_TIME)];
     // A time needs no quotes.
-    while (!reader.done && !/^-/.test(reader.next ?? '') && !OPTIONS.includes(reader.next ?? ''))
-      words.push(reader.any(OBJECT));
+    while (!reader.done && !OPTIONS.some((keyword) => keyword === reader.next)) words.push(reader.any(OBJECT));
     reader.expect(OBJECT);
-    return { ...splitTime(words), ...commitWords(reader, session, OPTIONS) };
+    return splitTime(words);
   },
 };
 
@@ -66,8 +65,8 @@ export const RESTORE = command({
   summary: 'Go back to the configuration of an earlier revision or time',
   help: `Reverts all later changes at once; \`undo\` reverts a single one. Shows the diff and the planned actions, asks on a terminal, and commits the result as a new change, which \`undo\` can revert. The options are those of \`commit\`. ${TIME_HELP}\n\nWith IDs, restores only those objects and their members, and deletes those that did not exist then. If a reference would dangle, nothing changes, and the error names the object to add.\n\nThe list of nodes and the state that agents keep in the configuration, such as promotion scores, stay as they are now.\n\nA name such as 0.12.0@node3 stands for a dropped configuration that \`status\` lists; run the command on that node. 0.12.0 alone also does, unless the cluster has had that revision too: then write 0.12 for the cluster's.`,
   examples: ['restore 0.12.0', 'restore 0.12.0 website', 'restore "1 hour ago"', 'restore 0.12.0 --dry-run'],
-  grammar: GRAMMAR,
-  previews: true,
+  effect: 'edits',
+  grammar: withCommitWords(SOURCE, OPTIONS),
   async run({ when, ids, ...words }, session) {
     const client = await journalOf(session);
     const journal = await readJournal(client);

@@ -1,10 +1,12 @@
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { Branch } from '../../../lib/editing/shadow.js';
-import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
-import type { Expectation } from '../../grammar/expectation.js';
+import { choice, optional, sequence, word } from '../../grammar/argument.js';
+import { free } from '../../grammar/expectation.js';
+import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { forceOption } from '../shared-options.js';
 import {
   checkName,
   checkNewName,
@@ -20,12 +22,15 @@ import {
 
 const info = ({ command }: Session, text: string): CommandResult<never> => remarks(`${command}: ${text}`);
 
-const OPTIONS = ['withstatus', 'force', '--force', 'empty'];
-const NAME_OR_OPTION: Expectation = {
-  title: '<shadow>',
-  options: OPTIONS,
-  complete: () => OPTIONS.map((text) => ({ text })),
-};
+const NEW_OPTIONS = {
+  withstatus: {
+    flags: ['--withstatus'],
+    keyword: 'withstatus',
+    summary: 'has no effect: a copy always has the status',
+  },
+  force: forceOption('overwrite an existing copy'),
+  empty: { flags: ['--empty'], keyword: 'empty', summary: 'start without a configuration' },
+} as const;
 
 export const NEW = command({
   name: 'new',
@@ -35,16 +40,13 @@ export const NEW = command({
     'temporary, and is deleted when you commit it, switch to another CIB, or exit without having edited it. An existing copy is ' +
     'overwritten only with `force`.',
   examples: ['new test', 'new test empty', 'new'],
-  grammar: {
-    usage: '[<shadow>] [withstatus] [force] [empty]',
-    read: (reader, session) => many(word(NAME_OR_OPTION)).read(reader, session),
-  },
-  async run(words: string[], session) {
-    const [name, ...more] = words.filter((text) => !OPTIONS.includes(text));
+  effect: 'local',
+  grammar: withOptions(NEW_OPTIONS, free('<shadow>'), '[<shadow>] [<option> ...]'),
+  async run({ options, words: [name, ...more] }, session) {
     if (more.length > 0) throw new CibError('EINVAL', `Unexpected argument(s): ${more.join(' ')}`);
-    const force = session.options.force || words.includes('force') || words.includes('--force') || name === undefined;
+    const force = session.options.force || options.force || name === undefined;
     const shadow = name === undefined ? `crmsh_${process.pid}_${session.now().getTime()}` : checkNewName(name);
-    const createFlag = words.includes('empty') ? '--create-empty' : '--create';
+    const createFlag = options.empty ? '--create-empty' : '--create';
     await crmShadow(
       session,
       [createFlag, shadow, ...(force ? ['--force'] : [])],
@@ -61,9 +63,10 @@ export const USE = command({
   summary: 'Switch to a shadow copy or to the live CIB',
   help: 'Without a name, or with `live`, switches to the live CIB. Staged edits move to the new CIB. When they leave a copy, crm warns; at the prompt, it asks before they move to the live CIB.',
   examples: ['use test', 'use live'],
-  previews: true,
+  effect: 'session',
   grammar: sequence({ name: optional(word(SHADOW_OR_LIVE)), withstatus: optional(choice('withstatus')) }),
   async run({ name }, session) {
+    if (session.answer) session.answer.changed ??= false;
     const shadow = name === 'live' ? undefined : name;
     if (shadow !== undefined) requireShadow(checkName(shadow), session);
     else await confirmStagedEdits(session);
@@ -100,6 +103,7 @@ export const RESET = command({
   name: 'reset',
   summary: 'Reset a shadow copy to the cluster, discarding its edits',
   help: DISCARD_HELP,
+  effect: 'local',
   grammar: word(SHADOW),
   async run(name, session) {
     requireShadow(checkName(name), session);
@@ -114,6 +118,7 @@ export const DELETE = command({
   name: 'delete',
   summary: 'Delete a shadow copy',
   help: DISCARD_HELP,
+  effect: 'local',
   grammar: word(SHADOW),
   async run(name, session) {
     if (session.env['CIB_shadow'] === checkName(name)) throw new CibError('EBUSY', `${name} shadow CIB is in use`);

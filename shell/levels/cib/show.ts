@@ -41,6 +41,7 @@ export const SHOW = command({
   summary: 'Show the configuration as it was at a revision',
   help: `In crm syntax, or in XML after \`xml\`. \`log\` lists the revisions. Defaults to the current configuration. ${TIME_HELP}`,
   examples: ['show 0.12.0', 'show xml 0.12.0'],
+  effect: 'reads',
   grammar: sequence({ xml: XML, revision: optional(word(REVISION_OR_TIME)) }),
   async run({ xml, revision }, session): Promise<{ value: string | DescribedConfiguration }> {
     const cib = revision === undefined ? await wholeCib(session) : (await versionAt(session, revision)).cib;
@@ -81,6 +82,7 @@ export const DIFF = command({
     'the differences between the two configurations as a patchset, and `xml` adds those of the status. `plan` also ' +
     'shows the actions. To compare a file with the cluster, use `configure apply --plan FILE`.',
   examples: ['diff', 'diff 0.12.0', 'diff 0.12.0 0.15.0', 'diff "1 hour ago"'],
+  effect: 'reads',
   grammar: sequence({ xml: XML, from: optional(word(REVISION_OR_TIME)), to: optional(word(REVISION_OR_TIME)) }),
   async run({ xml, from, to }, session) {
     if (from === undefined) return { value: linesIn(await copyDiff(session, xml !== undefined)) };

@@ -77,6 +77,7 @@ export const STATUS = command({
   summary: 'Show what changed in a shadow copy, and in the cluster, since the copy was made',
   help: 'Defaults to the copy in use. Also lists the conflicts that `commit` or `rebase` would report. After a commit, the base is the revision shown plus the committed edits, until `rebase` or `reset`.',
   examples: ['status', 'status test'],
+  effect: 'reads',
   grammar: optional(word(SHADOW)),
   run: async (name, session) => ({ value: await statusOf(session, name) }),
   output: object({
@@ -106,6 +107,7 @@ export const LIST = command({
   name: 'list',
   summary: 'List the shadow copies',
   help: 'On a terminal, with the age and author of each copy and the number of objects changed in it (ahead) and in the cluster (behind).',
+  effect: 'reads',
   grammar: nothing,
   async run(_, session): Promise<{ value: string | string[] }> {
     const names = shadowNames(session.env);

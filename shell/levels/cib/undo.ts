@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Grammar } from '../../grammar/argument.js';
+import { optional, sequence, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, commitWords } from '../commit-words.js';
+import { withCommitWords } from '../commit-words.js';
 import { beforeRequests } from '../edits.js';
 import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
@@ -54,27 +54,15 @@ async function confirmCombined(session: Session, revision: string, force: boolea
   throw new CibError('ECANCELED', `nothing was changed; \`cib undo ${revision} force\` reverts all ${count} changes`);
 }
 
-export const REVISION_AND_OPTIONS: Grammar<CommitWords & { revision: string }> = {
-  usage: '<revision> [mine|theirs] [force] [comment <text>]',
-  read: (reader, session) => ({
-    revision: reader.any(REVISION),
-    ...commitWords(reader, session, ['mine', 'theirs', 'force', 'comment']),
-  }),
-};
+export const REVERSAL_OPTIONS = ['mine', 'theirs', 'force', 'comment'] as const;
 
 export const UNDO = command({
   name: 'undo',
-  previews: true,
   summary: 'Revert one configuration change',
   help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, or on a node that has missed changes, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
   examples: ['undo 0.12.0'],
-  grammar: {
-    usage: `[${REVISION_AND_OPTIONS.usage}]`,
-    read(reader, session) {
-      reader.expect(REVISION);
-      return reader.done ? { revision: undefined, force: false } : REVISION_AND_OPTIONS.read(reader, session);
-    },
-  } as Grammar<CommitWords & { revision: string | undefined }>,
+  effect: 'edits',
+  grammar: withCommitWords(sequence({ revision: optional(word(REVISION)) }), REVERSAL_OPTIONS),
   async run({ revision: given, ...words }, session) {
     const { knownRevision, readJournal, undoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);

@@ -33,6 +33,7 @@ const LOAD = command({
   summary: 'Load the status section from the cluster, a shadow copy or a file',
   help: 'Discards earlier edits of the status.',
   examples: ['load live', 'load shadow:test'],
+  effect: 'local',
   grammar: word(SOURCE),
   skill: 'expert',
   async run(origin, session) {
@@ -46,6 +47,7 @@ const SAVE = command({
   help:
     'Defaults to the source from which it was loaded. In an existing CIB, only the status section is replaced. The ' +
     'live status cannot be written.',
+  effect: 'local',
   grammar: optional(word(SOURCE)),
   skill: 'expert',
   async run(destination, session) {
@@ -73,6 +75,7 @@ const SAVE = command({
 const ORIGIN = command({
   name: 'origin',
   summary: 'Show the source of the status section',
+  effect: 'reads',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {
@@ -94,6 +97,7 @@ interface StatusChange {
 const SHOW = command({
   name: 'show',
   summary: 'Show the status section, or the edits to it',
+  effect: 'reads',
   grammar: optional(choice('changed')),
   skill: 'administrator',
   async run(changed, session): Promise<{ value: Elements | readonly StatusChange[] }> {
@@ -117,6 +121,7 @@ const QUORUM = command({
   name: 'quorum',
   summary: 'Set the simulated quorum state',
   examples: ['quorum false'],
+  effect: 'local',
   grammar: word(oneOf('<bool>', ['yes', 'no', 'true', 'false', 'on', 'off'])),
   skill: 'administrator',
   async run(text, session) {
@@ -131,6 +136,7 @@ const NODE = command({
   name: 'node',
   summary: 'Set the simulated state of a node',
   examples: ['node alpha unclean'],
+  effect: 'local',
   grammar: sequence({ name: node, state: choice('online', 'offline', 'unclean') }),
   skill: 'expert',
   async run({ name, state }, session) {
@@ -143,6 +149,7 @@ const TICKET_STATES = { grant: '-g', revoke: '-r', standby: '-b', activate: '-e'
 const TICKET = command({
   name: 'ticket',
   summary: 'Set the simulated state of a ticket',
+  effect: 'local',
   grammar: sequence({
     ticket: word(fromSources('<ticket>', (sources) => sources.tickets())),
     state: choice('grant', 'revoke', 'standby', 'activate'),
@@ -182,6 +189,7 @@ const OP = command({
   summary: 'Set the simulated result of an operation',
   help: 'The result is an exit code of the agent, by name or number; the operation status is not simulated. A monitor defaults to the interval that it last ran with; `monitor:10000` selects an interval, and `probe` the one-time monitor. The node is optional if the operation ran on only one.',
   examples: ['op start vip unknown', 'op monitor vip not_running done alpha'],
+  effect: 'local',
   grammar: sequence({
     operation: word(oneOf('<operation>', OPERATIONS)),
     id: resource,
@@ -239,6 +247,7 @@ const simulationCommand = (name: 'run' | 'simulate', flag: string, summary: stri
     summary,
     help: 'Each additional v increases the verbosity.',
     examples: [name, `${name} scores`],
+    effect: 'local',
     grammar: { ...many(word(oneOf('<option>', SIMULATION_WORDS))), usage: '[nograph] [v...] [scores] [utilization]' },
     skill: 'administrator',
     output: SIMULATION_OUTPUT,
@@ -253,7 +262,6 @@ const simulationCommand = (name: 'run' | 'simulate', flag: string, summary: stri
 
 export const CIBSTATUS = level({
   name: 'cibstatus',
-  actsLive: false,
   summary: 'Edit a copy of the status section and simulate the result',
   help: 'Works on a copy of the status section. Change the state of nodes, tickets, quorum and operations, then run the scheduler on it; the cluster is not changed.',
   entries: [

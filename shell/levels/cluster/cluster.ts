@@ -14,7 +14,6 @@ import { UPGRADE } from './upgrade.js';
 
 export const CLUSTER = level({
   name: 'cluster',
-  actsLive: true,
   summary: 'Set up a cluster, start and stop it',
   help: 'Initializes a cluster, joins nodes to it, and starts, stops and checks it on some or all nodes. Other nodes are reached by ssh.',
   entries: [

@@ -11,7 +11,7 @@ import { portFilter } from '../../../lib/live-test/filter.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
 import { mapGrammar } from '../../grammar/argument.js';
-import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
+import { type GivenOptions, type OptionTable, withOptions } from '../../grammar/options.js';
 import { withOwnInterruption } from '../../interruption.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks, succeeded } from '../../result.js';
@@ -44,8 +44,9 @@ const [MAX_KILLS, FENCING_TIMEOUT_MS, POLL_INTERVAL_MS] = [20, 60_000, 2000];
 export const CRASH_TEST = command({
   name: 'crash_test',
   summary: 'Inject a failure to test recovery and fencing',
-  help: `Do not use on a production cluster. Runs one test at a time, waits until the cluster is idle, and reports each service's downtime. It fails if a service does not come back, and cannot report if this node is fenced. For a planned test with checks and a record, see \`test --live\`.\n\n${optionsHelp(OPTIONS)}`,
+  help: `Do not use on a production cluster. Runs one test at a time, waits until the cluster is idle, and reports each service's downtime. It fails if a service does not come back, and cannot report if this node is fenced. For a planned test with checks and a record, see \`test --live\`.`,
   examples: ['crash_test --kill-corosync', 'crash_test --fence-node beta'],
+  effect: 'acts',
   grammar: mapGrammar(withOptions(OPTIONS), ({ options }) => {
     if (selectedTests(options).length > 1) throw new CibError('EINVAL', 'specify only one test');
     return options;

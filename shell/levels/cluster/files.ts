@@ -7,7 +7,8 @@ import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { clusterNodes, otherNodes } from '../../../lib/hosts/members.js';
 import { flag, list, number, object, type Shape, text } from '../../answer/shape.js';
 import { many, sequence, word } from '../../grammar/argument.js';
-import { type Expectation, FILE, free } from '../../grammar/expectation.js';
+import { FILE, free } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { type Command, type CommandResult, command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
 import { NODE } from '../arguments.js';
@@ -26,6 +27,7 @@ export const RUN: Command = command({
   summary: 'Run a command on nodes',
   help: 'Defaults to all nodes. The command runs in a shell on each node; quote it if it contains spaces.',
   examples: ['run uptime', "run 'systemctl status corosync' alpha"],
+  effect: 'acts',
   grammar: sequence({ line: word(free('<command>')), nodes: many(word(NODE)) }),
   skill: 'expert',
   async run({ line, nodes }, session): Promise<CommandResult<NodeRun[]>> {
@@ -76,31 +78,13 @@ export const COPY = command({
   summary: 'Copy a file or directory to other nodes',
   help: 'Keeps the path and permissions. Defaults to all other nodes.',
   examples: ['copy /etc/hosts', 'copy /etc/drbd.conf beta'],
+  effect: 'acts',
   grammar: sequence({ path: word(FILE), nodes: many(word(NODE)) }),
   run: async ({ path, nodes }, session) =>
     push(session, resolve(path), nodes.length > 0 ? nodes : await otherNodes(session)),
 });
 
-const NODE_OR_CHECKSUM: Expectation = {
-  title: '<node>',
-  options: ['--checksum'],
-  complete: (sources) => ['--checksum', ...sources.nodes()].map((text) => ({ text })),
-};
-
-/** `[--checksum] [<node> ...]` */
-export const COMPARE_ARGUMENTS = {
-  ...many(word(NODE_OR_CHECKSUM)),
-  usage: '[--checksum] [<node> ...]',
-};
-
-export async function compare(
-  session: Session,
-  path: string,
-  words: readonly string[],
-): Promise<CommandResult<Comparison>> {
-  const nodes = words.filter((text) => text !== '--checksum');
-  return { value: await compareFile(session, path, nodes, words.includes('--checksum')) };
-}
+export const COMPARE_OPTIONS = { checksum: { flags: ['--checksum'], summary: 'show only checksums' } } as const;
 
 export const COMPARISON_OUTPUT: Shape = object({
   path: text(),
@@ -112,14 +96,16 @@ export const COMPARISON_RENDERER = { text: ({ text }: Comparison): string => tex
 
 export const DIFF = command({
   name: 'diff',
-  actsLive: false,
   summary: 'Compare a file between nodes',
   help:
     'Compares the local file with its copy on each other node. If only other nodes are specified, compares the ' +
     'first two. `--checksum` shows only checksums.',
   examples: ['diff /etc/hosts', 'diff /etc/hosts --checksum', 'diff /etc/hosts beta gamma'],
-  grammar: sequence({ path: word(FILE), words: COMPARE_ARGUMENTS }),
-  run: ({ path, words }, session) => compare(session, resolve(path), words),
+  effect: 'inspects',
+  grammar: optionsAnd(COMPARE_OPTIONS, sequence({ path: word(FILE), nodes: many(word(NODE)) })),
+  run: async ({ options, input: { path, nodes } }, session) => ({
+    value: await compareFile(session, resolve(path), nodes, options.checksum),
+  }),
   output: COMPARISON_OUTPUT,
   render: COMPARISON_RENDERER,
 });

@@ -1,10 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { initArbitrator, initGeo, joinGeo, parseClusters } from '../../../lib/setup/bootstrap/geo.js';
 import { mapGrammar } from '../../grammar/argument.js';
-import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
+import { type OptionTable, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
+import { DRY_RUN } from '../shared-options.js';
 import { setupFor } from './host-engine.js';
-import { AGENT, COMMON_OPTIONS, DRY_RUN } from './setup.js';
+import { AGENT, COMMON_OPTIONS } from './setup.js';
 
 /** The commands for geo clusters. */
 
@@ -37,8 +38,9 @@ export const GEO_INIT = command({
   name: 'geo_init',
   aliases: ['geo-init'],
   summary: 'Make this cluster a site of a geo cluster',
-  help: `Creates the first site; the others join with \`geo_join\`.\n\n${optionsHelp(INIT)}`,
+  help: `Creates the first site; the others join with \`geo_join\`.`,
   examples: ['geo_init -y --clusters paris=192.168.10.10,lyon=192.168.11.10 --tickets ticketA'],
+  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
   grammar: mapGrammar(withOptions(INIT), ({ options }) => ({
     ...options,
     clusters: parseClusters(required(options.clusters, '--clusters')),
@@ -63,8 +65,8 @@ export const GEO_JOIN = command({
   name: 'geo_join',
   aliases: ['geo-join'],
   summary: 'Join this cluster to a geo cluster',
-  help: optionsHelp(JOIN),
   examples: ['geo_join -y -c 192.168.10.10 --clusters paris=192.168.10.10,lyon=192.168.11.10'],
+  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
   grammar: mapGrammar(withOptions(JOIN), ({ options }) => ({
     ...options,
     host: required(options.node, '--cluster-node'),
@@ -83,8 +85,8 @@ export const GEO_INIT_ARBITRATOR = command({
   name: 'geo_init_arbitrator',
   aliases: ['geo-init-arbitrator'],
   summary: 'Make this node the arbitrator of a geo cluster',
-  help: optionsHelp(ARBITRATOR),
   examples: ['geo_init_arbitrator -y -c 192.168.10.10'],
+  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
   grammar: mapGrammar(withOptions(ARBITRATOR), ({ options }) => ({
     ...options,
     host: required(options.node, '--cluster-node'),

@@ -4,7 +4,7 @@ import { CODES, type HealthFinding } from '../../../lib/health/codes.js';
 import { flag, list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import type { Console } from '../../console.js';
 import { oneOf as oneWordOf } from '../../grammar/expectation.js';
-import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
+import { type OptionTable, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { DOWNTIME } from '../root/audit.js';
@@ -22,10 +22,10 @@ const COMPONENTS = ['hawk2', 'sbd', 'sles16'];
 
 export const HEALTH = command({
   name: 'health',
-  actsLive: false,
   summary: 'Check that the cluster is ready to fail over',
-  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict. On a terminal, a long report folds members into their group; \`health | cat\` lists them all.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.\n\n${optionsHelp(OPTIONS)}`,
+  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict. On a terminal, a long report folds members into their group; \`health | cat\` lists them all.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.`,
   examples: ['health', 'health --strict', 'health --local', 'health --drill'],
+  effect: ({ options }) => (options.fix ? 'acts' : 'inspects'),
   grammar: withOptions(OPTIONS, oneWordOf('<component>', COMPONENTS)),
   async run({ options, words: [component] }, session): Promise<CommandResult<HealthFinding[]>> {
     if (component !== undefined && component !== 'sbd') {

@@ -7,7 +7,7 @@ import { migrate } from '../../../lib/setup/migration/migrate.js';
 import { migrationStatus } from '../../../lib/setup/migration/status.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { FILE } from '../../grammar/expectation.js';
-import { optionsHelp, withOptions } from '../../grammar/options.js';
+import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import { EFFECT_OUTPUT } from '../configure/impact.js';
@@ -66,10 +66,9 @@ A check runs first. It replays saved scheduler inputs through both schedulers, l
 
 metronome must be installed alongside Pacemaker on all nodes, and all nodes must be online. Ctrl-C rolls back until the new daemons start. After any other interruption, the cluster stays in maintenance mode: run the command again to resume, or use --back to revert. --status shows the progress.
 
-Afterwards the \`pacemaker\` service starts the selected daemons, also at boot, and the commands in /usr/sbin connect to them.
-
-${optionsHelp(OPTIONS)}`,
+Afterwards the \`pacemaker\` service starts the selected daemons, also at boot, and the commands in /usr/sbin connect to them.`,
   examples: ['migrate --check', 'migrate --check report.tar.bz2', 'migrate', 'migrate --back'],
+  effect: ({ options }) => (options.check || options.status ? 'inspects' : 'acts'),
   grammar: withOptions(OPTIONS, { ...FILE, title: '<report>' }),
   usageExitStatus: 2,
   skill: 'administrator',

@@ -1,8 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { corosyncNodes } from '../../../lib/hosts/members.js';
-import { flags, type Grammar } from '../../grammar/argument.js';
+import { type Grammar, mapGrammar } from '../../grammar/argument.js';
 import { fromSources, orAnyName } from '../../grammar/expectation.js';
+import type { OptionTable } from '../../grammar/options.js';
+import { withOptions } from '../../grammar/options.js';
 import type { Session } from '../../session.js';
+import { ALL_NODES, DRY_RUN } from '../shared-options.js';
 
 /** The target nodes of a command. */
 export interface NodeChoice {
@@ -13,24 +16,20 @@ export interface NodeChoice {
   readonly nodes: readonly string[];
 }
 
-const NODES = orAnyName(fromSources('<node>', (sources) => ['--all', ...sources.nodes()]));
+const NODES = orAnyName(fromSources('<node>', (sources) => sources.nodes()));
+const NOW = { flags: ['--now'], summary: 'also start or stop the services at once' } as const;
 
 /** `[--now] [--all | <node> ...]` @param withNow accept --now instead of --dry-run */
-export const nodeChoice = (withNow = false): Grammar<NodeChoice> => ({
-  usage: `${withNow ? '[--now] ' : '[--dry-run] '}[--all | <node> ...]`,
-  read(reader, session) {
-    const given = new Set<string>();
-    const nodes: string[] = [];
-    while (!reader.done) {
-      for (const flag of flags('--all', withNow ? '--now' : '--dry-run').read(reader, session)) given.add(flag);
-      if (reader.done) break;
-      if (reader.next?.startsWith('-')) reader.fail(`Unknown option ${reader.next}`);
-      nodes.push(reader.any(NODES));
-    }
-    reader.expect(NODES);
-    return { all: given.has('--all'), now: given.has('--now'), dryRun: given.has('--dry-run'), nodes };
-  },
-});
+export function nodeChoice(withNow = false): Grammar<NodeChoice> {
+  const table: OptionTable = { ...(withNow ? { now: NOW } : { dryRun: DRY_RUN }), all: ALL_NODES };
+  const usage = `${withNow ? '[--now]' : '[--dry-run]'} [--all | <node> ...]`;
+  return mapGrammar(withOptions(table, NODES, usage), ({ options, words }) => ({
+    all: options['all'] === true,
+    now: options['now'] === true,
+    dryRun: options['dryRun'] === true,
+    nodes: words,
+  }));
+}
 
 /**
  * The selected nodes; by default the local one.

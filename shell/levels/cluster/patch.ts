@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { free } from '../../grammar/expectation.js';
-import { optionsHelp, withOptions } from '../../grammar/options.js';
+import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { setupFor } from './host-engine.js';
@@ -43,14 +43,12 @@ export function readyCommands(values: readonly string[]): Map<string, string> {
 
 export const PATCH = command({
   name: 'patch',
-  actsLive: false,
   summary: 'Run a command on one drained node at a time',
   help: `For each cluster and remote node: checks that the others keep quorum and can run its resources, puts it in standby, stops the cluster there, runs the shell command as root, reboots it if asked, starts the cluster, restores its standby state, and waits until all resources and replicas are back. The order is chosen to interrupt services as seldom as possible. A primary is drained only when its replicas are ready; the plan says how that is checked.
 
-Quote the command; it gets no input. All nodes must be online and reachable as root by SSH. The run stops at the first failure. To resume, run the same command again on any node.
-
-${optionsHelp(OPTIONS)}`,
+Quote the command; it gets no input. All nodes must be online and reachable as root by SSH. The run stops at the first failure. To resume, run the same command again on any node.`,
   examples: ["patch --reboot 'apt-get -y upgrade'", 'patch --dry-run true', 'patch --status', 'patch --abort'],
+  effect: ({ options }) => (options.dryRun || options.status ? 'inspects' : 'acts'),
   grammar: { ...withOptions(OPTIONS, free('<command>')), usage: '[<option> ...] [<command>]' },
   usageExitStatus: 2,
   skill: 'expert',

@@ -20,6 +20,7 @@ export const RENAME = command({
   summary: 'Rename the cluster',
   help: 'Changes the name in the CIB and in corosync.conf on all nodes. It takes effect at the next cluster start.',
   examples: ['rename web'],
+  effect: 'acts',
   grammar: word(free('<name>')),
   skill: 'administrator',
   async run(name, session) {

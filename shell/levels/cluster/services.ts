@@ -155,6 +155,7 @@ const bootSettingCommand = (name: 'enable' | 'disable', summary: string, extra: 
     summary,
     help: `Defaults to the local node. With \`--now\`, ${extra}.`,
     examples: [name, `${name} --all`],
+    effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
     grammar: nodeChoice(true),
     skill: 'administrator',
     run: onNodes(async (run, session, { now }) => {
@@ -179,6 +180,7 @@ export const START = command({
   summary: 'Start the cluster on nodes',
   help: 'Defaults to the local node.',
   examples: ['start', 'start --all', 'start alpha beta'],
+  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
   grammar: nodeChoice(),
   skill: 'administrator',
   run: onNodes((run) => start(run)),
@@ -189,6 +191,7 @@ export const STOP = command({
   summary: 'Stop the cluster on nodes',
   help: 'Defaults to the local node. Its resources are moved or stopped first. If the other nodes would lose quorum, it asks on a terminal, and warns in a script.',
   examples: ['stop', 'stop --all'],
+  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
   grammar: nodeChoice(),
   skill: 'administrator',
   run: onNodes((run, session) => stop(session, run)),
@@ -198,6 +201,7 @@ export const RESTART = command({
   name: 'restart',
   summary: 'Restart the cluster on nodes',
   help: 'Defaults to the local node.',
+  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
   grammar: nodeChoice(),
   skill: 'administrator',
   run: onNodes(async (run, session) => {

@@ -8,10 +8,11 @@ import { type DeviceRequest, dropDevice } from '../../../lib/setup/bootstrap/qde
 import { removeFromCluster } from '../../../lib/setup/bootstrap/remove.js';
 import { mapGrammar } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
-import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
+import { type GivenOptions, type OptionTable, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { NODE } from '../arguments.js';
+import { actsUnlessDry, DRY_RUN } from '../shared-options.js';
 import { setupFor } from './host-engine.js';
 
 /** The commands that create a cluster, and add and remove nodes. */
@@ -20,8 +21,6 @@ export const COMMON_OPTIONS = {
   quiet: { flags: ['-q', '--quiet'], summary: 'report only problems' },
   yes: { flags: ['-y', '--yes'], summary: 'answer yes to all prompts; overwrites existing configuration' },
 } as const satisfies OptionTable;
-
-export const DRY_RUN = { flags: ['--dry-run'], summary: 'run the checks and show the steps' } as const;
 
 const INTERFACE = {
   flags: ['-i', '--interface'],
@@ -192,15 +191,14 @@ async function finishSetup(session: Session, isDryRun: boolean): Promise<Command
 export const INIT_COMMAND = command({
   name: 'init',
   summary: 'Initialize a new cluster on this node',
-  help: `Configures Corosync, generates keys, starts the cluster on this node and joins any additional nodes. The stages are ${INIT_STAGES.join(', ')}; specify a stage to run only that one.
-
-${optionsHelp(INIT)}`,
+  help: `Configures Corosync, generates keys, starts the cluster on this node and joins any additional nodes. The stages are ${INIT_STAGES.join(', ')}; specify a stage to run only that one.`,
   examples: [
     'init -y',
     'init -y -n web -i eth1',
     'init -y -N beta -N gamma',
     'init -y qdevice --qnetd-hostname arbiter',
   ],
+  effect: actsUnlessDry,
   grammar: withStage(INIT, INIT_STAGES),
   usageExitStatus: 2,
   skill: 'administrator',
@@ -234,10 +232,9 @@ const JOIN = {
 export const JOIN_COMMAND = command({
   name: 'join',
   summary: 'Join this node to a cluster',
-  help: `Copies the configuration and keys from an existing node, adds this node to the node list and starts the cluster on it. The stages are ${JOIN_STAGES.join(', ')}; specify a stage to run only that one.
-
-${optionsHelp(JOIN)}`,
+  help: `Copies the configuration and keys from an existing node, adds this node to the node list and starts the cluster on it. The stages are ${JOIN_STAGES.join(', ')}; specify a stage to run only that one.`,
   examples: ['join -y -c alpha', 'join -y -c 192.168.1.1 -i eth1'],
+  effect: actsUnlessDry,
   grammar: withStage(JOIN, JOIN_STAGES),
   usageExitStatus: 2,
   skill: 'administrator',
@@ -263,10 +260,9 @@ export const REMOVE_COMMAND = command({
   name: 'remove',
   aliases: ['delete'],
   summary: 'Remove nodes from the cluster',
-  help: `Stops the cluster on the nodes and deletes their cluster configuration. Removing the last node requires --force.
-
-${optionsHelp(REMOVE)}`,
+  help: `Stops the cluster on the nodes and deletes their cluster configuration. Removing the last node requires --force.`,
   examples: ['remove beta', 'remove -y -c beta', 'remove --qdevice -y'],
+  effect: actsUnlessDry,
   grammar: withOptions(REMOVE, NODE),
   usageExitStatus: 2,
   skill: 'administrator',

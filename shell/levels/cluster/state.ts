@@ -27,8 +27,8 @@ function clusterName({ env }: Session): string | undefined {
 
 export const STATUS: Command = command({
   name: 'status',
-  actsLive: false,
   summary: 'Show the status of the cluster services and membership',
+  effect: 'inspects',
   grammar: nothing,
   async run(_, session) {
     const runner = await session.runner();
@@ -74,10 +74,10 @@ async function isUp(session: Session): Promise<boolean> {
 
 export const WAIT_FOR_STARTUP = command({
   name: 'wait_for_startup',
-  actsLive: false,
   summary: 'Wait until the cluster has started',
   help: `Waits on this node until a DC is elected or the timeout expires (default: ${DEFAULT_TIMEOUT_SECONDS} seconds).`,
   examples: ['wait_for_startup', 'wait_for_startup 60'],
+  effect: 'inspects',
   grammar: optional(word(oneOf('<seconds>', ['10', '60', '600']))),
   async run(given = String(DEFAULT_TIMEOUT_SECONDS), session) {
     const timeout = parseSpan(given) ?? parseSpan(`${given}s`);

@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { installPrefix } from '../../../lib/os/processes/subdaemon.js';
 import { upgradeStatus } from '../../../lib/setup/upgrade/status.js';
 import { upgrade } from '../../../lib/setup/upgrade/upgrade.js';
-import { optionsHelp, withOptions } from '../../grammar/options.js';
+import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { NODE } from '../arguments.js';
@@ -21,10 +21,9 @@ export const UPGRADE = command({
   summary: 'Upgrade the running daemons to the installed build',
   help: `Restarts the daemons of all nodes, or of the named ones, one node at a time. Resources keep running where they are: the cluster is in maintenance mode during each restart, and leaves it only if that interrupts nothing. Builds without a common protocol version are switched on all nodes at once.
 
-Install the package first. All nodes must be online and reachable by SSH. After an interruption, run the command again on any node.
-
-${optionsHelp(OPTIONS)}`,
+Install the package first. All nodes must be online and reachable by SSH. After an interruption, run the command again on any node.`,
   examples: ['upgrade', 'upgrade -y alpha', 'upgrade --status', 'upgrade --back'],
+  effect: ({ options }) => (options.dryRun || options.status ? 'inspects' : 'acts'),
   grammar: withOptions(OPTIONS, NODE),
   usageExitStatus: 2,
   skill: 'administrator',

@@ -9,11 +9,13 @@ import type { Workspace } from '../../../lib/editing/workspace.js';
 import { isDirectory } from '../../../lib/os/fs/kinds.js';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { FILE, free, literal } from '../../grammar/expectation.js';
-import type { Reader } from '../../grammar/reader.js';
+import { many, word } from '../../grammar/argument.js';
+import { FILE } from '../../grammar/expectation.js';
+import type { OptionRow } from '../../grammar/options.js';
+import { optionsAnd } from '../../grammar/options.js';
+import type { ValueType } from '../../grammar/value-type.js';
 import { sourcesIn } from '../../source/paths.js';
-import { type CommitWords, readTimer } from '../commit-words.js';
-import { readRuleTime } from '../rule-time.js';
+import { COMMIT_OPTIONS, type CommitWords, commitWordsOf } from '../commit-words.js';
 import { SELECTOR } from './selection.js';
 
 export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note' | 'at'> {
@@ -28,59 +30,40 @@ export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note' | 'at'
   readonly snapshot: string | undefined;
 }
 
-const FLAGS = ['--plan', '--keep-operations'];
-/** A file such as 10-web.crm is no time. */
-const MINUTES = /\d+(?:\.\d+)?[a-z]*/;
+const FILE_NAME: ValueType<string> = {
+  expectation: FILE,
+  problem: 'Expected <file>',
+  parse: (text) => (/^(?!--)./s.test(text) ? text : undefined),
+};
 
-const readFileName = (reader: Reader): string => reader.need(/(?!--).+/s, 'Expected <file>', FILE)[0];
+/** Here these words are selectors. */
+const withoutKeyword = <Row extends OptionRow>({ keyword: _, ...row }: Row): Omit<Row, 'keyword'> => row;
+
+const OPTIONS = {
+  vars: { flags: ['--vars'], value: 'FILE', many: true, type: FILE_NAME, summary: 'values for the variables' },
+  plan: { flags: ['--plan'], summary: 'only show the diff and the planned actions' },
+  at: COMMIT_OPTIONS.at,
+  snapshot: { flags: ['--snapshot'], value: 'FILE', type: FILE_NAME, summary: 'plan against this file' },
+  keepsOperations: { flags: ['--keep-operations'], summary: 'keep the operations that the files leave out' },
+  test: withoutKeyword(COMMIT_OPTIONS.test),
+  // A file such as 10-web.crm is no time.
+  confirm: { ...withoutKeyword(COMMIT_OPTIONS.confirm), optionalValue: /^\d+(?:\.\d+)?[a-z]*$/ },
+  comment: withoutKeyword(COMMIT_OPTIONS.comment),
+} as const;
+
+const WORDS = optionsAnd(OPTIONS, many(word(FILE), 1));
 
 export const APPLY_GRAMMAR: Grammar<Apply> = {
-  usage:
-    '<path> [<path> ...] [--vars <file>] [--plan [--at <time>] [--snapshot <file>]] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
+  usage: '<path> [<path> ...] [<selector> ...] [<option> ...]',
+  options: OPTIONS,
   read(reader, session) {
-    const words: string[] = [];
-    const flags = new Set<string>();
-    const variableFiles: string[] = [];
-    let snapshot: string | undefined;
-    let test: string | undefined;
-    const commit: Pick<CommitWords, 'confirmWithin' | 'note' | 'at'> = {};
-    while (!reader.done) {
-      if (FLAGS.includes(reader.next ?? '')) flags.add(reader.any({ title: '<option>' }));
-      else if (test === undefined && reader.option('--test')) test = reader.any(FILE);
-      else if (reader.option('--vars')) variableFiles.push(readFileName(reader));
-      else if (reader.option('--snapshot')) snapshot = readFileName(reader);
-      else if (reader.option('--at')) commit.at = readRuleTime(reader, session);
-      else if (reader.option('--confirm')) commit.confirmWithin = readTimer(reader, MINUTES);
-      else if (reader.option('--comment')) commit.note = { comment: reader.any(free('<text>')) };
-      // As a selector, a mistyped --plan would match nothing, and the file would be committed.
-      else if (words.length > 0 && /^\p{Dash}/u.test(reader.next ?? ''))
-        reader.fail(
-          'Expected --plan, --keep-operations, --vars <file>, --snapshot <file>, --test <file>, --confirm, --comment <text>, a path or a selector',
-        );
-      else words.push(reader.any(FILE));
-    }
-    const options = [
-      ...FLAGS,
-      '--vars',
-      '--test',
-      '--confirm',
-      '--comment',
-      ...(flags.has('--plan') ? ['--at', '--snapshot'] : []),
-    ].map((flag) => literal(flag));
-    for (const each of words.length === 0 ? [FILE] : [...options, FILE, SELECTOR]) reader.expect(each);
-    if (words.length === 0) return reader.fail('Expected <file>');
-    if (commit.at !== undefined && !flags.has('--plan'))
-      reader.fail('--at requires --plan: a commit cannot be scheduled');
-    if (snapshot !== undefined && !flags.has('--plan')) reader.fail('--snapshot requires --plan');
-    return {
-      words,
-      variableFiles,
-      snapshot,
-      plan: flags.has('--plan'),
-      keepsOperations: flags.has('--keep-operations'),
-      test,
-      ...commit,
-    };
+    const { options, input: words } = WORDS.read(reader, session);
+    const { vars, plan, snapshot, keepsOperations } = options;
+    const { force: _, test, ...commit } = commitWordsOf(options, session);
+    reader.expect(SELECTOR);
+    if (commit.at !== undefined && !plan) reader.fail('--at requires --plan: a commit cannot be scheduled');
+    if (snapshot !== undefined && !plan) reader.fail('--snapshot requires --plan');
+    return { words, variableFiles: vars, snapshot, plan, keepsOperations, test, ...commit };
   },
 };
 
@@ -128,7 +111,7 @@ const OPTION_ADVICE: ReadonlyMap<string, string> = new Map([
   ['dry-run', 'write --plan'],
   ['keep-operations', 'write --keep-operations'],
   ['test', 'write --test'],
-  ['force', 'run crm with --force'],
+  ['force', 'write --force'],
   ['comment', 'write --comment'],
   ['confirm', 'write --confirm'],
   ['merge', 'use `load update`'],

@@ -67,9 +67,9 @@ export const APPLY = command({
     'apply cluster.crm --confirm 5 --comment "release 42"',
     'apply web.crm type:location',
   ],
+  effect: ({ plan }) => (plan ? 'reads' : 'edits'),
   grammar: APPLY_GRAMMAR,
   skill: 'administrator',
-  edits: (words) => !words.includes('--plan'),
   async run({ snapshot, ...request }, session) {
     if (snapshot !== undefined) return planOnSnapshot(session, snapshot, request);
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');

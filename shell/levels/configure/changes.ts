@@ -29,6 +29,7 @@ export const CHANGES = command({
   summary: 'Show the uncommitted edits',
   help: 'Shows what `commit` would change now: each object in crm syntax, or the patchset with `xml`.',
   examples: ['diff', 'diff xml'],
+  effect: 'reads',
   grammar: optional(choice('xml')),
   async run(form, session): Promise<{ value: Edits }> {
     const { base, cib, renames } = await (await import('../../following.js')).pendingCommit(session);

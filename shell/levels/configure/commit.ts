@@ -1,10 +1,10 @@
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Grammar } from '../../grammar/argument.js';
+import { sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, commitWords, reportDeadline } from '../commit-words.js';
+import { reportDeadline, withCommitWords } from '../commit-words.js';
 import {
   commitNothing,
   commitReviewed,
@@ -64,13 +64,6 @@ async function reportFailure(session: Session, error: CibError): Promise<void> {
   session.say('info', 'resolve with `commit mine` or `commit theirs`; non-conflicting changes are merged');
 }
 
-const WORDS = ['force', 'replace', 'mine', 'theirs', 'confirm', 'comment', 'test'];
-
-const REQUEST: Grammar<CommitWords> = {
-  usage: '[force] [replace] [mine|theirs] [confirm [<minutes>]] [comment <text>] [test <file>]',
-  read: (reader, session) => commitWords(reader, session, WORDS),
-};
-
 export const COMMIT = command({
   name: 'commit',
   summary: 'Commit the staged edits to the CIB',
@@ -83,7 +76,8 @@ export const COMMIT = command({
     'commit test failover.test',
     'commit comment "longer timeouts"',
   ],
-  grammar: REQUEST,
+  effect: 'edits',
+  grammar: withCommitWords(sequence({}), ['force', 'replace', 'mine', 'theirs', 'confirm', 'comment', 'test']),
   async run(request, session) {
     return (await commitEdits(session, request)) ? undefined : { failed: true };
   },

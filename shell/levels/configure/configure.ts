@@ -45,8 +45,6 @@ import { XPATH } from './xpath.js';
 
 export const CONFIGURE = level({
   name: 'configure',
-  actsLive: false,
-  previews: true,
   edits: true,
   summary: 'Cluster configuration',
   help: 'Defines, edits and shows nodes, resources, constraints and properties in crm syntax. Edits are staged until `commit` writes them to the CIB as one change; a single command given from another level, or from a script, is committed at once.',

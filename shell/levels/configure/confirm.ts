@@ -7,9 +7,8 @@ import { withCluster } from '../cib/shadow.js';
 
 export const CONFIRM = command({
   name: 'confirm',
-  previews: false,
-  edits: () => false,
   summary: 'Confirm a `commit confirm`, so that it is not rolled back',
+  effect: 'acknowledges',
   grammar: nothing,
   async run(_, session) {
     const trial = await withCluster(session, async (client) => {

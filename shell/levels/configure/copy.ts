@@ -33,6 +33,7 @@ export const COPY = command({
     'The copy depends on the same resources as the original, also through sets and tags. Constraints that make other resources depend on the original are not copied, nor are stops, maintenance mode, moves, bans and traces. The copy joins no group, tag, fencing level or ACL. Templates and id-refs to other objects stay shared.',
   ].join('\n\n'),
   examples: ['copy vip vip2 vip2.params.ip=192.168.1.21', 'copy vip blog-ip web blog'],
+  effect: 'edits',
   grammar: sequence({ pairs: PAIRS, assignments: many(ASSIGNMENT) }),
   async run({ pairs, assignments }, session) {
     const workspace = await session.workspace();

@@ -22,6 +22,7 @@ export const DEFAULT_TIMEOUTS = command({
   summary: 'Set operation timeouts to the values that the agent advises',
   help: 'Missing operations are added with their advised timeouts. A group, clone, tag or pattern selects its primitives.',
   examples: ['default-timeouts vip web'],
+  effect: 'edits',
   grammar: many(word(fromSources('<primitive>', (sources) => sources.ids('primitive'))), 1),
   async run(ids, session) {
     const workspace = await session.workspace();

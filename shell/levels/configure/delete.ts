@@ -1,6 +1,5 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
-import { CibError } from '../../../cib/result/error.js';
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isOptions, NODE, TAG } from '../../../lib/editing/objects.js';
@@ -8,24 +7,23 @@ import type { Workspace } from '../../../lib/editing/workspace.js';
 import { noteActualId } from '../../clone-ids.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { command, type Message } from '../../level.js';
 import { isSelector, objectsOf, resourceIds } from '../selector.js';
 import { SELECTOR } from './selection.js';
 
-const FORCE = ['-f', '--force'];
-const RECURSIVE = ['-r', '--recursive'];
-const OPTIONS = [...FORCE, ...RECURSIVE];
+const OPTIONS = {
+  force: { flags: ['-f', '--force'], summary: 'ignore missing objects, and ask nothing' },
+  recursive: { flags: ['-r', '--recursive'], summary: 'also delete the members' },
+} as const;
 
 const ID: Expectation = {
   title: '<id>',
-  options: OPTIONS,
   unlisted: /[*?[]|^(tag|type):/,
   complete: (sources, partial) =>
-    partial.startsWith('-')
-      ? [{ text: '--force' }, { text: '--recursive' }]
-      : /^(tag|type):/.test(partial)
-        ? (SELECTOR.complete?.(sources, partial) ?? [])
-        : sources.ids().map((text) => ({ text })),
+    /^(tag|type):/.test(partial)
+      ? (SELECTOR.complete?.(sources, partial) ?? [])
+      : sources.ids().map((text) => ({ text })),
 };
 
 /**
@@ -51,12 +49,12 @@ export const DELETE = command({
   summary: 'Delete objects',
   help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults; a pattern selects no template. With --force, these selectors need --recursive.\n\nA fencing level is deleted with its last device. The other levels keep their indexes, and `show` prints levels with gaps as XML. To avoid a gap, first use `modgroup fencing_topology remove`.\n\nThe commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --recursive web', 'delete --force vip web'],
-  grammar: { ...many(word(ID), 1), usage: '[--force] [--recursive] <id> [<id> ...]' },
-  async run(words, session) {
+  effect: 'edits',
+  grammar: optionsAnd(OPTIONS, many(word(ID), 1)),
+  async run({ options, input: given }, session) {
     const workspace = await session.workspace();
-    const force = session.options.force || words.some((text) => FORCE.includes(text));
-    const isRecursive = words.some((text) => RECURSIVE.includes(text));
-    const given = words.filter((text) => !OPTIONS.includes(text));
+    const force = session.options.force || options.force;
+    const isRecursive = options.recursive;
     // Older scripts rely on --force ignoring a word that names no object.
     const ignored = force && !isRecursive ? given.filter((text) => isSelector(text) && !workspace.find(text)) : [];
     for (const text of ignored)
@@ -74,7 +72,6 @@ export const DELETE = command({
     const messages: Message[] = force
       ? []
       : unknown.map((id) => ({ level: 'error' as const, text: `object ${id} does not exist` }));
-    if (ids.length === 0) throw new CibError('EINVAL', 'Expected <id>');
     const { remove, removeLoneSets, removeWithMembers } = await import('../../../lib/editing/edits.js');
     if (known.length > 0) {
       const hasSelector = ignored.length === 0 && given.some(isSelector);

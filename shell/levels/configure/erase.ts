@@ -7,6 +7,7 @@ export const ERASE = command({
   name: 'erase',
   summary: 'Delete the whole configuration',
   help: 'Deletes everything except the nodes; with `nodes`, deletes only the nodes. While resources are running, committing an empty configuration needs `force`.',
+  effect: 'edits',
   grammar: optional(choice('nodes')),
   async run(nodes, session) {
     const workspace = await session.workspace();

@@ -12,6 +12,7 @@ export const FILTER = command({
   summary: 'Filter the configuration, or a part of it, through a program',
   help: 'Pipes the output of `show` (XML after `xml`) through the program and replaces the objects with its output. A shell runs the program, so quote it if it has arguments.',
   examples: ["filter 'sed s/10s/20s/' type:primitive", 'filter ./edit.py xml'],
+  effect: 'edits',
   grammar: sequence({ program: word(free('<program>')), selectors: SELECTORS }),
   skill: 'administrator',
   async run({ program, selectors }, session) {

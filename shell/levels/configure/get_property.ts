@@ -4,11 +4,12 @@ import { optionValue } from '../../../cib/view/view.js';
 import { isYes } from '../../../lib/command/boolean.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { isBoolean } from '../../preferences/preference.js';
 import { linesText } from '../../result.js';
 
-const BOOLEAN_FLAGS = ['-t', '--true'];
+const OPTIONS = { asBoolean: { flags: ['-t', '--true'], summary: 'print true or false' } } as const;
 
 export const PROPERTY_LIST = {
   output: list('property', object({ name: text(), value: maybe(text('Absent when only listing properties')) })),
@@ -26,12 +27,12 @@ export const GET_PROPERTY = command({
     'Shows the default if the property is not set. -t normalizes the value to true or false (false if there is no ' +
     'value). Without a name, lists the properties.',
   examples: ['get_property stonith-enabled', 'get_property -t maintenance-mode'],
-  grammar: many(
-    word({ title: '[-t] <option>', options: BOOLEAN_FLAGS, complete: (sources) => sources.attributes('property') }),
+  effect: 'reads',
+  grammar: optionsAnd(
+    OPTIONS,
+    many(word({ title: '<property>', complete: (sources) => sources.attributes('property') })),
   ),
-  async run(words, session) {
-    const names = words.filter((text) => !BOOLEAN_FLAGS.includes(text));
-    const asBoolean = words.length > names.length;
+  async run({ options: { asBoolean }, input: names }, session) {
     if (names.length === 0) {
       const known = CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, ...(alias ? [alias] : [])]);
       return { value: known.sort().map((name) => ({ name })) };

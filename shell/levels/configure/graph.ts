@@ -13,7 +13,6 @@ const FORMATS = ['png', 'svg', 'pdf', 'ps', 'gif', 'jpg', 'dot'];
 
 export const GRAPH = command({
   name: 'graph',
-  previews: false,
   summary: 'Draw the configuration and its dependencies',
   help:
     'Without a file, opens a viewer. Without a viewer or a display, prints a tree, in which each service stands ' +
@@ -22,6 +21,7 @@ export const GRAPH = command({
     'Images need Graphviz, except for svg, which then shows the services of the tree. `exportsettings` writes ' +
     "Graphviz's colours and styles to a file for editing.",
   examples: ['graph', 'graph dot cluster.dot', 'graph dot cluster.svg svg', 'graph exportsettings'],
+  effect: 'local',
   grammar: sequence({
     what: optional(choice('dot', 'exportsettings')),
     file: optional(word(FILE)),

@@ -56,6 +56,7 @@ export const IMPACT = command({
     'happen anyway. It also lists what maintenance mode defers, and warns if the loss of a node would newly cause ' +
     'a lasting outage. The findings of `plan` appear as warnings. On a terminal, `commit` shows the same summary and asks before interrupting a running resource.\n\n' +
     "In a shadow copy, it covers all of the copy's edits too, and uses the cluster's present status.",
+  effect: 'reads',
   grammar: nothing,
   async run(_, session) {
     const [{ planOfStaged }, { pendingCommit }] = await Promise.all([

@@ -1,18 +1,19 @@
 import { OBJECT_KINDS } from '../../../lib/editing/objects.js';
 import { list, text } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
-import { verbatim } from '../../grammar/expectation.js';
+import { foreign } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 
 /** crmsh's hidden test commands, which some scripts depend on. */
 
-const words = many(word(verbatim('<word>')));
+const words = many(word(foreign('<word>')));
 
 const hiddenCommand = (name: string, summary: string, run: Command<string[]>['run']): Command<string[]> =>
   command({
     name,
     summary,
     hidden: true,
+    effect: 'reads',
     grammar: words,
     output: list('name', text()),
     run,

@@ -46,6 +46,7 @@ export const LOAD = command({
     'resolves all conflicts. An unedited file is restored as a backup. State that agents keep in the configuration ' +
     'is not reverted. `overwrite` loads the file as it is, without a merge and with its agent state.',
   examples: ['load update extra.crm', 'load xml replace cib.xml', 'load push -'],
+  effect: 'edits',
   grammar: GRAMMAR,
   async run(load, session) {
     const { xml, method, file } = load;

@@ -110,6 +110,7 @@ export const MODGROUP = command({
     'Only `fencing_topology` takes a <target>: a node, pattern:<regex> or attr:<name>=<value>. Its members are levels, each written as its devices with commas, as in `modgroup fencing_topology add node1: pdu1,pdu2 after ipmi`.',
   ].join('\n\n'),
   examples: ['modgroup web add fs before apache', 'modgroup web remove fs'],
+  effect: 'edits',
   grammar: GRAMMAR,
   async run(input, session) {
     const { group, action, target, item: primitive } = input;

@@ -16,6 +16,7 @@ export const MONITOR = command({
   summary: 'Add a monitor operation to a resource',
   help: 'The cluster checks the primitive at this interval, and recovers it if the check fails or times out.\n\nA monitor without a role does not check a promoted instance. Add one for Promoted, with a different interval.',
   examples: ['monitor vip 10s:20s', 'monitor drbd:Promoted 9s'],
+  effect: 'edits',
   grammar: GRAMMAR,
   isStatement: true,
   async run(monitor, session) {

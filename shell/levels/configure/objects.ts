@@ -7,9 +7,10 @@ import { define } from '../../../lib/editing/edits.js';
 import { type DraftObject, isOptions, MASTER, PROPERTY } from '../../../lib/editing/objects.js';
 import { type ConfigurationEditor, existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { completeObject } from '../../agents/complete.js';
-import { type Grammar, looksLikeOption, optional } from '../../grammar/argument.js';
+import { type Grammar, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
 import { Reader } from '../../grammar/reader.js';
+import { splitAtDocument } from '../../grammar/verbatim.js';
 import { plainWords } from '../../grammar/words.js';
 import { type Command, command } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -48,7 +49,6 @@ const statementGrammar = (syntax: ObjectSyntax, usage: string): Grammar<Statemen
     const hasTooFewWords = body.left < syntax.minArguments;
     const element = readWhole(body, syntax, session, hasTooFewWords);
     if (hasTooFewWords) body.fail(`Expected at least ${syntax.minArguments} arguments`, 0);
-    refuseOptions(body, element);
     if (body !== reader) {
       body.finish();
       reader.rest();
@@ -56,14 +56,6 @@ const statementGrammar = (syntax: ObjectSyntax, usage: string): Grammar<Statemen
     return { kind: syntax.kind, element, words: body.words.slice(1).map(({ text }) => text) };
   },
 });
-
-/** An option such as `--dry-run` parses as an attribute without a value. */
-function refuseOptions(reader: Reader, element: Element): void {
-  const at = reader.words.findIndex(
-    ({ text }) => looksLikeOption(text) && element.some((each) => each.get('name') === text && !each.has('value')),
-  );
-  if (at >= 0) reader.fail(`Unknown option ${reader.words[at]?.text}`, at);
-}
 
 /** A line with too few words is still parsed, for its completions. Its error then reports the missing arguments. */
 function readWhole(reader: Reader, syntax: ObjectSyntax, session: Session, hasTooFewWords: boolean): Element {
@@ -93,6 +85,7 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
     ...(aliases ? { aliases } : {}),
     ...about,
     grammar: statementGrammar(syntax, usage),
+    effect: 'edits',
     isStatement: true,
     async run(draft: Statement, session: Session) {
       if (kind === MASTER) session.say('warning', `"ms" is deprecated. Please use "clone ${asClone(draft.words)}"`);
@@ -154,7 +147,9 @@ const XML = command({
   help: 'For elements that crm syntax cannot express. The element is placed in its section of the configuration.',
   examples: ['xml <rsc_location id="l1" rsc="vip" node="a" score="10"/>'],
   raw: true,
+  split: splitAtDocument,
   isStatement: true,
+  effect: 'edits',
   grammar: {
     usage: '<xml>',
     read: (reader, session) =>
@@ -167,7 +162,7 @@ const XML = command({
 const withPropertyListing = (setting: Command): Command => ({
   ...setting,
   ...PROPERTY_LIST,
-  edits: (words) => words.length > 0,
+  effect: (draft) => (draft ? 'edits' : 'reads'),
   async helpOn(words) {
     const [name] = words.at(-1)?.split('=') ?? [];
     if (name === undefined) return undefined;
@@ -176,7 +171,8 @@ const withPropertyListing = (setting: Command): Command => ({
     return help;
   },
   grammar: { ...optional(setting.grammar), usage: setting.grammar.usage },
-  run: (draft, session) => (draft ? setting.run(draft, session) : GET_PROPERTY.run([], session)),
+  run: (draft, session) =>
+    draft ? setting.run(draft, session) : GET_PROPERTY.run({ options: { asBoolean: false }, input: [] }, session),
 });
 
 export const OBJECTS: readonly Command[] = [

@@ -5,10 +5,10 @@ import { conflictPolicy } from '../review.js';
 
 export const REBASE = command({
   name: 'rebase',
-  edits: () => false,
   summary: 'Resolve conflicts between the staged edits and the cluster',
   help: 'Staged edits are rebased by themselves when the cluster changes, unless that conflicts. This command resolves the conflicts as `commit` does, but writes nothing. `mine` or `theirs` resolves all of them.',
   examples: ['rebase', 'rebase theirs'],
+  effect: 'session',
   grammar: optional(choice('mine', 'theirs')),
   async run(prefer, session) {
     const [{ adopt }, { Reconciler, discardWarnings }, { revisionIn }] = await Promise.all([

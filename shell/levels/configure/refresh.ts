@@ -4,9 +4,9 @@ import { noteStaged } from '../../result.js';
 
 export const REFRESH = command({
   name: 'refresh',
-  edits: () => false,
   summary: 'Reload the configuration from the CIB',
   help: 'Discards uncommitted edits, after confirmation on a terminal. It is not needed to see the changes of others: every command does.',
+  effect: 'session',
   grammar: nothing,
   async run(_, session) {
     const { isChanged = false, isResumed = false } = session.openWorkspace ?? {};

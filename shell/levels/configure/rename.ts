@@ -1,12 +1,15 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isValidId } from '../../../lib/editing/objects.js';
-import { flags, sequence, word } from '../../grammar/argument.js';
+import { sequence, word } from '../../grammar/argument.js';
 import { existingId, free } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 
-const RECURSIVE = flags('--recursive', '-r');
+const OPTIONS = {
+  recursive: { flags: ['-r', '--recursive'], summary: 'also rename the ids that contain the name' },
+} as const;
 
 async function warnOfSecrets(session: Session, element: Element | undefined, from: string, to: string): Promise<void> {
   const { SECRET, SecretStore, storeAdvice } = await import('../../../lib/agents/secrets.js');
@@ -24,21 +27,16 @@ export const RENAME = command({
   summary: 'Rename an object',
   help: 'All references to the object are updated. With --recursive (-r), the name is also replaced in the ids of its members, and of the constraints on it or them; ids without the name stay. The commit restarts a running primitive and its dependants.\n\nThe maintenance mode of a resource does not prevent the stop: the old id stops without waiting for its dependants, and the new one does not start. To avoid a restart, use cluster-wide `maintenance on`, rename and commit, `resource refresh`, and check `maintenance off --dry-run`.',
   examples: ['rename vip virtual-ip'],
-  grammar: {
-    ...sequence({
-      before: RECURSIVE,
-      from: word(existingId('<id>', (sources) => sources.ids())),
-      to: word(free('<new id>')),
-      after: RECURSIVE,
-    }),
-    usage: '[--recursive] <id> <new id>',
-  },
-  async run({ from, to, before, after }, session) {
+  effect: 'edits',
+  grammar: optionsAnd(
+    OPTIONS,
+    sequence({ from: word(existingId('<id>', (sources) => sources.ids())), to: word(free('<new id>')) }),
+  ),
+  async run({ options, input: { from, to } }, session) {
     if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`, { object: to });
     const workspace = await session.workspace();
     const { rename } = await import('../../../lib/editing/edits.js');
-    const derived =
-      before.size + after.size > 0 ? (await import('./derived-ids.js')).derivedIds(workspace, from, to) : [];
+    const derived = options.recursive ? (await import('./derived-ids.js')).derivedIds(workspace, from, to) : [];
     const renames = [[from, to] as const, ...derived];
     workspace.editInPlace((editor) =>
       renames

@@ -8,9 +8,9 @@ import { remarks } from '../../result.js';
 
 export const RESUME = command({
   name: 'resume',
-  previews: false,
   summary: 'Resume the edits that were left uncommitted',
   help: 'Uncommitted edits are saved for each user on leaving the configure level. `drop` discards them.',
+  effect: 'local',
   grammar: optional(choice('drop')),
   async run(drop, session) {
     const { location } = await session.cib();

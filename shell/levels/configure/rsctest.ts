@@ -16,12 +16,10 @@ import { resourceIds } from '../selector.js';
 
 export const RSCTEST = command({
   name: 'rsctest',
-  previews: false,
-  actsLive: true,
-  edits: () => false,
   summary: 'Test resources before the cluster manages them',
   help: 'Checks that the resources are stopped everywhere, then starts them in order and stops them again, one node at a time. Defaults to all nodes. Other nodes are reached by ssh.',
   examples: ['rsctest vip', 'rsctest vip web alpha'],
+  effect: 'acts',
   grammar: many(word(existingId('<resource>|<node>', (sources) => [...sources.resources(), ...sources.nodes()])), 1),
   skill: 'expert',
   async run(ids, session): Promise<CommandResult<never>> {

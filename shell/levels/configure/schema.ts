@@ -10,6 +10,7 @@ export const SCHEMA = command({
   summary: 'Show or change the schema of the configuration',
   help: 'The configuration is not transformed: it must already validate against the new schema.',
   examples: ['schema', 'schema pacemaker-3.9'],
+  effect: (name) => (name === undefined ? 'reads' : 'edits'),
   grammar: optional(word(oneOf('<schema>', SCHEMAS))),
   async run(name, session) {
     const workspace = await session.workspace();

@@ -5,10 +5,19 @@ import { type Grammar, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import type { Word } from '../../grammar/words.js';
 import { type Command, command } from '../../level.js';
+import type { Session } from '../../session.js';
 import type { Outcome, Request } from './paths/stage.js';
 import { countSelectors, isXpath } from './paths/subjects.js';
 import { decodeEscapes } from './paths/text.js';
 import { splitAtExpression } from './xpath.js';
+
+/** Whether the words are selectors and then a path, so that its value comes next. */
+function endsWithPath({ openWorkspace }: Session, words: readonly string[]): boolean {
+  if (words.at(-1)?.includes('=') && !isXpath(words.at(-1) ?? '')) return false;
+  const selectors = openWorkspace ? countSelectors(openWorkspace, words) : 0;
+  // In `set a.b VALUE`, `a.b` is a path even if an object has that id.
+  return selectors === words.length - 1 || (words.length === 1 && /^[\w-]+\.[\w.-]+$/.test(words[0] ?? ''));
+}
 
 /** Only the configuration tells a selector from a path, so the words are interpreted when the command runs. */
 const argumentsOf = (usage: string, isSet: boolean): Grammar<string[]> => ({
@@ -19,7 +28,7 @@ const argumentsOf = (usage: string, isSet: boolean): Grammar<string[]> => ({
       const isValue = isSet && before.length > 0;
       const expectation: Expectation = {
         title: isValue ? '<value>' : '<path>',
-        ...(isValue && { options: 'any' }),
+        ...(isValue && reader.done && endsWithPath(session, before) && { dashes: 'value' }),
         mayNameClone: !isSet || before.every((text) => text.includes('=')),
         // A word without a dot may be a property or a selector.
         ...(before.length === 0 && { isPath: true, unlisted: /^(property|rsc_defaults|op_defaults)\.|^[^.]*$/ }),
@@ -60,7 +69,6 @@ function readAssignments(workspace: Workspace, words: readonly string[]): Reques
 const COMMON = {
   isStatement: true,
   skill: 'administrator',
-  edits: () => true,
   split: (words: readonly Word[], line: string) =>
     (isXpath(words[0]?.text ?? '') ? splitAtExpression(words, line) : words).map((each) => decodeEscapes(each, line)),
   output: object({
@@ -92,6 +100,7 @@ export const SET = command({
     'set type:primitive meta.migration-threshold 3',
     "set //primitive[@type='IPaddr2'] meta.priority 5",
   ],
+  effect: 'edits',
   grammar: argumentsOf('[<selector> ... | <xpath>] {<path> <value> | <path>=<value> ...}', true),
   async run(words, session) {
     const [workspace, { stage }] = [await session.workspace(), await import('./paths/stage.js')];
@@ -106,6 +115,7 @@ export const UNSET = command({
   summary: 'Remove a value or an operation, so that the default applies',
   help: 'Takes the paths and selectors of `set`. The path of an operation removes the whole operation. An own operation hides all options of the one in a template, which applies again once you remove the whole operation. A value that is not set is only a warning.',
   examples: ['unset vip.monitor.timeout', 'unset vip.monitor', 'unset type:primitive meta.target-role'],
+  effect: 'edits',
   grammar: argumentsOf('[<selector> ... | <xpath>] <path> ...', false),
   async run(words, session) {
     const [workspace, { stage }] = [await session.workspace(), await import('./paths/stage.js')];

@@ -78,6 +78,7 @@ export const SHOW = command({
     'show related:vip',
     'show obscure:secret*',
   ],
+  effect: 'reads',
   grammar: many(word(SHOWN)),
   async run(words, session): Promise<{ value: string | DescribedConfiguration | FlatConfiguration }> {
     const workspace = await session

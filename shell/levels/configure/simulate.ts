@@ -20,6 +20,7 @@ export const SIMULATE = command({
   summary: 'Simulate the transition that the staged edits would cause',
   help: 'Runs the scheduler on the edited configuration, with the current status or the one set in `cibstatus`. `actions` shows only the actions, `scores` and `utilization` add allocation scores and utilization, and each v increases the verbosity. `impact` gives a summary.',
   examples: ['simulate', 'simulate nograph scores', 'simulate actions'],
+  effect: 'inspects',
   grammar: {
     ...many(word(oneOf('<word>', SIMULATION_WORDS))),
     usage: '[nograph] [v...] [scores] [utilization] [actions]',

@@ -53,6 +53,7 @@ export const UNDO = command({
   name: 'undo',
   summary: 'Undo the last staged edit, or those of some objects',
   help: `${helpOf('undo')}\n\nWith IDs, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
+  effect: 'edits',
   grammar: many(word(EDITED)),
   run: (ids: string[], session) => (ids.length > 0 ? dropEdits(ids, session) : step('undo', session)),
 });
@@ -61,6 +62,7 @@ export const REDO = command({
   name: 'redo',
   summary: 'Redo the staged edit that was last undone',
   help: helpOf('redo'),
+  effect: 'edits',
   grammar: nothing,
   run: (_, session) => step('redo', session),
 });

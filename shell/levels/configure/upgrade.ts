@@ -1,8 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
-import { choice, optional } from '../../grammar/argument.js';
+import { withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
-import { isAtPrompt } from '../edits.js';
+import { beforeRequests, isAtPrompt } from '../edits.js';
 import { cancelled } from '../review.js';
+import { forceOption } from '../shared-options.js';
 
 /** Schemas whose configurations have to be upgraded before anything else can be done. */
 const OBSOLETE_SCHEMAS = /^(pacemaker-)?0\.6/;
@@ -11,9 +12,10 @@ export const UPGRADE = command({
   name: 'upgrade',
   summary: 'Upgrade the configuration to the newest schema',
   help: 'Upgrades the CIB immediately, without staging. If the current schema is still supported, `force` is required.',
-  grammar: optional(choice('force')),
+  effect: 'edits',
+  grammar: withOptions({ force: forceOption('also upgrade a schema that is still supported') }),
   skill: 'administrator',
-  async run(force, session) {
+  async run({ options: { force } }, session) {
     const workspace = await session.workspace();
     const current = workspace.cib.get('validate-with') ?? '';
     if (!force && !session.options.force && current !== '' && !OBSOLETE_SCHEMAS.test(current)) {
@@ -23,6 +25,7 @@ export const UPGRADE = command({
     const isLive = (await session.cib()).backend === 'live';
     const question = '`upgrade` is not staged. Do you want to upgrade the CIB now?';
     if (isLive && isAtPrompt(session) && !(await session.ask(question))) throw cancelled();
+    await beforeRequests(session);
     await (await session.cib()).call({ operation: 'upgrade' });
     session.dropWorkspace();
     const { cib } = await session.workspace();

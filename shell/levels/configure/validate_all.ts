@@ -14,14 +14,13 @@ import { nodeName } from '../node/names.js';
 
 export const VALIDATE_ALL = command({
   name: 'validate-all',
-  previews: false,
-  edits: () => false,
   aliases: ['validate_all'],
   summary: 'Validate the parameters of a resource with its agent',
   help:
     'Runs the validate-all action on this host with the staged parameters. Requires an OCF agent that supports the ' +
     'action.',
   examples: ['validate-all vip'],
+  effect: 'local',
   grammar: word(fromSources('<primitive>', (sources) => sources.ids('primitive'))),
   skill: 'administrator',
   async run(id, session) {

@@ -5,11 +5,11 @@ import { checkSettings } from '../review.js';
 
 export const VERIFY = command({
   name: 'verify',
-  edits: () => false,
   summary: 'Check the configuration',
   help:
     'Validates the configuration against its schema, checks references and ordering cycles, and checks parameters and timeouts against ' +
     'agent metadata. `commit` runs the same checks on changed objects.\n\nIt also names common mistakes, with a code in brackets. This advice does not change the exit status, and the option core.ignore_advice turns it off by code.',
+  effect: 'reads',
   grammar: nothing,
   async run(_, session) {
     const { pendingCommit } = await import('../../following.js');

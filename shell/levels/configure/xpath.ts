@@ -23,6 +23,7 @@ import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js'
 import { attributeNamesAt, completeXpath } from '../../complete/xpath.js';
 import { choice, type Grammar, word } from '../../grammar/argument.js';
 import { type Expectation, free } from '../../grammar/expectation.js';
+import { splitAtDocument } from '../../grammar/verbatim.js';
 import { scanWords, type Word } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -46,7 +47,6 @@ interface XpathResult {
 
 const EXPRESSION: Expectation = {
   title: '<xpath>',
-  options: 'any',
   find: async ({ session: { openWorkspace } }, partial) =>
     openWorkspace ? completeXpath(openWorkspace.cib, partial) : [],
 };
@@ -100,7 +100,7 @@ function splitArguments([action, ...words]: readonly Word[], line: string): read
   const split = splitAtExpression(words, line);
   const [expression, xml] = split;
   if (action.text !== 'add' || !expression || !xml || line[xml.start] !== '<') return [action, ...split];
-  return [action, expression, { text: line.slice(xml.start), start: xml.start, end: line.length }];
+  return [action, expression, ...splitAtDocument(split.slice(1), line)];
 }
 
 export const XPATH = command({
@@ -114,9 +114,9 @@ export const XPATH = command({
     'xpath edit //op',
     "xpath add //primitive[@id='vip']/operations <op name='stop' interval='0' timeout='60s'/>",
   ],
+  effect: ({ action }) => (action === 'show' ? 'reads' : 'edits'),
   grammar: GRAMMAR,
   split: splitArguments,
-  edits: ([action]) => action !== 'show',
   async run(request, session) {
     const { action, expression } = request;
     const workspace = await session.workspace();

@@ -47,10 +47,10 @@ const pushReminder = ({ env }: Session): CommandResult<never> =>
 
 const GET = command({
   name: 'get',
-  actsLive: false,
   summary: 'Show a value of the configuration',
   help: 'The path consists of sections and a key, as in totem.transport. All matching values are shown.',
   examples: ['get totem.cluster_name', 'get nodelist.node.ring0_addr'],
+  effect: 'inspects',
   grammar: word(PATH),
   skill: 'administrator',
   run: (path, session) => ({ value: valuesAt(readConfiguration(session.env), path) }),
@@ -62,6 +62,7 @@ const SET = command({
   summary: 'Change a value of the configuration',
   help: 'The index, starting at 0, selects among sections with the same name. The next unused index creates a section. If Corosync rejects the result, it is saved with a warning; `push` and `reload` refuse it.',
   examples: ['set totem.token 5000', 'set nodelist.node.name gamma 2'],
+  effect: 'acts',
   grammar: sequence({ path: word(PATH), value: word(verbatim('<value>')), index: optional(word(free('<index>'))) }),
   skill: 'administrator',
   async run({ path, value, index = '0' }, session) {
@@ -83,8 +84,8 @@ function sectionElement({ name, entries }: Section): Element {
 
 const SHOW = command({
   name: 'show',
-  actsLive: false,
   summary: 'Show the configuration',
+  effect: 'inspects',
   grammar: nothing,
   run(_, session): CommandResult<string | Elements> {
     const root = readConfiguration(session.env);
@@ -97,6 +98,7 @@ const EDIT = command({
   name: 'edit',
   summary: 'Change the configuration in an editor',
   help: 'A file that Corosync would not load is rejected, and can be edited again.',
+  effect: 'acts',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {
@@ -116,8 +118,8 @@ const EDIT = command({
 
 const LOG = command({
   name: 'log',
-  actsLive: false,
   summary: 'Show the log file of Corosync',
+  effect: 'inspects',
   grammar: nothing,
   async run(_, session) {
     const [file] = valuesAt(readConfiguration(session.env), 'logging.logfile');
@@ -142,6 +144,7 @@ const ADD_NODE = command({
   summary: 'Add a node to the configuration',
   help: 'Assigns the lowest unused node ID.',
   examples: ['add-node 10.10.10.3 gamma'],
+  effect: 'acts',
   grammar: sequence({ address: word(free('<address>')), name: optional(word(free('<name>'))) }),
   skill: 'administrator',
   async run({ address, name }, session) {
@@ -155,6 +158,7 @@ const DEL_NODE = command({
   aliases: ['del_node'],
   summary: 'Remove a node from the configuration',
   help: 'Specify the node by name or address.',
+  effect: 'acts',
   grammar: node,
   skill: 'administrator',
   async run(nameOrAddress, session) {
@@ -165,7 +169,6 @@ const DEL_NODE = command({
 
 export const COROSYNC = level({
   name: 'corosync',
-  actsLive: true,
   summary: 'Corosync configuration',
   help: 'Shows and edits the local corosync.conf, preserving comments and the order of entries.',
   entries: [

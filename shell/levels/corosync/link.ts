@@ -13,11 +13,12 @@ import { hasLink } from '../../../lib/hosts/steps/links.js';
 import { byName, number as integer, list, object, text } from '../../answer/shape.js';
 import { type Grammar, many, nothing, sequence, word } from '../../grammar/argument.js';
 import { free, fromSources } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { level } from '../define.js';
+import { actsUnlessDry, DRY_RUN } from '../shared-options.js';
 import { changeLinks, checkAddresses, checkRedundant, isUnfinished } from './link-change.js';
-import { withDryRun } from './operation.js';
 
 const NUMBER = fromSources('<linknumber>', ({ session }) => {
   try {
@@ -67,8 +68,8 @@ function parsePair(text: string, what: string, allowsEmpty: boolean): [string, s
 
 const SHOW = command({
   name: 'show',
-  actsLive: false,
   summary: 'Show the links',
+  effect: 'inspects',
   grammar: nothing,
   run: (_, session) => ({ value: linksOf(readConfiguration(session.env)) }),
   output: list(
@@ -99,8 +100,9 @@ const ADD = command({
   name: 'add',
   summary: 'Add a link: an address for every node',
   examples: ['add alpha=10.1.0.1 beta=10.1.0.2', 'add alpha=10.1.0.1 beta=10.1.0.2 options knet_link_priority=2'],
-  grammar: withDryRun(linkArguments(false)),
-  run: ({ input: { addresses, options }, dryRun }, session) =>
+  effect: actsUnlessDry,
+  grammar: optionsAnd({ dryRun: DRY_RUN }, linkArguments(false)),
+  run: ({ input: { addresses, options }, options: { dryRun } }, session) =>
     changeLinks(session, { dryRun }, async (target) => {
       const { root, setup } = target;
       let link = linksOf(root).find(({ nodes }) =>
@@ -118,8 +120,9 @@ const UPDATE = command({
   summary: 'Change addresses or options of a link',
   help: 'An option without a value is reset to its default. A new address, port or transport takes effect when the cluster restarts.',
   examples: ['update 1 alpha=10.1.0.9', 'update 0 options knet_link_priority='],
-  grammar: withDryRun(sequence({ which: number, change: linkArguments(true) })),
-  async run({ input: { which: linkNumber, change }, dryRun }, session) {
+  effect: actsUnlessDry,
+  grammar: optionsAnd({ dryRun: DRY_RUN }, sequence({ which: number, change: linkArguments(true) })),
+  async run({ input: { which: linkNumber, change }, options: { dryRun } }, session) {
     const { addresses, options } = change;
     if (Object.keys(addresses).length + Object.keys(options).length === 0) return remarks('Nothing is updated.');
     // A reload rejects a new address or transport, and ignores a new port.
@@ -136,8 +139,9 @@ const REMOVE = command({
   name: 'remove',
   summary: 'Remove a link',
   help: 'Refused if it is the only connected link between two nodes.',
-  grammar: withDryRun(number),
-  run: ({ input: linkNumber, dryRun }, session) =>
+  effect: actsUnlessDry,
+  grammar: optionsAnd({ dryRun: DRY_RUN }, number),
+  run: ({ input: linkNumber, options: { dryRun } }, session) =>
     changeLinks(session, { dryRun }, async (target) => {
       if (hasLink(target.root, linkNumber) || !(await isUnfinished(target, linkNumber)))
         removeLink(target.root, linkNumber);
@@ -148,7 +152,6 @@ const REMOVE = command({
 
 export const LINK = level({
   name: 'link',
-  actsLive: true,
   summary: 'Links between the nodes',
   help: 'With the knet transport, Corosync can use several networks at once. Each is a link: an address for every node, and options. A change goes to all nodes, and Corosync reloads it. If a node is unreachable, only the local file changes.',
   entries: [SHOW, ADD, UPDATE, REMOVE],

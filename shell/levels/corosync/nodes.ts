@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, writeDocument } from '../../../lib/corosync/document.js';
+import { compareFile } from '../../../lib/hosts/compare.js';
 import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { runOperation, type Step } from '../../../lib/hosts/driver.js';
 import { corosyncNodes } from '../../../lib/hosts/members.js';
@@ -13,12 +14,13 @@ import {
   reloadSteps,
 } from '../../../lib/hosts/steps/configuration.js';
 import { many, nothing } from '../../grammar/argument.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
-import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
-import { COMPARE_ARGUMENTS, COMPARISON_OUTPUT, COMPARISON_RENDERER, compare, push } from '../cluster/files.js';
-import { checkLocalFile, engineFor, saveLocalFile, withDryRun, withThisHost } from './operation.js';
+import { COMPARE_OPTIONS, COMPARISON_OUTPUT, COMPARISON_RENDERER, push } from '../cluster/files.js';
+import { actsUnlessDry, DRY_RUN } from '../shared-options.js';
+import { checkLocalFile, engineFor, saveLocalFile, withThisHost } from './operation.js';
 
 /** The commands that copy, compare and reload corosync.conf. */
 
@@ -27,9 +29,10 @@ export const PUSH = command({
   summary: 'Copy the configuration to other nodes',
   help: 'Defaults to all other nodes. A file that Corosync would not load is refused. Run `reload` afterwards to apply it.',
   examples: ['push', 'push beta gamma'],
-  grammar: withDryRun(many(node)),
+  effect: actsUnlessDry,
+  grammar: optionsAnd({ dryRun: DRY_RUN }, many(node)),
   skill: 'administrator',
-  async run({ input, dryRun }, session) {
+  async run({ input, options: { dryRun } }, session) {
     const setup = await engineFor(session, dryRun);
     const text = writeDocument(readConfiguration(session.env));
     const nodes = input.length > 0 ? input : (await corosyncNodes(session)).filter((name) => name !== session.host);
@@ -54,9 +57,10 @@ export const RELOAD = command({
   name: 'reload',
   summary: 'Reload the Corosync configuration',
   help: 'Each node reloads its own file, so run `push` first. A reload that would cost quorum needs `crm --force`.',
-  grammar: withDryRun(nothing),
+  effect: actsUnlessDry,
+  grammar: optionsAnd({ dryRun: DRY_RUN }, nothing),
   skill: 'administrator',
-  async run({ dryRun }, session) {
+  async run({ options: { dryRun } }, session) {
     const setup = await engineFor(session, dryRun);
     const plan = async (): Promise<Step[]> => {
       await checkLocalFile(setup);
@@ -71,6 +75,7 @@ export const RELOAD = command({
 export const PULL = command({
   name: 'pull',
   summary: 'Copy the configuration from another node',
+  effect: 'acts',
   grammar: node,
   skill: 'administrator',
   async run(from, session): Promise<CommandResult<never>> {
@@ -89,12 +94,14 @@ export const PULL = command({
 
 export const DIFF = command({
   name: 'diff',
-  actsLive: false,
   summary: 'Compare the configuration between nodes',
   help: 'Compares the local corosync.conf with that of each other node. `--checksum` shows only checksums.',
   examples: ['diff', 'diff --checksum', 'diff beta gamma'],
-  grammar: COMPARE_ARGUMENTS,
-  run: (words, session: Session) => compare(session, configurationFile(session.env), words),
+  effect: 'inspects',
+  grammar: optionsAnd(COMPARE_OPTIONS, many(node)),
+  run: async ({ options, input }, session) => ({
+    value: await compareFile(session, configurationFile(session.env), input, options.checksum),
+  }),
   output: COMPARISON_OUTPUT,
   render: COMPARISON_RENDERER,
 });

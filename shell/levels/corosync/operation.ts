@@ -8,18 +8,8 @@ import { configurationFile, configurationText, writeConfiguration } from '../../
 import { rejectionOf } from '../../../lib/hosts/corosync/validate.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { isLab } from '../../../lib/os/lab.js';
-import type { Grammar } from '../../grammar/argument.js';
 import type { Session } from '../../session.js';
 import { setupFor } from '../cluster/host-engine.js';
-
-/** Accepts --dry-run before or after the arguments. */
-export const withDryRun = <Input>(grammar: Grammar<Input>): Grammar<{ input: Input; dryRun: boolean }> => ({
-  usage: `[--dry-run] ${grammar.usage}`.trim(),
-  read(reader, session) {
-    const dryRun = (reader.keyword('--dry-run') ?? reader.takeLast(/--dry-run/)) !== undefined;
-    return { input: grammar.read(reader, session), dryRun };
-  },
-});
 
 export const engineFor = (session: Session, dryRun: boolean): Promise<Setup> =>
   setupFor(session, { quiet: !dryRun, yes: true, inLab: true, dryRun, sharesConnection: true });

@@ -69,10 +69,10 @@ async function nodeLines(session: Session): Promise<string> {
 
 export const STATUS = command({
   name: 'status',
-  actsLive: false,
   summary: 'Show the state of Corosync',
   help: 'Shows the status of the links (`ring`), quorum, the quorum device (qdevice), its server (qnetd) or the CPG groups.',
   examples: ['status', 'status quorum'],
+  effect: 'inspects',
   grammar: optional(choice('ring', 'quorum', 'qdevice', 'qnetd', 'cpg')),
   async run(which = 'ring', session): Promise<CommandResult<string>> {
     const services = servicesBy(await session.runner());

@@ -1,7 +1,8 @@
 import { type DescribedEvent, eventLine } from '../../../lib/history/timeline/describe.js';
 import { anything, byName, either, LINES, list, maybe, object, text } from '../../answer/shape.js';
-import { flags, many, word } from '../../grammar/argument.js';
+import { many, word } from '../../grammar/argument.js';
 import { orAnyName } from '../../grammar/expectation.js';
+import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
 import { NODE, RESOURCE } from '../arguments.js';
@@ -63,10 +64,11 @@ export const EVENTS = command({
   name: 'events',
   summary: 'Show the timeline of cluster events',
   help: 'Merges the events of all nodes: membership changes, transitions and their causes, action results, fencing and configuration changes. `detail 1` shows more.\n\nWith --follow, prints new events as they happen, until Ctrl-C is pressed. With `-o json`, each is one line. An event of kind `gap` reports that the events of a node are delayed or missing. Following needs no SSH, and only root and hacluster may do it.',
-  grammar: flags('--follow'),
+  effect: 'inspects',
+  grammar: withOptions({ follow: { flags: ['--follow'], summary: 'go on to print new events as they happen' } }),
   skill: 'administrator',
-  async run(given, session): Promise<CommandResult<Entries>> {
-    if (!given.has('--follow')) return showEvents(session);
+  async run({ options }, session): Promise<CommandResult<Entries>> {
+    if (!options.follow) return showEvents(session);
     await (await import('./follow.js')).streamEvents(session);
     return {};
   },
@@ -77,6 +79,7 @@ export const NODE_EVENTS = command({
   name: 'node',
   summary: 'Show node events',
   help: 'Includes the operations that failed on the node. Names may be regular expressions.',
+  effect: 'inspects',
   grammar: many(word(orAnyName(NODE)), 1),
   skill: 'administrator',
   run: async (names, session): Promise<CommandResult<Entries>> => showEvents(session, 'node', names),
@@ -87,6 +90,7 @@ export const RESOURCE_EVENTS = command({
   name: 'resource',
   summary: 'Show resource events',
   help: 'A group or clone includes its members.',
+  effect: 'inspects',
   grammar: many(word(orAnyName(RESOURCE)), 1),
   skill: 'administrator',
   run: async (ids, session): Promise<CommandResult<Entries>> => showEvents(session, 'resource', ids),

@@ -8,7 +8,6 @@ import { GRAPH, PEINPUTS, TRANSITION, TRANSITIONS } from './transitions.js';
 
 export const HISTORY = level({
   name: 'history',
-  actsLive: false,
   summary: 'Cluster history: logs, transitions and past configurations',
   help:
     'Reads the logs and the saved transitions of a report, and shows what happened to nodes and resources in a ' +

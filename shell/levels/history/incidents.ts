@@ -5,8 +5,10 @@ import { parseTimeOrAge } from '../../../lib/history/moment.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
 import { containerPattern } from '../../../lib/history/timeline/report.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
-import { flags, optional, sequence, word } from '../../grammar/argument.js';
+import { optional, sequence, word } from '../../grammar/argument.js';
 import { free, orAnyName } from '../../grammar/expectation.js';
+import type { GivenOptions } from '../../grammar/options.js';
+import { withOptions } from '../../grammar/options.js';
 import { command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
 import { RESOURCE } from '../arguments.js';
@@ -100,13 +102,16 @@ async function analyse({ report }: Explorer, session: Session) {
   return { analysis: new Analysis(evidence, await secretNames(session)), messages };
 }
 
-export const INCIDENTS = command<ReadonlySet<'--all'>, Incident[] | string>({
+const ALL = { all: { flags: ['--all'], summary: 'list every resource of an incident' } } as const;
+
+export const INCIDENTS = command<GivenOptions<typeof ALL>, Incident[] | string>({
   name: 'incidents',
   summary: 'List the interruptions of service, with their causes',
   help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. `limit` selects another time range. The text shows eight resources for each incident, or with --all every one.',
-  grammar: flags('--all'),
+  effect: 'inspects',
+  grammar: withOptions(ALL),
   skill: 'administrator',
-  async run(given, session) {
+  async run({ options }, session) {
     const explorer = await currentExplorer(session);
     const { from = 0, to = Number.POSITIVE_INFINITY } = explorer;
     const { analysis, messages } = await analyse(explorer, session);
@@ -116,7 +121,7 @@ export const INCIDENTS = command<ReadonlySet<'--all'>, Incident[] | string>({
     if (value.length === 0) messages.push({ level: 'info', text: 'no incidents found' });
     if (session.options.format !== 'text') return { value, messages };
     const full = incidentsText(value, Number.POSITIVE_INFINITY);
-    const shown = given.has('--all') ? full : incidentsText(value);
+    const shown = options.all ? full : incidentsText(value);
     const hint = session.isOnTerminal && shown !== full ? 'Add --all to list every resource.\n' : '';
     return { value: shown + hint, messages };
   },
@@ -134,6 +139,7 @@ export const WHY = command({
   summary: 'Explain the last stop, move, restart or demotion of a resource',
   help: 'Shows the first cause, the chain from it to the resource, the last lines of failed operations, why the new node was chosen, and what the downtime consists of. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
   examples: ['why website', 'why website 03:15', 'why website "2026-08-23 14:00"'],
+  effect: 'inspects',
   grammar: sequence({ id: word(orAnyName(RESOURCE)), time: optional(word(free('<time>'))) }),
   skill: 'administrator',
   async run({ id, time }, session) {

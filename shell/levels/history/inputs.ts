@@ -83,6 +83,7 @@ export const SHOW = command({
   name: 'show',
   summary: 'Show the configuration of a transition, or the status',
   examples: ['show 49', 'show 49 status'],
+  effect: 'inspects',
   grammar: sequence({ which: word(PE), status: STATUS_FLAG }),
   skill: 'administrator',
   async run({ which: inputName, status }, session): Promise<CommandResult<string | DescribedConfiguration | Elements>> {
@@ -100,6 +101,7 @@ const diffCommand = (name: 'diff' | 'wdiff', program: string, args: (a: string, 
     name,
     summary: name === 'diff' ? 'Compare two transitions' : 'Compare two transitions, word by word',
     examples: [`${name} 48 49`, `${name} 48 49 status`],
+    effect: 'inspects',
     grammar: sequence({ one: word(PE), other: word(PE), status: STATUS_FLAG }),
     skill: 'administrator',
     async run({ one, other, status }, session) {

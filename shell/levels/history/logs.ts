@@ -4,11 +4,13 @@ import { numberOf } from '../../../lib/history/timeline/explorer.js';
 import { LIVE } from '../../../lib/history/timeline/report.js';
 import { stampText } from '../../../lib/history/timeline/time.js';
 import { flag, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
-import { choice, flags, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
+import { choice, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE, free, orAnyName } from '../../grammar/expectation.js';
+import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText } from '../../result.js';
 import { NODE } from '../arguments.js';
+import { forceOption } from '../shared-options.js';
 import { explorerOf, hasSource, refreshLive, selectSource, setNodes, sourceOf } from './state.js';
 import { logOf } from './transitions.js';
 
@@ -19,6 +21,7 @@ export const SOURCE = command({
   summary: 'Set the history source',
   help: 'A directory or archive created by `report`, or a saved session. Without an argument, shows the current source.',
   examples: ['source report.tar.bz2', 'source live'],
+  effect: 'local',
   grammar: optional(word(FILE)),
   skill: 'administrator',
   async run(source, session) {
@@ -36,6 +39,7 @@ export const LIMIT = command({
   summary: 'Limit the history to a time range',
   help: 'Without a time, removes the limit.',
   examples: ['limit "2019-03-22 10:00" "2019-03-22 12:00"', 'limit'],
+  effect: 'local',
   grammar: sequence({ from: optional(word(free('<from>'))), to: optional(word(free('<to>'))) }),
   skill: 'administrator',
   async run(given, session) {
@@ -53,6 +57,7 @@ export const LIMIT = command({
 export const INFO = command({
   name: 'info',
   summary: 'Show a summary of the history source',
+  effect: 'inspects',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {
@@ -132,6 +137,7 @@ export const LOG = command({
   name: 'log',
   summary: 'Show the merged logs of nodes',
   help: 'Defaults to all nodes.',
+  effect: 'inspects',
   grammar: many(word(orAnyName(NODE))),
   skill: 'administrator',
   run: async (nodes, session) => ({ value: (await explorerOf(session)).log(nodes) }),
@@ -143,7 +149,8 @@ export const EXCLUDE = command({
   summary: 'Exclude log lines that match a regular expression',
   help: 'Patterns accumulate; `clear` removes them all. Without an argument, lists them.',
   examples: ['exclude corosync|sshd', 'exclude clear'],
-  grammar: optional(word({ title: '<regex>|clear', options: 'any', complete: () => [{ text: 'clear' }] })),
+  effect: 'local',
+  grammar: optional(word({ title: '<regex>|clear', dashes: 'value', complete: () => [{ text: 'clear' }] })),
   skill: 'administrator',
   async run(pattern, session) {
     const explorer = await explorerOf(session);
@@ -167,6 +174,7 @@ export const EXCLUDE = command({
 export const DETAIL = command({
   name: 'detail',
   summary: 'Set the detail level: 0 or 1',
+  effect: 'local',
   grammar: choice('0', '1'),
   skill: 'administrator',
   async run(level, session) {
@@ -180,10 +188,11 @@ export const REFRESH = command({
   name: 'refresh',
   summary: 'Refresh the logs',
   help: 'The logs of a live cluster are collected again if they are over a minute old, or always with `force`.',
-  grammar: flags('force', '--force'),
+  effect: 'local',
+  grammar: withOptions({ force: forceOption('collect the logs however new they are') }),
   skill: 'administrator',
-  async run(given, session) {
-    const { transitions, events, missing } = await (await refreshLive(session, { force: given.size > 0 })).scan(true);
+  async run({ options }, session) {
+    const { transitions, events, missing } = await (await refreshLive(session, options)).scan(true);
     const count = [...events.values()].reduce((sum, list) => sum + list.length, 0);
     return { value: { transitions: transitions.length, events: count, missing } };
   },
@@ -204,6 +213,7 @@ export const SETNODES = command({
   name: 'setnodes',
   summary: 'Choose the nodes whose logs are collected',
   help: 'Applies only to a live cluster, not to a report.',
+  effect: 'local',
   grammar: many(word(orAnyName(NODE)), 1),
   skill: 'administrator',
   async run(names, session): Promise<CommandResult<never> | undefined> {
@@ -220,6 +230,7 @@ export const LATEST = command({
   name: 'latest',
   summary: 'Show what happened in the last transition of the cluster',
   help: 'Collects the logs of the live cluster again. A transition that is still running is shown up to now.',
+  effect: 'local',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session): Promise<CommandResult<readonly string[]>> {

@@ -18,6 +18,7 @@ export const SESSION = command({
   summary: 'Save and restore history sessions',
   help: 'A session stores the report, time range and exclusions under a name. `pack` archives it in the home directory. Without an argument, shows the current session.',
   examples: ['session save monday', 'session load monday', 'session list'],
+  effect: 'local',
   grammar: sequence({
     action: optional(choice('save', 'load', 'delete', 'pack', 'update', 'list')),
     name: optional(word(found('<name>', async ({ session }) => sessionNames(await historyCache(session))))),

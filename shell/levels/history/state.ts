@@ -5,7 +5,7 @@ import { Explorer } from '../../../lib/history/timeline/explorer.js';
 import type { LiveReportOptions } from '../../../lib/history/timeline/live.js';
 import { LIVE } from '../../../lib/history/timeline/report.js';
 import { loadSession, requireSession } from '../../../lib/history/timeline/sessions.js';
-import { Reader } from '../../grammar/reader.js';
+import { readArguments, takeOptions } from '../../grammar/take-options.js';
 import { plainWords } from '../../grammar/words.js';
 import type { Session } from '../../session.js';
 import { REPORT_GRAMMAR, reportOptions } from '../root/report_options.js';
@@ -46,9 +46,9 @@ async function openLive(session: Session, request: Partial<LiveReportOptions> = 
 /** The report options from the user's preferences. */
 export async function defaultReportOptions(session: Session): Promise<ReportOptions> {
   const words = (await session.preferences()).get('core.report_tool_options').split(/\s+/).filter(Boolean);
-  const reader = new Reader(plainWords(['report', ...words]));
-  reader.any({ title: 'report' });
-  return reportOptions(session, REPORT_GRAMMAR.read(reader, session));
+  const command = { name: 'report', grammar: REPORT_GRAMMAR };
+  const given = takeOptions(session, command, plainWords(['report', ...words]), '');
+  return reportOptions(session, readArguments(session, command, given));
 }
 
 const MAX_REPORT_AGE_MS = 60_000;

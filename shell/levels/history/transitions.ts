@@ -70,6 +70,7 @@ export const PEINPUTS = command({
   summary: 'List the saved scheduler inputs',
   help: 'Lists all inputs, or the given numbers and ranges. `v` adds the origin of each change.',
   examples: ['peinputs', 'peinputs 440:444 446 v'],
+  effect: 'inspects',
   grammar: { ...many(word(PE)), usage: '[<number>|<from>:<to> ...] [v]' },
   skill: 'administrator',
   async run(words, session) {
@@ -126,6 +127,7 @@ function detailsText({ name, start, end, tags, by = {} }: SummaryWithAuthor): st
 export const TRANSITIONS = command({
   name: 'transitions',
   summary: 'List the transitions with their times',
+  effect: 'inspects',
   grammar: nothing,
   async run(_, session) {
     return { value: (await (await explorerOf(session)).transitions()).map(summaryOf) };
@@ -150,6 +152,7 @@ export const TRANSITION = command({
     'log lines, `tags` its tags, and `save` creates a shadow copy from its input. `scores` or `utilization` reruns ' +
     'the scheduler and shows the result.',
   examples: ['transition', 'transition -1', 'transition 444 scores', 'transition log 49', 'transition save 0 problem'],
+  effect: 'local',
   grammar: {
     ...many(
       word({
@@ -263,6 +266,7 @@ async function save(session: Session, { path, file }: Transition, name = shortNa
 export const GRAPH = command({
   name: 'graph',
   summary: 'Draw the configuration of a transition',
+  effect: 'local',
   grammar: { ...many(word(PE), 1), usage: '<pe> [dot [<file> [<format>]]]' },
   skill: 'administrator',
   help: 'Opens a window. With `dot`, writes a file in dot(1) format or in the given image format.',

@@ -4,7 +4,7 @@ import type { LabNodeStatus } from '../../../lib/lab/lab.js';
 import { isReservedForScript, readIfReadable } from '../../../lib/os/fs/read.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
-import { verbatim } from '../../grammar/expectation.js';
+import { foreign } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -27,6 +27,7 @@ const nodeTable = (nodes: readonly LabNodeStatus[]): string =>
 export const STATUS = command({
   name: 'status',
   summary: 'Show the status of the lab nodes',
+  effect: 'reads',
   grammar: nothing,
   output: object({
     nodes: list(
@@ -61,8 +62,8 @@ export const SH = command({
     'Without a command, starts a shell, which reads standard input if there is no terminal. A quoted command is ' +
     'run by a shell on the node. In a lab started with `up --netns`, `client` is an extra host on the same network.',
   examples: ['sh node1', 'sh node1 crm_mon -1', "sh node1 'pcs status | head -3'", 'sh client ping 192.0.2.1'],
-  runsProgram: true,
-  grammar: sequence({ node: labMachine, words: many(word(verbatim('<command>'))) }),
+  effect: 'operates',
+  grammar: sequence({ node: labMachine, words: many(word(foreign('<command>'))) }),
   async run({ node, words }, session) {
     const lab = openLab(session);
     const program = toArgv(words, session);
@@ -83,6 +84,7 @@ const MAX_LOG_LINES = 100;
 export const LOGS = command({
   name: 'logs',
   summary: 'Show the latest log lines of one node or all nodes',
+  effect: 'reads',
   grammar: optional(labNode),
   output: object({ lines: list('line', text()) }),
   run(node, session): CommandResult<{ readonly lines: readonly string[] }> {

@@ -9,7 +9,6 @@ import { ACTIONS, FAIL, REPAIR } from './stand-ins.js';
 
 export const LAB = level({
   name: 'lab',
-  actsLive: false,
   summary: 'A test cluster on this host',
   help:
     'Lab nodes are ordinary, unprivileged processes that you can safely kill, freeze and restart. METRONOME_LAB ' +

@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { CLIENT, type LabKind, MAX_NODES } from '../../../lib/lab/layout.js';
 import { mapGrammar, nothing } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
-import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
+import { type OptionTable, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { chosenLab, openLab } from './open.js';
@@ -51,10 +51,9 @@ export const UP = command({
 
 With \`--netns\`, real resource agents work as on separate hosts: each node has its own addresses, processes, /run, /etc and /var. \`sh ${CLIENT}\` opens an extra host from which to test the services.
 
-With \`--from\`, a new lab gets the nodes, votes, configuration and placement of another cluster. Stand-ins replace all agents, fence devices and alerts, so nothing that the file names is run or contacted. See \`fail\` and \`actions\`.
-
-${optionsHelp(UP_OPTIONS)}`,
+With \`--from\`, a new lab gets the nodes, votes, configuration and placement of another cluster. Stand-ins replace all agents, fence devices and alerts, so nothing that the file names is run or contacted. See \`fail\` and \`actions\`.`,
   examples: ['up', 'up 5', 'up 3 --netns', 'up --engine corosync', 'up --from cluster.xml'],
+  effect: 'operates',
   grammar: UP_ARGUMENTS,
   async run({ count, kind, from }, session) {
     const lab = chosenLab(session);
@@ -75,6 +74,7 @@ ${optionsHelp(UP_OPTIONS)}`,
 export const ADD = command({
   name: 'add',
   summary: 'Add a node to the lab, and start it',
+  effect: 'operates',
   grammar: nothing,
   async run(_, session) {
     const lab = openLab(session);
@@ -87,8 +87,9 @@ export const ADD = command({
 export const DOWN = command({
   name: 'down',
   summary: 'Power off all lab nodes and keep their files',
-  help: `The next \`up\` starts them again, with the same configuration. For a clean shutdown, first run \`crm cluster stop --all\` on a node.\n\n${optionsHelp(DOWN_OPTIONS)}`,
+  help: `The next \`up\` starts them again, with the same configuration. For a clean shutdown, first run \`crm cluster stop --all\` on a node.`,
   examples: ['down', 'down --delete'],
+  effect: 'operates',
   grammar: withOptions(DOWN_OPTIONS),
   run({ options }, session) {
     const lab = openLab(session);

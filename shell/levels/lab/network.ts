@@ -8,6 +8,7 @@ export const CUT = command({
   summary: 'Partition the network between nodes',
   help: 'A single node is isolated from all others. With several, the first stays with the unnamed nodes and the rest form the other partition: `cut node1 node2` separates node2 from node1, and a third node stays with node1. `heal` merges all partitions.',
   examples: ['cut node3', 'cut node1 node2'],
+  effect: 'operates',
   grammar: many(labNode, 1),
   async run(nodes, session) {
     const { near, far } = await openLab(session).cut(nodes);
@@ -18,6 +19,7 @@ export const CUT = command({
 export const HEAL = command({
   name: 'heal',
   summary: 'Heal all network partitions',
+  effect: 'operates',
   grammar: nothing,
   async run(_, session) {
     await openLab(session).heal();

@@ -10,6 +10,7 @@ const nodeCommand = (
   command({
     name,
     ...about,
+    effect: 'operates',
     grammar: labNode,
     async run(node, session) {
       await openLab(session)[name](node);

@@ -49,6 +49,7 @@ export const FAIL = command({
     'other operation fails until `repair`; `fence` breaks a fence device. Without a node, all nodes are affected. ' +
     'In a group, the first member fails.',
   examples: ['fail monitor website', 'fail start database node2', 'fail fence power'],
+  effect: 'operates',
   grammar: sequence({
     action: choice('monitor', 'start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from', 'fence'),
     id: RESOURCE,
@@ -86,6 +87,7 @@ export const REPAIR = command({
   summary: 'Repair the stand-ins of one resource or all resources',
   help: 'Undoes `fail`. The cluster keeps the fail counts until `resource cleanup`.',
   examples: ['repair', 'repair database'],
+  effect: 'operates',
   grammar: optional(RESOURCE),
   async run(id, session) {
     const { lab, store } = openLabCopy(session);
@@ -126,6 +128,7 @@ export const ACTIONS = command({
   name: 'actions',
   summary: 'List the actions of the stand-ins on one node or all nodes',
   help: 'Requires a lab from `up --from`. Successful recurring monitors are not recorded.',
+  effect: 'reads',
   grammar: optional(labNode),
   output: object({ actions: list('action', object({ time: text(), node: text(), text: text() })) }),
   run(given, session): CommandResult<Actions> {

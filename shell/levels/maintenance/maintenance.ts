@@ -41,6 +41,7 @@ const switchCommand = (name: 'on' | 'off', summary: string): Command<string | un
     summary,
     help: 'Without a resource, applies to the whole cluster.',
     examples: [name, `${name} vip`],
+    effect: 'edits',
     grammar: optional(resource),
     skill: 'administrator',
     output: SETTINGS_OUTPUT,
@@ -118,8 +119,6 @@ async function confirmStart(session: Session, id: string): Promise<boolean> {
 
 const ACTION = command({
   name: 'action',
-  previews: false,
-  actsLive: true,
   summary: 'Run a resource agent action manually',
   help:
     'The resource or the cluster must be in maintenance mode. The action runs on this node, where the resource ' +
@@ -127,6 +126,7 @@ const ACTION = command({
     'except for start, promote, demote, recover and meta-data. A monitor fails on a node where the resource is ' +
     'not running. A start warns if the cluster last saw the resource on another node.',
   examples: ['action vip monitor', 'action vip validate-all'],
+  effect: 'acts',
   grammar: sequence({ id: resource, action: choice(...ACTIONS), ssh: optional(choice('ssh')) }),
   skill: 'administrator',
   output: object({
@@ -154,8 +154,7 @@ const ACTION = command({
 
 export const MAINTENANCE = level({
   name: 'maintenance',
-  actsLive: false,
-  previews: true,
+  edits: true,
   summary: 'Maintenance mode and manual agent actions',
   help: 'Puts the cluster or a resource in maintenance mode, and runs agent actions manually.',
   entries: [switchCommand('on', 'Enable maintenance mode'), switchCommand('off', 'Disable maintenance mode'), ACTION],

@@ -15,6 +15,7 @@ export const MAINTENANCE = command({
   help:
     'No resource is started, stopped or monitored on the node. Defaults to the local node. Prompts for resources ' +
     'that have their own maintenance setting.',
+  effect: 'edits',
   grammar: optional(node),
   async run(given, session) {
     const name = await nodeName(session, given);
@@ -47,6 +48,7 @@ export const READY = command({
   name: 'ready',
   summary: 'Take a node out of maintenance mode',
   help: 'Defaults to the local node.',
+  effect: 'edits',
   grammar: optional(node),
   run: async (name, session) =>
     succeeded(

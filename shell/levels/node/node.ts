@@ -7,8 +7,6 @@ import { ONLINE, STANDBY } from './standby.js';
 
 export const NODE = level({
   name: 'node',
-  actsLive: false,
-  previews: true,
   edits: true,
   summary: 'Node management: standby, maintenance, fencing, attributes',
   help: 'Shows and changes the state and attributes of nodes. Each change is committed at once.',

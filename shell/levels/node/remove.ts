@@ -5,6 +5,7 @@ import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import { nodeNamed, nodesOf } from '../../../lib/editing/edits.js';
 import { deleteNode } from '../../../lib/editing/workspace.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
+import { cannotGuard } from '../../admit.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { safeguardOf } from '../../outcome/change.js';
@@ -29,6 +30,7 @@ export const DELETE = command({
   name: 'delete',
   summary: 'Remove a node from the cluster',
   help: 'Also deletes its attributes, state and history. Stop the cluster on the node first. With --force, a running node is removed as by `cluster remove`.',
+  effect: 'edits',
   grammar: node,
   async run(given, session) {
     const name = await nodeName(session, given);
@@ -43,7 +45,7 @@ export const DELETE = command({
     const client = await session.cib();
     requireCapability(client, 'nodeRemoval');
     if (isOnline && client.backend === 'live') {
-      if (safeguardOf(session)) throw (await import('../../outcome/safeguards.js')).cannotGuard(session);
+      if (safeguardOf(session)) throw cannotGuard(session);
       // A running node would rejoin at once.
       const { setupFor } = await import('../cluster/host-engine.js');
       const { removeFromCluster } = await import('../../../lib/setup/bootstrap/remove.js');
@@ -64,9 +66,9 @@ export const DELETE = command({
 
 export const CLEARSTATE = command({
   name: 'clearstate',
-  previews: false,
   summary: 'Confirm that a node is down, and clear its state',
   help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost.',
+  effect: 'operates',
   grammar: optional(node),
   async run(given, session) {
     const name = await nodeName(session, given);
@@ -114,9 +116,9 @@ const isRemote = (node: Element): boolean => ['remote', 'guest'].includes(node.g
 
 export const FENCE = command({
   name: 'fence',
-  previews: false,
   summary: 'Fence a node',
   help: 'Its resources are then recovered on other nodes. Requires a running fence device. Asks for confirmation on a terminal; otherwise --force is required.',
+  effect: 'operates',
   grammar: node,
   async run(given, session) {
     const name = await nodeName(session, given);

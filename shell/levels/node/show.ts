@@ -56,6 +56,7 @@ export const SHOW = command({
   summary: 'Show the nodes and their attributes',
   help: 'Defaults to all nodes.',
   examples: ['show', 'show alpha'],
+  effect: 'reads',
   grammar: optional(node),
   async run(name, session) {
     const [cib, { onlineNodes }] = await Promise.all([
@@ -94,6 +95,7 @@ export const SERVER = command({
   name: 'server',
   summary: 'Show the host names or addresses of nodes',
   help: 'The name of a cluster node; the server parameter of a remote node.',
+  effect: 'reads',
   grammar: many(node),
   async run(names, session) {
     const cib = await wholeCib(session);

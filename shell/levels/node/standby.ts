@@ -12,20 +12,20 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
 import { dryRunning } from '../../../lib/clients/cib/forced.js';
 import { nodeNamed, nodeNamesIn, nodesOf, setAttribute, spelledAsIn } from '../../../lib/editing/edits.js';
-import { many, word } from '../../grammar/argument.js';
-import { found, fromSources } from '../../grammar/expectation.js';
+import { found } from '../../grammar/expectation.js';
+import type { GivenOptions } from '../../grammar/options.js';
+import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { rejection, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { NODE } from '../arguments.js';
 import { beforeRequests, committingCib } from '../edits.js';
 import { wholeCib } from '../schedule.js';
+import { ALL_NODES } from '../shared-options.js';
 import { nodeName } from './names.js';
 
-const NODE_OR_ALL = fromSources('<node>', (sources) => [...sources.nodes(), '--all']);
-const NODES = {
-  ...many(word({ ...NODE_OR_ALL, options: ['--all'], unlisted: /^(reboot|forever)$/ })),
-  usage: '[--all | <node> ...]',
-};
+const OPTIONS = { all: ALL_NODES };
+const NODES = '[--all | <node> ...]';
 const LIFETIMES = ['reboot', 'forever'];
 
 type NodeEdit = (cib: Element, node: Element, usedIds: Set<string>) => void;
@@ -44,13 +44,12 @@ interface EditedNode {
  */
 async function editNodes(
   session: Session,
-  words: readonly string[],
+  { options: { all }, words }: GivenOptions<typeof OPTIONS>,
   verb: 'standby' | 'online',
   setsTransient: boolean,
   edit: NodeEdit,
 ): Promise<CommandResult> {
-  const all = words.includes('--all');
-  const named = words.filter((text) => text !== '--all');
+  const named = [...words];
   if (all && named.length > 0) return rejection('invalid', `node.${verb}: Should either use --all or specific node(s)`);
   const { changeCib } = await import('../../../lib/editing/workspace.js');
   const client = await session.cib();
@@ -127,12 +126,13 @@ export const STANDBY = command({
   summary: 'Put nodes in standby',
   help: 'Defaults to the local node; `--all` selects all nodes. With `reboot`, standby lasts until the node restarts.',
   examples: ['standby alpha', 'standby alpha reboot', 'standby --all'],
-  grammar: { ...NODES, usage: `${NODES.usage} [reboot|forever]` },
-  run(words, session) {
+  effect: 'edits',
+  grammar: withOptions(OPTIONS, { ...NODE, unlisted: /^(reboot|forever)$/ }, `${NODES} [reboot|forever]`),
+  run({ options, words }, session) {
     const lifetime = LIFETIMES.includes(words.at(-1) ?? '') ? words.at(-1) : undefined;
     const nodes = lifetime === undefined ? words : words.slice(0, -1);
     const isPermanent = lifetime !== 'reboot';
-    return editNodes(session, nodes, 'standby', !isPermanent, (cib, node, usedIds) => {
+    return editNodes(session, { options, words: nodes }, 'standby', !isPermanent, (cib, node, usedIds) => {
       const state = stateOf(cib, node);
       const transient = state?.child('transient_attributes');
       for (const pair of standbyPairs(isPermanent ? transient : node)) pair.remove();
@@ -148,22 +148,23 @@ export const STANDBY = command({
 
 /** Completions for `online`: the nodes in standby. */
 async function standbyNodes(session: Session): Promise<string[]> {
-  const names = nodesOf(await wholeCib(session)).flatMap((node) =>
+  return nodesOf(await wholeCib(session)).flatMap((node) =>
     mayBe(nodeAttributes(node).get('standby'), isTrue) ? (node.get('uname') ?? []) : [],
   );
-  return [...names, '--all'];
 }
 
 export const ONLINE = command({
   name: 'online',
   summary: 'Take nodes out of standby',
   help: 'Defaults to the local node; `--all` selects all nodes.',
-  grammar: {
-    ...many(word({ ...found('<node>', ({ session }) => standbyNodes(session)), options: ['--all'] })),
-    usage: NODES.usage,
-  },
-  run: (words, session) =>
-    editNodes(session, words, 'online', false, (cib, node, usedIds) => {
+  effect: 'edits',
+  grammar: withOptions(
+    OPTIONS,
+    found('<node>', ({ session }) => standbyNodes(session)),
+    NODES,
+  ),
+  run: (given, session) =>
+    editNodes(session, given, 'online', false, (cib, node, usedIds) => {
       for (const owner of [node, stateOf(cib, node)?.child('transient_attributes')]) {
         if (owner && settingsOf(owner, 'instance_attributes').usual('standby') !== undefined)
           setAttribute(owner, 'instance_attributes', ['standby', 'off'], usedIds, `nodes-${node.id}`);

@@ -25,11 +25,12 @@ const SET = command({
   summary: 'Set an option',
   help: 'The value lasts for the session unless you `save` it. When run as a single crm command, it is saved at once.',
   examples: ['set core.editor nano', 'set color.style plain'],
+  effect: 'local',
   grammar: {
     usage: '<option> <value>',
     read(reader, session) {
       const name = word(OPTION).read(reader, session);
-      return { name, value: word({ ...oneOf('<value>', valuesFor(name)), options: 'any' }).read(reader, session) };
+      return { name, value: word({ ...oneOf('<value>', valuesFor(name)), dashes: 'value' }).read(reader, session) };
     },
   },
   async run({ name, value }: { name: string; value: string }, session) {
@@ -46,6 +47,7 @@ const SHOW = command({
   summary: 'Show options and their values',
   help: 'Shows the options that are set, every option with `all`, or those that match a name, prefix or suffix.',
   examples: ['show', 'show all', 'show core.pager'],
+  effect: 'reads',
   grammar: optional(
     word({
       title: 'all|<option>',
@@ -72,6 +74,7 @@ const SHOW = command({
 const SAVE = command({
   name: 'save',
   summary: 'Save the options',
+  effect: 'local',
   grammar: nothing,
   async run(_, session) {
     (await session.preferences()).save({ withOverrides: true });
@@ -81,6 +84,7 @@ const SAVE = command({
 const RESET = command({
   name: 'reset',
   summary: 'Discard unsaved option changes',
+  effect: 'local',
   grammar: nothing,
   async run(_, session) {
     (await session.preferences()).reset();
@@ -103,6 +107,7 @@ function shorthandCommand(
     ...(alias === name ? {} : { aliases: [alias] }),
     summary,
     help: `The same as \`set ${option}\`.`,
+    effect: 'local',
     grammar: word(expectation),
     run: (value: string | undefined, session: Session) => SET.run({ name: option, value: value ?? '' }, session),
     ...overrides,
@@ -113,13 +118,13 @@ function shorthandCommand(
 const COLORSCHEME = command({
   name: 'colorscheme',
   summary: 'Has no effect; set the color options instead',
+  effect: 'local',
   grammar: word(free('<colors>')),
   run: () => undefined,
 });
 
 export const OPTIONS = level({
   name: 'options',
-  actsLive: false,
   summary: 'User preferences',
   help:
     'Shell options such as the editor, pager, output style and checks. They are stored in ~/.config/crm/crm.conf, ' +
@@ -133,6 +138,7 @@ export const OPTIONS = level({
     shorthandCommand('editor', 'core.editor', 'Set the editor'),
     shorthandCommand('pager', 'core.pager', 'Set the pager'),
     shorthandCommand('user', 'core.user', 'Set the user for privileged commands', {
+      effect: 'local',
       grammar: optional(word(free('<user>'))),
     }),
     shorthandCommand('output', 'color.style', 'Set the output style'),

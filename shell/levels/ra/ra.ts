@@ -31,6 +31,7 @@ const PARAMETER: Expectation = {
 const CLASSES = command({
   name: 'classes',
   summary: 'List the classes of resource agents on this host',
+  effect: 'reads',
   grammar: nothing,
   run: (_, session) => ({ value: { classes: standards(session.env).sort(), providers: providers(session.env) } }),
   output: object({ classes: list('class', text()), providers: list('provider', text(), 'OCF providers') }),
@@ -44,6 +45,7 @@ const PROVIDERS = command({
   name: 'providers',
   summary: 'List the providers of an agent',
   examples: ['providers IPaddr2'],
+  effect: 'reads',
   grammar: sequence({ type: word(TYPE), standard: optional(word(CLASS)) }),
   skill: 'administrator',
   run({ type, standard = 'ocf' }, session) {
@@ -73,6 +75,7 @@ const LIST = command({
   summary: 'List the agents of a class',
   help: 'For class ocf, optionally specify a provider.',
   examples: ['list ocf', 'list ocf pacemaker', 'list systemd'],
+  effect: 'reads',
   grammar: sequence({
     standard: word(CLASS),
     provider: optional(word(fromSources('<provider>', ({ session }) => providers(session.env)))),
@@ -108,6 +111,7 @@ const INFO = command({
   summary: 'Describe an agent: its parameters and operations',
   help: 'Shows the metadata of the agent. `cluster` describes the cluster properties, and `pacemaker-fenced` the parameters of every fence device. `pacemaker-based`, `pacemaker-controld` and `pacemaker-schedulerd` describe the properties that each daemon reads.',
   examples: ['info IPaddr2', 'info ocf:pacemaker:Dummy', 'info systemd:nginx', 'info stonith:fence_ipmilan'],
+  effect: 'reads',
   grammar: { ...many(word(DESCRIBED), 1), usage: '[<class>:[<provider>:]]<type>' },
   skill: 'administrator',
   output: AGENT_OUTPUT,
@@ -143,6 +147,7 @@ const VALIDATE = command({
   summary: 'Validate parameters with an agent',
   help: 'Runs the validate-all action of an OCF agent on this host.',
   examples: ['validate ocf:heartbeat:IPaddr2 ip=10.0.0.1'],
+  effect: 'local',
   grammar: sequence({ agent: word(AGENT), parameters: many(word(PARAMETER)) }),
   skill: 'administrator',
   async run({ agent: text, parameters }, session) {
@@ -168,7 +173,6 @@ const VALIDATE = command({
 
 export const RA = level({
   name: 'ra',
-  actsLive: false,
   summary: 'Resource agents and their metadata',
   help: 'Lists and describes the installed agents. Their metadata is cached until the agent changes.',
   entries: [CLASSES, LIST, PROVIDERS, INFO, VALIDATE],

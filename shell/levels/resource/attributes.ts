@@ -55,7 +55,6 @@ const secret =
 
 export const SECRET: Command = attributeCommand({
   name: 'secret',
-  previews: false,
   summary: 'Manage secret parameters, which are stored outside the CIB',
   help: 'A secret is stored in a file on each node, with only a placeholder in the CIB. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies the checksum of the file.',
   examples: ['secret fence1 set passwd s3cret', 'secret fence1 stash passwd'],

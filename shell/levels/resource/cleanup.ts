@@ -25,6 +25,7 @@ const cleanupCommand = (
   command({
     ...about,
     name,
+    effect: 'edits',
     grammar: TARGETS,
     output: CHECK_OUTPUT,
     async run(words, session) {

@@ -41,6 +41,7 @@ export const FAILCOUNT = command({
   summary: 'Set, delete or show the fail count of a resource on a node',
   help: 'Each operation has its own fail count; name the operation if there are several. Intervals are in seconds. For a group or clone, the only value is 0, which resets its members.',
   examples: ['failcount vip show alpha', 'failcount vip set alpha 0', 'failcount vip set alpha 3 monitor 10'],
+  effect: ({ action }) => (action === 'show' ? 'reads' : 'edits'),
   grammar: {
     ...sequence({
       id: resource,

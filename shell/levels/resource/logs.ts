@@ -56,6 +56,7 @@ export const LOGS = command({
   summary: 'Show the output of recent failed operations',
   help: `Shows the last ${DEFAULT_COUNT} failures, or <count>, from all nodes or one, even after a cleanup. A group, clone or bundle includes its members. For a systemd unit, also shows the journalctl command to run.\n\nThe output comes from the event logs, which only root and hacluster may read. Without them, as on Pacemaker, the failures in the CIB are shown without output.`,
   examples: ['logs web', 'logs web 20', 'logs web beta 1'],
+  effect: 'inspects',
   grammar: sequence({ id: resource, first: optional(node), second: optional(word(free('<count>'))) }),
   async run({ id, first, second }, session): Promise<CommandResult<ResourceLogs>> {
     const { resourceLogs } = await import('../../../lib/history/live/resource-logs.js');

@@ -105,6 +105,7 @@ export const MOVE = command({
   summary: 'Move a resource to another node',
   help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D. For a promotable clone it moves the primary: to switch over, `crm -w resource move CLONE NODE`, then `clear CLONE`. It stays there if the agent raises its promotion score, as most do, or with stickiness.',
   examples: ['move vip alpha', 'move vip alpha 2h', 'move vip force'],
+  effect: 'edits',
   grammar: GRAMMAR,
   skill: 'administrator',
   run: (request, session) => constrain(session, 'move', request),
@@ -117,6 +118,7 @@ export const BAN = command({
     'Creates a location constraint that bans the resource from the node (default: its current node). It lasts ' +
     'until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D.',
   examples: ['ban vip alpha', 'ban vip alpha P1D'],
+  effect: 'edits',
   grammar: GRAMMAR,
   skill: 'administrator',
   run: (request, session) => constrain(session, 'ban', request),
@@ -127,6 +129,7 @@ export const CLEAR = command({
   aliases: ['unmove', 'unban', 'unmigrate'],
   summary: 'Clear the constraints that move and ban created',
   help: 'With a node, clears only those that name it.',
+  effect: 'edits',
   grammar: sequence({ id: resource, node: optional(nodeArgument) }),
   skill: 'administrator',
   async run({ id, node }, session) {

@@ -13,8 +13,6 @@ import { WHY } from './why.js';
 
 export const RESOURCE = level({
   name: 'resource',
-  actsLive: false,
-  previews: true,
   edits: true,
   summary: 'Resource management: start, stop, move, clean up',
   help: 'Controls the configured resources and shows their status. Each change is committed at once.',

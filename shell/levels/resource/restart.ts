@@ -13,9 +13,9 @@ import { setMeta } from './meta.js';
 
 export const RESTART = command({
   name: 'restart',
-  previews: false,
   summary: 'Restart resources',
   help: 'Stops the resources with their dependants, waits, and lets what ran before start again. Their configuration ends as it was, also after an error or Ctrl-C, so a stopped member of a group stays stopped. Tags and glob patterns select running resources. A stopped resource that is named itself is started.',
+  effect: 'operates',
   grammar: many(resource, 1),
   async run(words, session) {
     if ((await session.cib()).backend !== 'live') {

@@ -28,6 +28,7 @@ export const START = command({
   summary: 'Start resources',
   help: 'Sets target-role to Started. A group member gets its own setting only if it must differ from the group.',
   examples: ['start vip', 'start vip web'],
+  effect: 'edits',
   grammar: RESOURCES,
   run: (words, session) => startOrStop(session, words, 'start'),
 });
@@ -37,6 +38,7 @@ export const STOP = command({
   summary: 'Stop resources',
   help: 'Sets target-role to Stopped.',
   examples: ['stop web'],
+  effect: 'edits',
   grammar: RESOURCES,
   run: (words, session) => startOrStop(session, words, 'stop'),
 });
@@ -60,6 +62,7 @@ export const PROMOTE = command({
   name: 'promote',
   summary: 'Promote a promotable clone',
   help: 'The cluster chooses the node. To switch the primary to another node, use `move`.',
+  effect: 'edits',
   grammar: promotable,
   output: SETTINGS_OUTPUT,
   run: (id, session) => setRole(session, id, 'Promoted'),
@@ -68,6 +71,7 @@ export const PROMOTE = command({
 export const DEMOTE = command({
   name: 'demote',
   summary: 'Demote all instances of a promotable clone',
+  effect: 'edits',
   grammar: promotable,
   output: SETTINGS_OUTPUT,
   run: (id, session) => setRole(session, id, 'Unpromoted'),

@@ -79,6 +79,7 @@ export const TRACE = command({
     'to all operations. Tracing `start` restarts a running resource and its dependants, and so does `untrace`. ' +
     'Other operations, except monitors, are traced the next time they run. Only OCF agents can be traced.',
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
+  effect: 'edits',
   grammar: {
     ...sequence({ id: word(PRIMITIVE), words: many(word(OPERATION)) }),
     usage: '<rsc> [<operation>] [<interval>] [<directory>]',
@@ -178,6 +179,7 @@ export const UNTRACE = command({
   name: 'untrace',
   summary: 'Stop tracing a resource agent',
   examples: ['untrace vip', 'untrace vip start'],
+  effect: 'edits',
   grammar: sequence({
     id: word(PRIMITIVE),
     operation: optional(word(OPERATION)),

@@ -57,6 +57,7 @@ export const CHECK = command({
     'check cluster.crm failover.test',
     'check --strict --snapshot cluster.xml cluster.crm',
   ],
+  effect: 'reads',
   grammar: GRAMMAR,
   output: list(
     'finding',

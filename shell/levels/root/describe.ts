@@ -1,28 +1,26 @@
 import type { Description, Question } from '../../describe/description.js';
 import { DESCRIPTION } from '../../describe/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
+import { mapGrammar, word } from '../../grammar/argument.js';
 import { existingId } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { command } from '../../level.js';
-import { AT_HELP, readRuleTime } from '../rule-time.js';
+import { AT, AT_HELP } from '../rule-time.js';
 import { wholeCib } from '../schedule.js';
 import { clusterFor } from './get.js';
 
 const SUBJECT = existingId('<id>', (sources) => [...sources.resources(), ...sources.nodes()]);
 
-const GRAMMAR: Grammar<Question> = {
-  usage: '<id> [--node] [--at <time>]',
-  read(reader, session) {
-    let id: string | undefined;
-    let at: number | undefined;
-    let isNode = false;
-    for (;;) {
-      if (reader.option('--at')) at = readRuleTime(reader, session);
-      else if (reader.keyword('--node')) isNode = true;
-      else if (id === undefined) id = reader.any(SUBJECT);
-      else return { id, at, isNode };
-    }
-  },
-};
+const OPTIONS = {
+  node: { flags: ['--node'], summary: 'select a remote node instead of its connection resource' },
+  at: AT,
+} as const;
+
+const GRAMMAR: Grammar<Question> = mapGrammar(optionsAnd(OPTIONS, word(SUBJECT)), ({ options, input }) => ({
+  id: input,
+  at: options.at,
+  isNode: options.node,
+}));
 
 export const DESCRIBE = command<Question, Description | string>({
   name: 'describe',
@@ -35,6 +33,7 @@ Secrets are masked, and staged edits are not included. Rules on node attributes 
 
 ${AT_HELP} The state and the failures remain the present ones.`,
   examples: ['describe vip', 'describe vip --at "Saturday 02:00"'],
+  effect: 'reads',
   grammar: GRAMMAR,
   output: DESCRIPTION,
   async run(question, session) {

@@ -29,6 +29,7 @@ interface Input {
 
 const GRAMMAR: Grammar<Input> = {
   usage: '{<rsc> <state> [<condition> ...]|<node> <state>|[no] quorum|no failures} [--timeout <duration>]',
+  options: OPTIONS,
   read(reader, session) {
     const { options, words } = withOptions(OPTIONS, free('')).read(reader, session);
     const statement = new Reader(plainWords(['expect', ...words]));
@@ -109,6 +110,7 @@ export const EXPECT = command<Input, Verdict>({
     'expect db stopped on beta',
     'expect quorum',
   ],
+  effect: 'reads',
   grammar: GRAMMAR,
   output: object({
     holds: flag(),

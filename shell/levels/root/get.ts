@@ -44,13 +44,13 @@ interface Query {
 
 const GRAMMAR: Grammar<Query> = {
   usage: `${TABLE.title} [--header] [<id> ...]`,
+  options: OPTIONS,
   read(reader, session) {
-    const hasLeadingHeader = reader.next === '--header' && reader.keyword('--header') !== undefined;
     const given = word(TABLE).read(reader, session);
     const name = TABLE_NAMES.find((each) => each === given || each === `${given}s`);
     if (!name) return reader.fail(expectedTable(given), reader.at - 1);
     const { options, words } = withOptions(OPTIONS, IDS[name]).read(reader, session);
-    return { name, ids: words, hasHeader: hasLeadingHeader || options.header };
+    return { name, ids: words, hasHeader: options.header };
   },
 };
 
@@ -103,6 +103,7 @@ export const GET = command<Query, Rows | string>({
   summary: 'List services, resources, nodes, failures and more as rows',
   help: HELP,
   examples: ['get services', 'get resources', 'get resources vip', 'get nodes --header', 'get failures'],
+  effect: 'reads',
   grammar: GRAMMAR,
   output: either(...TABLE_NAMES.map(tableShape)),
   async run({ name, ids, hasHeader }, session) {

@@ -18,6 +18,7 @@ export const LSP = command({
     'looks like another cluster. Files and directories that are given as arguments always make one configuration.\n\n' +
     'It needs no cluster. --vars, --snapshot and CIB_file work as for `check`.',
   examples: ['lsp', 'lsp --snapshot cluster.xml'],
+  effect: 'local',
   grammar: withOptions(
     {
       snapshot: SNAPSHOT_OPTION,

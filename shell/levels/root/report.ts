@@ -2,10 +2,9 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Collected } from '../../../lib/history/report/report.js';
 import type { GatherOptions } from '../../../lib/history/report/request.js';
 import { list, number, object, text } from '../../answer/shape.js';
-import { optionsHelp } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
-import { REPORT_GRAMMAR, REPORT_OPTIONS, reportOptions } from './report_options.js';
+import { REPORT_GRAMMAR, reportOptions } from './report_options.js';
 
 /** Decode a peer's collection request. @throws CibError `EINVAL` */
 function decodeRequest(word: string | undefined, decode: (word: string) => GatherOptions): GatherOptions {
@@ -19,15 +18,14 @@ function decodeRequest(word: string | undefined, decode: (word: string) => Gathe
 export const REPORT = command({
   name: 'report',
   summary: 'Collect logs and state of all nodes into an archive',
-  help: `Collects logs for a time range, the CIB, cluster status, scheduler inputs and system information. \`history\` reads the report. Passwords and other secrets are masked, unless report.sanitize_rule is empty.
-
-${optionsHelp(REPORT_OPTIONS)}`,
+  help: `Collects logs for a time range, the CIB, cluster status, scheduler inputs and system information. \`history\` reads the report. Passwords and other secrets are masked, unless report.sanitize_rule is empty.`,
   examples: [
     'report',
     'report -f 2pm -t 4pm report_1',
     'report -f "2026/09/05 12:30" -s -p "usern.*" /tmp/case7',
     'report -f 2d -S',
   ],
+  effect: 'local',
   grammar: REPORT_GRAMMAR,
   output: object({
     path: text(),

@@ -42,10 +42,7 @@ type ReportArguments = GivenOptions<typeof REPORT_OPTIONS>;
 export const REPORT_GRAMMAR: Grammar<ReportArguments> = withOptions(REPORT_OPTIONS, FILE);
 
 /** Combine the command's options with the user's preferences. @throws CibError `EINVAL` */
-export async function reportOptions(
-  session: Session,
-  { options, words, line }: ReportArguments,
-): Promise<ReportOptions> {
+export async function reportOptions(session: Session, { options, words }: ReportArguments): Promise<ReportOptions> {
   const preferences = await session.preferences();
   const now = session.now();
   const from = parseMoment(options.from ?? preferences.get('report.from_time'), now);
@@ -76,7 +73,7 @@ export async function reportOptions(
     hidden: secrets.length > 0 ? secrets : options.sanitize ? DEFAULT_RULES : undefined,
     patterns: options.lines.length > 0 ? options.lines : CRITICAL,
     destination: stem ?? name,
-    call: line.join(' '),
+    call: callOf(options, words),
     login: { ...(options.user === undefined ? {} : { user: options.user }), options: split(options.ssh) },
     verbose: options.verbose || preferences.get('report.verbosity') !== '0' || preferences.isOn('core.debug'),
   };
@@ -98,3 +95,14 @@ function dayName(now: Date): string {
 }
 
 const split = (values: readonly string[]): string[] => values.flatMap((value) => value.split(/\s+/)).filter(Boolean);
+
+/** The arguments, for the report's description. */
+function callOf(options: ReportArguments['options'], words: readonly string[]): string {
+  const given = Object.entries(REPORT_OPTIONS).flatMap(([name, { flags }]) =>
+    [options[name as keyof typeof options]].flat().flatMap((value) => {
+      if (typeof value === 'string') return [flags[0], value];
+      return value ? [flags[0]] : [];
+    }),
+  );
+  return [...given, ...words].join(' ');
+}

@@ -80,7 +80,6 @@ const LEVELS: readonly Sublevel[] = [
 
 export const ROOT = level({
   name: 'root',
-  actsLive: false,
   summary: 'Cluster management',
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +

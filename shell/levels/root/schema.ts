@@ -68,6 +68,7 @@ export const SCHEMA = command({
     'a level or without arguments, lists the commands and their schema IDs. Text output is an outline of the ' +
     'result.',
   examples: ['schema', 'schema resource', 'schema configure show'],
+  effect: 'reads',
   grammar: { ...many(word(free('<name>'))), usage: '[<level> ...] [<command>]' },
   argumentCompletion: 'commands',
   output: either(

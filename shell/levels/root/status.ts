@@ -144,8 +144,9 @@ export const STATUS = command({
     'Prints crm_mon output once, by default including inactive resources. ' +
     `Options: ${Object.keys(KEYWORD_OPTIONS).join(', ')}.`,
   examples: ['status', 'status bynode failcounts', 'status full'],
+  effect: 'reads',
   grammar: {
-    ...many(word({ ...oneOf('<option>', Object.keys(KEYWORD_OPTIONS)), options: 'any' })),
+    ...many(word({ ...oneOf('<option>', Object.keys(KEYWORD_OPTIONS)), dashes: 'tool' })),
     usage: '[<option> ...]',
   },
   output: STATUS_OUTPUT,
@@ -185,7 +186,8 @@ export const VERIFY = command({
   name: 'verify',
   summary: 'Verify the configuration with the scheduler',
   help: 'Reports the problems that the scheduler finds in the current configuration. `scores` also shows the allocation scores.',
-  grammar: { ...many(word({ ...oneOf('scores', ['scores']), options: 'any' })), usage: '[scores]' },
+  effect: 'reads',
+  grammar: { ...many(word({ ...oneOf('scores', ['scores']), dashes: 'tool' })), usage: '[scores]' },
   output: SIMULATION_OUTPUT,
   async run(words, session) {
     refuseUnknown(words, ['scores']);

@@ -3,7 +3,7 @@ import { SOURCES } from '../../../lib/live-test/result.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
-import { type GivenOptions, optionsHelp, withOptions } from '../../grammar/options.js';
+import { type GivenOptions, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import type { TestResult } from '../../scenarios/text.js';
 import { stagedCib, warnIfUnreliable } from '../schedule.js';
@@ -100,8 +100,6 @@ const HELP = `Runs each scenario of the file on a simulation of the cluster, wit
 
 --live runs them on the real cluster, and interrupts its services. It needs a healthy cluster and a passing prediction, lists the interruptions, and asks for the cluster's name. It stops at the first failure, and takes back its own changes. Its events are standby, online, move, ban, clear, stop, start, \`fail <node>\` (through the fence device), return and \`fail monitor of\`; with --allow-split also heal, and a split that cuts off one node, which the cluster then fences. A scenario with another event, or one that would fence this node, is skipped.
 
-${optionsHelp(LIVE_OPTIONS)}
-
 A scenario has events and expectations:
 
   scenario "the site survives the loss of its node"
@@ -149,8 +147,6 @@ A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`al
 export const TEST = command({
   name: 'test',
   readsStatus: true,
-  previews: false,
-  isUnguardable: (words) => words.includes('--live'),
   summary: 'Test failover scenarios from a file, by simulation, in a lab or live',
   help: HELP,
   examples: [
@@ -159,6 +155,7 @@ export const TEST = command({
     'test --lab failover.test',
     "test --live failover.test --probe 'curl -fsm 1 http://192.0.2.100/' --report test.html",
   ],
+  effect: ({ live, lab }) => (live ? 'operates' : lab ? 'inspects' : 'reads'),
   grammar: GRAMMAR,
   output: list(
     'scenario',

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { word } from '../../grammar/argument.js';
-import { free } from '../../grammar/expectation.js';
+import { foreign } from '../../grammar/expectation.js';
+import { splitWhole } from '../../grammar/verbatim.js';
 import { command } from '../../level.js';
 
 export const WATCH = command({
@@ -11,10 +12,11 @@ export const WATCH = command({
     'by `| PROGRAM`. On a file or shadow copy it runs every two seconds.\n\n' +
     'The arrows, Page Up, Page Down, Home and End scroll. `/` searches, and n and N go to the next and previous match.',
   examples: ['watch status', 'watch resource why vip', 'watch status | grep Stopped'],
-  grammar: word(free('<command>')),
+  effect: 'session',
+  grammar: word(foreign('<command>')),
   raw: true,
+  split: splitWhole,
   everywhere: true,
-  edits: () => false,
   async run(line, session) {
     if (!session.isOnTerminal) throw new CibError('ENOTSUP', 'this command needs a terminal');
     await (await import('../../terminal/watch.js')).watch(session, line);

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { CibError } from '../../../cib/result/error.js';
 import { commandFor } from '../../../lib/os/processes/subdaemon.js';
-import { optionsHelp, withOptions } from '../../grammar/options.js';
+import { withOptions } from '../../grammar/options.js';
 import { onCancel } from '../../interruption.js';
 import { command } from '../../level.js';
 
@@ -17,8 +17,9 @@ const OPTIONS = {
 export const WEB = command({
   name: 'web',
   summary: 'Serve the web UI on loopback and print a login link',
-  help: `Serves until Ctrl-C is pressed. It needs no pcsd, and also works on a cluster that Pacemaker runs. The link logs in once, with your rights. To open it on another machine, forward the port with \`ssh -L PORT:127.0.0.1:PORT NODE\`.\n\n${optionsHelp(OPTIONS)}`,
+  help: `Serves until Ctrl-C is pressed. It needs no pcsd, and also works on a cluster that Pacemaker runs. The link logs in once, with your rights. To open it on another machine, forward the port with \`ssh -L PORT:127.0.0.1:PORT NODE\`.`,
   examples: ['web', 'web --port 8224'],
+  effect: 'local',
   grammar: withOptions(OPTIONS),
   needsLive: true,
   async run({ options: { port = '0' } }, session) {

@@ -20,9 +20,11 @@ import type { SbdRecord } from '../../../lib/setup/sbd/change.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { assignments } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { wholeCib } from '../schedule.js';
-import { applyChange, requireSbd, type SbdState, sbdState, withForce } from './state.js';
+import { actsUnlessDry } from '../shared-options.js';
+import { applyChange, requireSbd, SBD_OPTIONS, type SbdState, sbdState } from './state.js';
 
 const VIEWS = ['disk_metadata', 'sysconfig', 'property'] as const;
 type View = (typeof VIEWS)[number];
@@ -218,7 +220,8 @@ export const CONFIGURE = command({
     'configure watchdog-timeout=30',
     'configure watchdog-device=/dev/watchdog1',
   ],
-  grammar: withForce(GRAMMAR),
+  effect: (given) => (given.input.show ? 'inspects' : actsUnlessDry(given)),
+  grammar: optionsAnd(SBD_OPTIONS, GRAMMAR),
   output: text('SBD settings, by source'),
   async run(given, session): Promise<CommandResult<string>> {
     const { show, changes } = given.input;

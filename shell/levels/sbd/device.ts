@@ -8,16 +8,19 @@ import { disksToInitialize, keptHeaders } from '../../../lib/setup/bootstrap/sbd
 import type { SbdRecord } from '../../../lib/setup/sbd/change.js';
 import { choice, many, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { applyChange, sbdState, withForce } from './state.js';
+import { actsUnlessDry } from '../shared-options.js';
+import { applyChange, SBD_OPTIONS, sbdState } from './state.js';
 
 export const DEVICE = command({
   name: 'device',
   summary: 'Add or remove a shared disk',
   help: 'Adding a device initializes it and destroys its contents, unless it already has SBD metadata and you decline. The last device cannot be removed. The fence device follows the change.',
   examples: ['device add /dev/disk/by-id/c', 'device remove /dev/disk/by-id/a'],
-  grammar: withForce(sequence({ action: choice('add', 'remove'), devices: many(word(FILE), 1) })),
+  effect: actsUnlessDry,
+  grammar: optionsAnd(SBD_OPTIONS, sequence({ action: choice('add', 'remove'), devices: many(word(FILE), 1) })),
   async run(given, session): Promise<CommandResult<never>> {
     const named = given.input.devices.flatMap((text) => text.split(';')).filter(Boolean);
     return applyChange(await sbdState(session), given, {

@@ -6,7 +6,6 @@ import { STATUS } from './status.js';
 
 export const SBD = level({
   name: 'sbd',
-  actsLive: true,
   summary: 'Disk-based and diskless SBD fencing',
   help: 'With SBD, a node self-fences when it receives a fencing message on a shared disk or its watchdog expires. Settings are written on all nodes and take effect at the next cluster restart, which --force performs.',
   entries: [CONFIGURE, DEVICE, PURGE, STATUS],

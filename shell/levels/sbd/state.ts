@@ -5,11 +5,12 @@ import { corosyncNodes } from '../../../lib/hosts/members.js';
 import type { Runner } from '../../../lib/hosts/runner.js';
 import { type Services, servicesBy } from '../../../lib/os/processes/services.js';
 import { changeSbd, type SbdOperation } from '../../../lib/setup/sbd/change.js';
-import type { Grammar } from '../../grammar/argument.js';
+import type { OptionsAnd } from '../../grammar/options.js';
 import type { CommandResult } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { setupFor } from '../cluster/host-engine.js';
+import { DRY_RUN } from '../shared-options.js';
 
 /** The local SBD configuration, and the cluster's nodes. */
 export interface SbdState {
@@ -35,30 +36,19 @@ export function requireSbd({ running, configured }: SbdReport): void {
   if (!running && !configured) throw new CibError('ENOTCONN', 'sbd.service is not active');
 }
 
-/** A command's arguments and its trailing flags. */
-export interface WithFlags<Input> {
-  readonly input: Input;
-  readonly force: boolean;
-  readonly dryRun: boolean;
-}
-
-const FLAG = /-F|--force|--dry-run/;
-
-export const withForce = <Input>(grammar: Grammar<Input>): Grammar<WithFlags<Input>> => ({
-  usage: `${grammar.usage} [--force] [--dry-run]`,
-  read(reader, session) {
-    const given = [reader.takeLast(FLAG)?.[0], reader.takeLast(FLAG)?.[0]];
-    const force = given.includes('-F') || given.includes('--force') || session.options.force;
-    return { input: grammar.read(reader, session), force, dryRun: given.includes('--dry-run') };
-  },
-});
+export const SBD_OPTIONS = {
+  force: { flags: ['-F', '--force'], summary: 'restart the cluster to apply the change' },
+  dryRun: DRY_RUN,
+} as const;
 
 /** With --force, the cluster is restarted to apply the change. */
 export async function applyChange(
   { session, nodes }: SbdState,
-  { force, dryRun }: WithFlags<unknown>,
+  { options }: OptionsAnd<typeof SBD_OPTIONS, unknown>,
   operation: Omit<SbdOperation, 'nodes' | 'restarts'>,
 ): Promise<CommandResult<never>> {
+  const { dryRun } = options;
+  const force = options.force || session.options.force;
   const setup = await setupFor(session, { quiet: false, yes: true, inLab: true, dryRun });
   const summary = await changeSbd(setup, { ...operation, nodes, restarts: force });
   if (summary === undefined) return remarks('No change in SBD configuration');

@@ -41,8 +41,8 @@ async function nodeStatus(state: SbdState, node: string): Promise<NodeSbd> {
 
 export const STATUS = command({
   name: 'status',
-  actsLive: false,
   summary: 'Show the state of SBD on the nodes',
+  effect: 'inspects',
   grammar: nothing,
   output: object({
     type: oneOf(['disk', 'watchdog']),

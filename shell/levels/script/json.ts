@@ -6,6 +6,7 @@ import { jsonProgress } from '../../cluster-scripts/progress.js';
 import { runScript } from '../../cluster-scripts/run.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
+import { splitAtDocument } from '../../grammar/verbatim.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { catalogOf } from './catalog.js';
@@ -85,13 +86,14 @@ const REQUEST: Grammar<string> = {
 
 export const JSON_COMMAND = command({
   name: 'json',
-  isUnguardable: () => true,
   summary: 'Run a JSON API request',
   help:
     'A request is a JSON array; the response is one JSON object per line. Requests: ["list"], ["show", <name>], ' +
     '["verify", <name>, {<values>}], ["run", <name>, {<values>}].',
   examples: [`json '["list"]'`, `json '["verify", "virtual-ip", {"id": "vip", "ip": "10.0.0.1"}]'`],
   raw: true,
+  split: splitAtDocument,
+  effect: 'operates',
   grammar: REQUEST,
   async run(request, session) {
     const lines: string[] = [];

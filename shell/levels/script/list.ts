@@ -19,6 +19,7 @@ export const LIST = command({
   summary: 'List the scripts',
   help: 'Lists scripts by category. `all` includes subscripts, and `names` prints only the names.',
   examples: ['list', 'list all names'],
+  effect: 'reads',
   grammar: many(choice('all', 'names')),
   async run(words, session) {
     const catalog = await catalogOf(session);

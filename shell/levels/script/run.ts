@@ -15,12 +15,12 @@ import { catalogOf } from './catalog.js';
 
 export const RUN = command({
   name: 'run',
-  isUnguardable: () => true,
   summary: 'Run a script',
   help:
     'Runs on all nodes, or on those in nodes=<a>,<b>. dry_run=yes only shows the actions. action=<number> with ' +
     'statefile=<file> runs a single action, numbered as in `verify`.',
   examples: ['run virtual-ip id=vip ip=10.0.0.1', 'run virtual-ip id=vip ip=10.0.0.1 dry_run=yes'],
+  effect: 'operates',
   grammar: SCRIPT_ARGUMENTS,
   async run({ name, parameters }, session): Promise<CommandResult<ScriptRun> | undefined> {
     const script = await (await catalogOf(session)).load(name);

@@ -7,7 +7,6 @@ import { VERIFY } from './verify.js';
 
 export const SCRIPT = level({
   name: 'script',
-  actsLive: false,
   summary: 'Scripts that set up services on a cluster',
   help:
     'A cluster script takes parameters, then configures resources and prepares nodes for them. Scripts are loaded ' +

@@ -18,6 +18,7 @@ export const SHOW = command({
   summary: 'Describe a script and its parameters',
   help: '`all` includes advanced and common parameters.',
   examples: ['show virtual-ip', 'show virtual-ip all'],
+  effect: 'reads',
   grammar: sequence({ name: word(SCRIPT_NAME), all: optional(choice('all')) }),
   async run({ name, all }, session) {
     const script = await (await catalogOf(session)).load(name);

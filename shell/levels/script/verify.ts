@@ -22,6 +22,7 @@ export const VERIFY = command({
   summary: 'Check parameters, and show what a script would do',
   help: 'A script that only changes the configuration is also checked as by `configure verify`.',
   examples: ['verify virtual-ip id=vip ip=10.0.0.1'],
+  effect: 'inspects',
   grammar: SCRIPT_ARGUMENTS,
   async run({ name, parameters }, session) {
     const actions = await verifyScript(

@@ -50,6 +50,7 @@ const TICKET = command({
     '`grant` and `revoke` set the granted state, and `delete` removes it. `standby` and `activate` suspend and ' +
     'resume use of the ticket. `show` and `time` report whether and when it was granted.',
   examples: ['ticket show ticketA', 'ticket standby ticketA'],
+  effect: ({ action }) => (action === 'show' || action === 'time' ? 'reads' : 'edits'),
   grammar: sequence({
     action: choice('grant', 'revoke', 'delete', 'standby', 'activate', 'show', 'time'),
     ticket: word(fromSources('<ticket>', (sources) => sources.tickets())),
@@ -70,8 +71,7 @@ const TICKET = command({
 
 export const SITE = level({
   name: 'site',
-  actsLive: false,
-  previews: true,
+  edits: true,
   summary: 'Geo cluster tickets',
   help: 'A ticket authorizes one site of a geo cluster to run certain resources. The ticket manager (booth) normally grants and revokes it; do so manually only if the manager is unavailable.',
   entries: [TICKET],

@@ -5,13 +5,15 @@ import { userDirectory } from '../../../lib/command/crm-conf.js';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
-import { choice, flags, many, optional, sequence, word } from '../../grammar/argument.js';
+import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
 import { found, fromSources } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, linesText, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { generate } from '../../templates/generate.js';
 import { level } from '../define.js';
+import { forceOption } from '../shared-options.js';
 
 /** Each session's current configuration. */
 const loaded = new WeakMap<Session, string>();
@@ -45,6 +47,7 @@ const NEW = command({
     'automatically. The name defaults to that of the template. None are built in: they are read from ' +
     '`templates` in the directory that the option path.sharedir names.',
   examples: ['new vip virtual-ip params ip=10.0.0.1', 'new web apache filesystem'],
+  effect: 'local',
   grammar: {
     ...sequence({ name: word(TEMPLATE), words: many(word(TEMPLATE)) }),
     usage: '[<config>] <template> [<template> ...] [params <name>=<value> ...]',
@@ -91,6 +94,7 @@ const LOAD = command({
   name: 'load',
   summary: 'Load a configuration as the current one',
   help: 'Without a name, unloads the current configuration.',
+  effect: 'local',
   grammar: optional(word(CONFIGURATION)),
   skill: 'administrator',
   run(name, session) {
@@ -102,6 +106,7 @@ const LOAD = command({
 const EDIT = command({
   name: 'edit',
   summary: 'Fill in a configuration in an editor',
+  effect: 'local',
   grammar: optional(word(CONFIGURATION)),
   skill: 'administrator',
   async run(given, session) {
@@ -117,13 +122,14 @@ const EDIT = command({
 const DELETE = command({
   name: 'delete',
   summary: 'Delete a configuration',
-  grammar: sequence({ name: word(CONFIGURATION), force: flags('force', '--force') }),
+  effect: 'local',
+  grammar: optionsAnd({ force: forceOption('also delete the configuration in use') }, word(CONFIGURATION)),
   skill: 'administrator',
-  async run({ name, force }, session) {
+  async run({ input: name, options: { force } }, session) {
     const config = resolveConfigName(session, name);
     if (loaded.get(session) === config) {
       const question = `Config ${config} is currently in use. Do you really want to delete it?`;
-      if (force.size === 0 && !session.options.force && !(await session.ask(question))) return unconfirmed(session);
+      if (!force && !session.options.force && !(await session.ask(question))) return unconfirmed(session);
       loaded.delete(session);
     }
     rmSync(pathOf(session, config));
@@ -134,6 +140,7 @@ const DELETE = command({
 const LIST = command({
   name: 'list',
   summary: 'List templates and configurations',
+  effect: 'reads',
   grammar: optional(choice('templates', 'configs')),
   async run(which, session) {
     const [templates, configs] = [listDirectory(await templateDirectory(session)), listDirectory(directoryOf(session))];
@@ -160,6 +167,7 @@ function generateConfig(session: Session, name: string): string {
 const SHOW = command({
   name: 'show',
   summary: 'Show the crm syntax that a configuration generates',
+  effect: 'reads',
   grammar: optional(word(CONFIGURATION)),
   run(given, session): CommandResult<string> {
     const text = generateConfig(session, resolveConfigName(session, given));
@@ -173,6 +181,7 @@ const APPLY = command({
   summary: 'Apply a configuration as staged edits',
   help: 'Replaces the whole configuration, or adds to it with `update`. Takes effect at the next commit.',
   examples: ['apply update vip'],
+  effect: 'edits',
   grammar: sequence({
     method: {
       usage: '[replace|update]',
@@ -203,7 +212,6 @@ const APPLY = command({
 
 export const TEMPLATE_LEVEL = level({
   name: 'template',
-  actsLive: false,
   summary: 'Configuration templates',
   help:
     'A template is a configuration fragment with parameters. Create a configuration from templates, fill in the ' +

@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { ALERT } from '../../../lib/editing/objects.js';
-import { FILE, free, oneOf } from '../../grammar/expectation.js';
+import { FILE, free, oneOf, verbatim } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax } from '../kind.js';
@@ -97,7 +97,7 @@ export const ALERT_SYNTAX: ObjectSyntax = {
         const braces = reader.keyword('{') !== undefined;
         const recipient = new Element('recipient', {
           id: `${id}-recipient-${++recipients}`,
-          value: reader.any(free('<recipient>')),
+          value: reader.any(verbatim('<recipient>')),
         });
         const until = [...CLAUSES, ...(braces ? ['}'] : [])];
         reader.inOneLine(() => {

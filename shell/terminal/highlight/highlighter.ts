@@ -41,7 +41,7 @@ export class Highlighter {
   private async commandSpans(line: string, cursor: number): Promise<Span[]> {
     // Some commands of other levels run only with an argument, which may be yet to come.
     const padded = `${line} _`;
-    const { route, program } = await pipelineOf(this.session.stack, padded, async () => true);
+    const { route, program } = await pipelineOf(this.session, padded, async () => true);
     const end = program === undefined ? line.length : padded.lastIndexOf('|', padded.length - program.length - 1);
     const typed = scanWords(line.slice(0, end));
     const { levels, command, words } = await targetOf(route.level, route.line);

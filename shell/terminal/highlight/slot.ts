@@ -1,5 +1,5 @@
 /** The words that a command's grammar accepts at one position, derived from its completions. */
-import { expectationsAfter } from '../../complete/complete.js';
+import { expectedAfter } from '../../complete/expected.js';
 import { sourcesOf } from '../../complete/sources.js';
 import type { Candidate, Expectation } from '../../grammar/expectation.js';
 import type { Word } from '../../grammar/words.js';
@@ -29,7 +29,7 @@ export class Slot {
       ...{ ids: names, resources: names, idsWhere: names, nodes: names, devices: names },
       ...{ agents: none, shadows: none, files: none },
     };
-    this.expectations = expectationsAfter(session, command, words);
+    this.expectations = expectedAfter(session, command, words, true);
     this.isPath = this.expectations.some(({ isPath }) => isPath);
     this.candidates = this.expectations.flatMap(({ complete }) => complete?.(sources, '') ?? []);
   }

@@ -1,8 +1,9 @@
 /** Checks command lines against the command tables, without running them. */
+
 import assert from 'node:assert';
 import { allOptions } from '../../../lib/command/help.js';
 import { parseArgs } from '../../../lib/os/arguments/parse.js';
-import { Reader } from '../../../shell/grammar/reader.js';
+import { readArguments, takeOptions } from '../../../shell/grammar/take-options.js';
 import { splitWords } from '../../../shell/grammar/words.js';
 import { isLevel, type Level } from '../../../shell/level.js';
 import { ROOT } from '../../../shell/levels/root/root.js';
@@ -40,10 +41,7 @@ async function checkCrm(line: string, wordsAfterOptions: number, session: Sessio
     }
     const args = words.slice(at + 1);
     if (args.length === 0 || entry.raw) return;
-    const reader = new Reader([word, ...(entry.split?.(args, line) ?? args)]);
-    reader.any({ title: entry.name });
-    entry.grammar.read(reader, session);
-    reader.finish();
+    readArguments(session, entry, takeOptions(session, entry, [word, ...args], line));
     return;
   }
 }

@@ -3,6 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { complete } from '../../../shell/complete/complete.js';
 import { SyntaxFault } from '../../../shell/grammar/fault.js';
 import { Reader } from '../../../shell/grammar/reader.js';
+import { takeOptions } from '../../../shell/grammar/take-options.js';
 import { plainWords } from '../../../shell/grammar/words.js';
 import { type Command, isLevel } from '../../../shell/level.js';
 import { ROOT } from '../harness.js';
@@ -38,16 +39,18 @@ t.test('every completion of these commands runs', async (t) => {
 });
 
 /** The grammar rejects the last word itself, rather than asking for more. */
-function rejects({ grammar }: Command, words: readonly string[]): boolean {
-  const reader = new Reader(plainWords(words));
+function rejects(command: Command, words: readonly string[]): boolean {
+  const given = takeOptions(session, command, plainWords(words), words.join(' '));
+  if (given.fault) return !given.unfinished;
+  const reader = new Reader(given.words, given.own);
   reader.any({ title: 'command' });
   try {
-    grammar.read(reader, session);
+    command.grammar.read(reader, session);
     reader.finish();
     return false;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    return error instanceof SyntaxFault && error.at === words.length - 1 && reader.expected.length === 0;
+    return error instanceof SyntaxFault && error.words[error.at]?.text === words.at(-1) && reader.expected.length === 0;
   }
 }
 

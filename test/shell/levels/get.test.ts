@@ -14,7 +14,7 @@ import { largeCib } from '../../harness/large-cib/cib.js';
 import { scaled } from '../../harness/scale.js';
 import { onlineCib } from '../../harness/stepped-cluster.js';
 import { commandOf, type Placed, problemsOf } from '../answer/validate.js';
-import { bench, CONFIGURE, ROOT } from '../harness.js';
+import { bench, CONFIGURE } from '../harness.js';
 
 const now = Date.UTC(2024, 0, 1);
 
@@ -129,13 +129,15 @@ t.test('Tab offers the ids of the table', async (t) => {
   const { session } = bench(t.testdir(), { cib: CIB });
   const offered = async (line: string) => (await complete(session, line)).candidates.map(({ text }) => text);
   t.same(await offered('get n'), ['nodes']);
-  t.same(await offered('get nodes n1 n'), ['n1', 'n2']);
+  t.same(await offered('get nodes n1 n'), ['n2']);
   t.same(await offered('get resources f'), ['front']);
 });
 
 t.test('in configure, get still abbreviates get_property', async (t) => {
-  t.equal((await routeOf([ROOT, CONFIGURE], 'get stonith-enabled')).level, CONFIGURE);
-  const { run, stdout } = bench(t.testdir(), { cib: CIB });
+  const { run, stdout, session } = bench(t.testdir(), { cib: CIB });
+  const configuring = session.fork();
+  configuring.stack.push(CONFIGURE);
+  t.equal((await routeOf(configuring, 'get stonith-enabled')).level, CONFIGURE);
   t.ok(await run('configure get stonith-enabled'));
   t.match(stdout(), /^false$/m);
 });

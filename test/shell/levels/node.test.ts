@@ -81,7 +81,6 @@ t.test('invalid node commands are reported', async (t) => {
     ['node maintenance gamma', /Node 'gamma' not found in CIB/],
     ['node fence alpha', /needs a running cluster/],
     ['node clearstate alpha', /confirmation required/],
-    ['node clearstate alpha --force', /put --force before the command: crm --force/],
     ['node attribute alpha set rack', /Missing value argument/],
     ['node attribute', /Expected <node>/],
   ];

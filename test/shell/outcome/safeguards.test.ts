@@ -65,11 +65,11 @@ t.test('--rollback-on-failure refuses a change of the status', async (t) => {
   t.ok(cluster.isIdle);
 });
 
-t.test('an option after the command changes nothing, and gets a hint', async (t) => {
+t.test('a safeguard after the command protects it too', async (t) => {
   const cluster = shop(t);
   const before = cluster.configuration;
-  for (const line of ['resource stop web --no-interrupt', 'configure delete web --if-plan 1', 'cib commit a --follow'])
-    t.match(await cluster.run(`crm ${line}`), { status: 1, output: /before the command/ }, line);
+  for (const line of ['resource stop web --no-interrupt', 'configure delete web --if-plan 1'])
+    t.match(await cluster.run(`crm ${line}`), { status: 1, output: /nothing was changed/ }, line);
   t.equal(cluster.configuration, before);
 });
 

@@ -85,7 +85,7 @@ t.test('stop is refused without a DC', async (t) => {
 
 t.test('a node whose CIB was edited by hand starts first', async (t) => {
   const { step, session } = nodes(t.testdir());
-  await (await session.runner()).write('gamma', '/var/lib/pacemaker/cib/cib.xml', '<cib/>');
+  await session.outside.runner?.write('gamma', '/var/lib/pacemaker/cib/cib.xml', '<cib/>');
   const { log } = await step('cluster start --all');
   t.same(log.filter((line) => line.includes(' start ')).slice(0, 2), [
     'gamma: systemctl start corosync.service',

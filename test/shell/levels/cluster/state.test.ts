@@ -89,7 +89,9 @@ t.test('health warns of a node that would boot with only Corosync', async (t) =>
     t.match(warning ?? 'no warning', cause ?? 'no warning', `${enabled} ${pacemaker}`);
   }
   const ofOlderRelease = () =>
-    basicChecks(session, ['beta'], [{ node: 'beta', basic: { checks: [] }, gaps: [] }], false);
+    session.withEffect('inspects', () =>
+      basicChecks(session, ['beta'], [{ node: 'beta', basic: { checks: [] }, gaps: [] }], false),
+    );
   t.match(await ofOlderRelease(), [{ check: 'boot', state: 'warning' }]);
   node('beta').down = true;
   t.same(await ofOlderRelease(), [], 'it may answer only through pcsd');

@@ -161,7 +161,7 @@ t.test('apply refuses an unknown option', async (t) => {
   const { output, file } = configure(t);
   writeFileSync(file, 'tag t vip\n');
   for (const option of ['--dryrun', '-n', '\u2013plan'])
-    t.match(await output(`apply ${file} ${option}`), 'Expected --plan');
+    t.match(await output(`apply ${file} ${option}`), `Unknown option ${option}`);
   t.equal(await output('show type:tag'), '');
 });
 

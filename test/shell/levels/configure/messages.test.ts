@@ -34,8 +34,7 @@ t.test('common typing mistakes are accepted, or named in an error', async (t) =>
   t.same(await offered('modgroup mg add m'), ['m3']);
   t.same(await offered('modgroup mg add m3 after m'), ['m1', 'm2']);
 
-  const inferred = async (line: string) =>
-    (await routeOf(on.session.stack.slice(0, 1), line, async (id) => id === 'm1')).inferred;
+  const inferred = async (line: string) => (await routeOf(on.session.fork(), line, async (id) => id === 'm1')).inferred;
   t.same(await Promise.all(['stop m1', 'why m1', 'stop node1'].map(inferred)), [
     'resource stop',
     'resource why',

@@ -239,10 +239,10 @@ for (const word of ['g', 't', 'tag:t', 'g*']) {
 }
 
 t.test('the prompt routes get and copy', async (t) => {
-  const { stack } = (await configuring(t, '')).session;
-  t.equal((await routeOf(stack, 'get failures')).depth, 1);
-  t.equal((await routeOf(stack, 'get stonith-enabled')).depth, 2);
-  t.equal((await routeOf(stack.slice(0, 1), 'copy /etc/hosts')).inferred, 'cluster copy');
+  const { session } = await configuring(t, '');
+  t.equal((await routeOf(session, 'get failures')).depth, 1);
+  t.equal((await routeOf(session, 'get stonith-enabled')).depth, 2);
+  t.equal((await routeOf(session.fork(), 'copy /etc/hosts')).inferred, 'cluster copy');
 });
 
 t.test('a staged copy is protected, also after its release is undone', async (t) => {

@@ -77,7 +77,7 @@ t.test('inside configure, only a commit or an answer changes the CIB', async (t)
     await run('cd /configure');
     session.prompter = async () => 'n';
     const before = saved();
-    await runRouted(session, await routeOf(session.stack, command, async () => true));
+    await runRouted(session, await routeOf(session, command, async () => true));
     if (name !== 'upgrade') t.equal(saved(), before, command);
     typed++;
   }

@@ -1,0 +1,13 @@
+/** Options that commands of several levels have. */
+
+/** crm's own `--dry-run` sets it too, since a command with this option has steps to show instead of a plan. */
+export const DRY_RUN = { flags: ['--dry-run'], summary: 'run the checks and show the steps' } as const;
+
+export const ALL_NODES = { flags: ['--all'], summary: 'select every node' } as const;
+
+/** @param summary what it overrides in this command */
+export const forceOption = (summary: string) => ({ flags: ['--force'], keyword: 'force', summary }) as const;
+
+/** The effect of a command that changes hosts unless it has `--dry-run`. */
+export const actsUnlessDry = ({ options }: { readonly options: { readonly dryRun: boolean } }): 'acts' | 'inspects' =>
+  options.dryRun ? 'inspects' : 'acts';
