@@ -65,7 +65,7 @@ async function pcsPage(): Promise<string> {
       blocks.push(
         `### ${name.join(' ')}`,
         code([...name, command.syntax].join(' ').trim()),
-        ...paragraphs(commandHelp(command).help),
+        ...paragraphs(command.help),
       );
     }
   }

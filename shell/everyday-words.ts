@@ -1,4 +1,7 @@
-/** Words that users know from other tools or from their task, and the commands and options that `help` offers for them. */
+/**
+ * Words that users know from other tools or from their task, and the commands and options that `help` offers for them.
+ * The error for an unknown command names the first.
+ */
 export const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'rollback, roll back, revert, undo, go back': ['cib undo', 'cib restore', 'configure undo', 'cib confirm'],
   'preview, dry run, dryrun, what if, simulate, plan': [
@@ -33,7 +36,11 @@ export const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'failed, failure, failures, error, errors': ['get', 'resource why', 'resource cleanup', 'resource failcount'],
   'json, scripting, automation': ['get', 'expect', '--opt', 'schema'],
   'pause, freeze': ['resource maintenance', 'resource unmanage', 'node maintenance', 'maintenance on'],
-  'enable, disable': ['resource start', 'resource stop'],
+  enable: ['resource start'],
+  'disable, deactivate': ['resource stop'],
+  'stash, park': ['cib new'],
+  'replace, substitute': ['configure filter', 'configure set'],
+  merge: ['cib commit', 'cib rebase'],
   'reboot, stonith': ['node fence', 'node standby', 'cluster patch'],
   'pin, prefer, affinity': ['configure location', 'configure colocation', 'resource move'],
   'dependency, depends': ['configure order', 'configure colocation', 'configure group'],

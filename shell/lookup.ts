@@ -31,6 +31,10 @@ function abbreviated(entries: readonly Entry[], name: string): Entry | undefined
 export function findEntry(level: Level, name: string): Entry {
   const found = entryOf(level, name);
   if (found) return found;
+  throw misspelled(level, name);
+}
+
+function misspelled(level: Level, name: string): CibError {
   const visible = visibleIn(level);
   const prefixed = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
   const near = nearest(
@@ -43,7 +47,23 @@ export function findEntry(level: Level, name: string): Entry {
       : near === undefined
         ? ''
         : ` (did you mean ${near}?)`;
-  throw new CibError('EINVAL', `No such command${hint}`);
+  return new CibError('EINVAL', `No such command${hint}`);
+}
+
+/**
+ * The error for a word that is no command of a level. Other tools' words come before other levels and before spelling.
+ */
+export async function unknownCommand(root: Level, level: Level, name: string): Promise<CibError> {
+  const { namesFor } = await import('./everyday-words.js');
+  const meanings = namesFor(name.toLowerCase()).filter((each) => !each.startsWith('-'));
+  const local = meanings.find((each) => each.startsWith(`${level.name} `)) ?? meanings[0];
+  const others = (await findInOtherLevels(root, name)).map(({ path }) => path.join(' '));
+  const lines = [...new Set([...(local ? [local] : []), ...others])].map((path) => `\`crm ${path}\``);
+  if (lines.length === 0) return misspelled(level, name);
+  return new CibError(
+    'EINVAL',
+    `No such command${others.length > 0 ? ' at this level' : ''} (use ${lines.join(' or ')})`,
+  );
 }
 
 /** An abbreviation starts with the name's first letter and is at most half as long. Longer words are likely typos. */

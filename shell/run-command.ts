@@ -58,6 +58,7 @@ export async function runCommand(
   const path = ['crm', ...session.command.split('.')];
   const { change } = session;
   change.effect = effect;
+  change.named = resolved.words.slice(1).map(({ text }) => text);
   if (effect === 'edits') change.rerun = (other) => command.run(input, other);
   const run = ownDryRunOf(command) && session.previews ? withoutPreviews : runIn;
   const result = (await session.withEffect(effect, () => run(session, command, input))) ?? {};

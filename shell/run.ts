@@ -7,7 +7,7 @@ import { checkWords, hasLostBackslash, LOST_BACKSLASH, typographicQuote, type Wo
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
 import { type Line, readLine } from './line.js';
-import { entryOf, findEntry, findInOtherLevels, namesItself } from './lookup.js';
+import { entryOf, namesItself, unknownCommand } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { type LineChange, reportingOf, safeguardOf } from './outcome/change.js';
 import { report } from './report.js';
@@ -17,6 +17,7 @@ import type { Session } from './session.js';
 import { show } from './show.js';
 import { undeclared } from './supply.js';
 import { PLAIN } from './syntax/paint.js';
+import { effectOfLine } from './target.js';
 
 export { show };
 
@@ -68,7 +69,8 @@ function printing(session: Session, line: Line, printWhen: PrintWhen): Promise<L
 
 /** In a dry run, a single command shows its preview. A script shows one at its end. */
 async function executeOrPreview(session: Session, line: Line): Promise<LineResult> {
-  if (line.options?.dryRun && !session.previews)
+  // A report needs the state of this session, such as the source of `history`.
+  if (line.options?.dryRun && !session.previews && !onlyReports(effectOfLine(session, line)))
     return (await import('./dry-run/line.js')).dryRunOf(session, (other) => executeLine(other, line));
   const result = await executeLine(session, line);
   if (!session.previews || session.line > 0) return result;
@@ -247,7 +249,5 @@ async function findEntryFor(session: Session, word: Word, words: readonly Word[]
 async function requireEntry({ level, stack: [root = level] }: Session, name: string): Promise<Entry> {
   const entry = entryOf(level, name) ?? root.entries.find((each) => each.name === name && 'everywhere' in each);
   if (entry) return entry;
-  const suggestions = (await findInOtherLevels(root, name)).map(({ path }) => `\`crm ${path.join(' ')}\``);
-  if (suggestions.length === 0) return findEntry(level, name);
-  throw new CibError('EINVAL', `No such command at this level (use ${suggestions.join(' or ')})`);
+  throw await unknownCommand(root, level, name);
 }

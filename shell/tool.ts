@@ -83,6 +83,9 @@ const embedder = async (
   cib,
 });
 
+/** Lines that only repeat the request. At the prompt, the actions and the verdict say what came of it. */
+const CHATTER = /^(Cleaned up |Waiting for \d+ repl|\.\.\. got reply|(Set|Deleted) '.*' (option|attribute)).*\n/gm;
+
 /**
  * Run a tool and print its output, or append that to the command's structured result.
  * @returns whether it succeeded
@@ -95,7 +98,9 @@ export async function showTool(
 ): Promise<boolean> {
   const { answer } = session;
   if (!answer) {
-    const { status, output, errorOutput } = await runTool(session, name, args, given);
+    const { status, output: all, errorOutput } = await runTool(session, name, args, given);
+    const isAtPrompt = session.prompter !== undefined && session.isOnTerminal && session.effect === 'edits';
+    const output = isAtPrompt ? all.replace(CHATTER, '') : all;
     if (errorOutput !== '') session.console.err(session.mask.hide(errorOutput));
     if (status !== 0) session.messages.errors.push(errorOutput);
     if (output !== '') session.console.out(session.isPreviewing ? session.mask.hide(output) : output);

@@ -15,11 +15,12 @@ export async function dryRunOf(session: Session, run: (other: Session) => Promis
       const { base, cib, changed, renames } = staged;
       await other.resume({ base, cib: cib.clone(), changed: [...changed], renames });
     }
-    let { ok } = await run(other);
+    const result = await run(other);
+    let { ok } = result;
     if (other.command === 'configure.commit' && staged?.isChanged) session.commitWithheld = 'was a dry run';
     // Leaving `configure` commits the edits to the copy.
     while (ok && other.stack.length > 1) ok = await goUp(other, true);
-    return await reportDryRun(other, { ok, status: ok ? 0 : 1 });
+    return await reportDryRun(other, { ok, status: result.ok ? Number(!ok) : result.status });
   } finally {
     await other.close();
   }

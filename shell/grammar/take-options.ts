@@ -163,7 +163,7 @@ function isArgument(session: Session, command: Syntax, words: readonly Word[], r
   if (!kinds.includes('tool')) return kinds.includes('value');
   // crm_mon has an option -o, and a script may follow it with the keyword `xml`.
   if (word.text === '-o') return next?.text !== 'json' && next?.text !== 'text';
-  return !word.text.startsWith('--') || !Object.hasOwn(LINE_OPTIONS, word.text.slice(2).split('=')[0] as string);
+  return !word.text.startsWith('--') || matchesIn(LINE_OPTIONS, word.text.split('=')[0] as string).length === 0;
 }
 
 /**

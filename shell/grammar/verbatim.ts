@@ -15,7 +15,8 @@ export function splitWhole(words: readonly Word[], line: string): readonly Word[
 /** A document is one word. Options may precede it, or follow its last bracket. */
 export function splitAtDocument(words: readonly Word[], line: string): readonly Word[] {
   if (looksLikeOption(words[0]?.text ?? '')) return words;
-  const isClosed = (at: number): boolean => /[>\]]$/.test(words[at]?.text ?? '');
+  const isQuoted = /['"]/.test(line.charAt(words[0]?.start ?? 0));
+  const isClosed = (at: number): boolean => (isQuoted && at === 0) || /[>\]]$/.test(words[at]?.text ?? '');
   const option = words.findIndex(({ text }, at) => isClosed(at - 1) && looksLikeOption(text));
   return option < 0 ? splitWhole(words, line) : [...splitWhole(words.slice(0, option), line), ...words.slice(option)];
 }

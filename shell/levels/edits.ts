@@ -2,7 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
-import { isObserved, trialTime } from '../outcome/change.js';
+import { asksFirst, isObserved, trialTime } from '../outcome/change.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
 import { showTool, type ToolInput } from '../tool.js';
@@ -69,7 +69,11 @@ async function immediately(
 export async function commitNow(session: Session, edits: Edits, options: Immediate = {}): Promise<Committed> {
   const { Transaction } = await import('../../lib/editing/transaction.js');
   const [settings, reviewer] = await immediately(session, options);
-  return commitObserved(session, Transaction.of(await session.cib(), edits, settings), reviewer);
+  const client = await session.cib();
+  const planned: Reviewer['planned'] = async (impact) =>
+    (await import('../outcome/beyond.js')).confirmBeyond(session, edits.base, impact);
+  const asking = asksFirst(session, client) ? { ...reviewer, planned } : reviewer;
+  return commitObserved(session, Transaction.of(client, edits, settings), asking);
 }
 
 /** The session's CIB for a command that writes by requests. Each is committed as by `commitNow`. */

@@ -3,7 +3,7 @@ import { type GroupIndex, wholeGroup } from '../../cib/view/view.js';
 import { GROUPS, type Impact } from '../../lib/editing/impact.js';
 import { type ActionResult, actionText } from '../../lib/outcome/outcome.js';
 
-/** Prints actions as they end. In a long plan, the same action on a whole group takes one line. */
+/** Prints actions as they end, except successful monitors. In a long plan, the same action on a whole group takes one line. */
 export class ActionLines {
   private groups: GroupIndex = new Map();
   /** By group, node and action. */
@@ -22,15 +22,16 @@ export class ActionLines {
 
   add(result: ActionResult): void {
     const { resource, node, action, failed } = result;
+    if (action === 'monitor' && !failed) return;
     const group = this.groups.get(resource);
     if (failed) this.flush();
-    if (failed || !group || !['start', 'stop', 'monitor'].includes(action)) {
+    if (failed || !group || !['start', 'stop'].includes(action)) {
       this.print(actionText(result));
       return;
     }
     const key = `${group.id} ${node} ${action}`;
     // An unfinished start must not be printed after the stop that follows it, or the reverse.
-    if (action !== 'monitor') this.flush([`${group.id} ${node} ${action === 'start' ? 'stop' : 'start'}`]);
+    this.flush([`${group.id} ${node} ${action === 'start' ? 'stop' : 'start'}`]);
     const results = [...(this.pending.get(key) ?? []), result];
     this.pending.set(key, results);
     if (

@@ -11,6 +11,8 @@ import type { Session, ShellOptions } from '../session.js';
 export interface LineChange {
   /** That of its command, once this has started. */
   effect?: Effect;
+  /** Its command's arguments, and the nodes that these imply. */
+  named?: readonly string[];
   /** It has committed to a running cluster, or found nothing left to commit. */
   hasCommitted?: boolean;
   /** Runs the line's command in another session. Absent if a dry run cannot preview it, or has done so. */
@@ -56,6 +58,10 @@ export function needsAdmission(session: Session, isShadow: boolean): boolean {
   const { ifPlan, noInterrupt } = session.options;
   return (ifPlan !== undefined || noInterrupt === true) && isGuarded(session, isShadow) && !session.change.admitted;
 }
+
+/** Whether a command that writes at once asks before it interrupts more than it names. */
+export const asksFirst = ({ prompter, options, previews }: Session, { backend }: Pick<CibClient, 'backend'>): boolean =>
+  prompter !== undefined && backend === 'live' && !previews && !options.force && options.ifPlan === undefined;
 
 /** The timer of a commit that names none. */
 export const trialTime = (session: Session, isShadow: boolean): number | undefined =>

@@ -16,7 +16,8 @@ import { onCancel, throwIfInterrupted } from '../interruption.js';
 import { describeEdits } from '../levels/plans.js';
 import type { Preview } from '../plan/preview.js';
 import type { Session } from '../session.js';
-import { isGuarded, type LineChange, reportingOf } from './change.js';
+import { confirmBeyond } from './beyond.js';
+import { asksFirst, isGuarded, type LineChange, reportingOf } from './change.js';
 import { admitPlan } from './safeguards.js';
 
 /** @throws CibError if the user has asked to follow the change, and that is not possible */
@@ -62,8 +63,11 @@ export async function observeTool(session: Session, { backend }: Pick<CibClient,
   const { change } = session;
   const { rerun } = change;
   change.rerun = undefined;
+  const isAsking = asksFirst(session, { backend });
   if (rerun && isGuarded(session, backend === 'shadow')) await rehearse(session, rerun, admitCopy);
-  else if (rerun) await rehearse(session, rerun).catch(ignoreCibError);
+  else if (rerun) await rehearse(session, rerun, isAsking ? predict : undefined).catch(ignoreCibError);
+  const { rehearsal, impact } = change.written ?? {};
+  if (rerun && rehearsal && isAsking) await confirmBeyond(session, rehearsal.base, impact);
   if (backend === 'live') await openLog(session);
 }
 
@@ -79,7 +83,7 @@ async function rehearse(
     const copy = other.previews?.copies.get(session.env['CIB_shadow'] ?? '');
     if (result?.failed || !copy) {
       const errors = [...other.messages.errors, ...(result?.messages ?? []).map(({ text }) => text)].join('\n');
-      if (admit) session.answer?.failWith(result?.reason ?? reasonOfExit(other.change.toolStatus));
+      if (admit === admitCopy) session.answer?.failWith(result?.reason ?? reasonOfExit(other.change.toolStatus));
       throw new CibError('error', errors.trim() || 'the command has no plan; nothing was changed');
     }
     const { base, cib, stops } = copy;
@@ -88,6 +92,11 @@ async function rehearse(
   } finally {
     await other.close();
   }
+}
+
+async function predict(session: Session, copy: PreviewClient): Promise<void> {
+  const { impact } = await planOfCopy(session, copy, '');
+  session.change.written = { ...session.change.written, impact };
 }
 
 async function admitCopy(session: Session, copy: PreviewClient): Promise<void> {

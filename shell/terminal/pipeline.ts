@@ -3,11 +3,13 @@
 import { CibError } from '../../cib/result/error.js';
 import { tokenize } from '../../cib/xpath/diagnose.js';
 import { type Console, redirected } from '../console.js';
+import { expectationsAfter } from '../grammar/take-options.js';
+import type { Command } from '../level.js';
 import type { LineResult } from '../run.js';
 import { checkSkill } from '../run-command.js';
 import type { Session } from '../session.js';
 import { PLAIN } from '../syntax/paint.js';
-import { targetOf } from '../target.js';
+import { argumentsOf, type Target, targetOf } from '../target.js';
 import { type IsResource, type Route, routeOf } from './route.js';
 
 export interface Pipeline {
@@ -22,21 +24,29 @@ const BARS = /\\.|'[^']*'?|"(?:\\.|[^"\\])*"?|\|/gs;
 const XPATH_OPERAND = /^\s*(\.?\/\/|\(|id\(|(\.?\/)?(cib\b|\*|[\w-]+::))/;
 
 /**
- * A `|` is a pipe if it is unquoted, follows a command with output, and either adjoins a space or directly follows the
- * command name. It is therefore literal in patterns (`a|b`), configuration statements and XPath expressions.
+ * A `|` is a pipe if it is unquoted, and either adjoins a space or directly follows the command name. It is literal in
+ * patterns (`a|b`) and XPath expressions, in another program's words, and in a statement unless that is a dry run.
  */
 export async function pipelineOf(session: Session, line: string, isResource?: IsResource): Promise<Pipeline> {
   for (const { 0: token, index } of line.matchAll(BARS)) {
     if (token !== '|') continue;
     const [before, after] = [line.slice(0, index), line.slice(index + 1)];
     const route = await routeOf(session, before, isResource);
-    const { command, words } = await targetOf(route.level, route.line);
-    if (!command?.output || command.raw || (command.isStatement && words.length > 1)) continue;
+    const target = await targetOf(route.level, route.line);
+    const { command, words } = target;
+    if (!command || !mayEnd(session, command, target)) continue;
     if (words.length > 1 && !/\s$/.test(before) && !/^(\s|$)/.test(after)) continue;
     if (command.split && (XPATH_OPERAND.test(after) || tokenize(`${before}#`).at(-1)?.depth)) continue;
     return { route, program: after.trim() };
   }
   return { route: await routeOf(session, line, isResource) };
+}
+
+function mayEnd(session: Session, command: Command, target: Target): boolean {
+  const given = argumentsOf(session, command, target);
+  if (given.crm.has('dry-run') || given.crm.has('help')) return true;
+  if (command.raw || (command.isStatement && given.words.length > 1)) return false;
+  return command.output !== undefined || !expectationsAfter(session, command, given.words).some(({ dashes }) => dashes);
 }
 
 /**

@@ -13,6 +13,7 @@ import type { Input } from './editor/keyboard.js';
 import { decoratorFor } from './highlight/decorator.js';
 import { NameCache } from './highlight/names.js';
 import type { HistoryFile } from './history.js';
+import { withHome } from './home.js';
 import { Observer } from './observer.js';
 import { outputFor, pipelineOf } from './pipeline.js';
 import { promptText } from './prompt.js';
@@ -121,17 +122,19 @@ function promptOf(session: Session, observer: Observer, editor: Editor): () => s
 /** Run a line with the interactive extensions: commands of other levels, and pipes. */
 async function runTyped(session: Session, line: string): Promise<LineResult> {
   const namesResource = (id: string): Promise<boolean> => isResource(session, id);
-  const { route, program } = await pipelineOf(
+  const { route: typed, program } = await pipelineOf(
     session,
     await withScriptLevel(session, line, namesResource),
     namesResource,
   );
+  const route = await withHome(session, typed);
   if (route.inferred) session.say('info', `running "${route.inferred}"`);
   if (program === undefined) return runRouted(session, route);
   try {
     const { result, text } = await outputFor(session, program, () => runRouted(session, route));
     throwIfInterrupted();
     if (result.ok || text !== '') await session.console.runInTerminal?.('/bin/sh', ['-c', program], text);
+    session.editor?.endLine();
     return result;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

@@ -60,9 +60,7 @@ async function routeOfCommand(session: Session, line: string, isResource?: IsRes
   if (local && !isTable) return here;
   const enclosingIndex = stack.findLastIndex(({ entries }) => entries.some((entry) => isNamed(entry, first.text)));
   if (enclosingIndex > 0 || enclosingIndex === stack.length - 1) return at(enclosingIndex + 1, line);
-  const named = isAbsolute ? [] : await findInOtherLevels(root, first.text);
-  // Outside `configure`, `copy` means the older `cluster copy`.
-  const matches = named.filter(({ path }) => path.join(' ') !== 'configure copy');
+  const matches = isAbsolute ? [] : await findInOtherLevels(root, first.text);
   const resourceMatches = matches.filter(({ path }) => path[0] === 'resource');
   const targetsResource =
     matches.length > 1 && resourceMatches.length === 1 && second && (await isResource?.(second.text));

@@ -62,6 +62,7 @@ async function editNodes(
   const mayChangeTransient = setsTransient || hasTransientStandby(current);
   const planned = client.backend === 'live' && mayChangeTransient ? editEach(current.clone(), targets, edit) : [];
   const transient = planned.filter(({ before, after }) => before !== after);
+  session.change.named = targets;
   await beforeRequests(session);
   const early = await updatedFirst(client, transient);
   if (early.length > 0) await changeCib(dryRunning(client), (cib) => editEach(cib, targets, edit));

@@ -191,6 +191,11 @@ export class Editor {
     if (this.keyboard.isHeld && (this.overlay || this.prompt() !== this.drawn[0])) this.draw();
   }
 
+  /** After a program whose output may lack its last newline, which the next prompt would erase. */
+  endLine(): void {
+    this.view.endLine();
+  }
+
   /** Show a message above the prompt. While a command runs, defer it until the next prompt. */
   announce(message: string): void {
     this.announcements.push(message);

@@ -18,6 +18,9 @@ export class PlainView {
     this.cursor = 0;
   }
 
+  /** Its prompt erases nothing. */
+  endLine(): void {}
+
   /** @param below extra rows; when they change, they are printed and the input line is repeated after them */
   draw(prompt: string, { text, cursor }: Line, below: readonly string[] = []): void {
     const whole = characters(prompt + drawable(text));

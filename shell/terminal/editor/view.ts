@@ -67,6 +67,11 @@ export class View {
     this.begin();
   }
 
+  /** A row of spaces wraps only if the cursor was not at the margin. */
+  endLine(): void {
+    this.write(`${' '.repeat(this.columns())}\r\u001b[K`);
+  }
+
   clearScreen(): void {
     this.write('\u001b[H\u001b[2J');
     this.begin();

@@ -242,7 +242,7 @@ t.test('the prompt routes get and copy', async (t) => {
   const { session } = await configuring(t, '');
   t.equal((await routeOf(session, 'get failures')).depth, 1);
   t.equal((await routeOf(session, 'get stonith-enabled')).depth, 2);
-  t.equal((await routeOf(session.fork(), 'copy /etc/hosts')).inferred, 'cluster copy');
+  t.equal((await routeOf(session.fork(), 'copy /etc/hosts')).inferred, undefined, 'it acts on hosts');
 });
 
 t.test('a staged copy is protected, also after its release is undone', async (t) => {

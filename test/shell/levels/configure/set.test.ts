@@ -176,7 +176,7 @@ const REFUSED: [setup: readonly string[], line: string, error: string][] = [
   [[], 'set type:bundle meta.priority 1', 'type:bundle selects no object'],
   [[], 'set //nvpair value 1', 'use `xpath set`'],
   [[], 'unset vip.monitor.interval', '`unset vip.monitor` removes the operation'],
-  [[], 'unset vip.ip --dry', 'Unknown option --dry'],
+  [[], 'unset vip.ip --dyr', 'Unknown option --dyr'],
   [TEMPLATE, 'unset u.ip', 'u.params.ip comes from t'],
   [TEMPLATE, 'unset u.monitor', 'u.monitor comes from t'],
   [[], "xpath add //primitive <op name='stop' interval='0'/>", "vip: invalid element 'op'"],

@@ -1,46 +1,14 @@
 /** Every row of every command as a dry run, and the rows of `configure` at the prompt with every question declined. */
-import { mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+
 import t from 'tap';
 import { serializePretty } from '../../../../../cib/xml/serialize.js';
 import { runLine } from '../../../../../shell/run.js';
 import { routeOf, runRouted } from '../../../../../shell/terminal/route.js';
-import { clusterBench, installAgent } from '../../../../shell/levels/cluster.js';
 import { changesBetween } from '../../../../shell/levels/commands/changes.js';
-import { LEVELS } from '../../../../shell/levels/commands/levels.js';
-import type { LevelRows, Row } from '../../../../shell/levels/commands/row.js';
-
-const top = t.testdir();
-let count = 0;
-
-/** A row's bench after all lines but the last. It records the programs that run on hosts. */
-async function prepared(level: LevelRows, row: Row) {
-  const directory = join(top, String(count++));
-  mkdirSync(directory);
-  installAgent(directory);
-  await level.prepare?.(directory);
-  const env = { PATH: process.env['PATH'] ?? '', ...level.env?.(directory), ...row.bench?.env };
-  const on = clusterBench(directory, { ...row.bench, env });
-  const lines = [row.run].flat().map((line) => line.replaceAll('DIR', directory));
-  const original = on.saved();
-  await on.run(...lines.slice(0, -1));
-  on.output();
-  return { ...on, directory, original, line: lines.at(-1) as string };
-}
-
-/** The agent's own log and the caches of metadata and logs are no change. */
-const filesIn = (directory: string) =>
-  (readdirSync(directory, { recursive: true }) as string[])
-    .filter((name) => !/^(asked|history-|\.cache|ra\b)/.test(name) && statSync(join(directory, name)).isFile())
-    .sort()
-    .map((name) => [name, readFileSync(join(directory, name), 'latin1')]);
-
-const ROWS = LEVELS.flatMap((level) =>
-  Object.entries(level.rows).flatMap(([name, rows]) => rows.map((row) => ({ level, name, row }))),
-);
+import { filesIn, prepared, ROWS } from './prepared.js';
 
 /** These change the CIB, but also run programs or write files. */
-const NOT_PREVIEWED = /^(script run|cibstatus|configure (template|resume)|cluster|sbd)\b/;
+const NOT_PREVIEWED = /^(script run|cibstatus|configure resume|cluster|sbd)\b/;
 
 t.test('a dry run changes no file, and previews exactly what the command does', async (t) => {
   let previewed = 0;
