@@ -174,7 +174,7 @@ async function executeWords(session: Session, line: Line): Promise<LineResult> {
     if (!(await acceptStaged(session, staged, command?.isStatement === true))) result = { failed: true };
     else noteStaged(session);
   }
-  if (session.openWorkspace && isCommit(session, text) && result?.failed) session.commitWithheld = 'failed';
+  if (session.openWorkspace && wasToCommit(session, line) && result?.failed) session.commitWithheld = 'failed';
   if (!result) return DONE;
   const { status, changedLevel, quits, acceptsInterruption } = result;
   let ok = result.failed !== true;
@@ -208,12 +208,12 @@ async function completeFailure(session: Session, command: Command | undefined): 
     await show(session, command, { value: command.ifRejected(answer.value) });
 }
 
-/**
- * Whether the line was `configure commit`. If splitting it into words failed, `command` is empty, so match the text.
- */
-const isCommit = ({ command, level }: Session, text: string): boolean =>
-  command === 'configure.commit' ||
-  (command === '' && level.name === 'configure' && /^(configure\s+)?commit\b/.test(text));
+/** Whether a failed line was `configure commit`, or may have been meant to commit under an option that it got wrong. */
+function wasToCommit({ level, change }: Session, { command, leading, words }: Line): boolean {
+  if (level.name === 'configure' && command?.name === 'commit') return true;
+  const hasOption = [...leading, ...words].some(({ text }) => looksLikeOption(text));
+  return hasOption && change.effect === undefined && (command === undefined || command.effect === 'session');
+}
 
 /** Leave the current level, even if its `leave` hook throws. */
 async function forceLeave(session: Session, acceptsInterruption: boolean | undefined): Promise<boolean> {

@@ -111,6 +111,9 @@ To let the node with the resources win a fencing race:
 
 ${optionsText()}
 
+These also work anywhere in a line, and then hold for that line: --force, --dry-run, --wait, --if-plan, --no-interrupt,
+--follow, --rollback-on-failure, --comment and -o FORMAT. A long option can be shortened.
+
 To commit exactly what was reviewed, and to see it work:
   crm cib plan draft
   crm --if-plan ID --follow cib commit draft

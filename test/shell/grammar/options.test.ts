@@ -1,5 +1,7 @@
 /** The one parser of options, on the table of every command. */
+
 import t from 'tap';
+import { runScript } from '../../../shell/batch.js';
 import { readArguments, takeOptions } from '../../../shell/grammar/take-options.js';
 import { scanWords } from '../../../shell/grammar/words.js';
 import { type Command, isLevel } from '../../../shell/level.js';
@@ -111,3 +113,12 @@ t.test('a safeguard on a line that only stages is refused, since the commit woul
   t.match(output(), 'give it to `commit`');
   t.notOk(session.openWorkspace?.isChanged);
 });
+
+for (const line of ['--no-interupt commit', '--if-plan commit', 'up --if-plan', 'commit --if-plan']) {
+  t.test(`a script commits nothing after \`${line}\``, async (t) => {
+    const directory = t.testdir({ script: `configure\nset vip.ip 10.0.0.2\n${line}\n` });
+    const { session, saved } = bench(directory);
+    t.equal(await runScript(session, `${directory}/script`), 1);
+    t.equal(saved(), SMALL);
+  });
+}
