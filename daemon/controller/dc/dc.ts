@@ -14,6 +14,7 @@ import { type CompletionAction, TransitionExecution } from '../transition/execut
 import type { GraphAction, TransitionGraph } from '../transition/graph.js';
 import { readKey, writeKey } from '../transition/key.js';
 import { TransitionLog } from '../transition/log.js';
+import { DeliveredNotifications } from '../transition/notifications.js';
 import { observe } from '../transition/observation.js';
 import { describeOverdue } from '../transition/result.js';
 import { Activity } from './activity.js';
@@ -49,6 +50,7 @@ export class Dc {
   private readonly observer: CibObserver;
   private readonly transitionLog: TransitionLog;
   private readonly rechecks = new Rechecks();
+  private readonly notifications = new DeliveredNotifications();
   /**
    * A newly joined controller may win the election. Until it is decided, this DC makes no writes and starts no actions.
    */
@@ -234,7 +236,10 @@ export class Dc {
     if (!parts || parts.term !== this.term || parts.transition !== running?.graph.id) return;
     const succeeded = refused === undefined && exitStatus === parts.expected;
     if (queued) running.postpone(parts.action, queued.waitMs);
-    else if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed');
+    else if (running.confirm(parts.action, succeeded)) {
+      if (succeeded) this.notifications.ended(running.action(parts.action) as GraphAction);
+      else this.abort('Event failed');
+    }
   }
 
   /** Calculate another transition once the running one has finished. @param path XPath of the CIB change */
@@ -341,6 +346,7 @@ export class Dc {
     // The completed actions may have removed the cause of an interlock refusal or an ordering loop, so recalculate.
     const isUnfinished = this.refusals.transitionEnded() || execution.isStuck;
     if (execution.completion === 'done' && isUnfinished && execution.hasProgressed) this.abort('Transition terminated');
+    this.notifications.transitionEnded(execution.abortReason !== undefined);
     execution.release();
     if (execution.completion === 'restart') this.calculation.markDue();
     const { recheckBy } = execution.graph;
@@ -365,7 +371,12 @@ export class Dc {
       this.dispatcher.setMaintenance(action);
     } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.requestCompletion('shutdown');
     else if (this.refusals.refuses(action, execution.interlock)) execution.confirm(action.id, false);
-    else {
+    else if (this.notifications.has(action)) {
+      this.host.log('info', `Not repeating ${action.key} on ${node?.name}: an aborted transition has delivered it`);
+      this.notifications.ended(action);
+      execution.confirm(action.id, true);
+    } else {
+      this.notifications.began(action);
       const outcome = this.fencing.blocksConnection(action)
         ? 'failed'
         : this.dispatcher.begin(action, this.keyOf(action));

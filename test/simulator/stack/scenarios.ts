@@ -12,6 +12,7 @@ import { LATE_MIGRATIONS } from './scenarios/late-migrations.js';
 import { LAUNCHER } from './scenarios/launcher.js';
 import { LIMITS } from './scenarios/limits.js';
 import { LOOP_LIMIT } from './scenarios/loop-limit.js';
+import { NOTIFICATIONS } from './scenarios/notifications.js';
 import { OFFLINE_EDITS } from './scenarios/offline-edits.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
@@ -39,6 +40,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...OFFLINE_EDITS,
   ...SURVIVORS,
   ...TRIGGERS,
+  ...NOTIFICATIONS,
   ...STALLS,
   ...SLOW_ACTIONS,
   ...LIMITS,
