@@ -144,7 +144,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   get isEmpty(): boolean {
-    return !this.hasRunResources && this.resources.isQuiet && this.operations.history.isAllStopped;
+    const { hasUnknownPast, hasBeenActive } = this.operations.history;
+    return !hasUnknownPast && !hasBeenActive && this.resources.isQuiet;
   }
 
   get isLeaving(): boolean {

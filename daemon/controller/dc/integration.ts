@@ -1,3 +1,4 @@
+import { type CompletedFencing, updateFencingRecord } from '../../../cib/document/fencings.js';
 import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import { setStandby } from '../../../lib/clients/cib/start-state.js';
@@ -6,7 +7,7 @@ import { INHERITED_ACTION_TIMEOUT_MS } from '../nodes/join.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
-import { absence, configuration, counted, fenced, isUnaccounted, presence, withoutAttributes } from './records.js';
+import { absence, configuration, fenced, isUnaccounted, presence, withoutAttributes } from './records.js';
 
 const RETRY_INTERVAL_MS = 1000;
 const MAX_WRITE_FAILURES = 10;
@@ -26,6 +27,8 @@ export class Integration {
   private readonly continuing: Set<number>;
   /** Ids of nodes whose fencing is in the CIB. */
   private readonly recorded = new Set<string>();
+  /** The ledger's counted fencings that are in the CIB. */
+  private recordedCounts: readonly CompletedFencing[] = [];
   /** By node, the value of `standby` that it could not write during its last sync. */
   private readonly standby = new Map<number, string | undefined>();
   private round = 0;
@@ -100,6 +103,7 @@ export class Integration {
     this.dueAt.clear();
     this.continuing.clear();
     this.recorded.clear();
+    this.recordedCounts = [];
     this.nodesChanged();
   }
 
@@ -206,6 +210,8 @@ export class Integration {
     this.isPresenceDue = false;
     const nodes = host.nodes.all();
     const unrecorded = host.ledger.fencedNodes.filter(({ id }) => !this.recorded.has(id));
+    const { countedFencings } = host.ledger;
+    const uncounted = countedFencings.filter((fencing) => !this.recordedCounts.includes(fencing));
     const { hasLegacyAgents } = host.options;
     const accounted = nodes.filter((node) => !isUnaccounted(node));
     const rebooted = nodes.filter(({ hasStaleAttributes }) => hasStaleAttributes);
@@ -213,10 +219,11 @@ export class Integration {
       ...presence(accounted, host.isQuorate(), hasLegacyAgents),
       ...rebooted.map(({ id }) => withoutAttributes(String(id))),
       ...unrecorded.flatMap((node) => fenced(node, host.time())),
-      ...(host.options.loopLimit.count > 0 ? unrecorded.flatMap(counted) : []),
+      ...(host.options.loopLimit.count > 0 ? uncounted.map(updateFencingRecord) : []),
     ]);
     for (const node of nodes.filter(isUnaccounted)) outbox.write([absence(node, hasLegacyAgents)], 'optional');
     for (const { id } of unrecorded) this.recorded.add(id);
+    this.recordedCounts = countedFencings;
     for (const node of rebooted) node.hasStaleAttributes = false;
     for (const { name } of [...unrecorded, ...rebooted]) host.emit({ kind: 'forget-attributes', node: name });
   }

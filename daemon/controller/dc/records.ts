@@ -107,12 +107,6 @@ export function fencingCause({ reason, parameters }: GraphAction, node: string, 
   return [reason === FENCING_REQUESTED ? excuseFencing(node, boot, time) : updateFencingRecord({ node, boot, reason })];
 }
 
-/** Counts a fencing towards `fencing-loop-limit`. */
-export function counted({ id: node, kind, boot, countedAt: time }: FencedNode): Request[] {
-  if (kind !== 'cluster' || boot === undefined || boot === UNSEEN_BOOT || time === undefined) return [];
-  return [updateFencingRecord({ node, boot, time })];
-}
-
 export const unfenced = (id: string): Request => ({
   ...remove(`/cib/status/${FENCED_BOOT}[@id=${xpathLiteral(id)}]`),
   options: { multiple: true },

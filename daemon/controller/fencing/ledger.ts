@@ -1,4 +1,5 @@
-import { type FencingAction, mayBeSameBoot } from '../../../lib/clients/fencer/fencer.js';
+import type { CompletedFencing } from '../../../cib/document/fencings.js';
+import { type FencingAction, mayBeSameBoot, UNSEEN_BOOT } from '../../../lib/clients/fencer/fencer.js';
 import { isSameName, type NodeIdentity } from '../../../lib/clients/membership/registry.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import type { Candidate } from '../election/election.js';
@@ -11,8 +12,6 @@ const MAX_RECENT = 32;
 export interface FencedNode extends NodeIdentity {
   /** The boot that was fenced, unless the node had shut down cleanly. */
   readonly boot: string | undefined;
-  /** When that boot was first fenced, unless an operator asked for it. Seconds since 1970-01-01 UTC. */
-  readonly countedAt: number | undefined;
 }
 
 /**
@@ -34,6 +33,8 @@ export class FencingLedger {
   private readonly known = new Set<string>();
   /** By CIB id, the nodes that were fenced and have not joined since. */
   private readonly fenced = new Map<string, FencedNode>();
+  /** By node id, the fencing that counts for `fencing-loop-limit`. It outlasts a rebooted node's join of itself. */
+  private readonly counted = new Map<number, CompletedFencing>();
   /** By node id, the last boot that may have run resources, unless it has been fenced since. */
   private readonly serving = new Map<number, string | undefined>();
 
@@ -89,6 +90,8 @@ export class FencingLedger {
   admit(node: NodeRecord, isOurDc: boolean): void {
     // Our DC has erased the stale attributes, and the next DC must not erase the new ones.
     if (isOurDc) node.hasStaleAttributes = undefined;
+    // It has also recorded the fencing, before it let the node sync.
+    if (isOurDc && node.controller !== 'expelled') this.counted.delete(node.id);
     if (node.controller !== 'joining') return;
     this.expectMember(node);
     if (!isOurDc && (!this.isCurrent || this.pendingFor(node.name).length > 0)) return;
@@ -139,14 +142,19 @@ export class FencingLedger {
     return [...this.known].slice(-MAX_RECENT);
   }
 
-  /** @returns the node; undefined if the cluster has no node of that name */
+  /**
+   * @param countedAt the time in seconds since 1970-01-01 UTC, unless an operator asked for the fencing
+   * @returns the node; undefined if the cluster has no node of that name
+   */
   markFenced(name: string, boot?: string, countedAt?: number): NodeIdentity | undefined {
     const identity = this.nodes.registry.resolve(name);
     if (!identity) return undefined;
     const node = this.nodes.byName(name);
     // If the node is fenced twice, keep the first boot id, which the DC may not have recorded yet.
-    const first = node?.expected === 'down' ? this.fenced.get(identity.id) : { boot, countedAt };
-    this.fenced.set(identity.id, { ...identity, boot: first?.boot, countedAt: first?.countedAt });
+    const wasDown = node?.expected === 'down';
+    this.fenced.set(identity.id, { ...identity, boot: wasDown ? this.fenced.get(identity.id)?.boot : boot });
+    if (node && !wasDown && boot !== undefined && boot !== UNSEEN_BOOT && countedAt !== undefined)
+      this.counted.set(node.id, { node: identity.id, boot, time: countedAt });
     if (node) node.expected = 'down';
     this.serving.delete(Number(identity.id));
     if (node?.controller === 'absent' && node.member > 0) node.member = NO_TIME;
@@ -158,6 +166,10 @@ export class FencingLedger {
     return [...this.fenced.values()];
   }
 
+  get countedFencings(): readonly CompletedFencing[] {
+    return [...this.counted.values()];
+  }
+
   /** Clear a node's fenced state, because it may run resources again. */
   clear(id: string): void {
     this.fenced.delete(id);
@@ -166,6 +178,7 @@ export class FencingLedger {
   /** Another partition may have fenced the absent nodes, or started resources on them. */
   forgetAbsentNodes(): void {
     this.fenced.clear();
+    this.counted.clear();
     for (const node of this.nodes.all().filter(({ online }) => online === 0)) {
       node.expected = undefined;
       this.serving.delete(node.id);

@@ -8,6 +8,7 @@ import {
 import type { Request } from '../../../cib/operations/request.js';
 import { hasQuorum, type Tally, withoutNodes } from '../../../lib/corosync/tally.js';
 import type { DcHost } from '../dc/host.js';
+import { removeHistory } from '../operations/cib-requests.js';
 
 /** A partition without quorum calls the held nodes after this time, and then at this interval. */
 const CALL_INTERVAL_MS = 2000;
@@ -26,16 +27,14 @@ const recordsOf = ({ records }: LoopFacts, id: number): FencingRecord[] =>
 
 interface LoopLimitHost
   extends Pick<DcHost, 'self' | 'ledger' | 'nodes' | 'options' | 'emit' | 'log' | 'now' | 'time' | 'isQuorate'> {
-  /** The node is known to run no resource. */
+  /** The node has neither started a resource nor found one running, and no action is in flight. */
   readonly isEmpty: boolean;
   readonly isLeaving: boolean;
-  /** Exit without joining, and have the launcher stop the node. */
-  stayOut(): void;
 }
 
 /**
- * A node's side of `fencing-loop-limit`. It decides once, before it completes its first join to a quorate partition,
- * and so before that partition probes it. In any doubt it joins.
+ * A node's side of `fencing-loop-limit`. It decides before it completes its first join to a quorate partition, and so
+ * before that partition probes it. In any doubt it joins.
  */
 export class LoopLimit {
   /** When to call the held nodes. */
@@ -48,9 +47,12 @@ export class LoopLimit {
     private readonly isAutomaticStart: boolean,
   ) {}
 
-  /** Whether the join must read the `LoopFacts`. */
+  /**
+   * Whether the join must read the `LoopFacts`. An empty node decides at every join: one that boots during its fencing
+   * can get quorum while it is still its own DC, before the CIB has the record.
+   */
   get needsFacts(): boolean {
-    return !this.hasDecided && this.host.isQuorate();
+    return this.host.isQuorate() && (!this.hasDecided || this.host.isEmpty);
   }
 
   /** @returns whether the node joins */
@@ -64,8 +66,8 @@ export class LoopLimit {
     if (isHeld) {
       const count = `fencing-loop-limit is reached (${hold.count})`;
       host.log('error', `Staying out of the cluster, because ${count}. To join, run: crm cluster start`);
-      this.write([updateFencingRecord(hold)]);
-      host.stayOut();
+      // Alone after its boot, the node may have probed. A failure in its history would get it fenced once it has left.
+      this.write([updateFencingRecord(hold), ...removeHistory(String(host.self.id), false)]);
       return false;
     }
     if (hold) {
@@ -89,14 +91,17 @@ export class LoopLimit {
     return hasQuorum(rest) && rest.members.some(({ id }) => !resting.includes(id));
   }
 
-  /** Keeps only the records that can count again, and an excuse for a fencing that is still to come. */
+  /**
+   * Keeps only the records that can count again, an excuse for a fencing that is still to come, and a last record that
+   * the DC may be about to complete.
+   */
   private rejoined(records: readonly FencingRecord[]): Request[] {
     const now = this.host.time();
     const since = now - this.host.options.loopLimit.periodSeconds;
     const recent: readonly FencingRecord[] = countedFencings(records).filter(({ time }) => time >= since);
     return records.flatMap((record) => {
       if (recent.includes(record)) return updateFencingRecord({ ...record, outcome: 'rejoined' });
-      const isOpen = record.time === undefined && (record.excusedUntil ?? 0) > now;
+      const isOpen = record.time === undefined && (record === records.at(-1) || (record.excusedUntil ?? 0) > now);
       return isOpen ? [] : deleteFencingRecord(record);
     });
   }
@@ -108,14 +113,14 @@ export class LoopLimit {
   /** Called after every event. A hold can outlast its record and the option, so all absent nodes are called. */
   callIfDue(): void {
     const { host } = this;
-    if (host.isQuorate() || host.isLeaving) {
+    const absent = host.isQuorate() || host.isLeaving ? [] : host.nodes.all().filter(({ member }) => member === 0);
+    if (absent.length === 0) {
       this.deadline = undefined;
       return;
     }
     this.deadline ??= host.now + CALL_INTERVAL_MS;
     if (host.now < this.deadline) return;
     this.deadline = host.now + CALL_INTERVAL_MS;
-    const absent = host.nodes.all().filter(({ member }) => member === 0);
     host.emit({ kind: 'call-held', nodes: absent.map(({ id }) => id) });
   }
 }

@@ -26,6 +26,8 @@ interface JoinHost {
   readonly loopLimit: Pick<LoopLimit, 'needsFacts' | 'admits'>;
   readonly notices: Pick<Notices, 'requests'>;
   readonly startState: Pick<StartState, 'write' | 'finishJoin'>;
+  /** Exit without joining, and have the launcher stop the node. */
+  stayOut(): void;
 }
 
 interface Sync {
@@ -51,6 +53,8 @@ export class Join {
   private sync: Sync | undefined;
   private flushes = 0;
   private failures = 0;
+  /** The flush after which a held node leaves. Until then the DC waits for its join, and calculates no transition. */
+  private finalFlush: number | undefined;
 
   constructor(private readonly host: JoinHost) {}
 
@@ -60,6 +64,7 @@ export class Join {
 
   /** @param awaitsInFlight the DC's scheduler waits for operations in flight */
   begin(term: string, round: number, awaitsInFlight: boolean): void {
+    if (this.finalFlush !== undefined) return;
     const { now } = this.host;
     const dueAt = awaitsInFlight ? now : (this.deadline ?? now + INHERITED_ACTION_TIMEOUT_MS);
     this.term = term;
@@ -104,10 +109,15 @@ export class Join {
 
   flushed(id: number, facts: LoopFacts | undefined): void {
     const { sync, host } = this;
+    if (id === this.finalFlush) host.stayOut();
     if (sync?.flush !== id) return;
     const { term, round } = sync;
     if (!this.isHistoryStale) {
-      if (facts && !host.loopLimit.admits(facts)) return;
+      if (facts && !host.loopLimit.admits(facts)) {
+        this.finalFlush = ++this.flushes;
+        host.emit({ kind: 'flush', id: this.finalFlush });
+        return;
+      }
       this.sync = undefined;
       this.failures = 0;
       this.lastTerm = term;

@@ -26,6 +26,7 @@ import {
   adoptParameters,
   callOf,
   dateAfterEarlierResults,
+  findsActive,
   isStopped,
   outdatesFailure,
   type ResourceHistory,
@@ -59,6 +60,8 @@ export class NodeHistory {
   private readonly promoted = new Set<string>();
   /** Resources may have been promoted here before this controller began to track them. */
   hasUnknownPast: boolean;
+  /** A resource was started here, or found running. A failed probe or stop shows neither. */
+  hasBeenActive = false;
 
   constructor(
     private readonly node: GraphNode,
@@ -70,10 +73,6 @@ export class NodeHistory {
 
   get isEmpty(): boolean {
     return this.resources.size === 0;
-  }
-
-  get isAllStopped(): boolean {
-    return [...this.resources].every(([name, history]) => isStopped(history, name));
   }
 
   get(resource: string): Readonly<ResourceHistory> | undefined {
@@ -129,6 +128,7 @@ export class NodeHistory {
     const history = this.getOrCreate(request);
     const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
     for (const entry of entries) keepDigests(entry, history.entries.get(entry.id as string));
+    this.hasBeenActive ||= activates(request) || findsActive(result);
     trackRole(this.promoted, this.hasUnknownPast, result, entries);
     if (status !== 'pending') {
       history.lastCall = Math.max(history.lastCall, call);

@@ -80,6 +80,12 @@ export function adoptParameters(history: ResourceHistory, { request, status, exi
 const UNPROMOTED_EXITS = new Set<number>([Exit.ok, Exit.notRunning]);
 const PROMOTED_EXITS = new Set<number>([Exit.runningPromoted, Exit.failedPromoted]);
 
+/** Whether a probe or monitor reports a running resource, healthy or not. */
+export function findsActive({ request, status, exitStatus }: OperationResult): boolean {
+  const exit = effectiveExit(exitStatus);
+  return request.action === 'monitor' && status === 'done' && (exit === Exit.ok || PROMOTED_EXITS.has(exit));
+}
+
 /**
  * Tracks a clone instance's role, and marks a failed stop if the instance may still be promoted.
  * @param promoted the instances that may be promoted

@@ -27,6 +27,8 @@ export interface Features {
   /** The longest that a fence agent takes to print its metadata, and to switch. */
   readonly fenceAgentMs: { readonly metadata: number; readonly switching: number };
   readonly hasQdevice: boolean;
+  /** The longest that a daemon takes to learn of a new membership. Only scenarios set it. */
+  readonly viewLagMs?: number;
   /** The nodes that speak only protocol 1 at first. */
   readonly oldNodes: readonly string[];
   /** By node, how many milliseconds its clock is ahead. */

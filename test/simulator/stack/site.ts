@@ -109,7 +109,7 @@ export class Site {
     this.membership = new FakeMembership(this.timeline, this.random, this.nodelist, {
       detection: this.random.pick([500, 1500, 3500]),
       stall: stallOf(features.timings),
-      synchronisation: this.random.pick([5, 100, 1500]),
+      synchronisation: features.viewLagMs ?? this.random.pick([5, 100, 1500]),
       isQuorate: (members) => this.isQuorate(members),
     });
     this.power = new FakePower(this.random, this.switchFaults, (name) => this.onFenced(name));

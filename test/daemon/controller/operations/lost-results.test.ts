@@ -47,6 +47,7 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
     ...node,
     startState,
     loopLimit,
+    stayOut() {},
     emit,
     log() {},
     now: 0,

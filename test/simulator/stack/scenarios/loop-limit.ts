@@ -9,7 +9,7 @@ import type { Machine } from '../machine.js';
 import { merge, standby } from '../operator.js';
 import type { Run } from '../run.js';
 import { readStatus } from '../status.js';
-import type { Scenario } from './steps.js';
+import { logOf, place, type Scenario } from './steps.js';
 
 const LIMITED = { options: { 'fencing-loop-limit': '2' } };
 const SETTLE_MS = 120_000;
@@ -137,11 +137,63 @@ const isNotCounted = (
   },
 });
 
+/** All actions of `a` fail on the last node, which has been fenced once, and boots behind a network cut. */
+const probesAlone: Scenario = {
+  features: { ...LIMITED, resourceDefaults: { 'failure-timeout': '0' } },
+  async play(run) {
+    const { site, oracle } = run;
+    const node = lastNode(run);
+    await crash(run, node);
+    await hasJoined(run);
+    await place(run, 'a', node);
+    const boot = site.bootOf(node.name);
+    oracle.checksDependencies = false;
+    site.fault = (on, { resource }) => on === node.name && resource === 'a';
+    oracle.fencing.blame(node.name);
+    await run.pass(SETTLE_MS, () => !site.machines.has(node.id));
+    run.faults.cutOff([node]);
+    // Otherwise the isolated node would fence itself for its failed stop.
+    site.switchFaults.failing = 1;
+    site.boot(node);
+    await run.pass(SETTLE_MS);
+    site.switchFaults.failing = 0;
+    run.faults.cutOff([]);
+    await run.pass(SETTLE_MS);
+    assert.ok(isHeld(run, node), 'it is held');
+    assert.equal(site.bootOf(node.name), boot + 1);
+    await untilServing(run, node);
+  },
+};
+
+/** The result of the fencing races with the node's join of itself, with quorum, and with the next election. */
+const bootsDuringFencing: Scenario = {
+  features: { options: { 'fencing-loop-limit': '1' }, viewLagMs: 3000 },
+  async play(run) {
+    const { site } = run;
+    const node = lastNode(run);
+    const { onFenced } = site;
+    site.onFenced = (name) => {
+      onFenced(name);
+      site.boot(node);
+    };
+    run.faults.rebootsFencedNodes = false;
+    for (let round = 1; round <= 30; round++) {
+      site.power.answerDelay = site.random.between(1000, 6000);
+      run.faults.crash(node.name);
+      await run.until(`it is held after fencing ${round}`, () => isHeld(run, node), SETTLE_MS);
+      site.restart(node);
+      await hasJoined(run);
+    }
+  },
+};
+
 export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
   'a node that is fenced twice stays out until an operator starts it': staysOut({}),
   'one of two nodes stays out': staysOut({ nodes: 2 }),
   'one of two nodes with a quorum device stays out': staysOut({ nodes: 2, hasQdevice: true }),
   'a node that its watchdog resets twice stays out': staysOut({ fencing: 'watchdog' }),
+  'a node stays out that elects itself before its fencing is confirmed': bootsDuringFencing,
+  'a node stays out whose probe has failed before it found its peers': probesAlone,
   'a held node returns when a second failure takes quorum': returnsForQuorum({}),
   'a held node returns when a second failure resets the last node': returnsForQuorum({ fencing: 'watchdog' }),
   'a held node returns when its only peer has rebooted': returnsForQuorum({ nodes: 2 }),
@@ -179,6 +231,24 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
       await run.pass(5000);
       run.faults.crash((site.nodelist[0] as Member).name);
       await run.until(`${node.name} is back`, () => !isHeld(run, node));
+    },
+  },
+
+  'a node is not held if it has found a resource running that it cannot stop': {
+    features: { ...LIMITED, resourceDefaults: { 'failure-timeout': '0' } },
+    async play(run) {
+      const { site } = run;
+      const node = lastNode(run);
+      await crash(run, node);
+      await hasJoined(run);
+      await crash(run, node);
+      run.faults.cutOff([node]);
+      site.fault = (on, { resource, action }) => on === node.name && resource === 'fence' && action === 'stop';
+      site.reality.set(node.name, 'fence', 'started');
+      site.switchFaults.failing = 1;
+      await run.pass(SETTLE_MS);
+      run.faults.cutOff([]);
+      assert.match(await logOf(run, 20_000), /Joining although .* may be running resources/);
     },
   },
 
