@@ -8,7 +8,6 @@ import { openLive } from '../../lib/clients/cib/live.js';
 import { connectExecutor } from '../../lib/clients/executor/live.js';
 import { connectFencer } from '../../lib/clients/fencer/live.js';
 import { openAdministration, openMembership } from '../../lib/clients/membership/open.js';
-import { readTally } from '../../lib/clients/membership/tally.js';
 import { reconnecting } from '../../lib/clients/retry.js';
 import { connectScheduler } from '../../lib/clients/scheduler/live.js';
 import { quorumCaller } from '../../lib/hosts/corosync/quorum-call.js';
@@ -22,6 +21,7 @@ import { findSbd } from '../../lib/os/processes/panic.js';
 import { nodeBootId } from '../../lib/os/processes/process.js';
 import { localSystem } from '../../lib/os/processes/system.js';
 import { systemClock } from '../../lib/os/time/clock.js';
+import { quorumVotes } from '../../lib/protection/read-votes.js';
 import { equivalentRequests } from './clients/permission.js';
 import { labCopyScheduler } from './lab-copy.js';
 import { startController } from './startup.js';
@@ -51,9 +51,9 @@ export const runController = (args: readonly string[]): Promise<number> =>
       fencer: reconnecting(() => connectFencer(env, NAME), clock),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
       findWatchdog: () => (hasSbd() ? (watchdogSeconds(env['SBD_WATCHDOG_TIMEOUT']) ?? 0) : undefined),
-      async readTally() {
+      async readVotes(nodes) {
         const engine = await openAdministration(env, NAME);
-        return readTally(engine).finally(() => engine.close());
+        return quorumVotes(engine, nodes).finally(() => engine.close());
       },
       ...(!isLab(env) && { callHeld: quorumCaller(env, log) }),
       // The nodes of a lab share a host, so its load average does not reflect any one node.

@@ -26,7 +26,7 @@ export interface StartupHost
     | 'boot'
     | 'eventLog'
     | 'callHeld'
-    | 'readTally'
+    | 'readVotes'
   > {
   readonly env: Environment;
   readonly lifetime: Pick<Lifetime, 'stop' | 'end' | 'lose'>;

@@ -6,26 +6,30 @@ import { mayBe } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { findElements, queryCib } from '../../../lib/clients/cib/find.js';
-import type { Tally } from '../../../lib/corosync/tally.js';
+import type { Membership } from '../../../lib/clients/membership/membership.js';
+import type { QuorumVotes } from '../../../lib/corosync/votes.js';
+import type { Member } from '../../../lib/protection/read-votes.js';
 import type { LoopFacts } from './loop-limit.js';
 
 export interface LoopFactsHost {
   readonly cib: LiveClient;
-  /** The running votes. @throws CibError */
-  readonly readTally?: () => Promise<Tally | undefined>;
+  readonly membership: Pick<Membership, 'view'>;
+  /** The running votes of these nodes. @throws CibError */
+  readonly readVotes?: (nodes: readonly Member[]) => Promise<QuorumVotes | undefined>;
 }
 
 const isResting = (node: Element): boolean =>
   ['standby', 'maintenance'].some((name) => mayBe(nodeAttributes(node).get(name), isTrue));
 
-const NO_FACTS: LoopFacts = { records: [], resting: [], tally: undefined };
+const NO_FACTS: LoopFacts = { records: [], resting: [], votes: undefined };
 
-async function read({ cib, readTally }: LoopFactsHost): Promise<LoopFacts> {
+async function read({ cib, membership, readVotes }: LoopFactsHost): Promise<LoopFacts> {
   const records = (await findElements(cib, FENCING_RECORDS)).map(readFencingRecord);
   if (records.length === 0) return NO_FACTS;
   const nodes = sectionEntries(await queryCib(cib), 'nodes', 'node');
   const resting = nodes.filter(isResting).map(({ id }) => Number(id));
-  return { records, resting, tally: await readTally?.().catch(ignoreCibError) };
+  const members = membership.view.members.map(({ id, name }) => ({ id: String(id), name }));
+  return { records, resting, votes: await readVotes?.(members).catch(ignoreCibError) };
 }
 
 /** What cannot be read holds no node. */

@@ -6,8 +6,9 @@ import {
   updateFencingRecord,
 } from '../../../cib/document/fencings.js';
 import type { Request } from '../../../cib/operations/request.js';
-import { hasQuorum, type Tally, withoutNodes } from '../../../lib/corosync/tally.js';
+import { hasQuorum, type QuorumVotes } from '../../../lib/corosync/votes.js';
 import type { DcHost } from '../dc/host.js';
+import type { NodeRecord } from '../nodes/nodes.js';
 import { removeHistory } from '../operations/cib-requests.js';
 
 /** A partition without quorum calls the held nodes after this time, and then at this interval. */
@@ -18,8 +19,8 @@ export interface LoopFacts {
   readonly records: readonly FencingRecord[];
   /** Ids of the nodes that are in standby or maintenance mode. */
   readonly resting: readonly number[];
-  /** Undefined if the votes are unknown. */
-  readonly tally: Tally | undefined;
+  /** Of the partition's members. Undefined if they are unknown. */
+  readonly votes: QuorumVotes | undefined;
 }
 
 const recordsOf = ({ records }: LoopFacts, id: number): FencingRecord[] =>
@@ -81,14 +82,15 @@ export class LoopLimit {
   /** Whether quorum and a node that can run resources remain, without this node and the others that may leave. */
   private isSpare(facts: LoopFacts): boolean {
     const { self, ledger, nodes, options } = this.host;
-    const mayLeave = (id: number): boolean =>
+    const mayLeave = ({ id, name }: NodeRecord): boolean =>
       id === self.id ||
       dueHold(recordsOf(facts, id), options.loopLimit, this.host.time()) !== undefined ||
-      ledger.pendingFor(nodes.get(id)?.name ?? '').length > 0;
-    const { tally, resting } = facts;
-    if (!tally) return false;
-    const rest = withoutNodes(tally, tally.members.map(({ id }) => id).filter(mayLeave));
-    return hasQuorum(rest) && rest.members.some(({ id }) => !resting.includes(id));
+      ledger.pendingFor(name).length > 0;
+    const { votes, resting } = facts;
+    if (!votes) return false;
+    const rest = votes.nodes.flatMap(({ name }) => nodes.byName(name) ?? []).filter((node) => !mayLeave(node));
+    const names = rest.map(({ name }) => name);
+    return hasQuorum(votes, names) && rest.some(({ id }) => !resting.includes(id));
   }
 
   /**

@@ -4,7 +4,7 @@ import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Administration } from '../../clients/membership/administration.js';
 import { totemSettings } from '../../corosync/totem-settings.js';
-import { hasQuorum } from '../../corosync/votes.js';
+import { hasQuorum, type QuorumVotes } from '../../corosync/votes.js';
 import { type Engine, type Member, quorumVotes } from '../../protection/read-votes.js';
 import type { MembershipFacts, PeerLink } from '../facts.js';
 
@@ -23,6 +23,7 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
   const configured = (await number('totem.token')) || totemSettings(1).token;
   const tokenCoefficient = (token - configured) / Math.max(1, nodes.length - 2);
   const votes = await engine.votes(engine.self);
+  const quorum = await quorumVotes(engine, nodes);
   const awaitsConsensus =
     isCorosync || votes?.flags.some((flag) => flag === 'AutoTieBreaker' || flag === 'LastManStanding');
   return {
@@ -31,8 +32,8 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
     detection: awaitsConsensus
       ? token + consensus
       : totemSettings(nodes.length, { token: configured, tokenCoefficient }).silence,
-    essential: await essentialNodes(engine, nodes),
-    votes: await quorumVotes(engine, nodes),
+    essential: quorum ? await essentialNodes(engine, nodes, quorum) : [],
+    votes: quorum,
     twoNode: votes?.flags.includes('2Node') ?? false,
     hasSingleLink: isCorosync ? (await engine.keys('nodelist.node.0.ring')).length < 2 : undefined,
     qdevice: (await engine.get('quorum.device.model')) && {
@@ -54,13 +55,11 @@ export async function disconnectedLinks(engine: Administration, nodes: readonly 
   return found;
 }
 
-async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise<string[]> {
+async function essentialNodes(engine: Engine, nodes: readonly Member[], votes: QuorumVotes): Promise<string[]> {
   const { members } = await engine.quorum();
-  const votes = await quorumVotes(engine, nodes);
   const names = nodes.filter(({ id }) => members.includes(Number(id))).map(({ name }) => name);
   return names.filter(
     (lost) =>
-      votes &&
       !hasQuorum(
         votes,
         names.filter((name) => name !== lost),

@@ -171,7 +171,7 @@ function runController(spawned: Spawned): Promise<ControllerDriver> {
     },
     uuid: () => site.uuid(),
     processors: () => ({ average: 0, cores: CORES }),
-    readTally: async () => site.tallyOf(machine),
+    readVotes: async (members) => site.votesOf(members),
     callHeld: (from, nodes) => site.callHeld(from, nodes),
     findWatchdog: () => machine.watchdogSeconds,
     openMembership: async () => openMembership(spawned),

@@ -3,7 +3,7 @@ import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import { AUTOMATIC_START } from '../../../lib/clients/launcher/launcher.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
-import type { Tally } from '../../../lib/corosync/tally.js';
+import type { QuorumVotes } from '../../../lib/corosync/votes.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { type Fault, Reality } from '../agents.js';
 import { FakePower } from '../fencer.js';
@@ -209,15 +209,14 @@ export class Site {
   }
 
   /** The votes that a node's Corosync reports. */
-  tallyOf({ controller }: Machine): Tally {
-    const members = controller?.controller.nodes.all().filter(({ member }) => member > 0) ?? [];
-    const deviceVotes = this.qdevice ? 1 : 0;
+  votesOf(members: readonly { readonly name: string }[]): QuorumVotes {
+    const isTwoNode = this.nodelist.length === 2 && !this.qdevice;
     return {
-      members: members.map(({ id, name }) => ({ id, name, votes: 1, hasDeviceVote: this.qdevice?.isUp === true })),
-      expected: this.nodelist.length + deviceVotes,
-      deviceVotes,
-      isTwoNode: this.nodelist.length === 2 && !this.qdevice,
-      tieBreaker: undefined,
+      nodes: members.map(({ name }) => ({ name, votes: 1 })),
+      expected: this.nodelist.length + (this.qdevice ? 1 : 0),
+      device: this.qdevice?.isUp ? 1 : 0,
+      twoNode: isTwoNode,
+      waitForAll: isTwoNode,
     };
   }
 
