@@ -13,6 +13,8 @@ const INTERRUPTIONS: ReadonlySet<string> = new Set(['stop', 'demote', 'migrate_t
 
 export const interrupts = ({ task, resource }: Action): boolean => INTERRUPTIONS.has(task) && isPrimitive(resource);
 
+export const ownerOf = ({ resource }: Action): Resource => outermost(resource as Resource);
+
 /** A probe with inputs does not count: it may never run, or wait for a deferred action. */
 export function mayChangePlan({ action, inputs }: Synapse): boolean {
   const { resource } = action;
@@ -52,10 +54,8 @@ export function urgentActions(
   const actions = synapses.map(({ action }) => action);
   if (!cluster.quorate && cluster.options.noQuorumPolicy !== 'ignore') return new Set(actions.filter(isKind));
   const causes = actions.filter(interrupts).filter(hasOwnCause);
-  const services = withColocated(causes.map(({ resource }) => outermost(resource as Resource)));
-  const urgent = new Set(
-    actions.filter(isKind).filter(({ resource }) => services.has(outermost(resource as Resource))),
-  );
+  const services = withColocated(causes.map(ownerOf), INFINITY_SCORE);
+  const urgent = new Set(actions.filter(isKind).filter((action) => services.has(ownerOf(action))));
   const inputs = new Map(synapses.map(({ action, inputs }) => [action, inputs]));
   for (const action of urgent) for (const input of inputs.get(action) ?? []) urgent.add(input);
   return urgent;
@@ -68,12 +68,12 @@ function hasOwnCause({ resource, node }: Action): boolean {
   return resource.banned || resource.meta.get('target-role')?.toLowerCase() === 'stopped';
 }
 
-/** Adds the resources that must move together with these. */
-function withColocated(resources: readonly Resource[]): Set<Resource> {
+/** Adds the resources that colocations of at least this score link to these, directly or not. */
+export function withColocated(resources: readonly Resource[], minScore: number): Set<Resource> {
   const reached = new Set(resources);
   for (const resource of reached)
     for (const { thisWithColocations, withThisColocations } of within(resource))
       for (const { dependent, primary, score } of [...thisWithColocations, ...withThisColocations])
-        if (score >= INFINITY_SCORE) reached.add(outermost(dependent)).add(outermost(primary));
+        if (score >= minScore) reached.add(outermost(dependent)).add(outermost(primary));
   return reached;
 }

@@ -6,15 +6,21 @@
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
-import { isPrimitive, outermost, within } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { awaitProbes, interrupts, mayChangePlan, urgentActions, withAnnouncement } from './deferral.js';
+import {
+  awaitProbes,
+  interrupts,
+  mayChangePlan,
+  ownerOf,
+  urgentActions,
+  withAnnouncement,
+  withColocated,
+} from './deferral.js';
 
 const activates = ({ task, resource, pseudo }: Action): boolean =>
   (task === 'start' || task === 'promote') && isPrimitive(resource) && !pseudo;
-
-const ownerOf = ({ resource }: Action): Resource => outermost(resource as Resource);
 
 export function deferStarts(cluster: Cluster, { synapses }: Graph): void {
   if (!cluster.safeguards || !synapses.some(({ action }) => activates(action))) return;
@@ -43,13 +49,7 @@ export function deferStarts(cluster: Cluster, { synapses }: Graph): void {
 function leadersOf({ resources, options }: Cluster): Map<Resource, Resource> {
   const leaders = new Map<Resource, Resource>();
   const link = (first: readonly Resource[]): void => {
-    const reached = new Set(first);
-    for (const resource of reached) {
-      leaders.set(resource, first[0] as Resource);
-      for (const { thisWithColocations, withThisColocations } of within(resource))
-        for (const { dependent, primary } of [...thisWithColocations, ...withThisColocations])
-          reached.add(outermost(dependent)).add(outermost(primary));
-    }
+    for (const resource of withColocated(first, Number.NEGATIVE_INFINITY)) leaders.set(resource, first[0] as Resource);
   };
   if (options.placementStrategy !== 'default') link(resources.filter(needsCapacity));
   for (const resource of resources) if (!leaders.has(resource)) link([resource]);
