@@ -12,7 +12,6 @@ import {
   readSettings,
   type Settings,
   SYSCONFIG_FILE,
-  sbdFiles,
   settingOf,
 } from './sysconfig.js';
 
@@ -161,10 +160,10 @@ export async function writeSbd(host: NodeAccess, text: string): Promise<void> {
 }
 
 async function writeSettings(host: NodeAccess, text: string): Promise<void> {
-  const { exists, path, text: former } = await settingsOn(host);
+  const { exists, path, named, text: former } = await settingsOn(host);
   await host.write(exists || (await host.isPresent('/etc/sysconfig', 'directory')) ? path : '/etc/default/sbd', text);
   // The cluster's units read the sysconfig file in any case. No file may give them, or sbd, other values.
-  for (const other of new Set([...(await sbdFiles(readerOf(host), undefined)), SYSCONFIG_FILE])) {
+  for (const other of new Set([...named, SYSCONFIG_FILE])) {
     const content = other === path ? undefined : await host.read(other);
     if (!content || String(content) === text) continue;
     if (String(content) !== former) await saveCopy(host, other, content);

@@ -9,6 +9,8 @@ export interface Settings {
   readonly path: string;
   readonly text: string;
   readonly exists: boolean;
+  /** The files that sbd's unit names. */
+  readonly named: readonly string[];
 }
 
 export interface Reader {
@@ -20,7 +22,7 @@ export interface Reader {
 const UNIT_FILE = '/lib/systemd/system/sbd.service';
 
 /** Those of `SBD_FILES` that sbd's unit and its drop-ins name, in the order in which systemd reads them. */
-export async function sbdFiles(runner: Reader, host: string | undefined): Promise<string[]> {
+async function sbdFiles(runner: Reader, host: string | undefined): Promise<string[]> {
   const { stdout } = await runner.run(host, ['systemctl', 'show', '-p', 'EnvironmentFiles', 'sbd.service']);
   const named =
     stdout.match(/(?<=^EnvironmentFiles=)\S+/gm) ??
@@ -41,10 +43,10 @@ export async function readSettings(
   for (const path of files) {
     const text = (await runner.read(host, path))?.toString('utf8');
     if (text === undefined) continue;
-    found = found ? { ...found, text: overlaid(text, found.text) } : { path, text, exists: true };
+    found = found ? { ...found, text: overlaid(text, found.text) } : { path, text, exists: true, named };
     if (named.length === 0) break;
   }
-  return found ?? { path: files[0] as string, text: '', exists: false };
+  return found ?? { path: files[0] as string, text: '', exists: false, named };
 }
 
 /** The later file, preceded by the settings that only the earlier one has. */
