@@ -1,5 +1,7 @@
 import type { ActionRecord } from '../../../lib/os/logging/event-search.js';
 
+type Result = Pick<ActionRecord, 'resource' | 'target' | 'action' | 'interval'>;
+
 /** The steps that can lie between a failure and the stop that recovers from it. */
 const PRECEDES_STOP: ReadonlySet<string> = new Set(['demote', 'notify']);
 
@@ -8,15 +10,18 @@ export class Recoveries {
   /** The last failure of each resource on each node, until the resource is stopped or known to work. */
   private readonly open = new Map<string, ActionRecord>();
 
-  /** @returns for a stop, the failure that is still open */
-  note(event: ActionRecord): ActionRecord | undefined {
-    const { resource, target, action, interval, failed } = event;
+  succeeded({ resource, target, action, interval }: Result): void {
     const key = `${target} ${resource}`;
-    const failure = this.open.get(key);
     // The recovery goes on although a monitor that has failed succeeds again.
-    const isSameMonitor = interval > 0 && interval === failure?.interval;
-    if (failed && action !== 'stop' && action !== 'notify') this.open.set(key, event);
-    else if (!failed && !PRECEDES_STOP.has(action) && !isSameMonitor) this.open.delete(key);
-    return action === 'stop' ? failure : undefined;
+    const isSameMonitor = interval > 0 && interval === this.open.get(key)?.interval;
+    if (!PRECEDES_STOP.has(action) && !isSameMonitor) this.open.delete(key);
+  }
+
+  /** @returns for a stop, the failure that is still open */
+  failed(event: ActionRecord): ActionRecord | undefined {
+    const key = `${event.target} ${event.resource}`;
+    if (event.action === 'stop') return this.open.get(key);
+    if (event.action !== 'notify') this.open.set(key, event);
+    return undefined;
   }
 }

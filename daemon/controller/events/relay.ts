@@ -97,6 +97,10 @@ export class EventRelay {
   /** Announces a failed action. One that exceeds the limits can still be found in this node's log. */
   noteLogged(logged: ClusterEvent | undefined): void {
     if (logged?.kind !== 'action') return;
+    if (!logged.failed) {
+      this.recoveries.succeeded(logged);
+      return;
+    }
     const { clock, membership } = this.host;
     const event: ActionRecord = {
       time: new Date(clock.now()).toISOString(),
@@ -105,8 +109,7 @@ export class EventRelay {
       ...logged,
       output: logged.output && tailOf(logged.output),
     };
-    const recovers = this.recoveries.note(event)?.time;
-    if (!logged.failed) return;
+    const recovers = this.recoveries.failed(event)?.time;
     const second = Math.floor(clock.monotonic() / 1000);
     if (this.announced.second !== second) this.announced = { second, count: 0 };
     if (this.isBusy || ++this.announced.count > MAX_ANNOUNCEMENTS_PER_SECOND) return;
