@@ -238,14 +238,20 @@ export class LocalDevices {
     for (const command of byPrecedence(this.commands)) {
       if (command.run !== undefined || command.readyAt > now || !this.commands.includes(command)) continue;
       command.isReady = true;
-      const device = this.devices.get(command.device);
-      if (!device || command.isAnnounced || this.agents.isAwaited(device.agent)) continue;
+      const device = this.wantedDevice(command);
+      if (!device) continue;
       if (this.isBusy(device)) this.makeWayFor(command, now);
       else if (isSwitch(command) && device.agent !== WATCHDOG_AGENT) {
         command.isAnnounced = true;
         this.needsAnnouncement = true;
       } else this.run(command, device, now);
     }
+  }
+
+  /** A command's device, if the command lacks nothing but one of its action slots. */
+  private wantedDevice(command: Command): Device | undefined {
+    const device = this.devices.get(command.device);
+    return device && !command.isAnnounced && !this.agents.isAwaited(device.agent) ? device : undefined;
   }
 
   /** The commands that hold a device's action slots. */
@@ -259,9 +265,8 @@ export class LocalDevices {
 
   /** The query that holds up a command whose delay has ended, and when it is to be cancelled. */
   private obstacleOf(command: Command): Cancellation<Command> | undefined {
-    const device = this.devices.get(command.device);
-    if (!device || command.isAnnounced || this.agents.isAwaited(device.agent) || !this.isBusy(device)) return undefined;
-    return queryToCancel(command, this.holders(device.id));
+    const device = this.wantedDevice(command);
+    return device && this.isBusy(device) ? queryToCancel(command, this.holders(device.id)) : undefined;
   }
 
   private makeWayFor(command: Command, now: number): void {
