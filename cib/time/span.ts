@@ -1,3 +1,6 @@
+import { CibError, tryOrUndefined } from '../result/error.js';
+import { durationSeconds, parseDuration } from './duration.js';
+
 /** Any beginning of a unit's name will do, so `m` is a minute. */
 const UNITS = Object.entries({
   seconds: 1000,
@@ -23,4 +26,21 @@ export function parseSpan(text: string): number | undefined {
   const sizeOf = (name: string): number => UNITS.find(([unit]) => unit.startsWith(name))?.[1] ?? Number.NaN;
   const total = parts.reduce((sum, [, count, name = '']) => sum + Number(count) * sizeOf(name), 0);
   return Number.isFinite(total) ? Math.round(total) : undefined;
+}
+
+/**
+ * A duration that a user gives to a command: a span, an ISO 8601 duration, or a number.
+ * @param unit of a number without one
+ * @returns milliseconds
+ * @throws CibError `EINVAL`
+ */
+export function parseGivenDuration(text: string, unit: 'seconds' | 'minutes'): number {
+  const milliseconds = text.startsWith('P')
+    ? tryOrUndefined(() => 1000 * durationSeconds(parseDuration(text)))
+    : parseSpan(/^[\d.]+$/.test(text) ? `${text}${unit}` : text);
+  if (milliseconds !== undefined && milliseconds >= 0) return milliseconds;
+  throw new CibError(
+    'EINVAL',
+    `invalid duration '${text}': expected one such as 30s, 5min or 1h, or a number of ${unit}`,
+  );
 }

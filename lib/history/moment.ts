@@ -1,72 +1,119 @@
+/** Parses the times that users give to commands. */
 import { CibError } from '../../cib/result/error.js';
 import { parseSpan } from '../../cib/time/span.js';
+import { DAY_NAMES, MONTH_NAMES } from '../../cib/time/strftime.js';
 import { fromWallClock, wallClock } from '../../cib/time/wall-clock.js';
 import { stampText } from './timeline/time.js';
-
-/** Parses the time arguments of `crm report` and `crm history`. */
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
-/** `m` is a month, `M` a minute. */
-const UNITS: Readonly<Record<string, number>> = { Y: 365 * DAY, m: 30 * DAY, d: DAY, H: HOUR, M: MINUTE, S: 1000 };
-const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
-const WEEKDAY = /\b(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\b[.,]?/gi;
+const LAST_YEAR = 9999;
+
+/** Where an incomplete time lies: a weekday, a date without a year, or a duration without a sign. */
+export type Direction = 'past' | 'ahead';
+
+const FORMS: Readonly<Record<Direction, string>> = {
+  past: '2h, 14:30, friday, "yesterday 06:50" or "2026-08-23 14:30 UTC"',
+  ahead: '2h, 22:00, "Saturday 02:00", tomorrow or "2030-01-31 18:00"',
+};
+
+const invalidTime = (text: string, reason: string): CibError =>
+  new CibError('EINVAL', `invalid time '${text}': ${reason}`);
 
 /**
- * Parses an age (`12H`, `-2d`, `1 hour ago`, `yesterday`), a time of day (`2pm`, `18:00`, `10h30m`), a date (`2026-08-23`, `Aug 23`,
- * `23-aug-26`, `today`), or a date and time in either order. Times are local unless they have an offset. The date defaults to
- * today, and a date without a year is its latest occurrence.
+ * Parses a distance from now (`2h`, `+2h`, `1 hour ago`), a time of day (`2pm`, `18:00`), a day (`2026-08-23`, `Aug 23`,
+ * `friday`, `today`), or a day and a time of day in either order. Times are local unless they have an offset.
  * @returns milliseconds since 1970
  * @throws CibError `EINVAL`
  */
-export function parseMoment(text: string, now: Date): number {
-  const [, count, unit] = /^-?(\d+)([YmdHMS])$/.exec(text) ?? [];
-  if (count !== undefined && unit !== undefined) return now.getTime() - Number(count) * (UNITS[unit] as number);
-  const age = parseAge(text.trim().toLowerCase());
-  const time = age === undefined ? parseAbsoluteTime(text, now) : now.getTime() - age;
-  if (time === undefined) throw new CibError('EINVAL', `parse_time ${text}: unknown string format`);
-  return time;
+export function parseTime(text: string, now: Date, direction: Direction): number {
+  const distance = distanceOf(text, direction);
+  return checked(
+    text,
+    distance === undefined ? calendarTime(text, now, direction) : now.getTime() + distance,
+    direction,
+  );
 }
 
 /**
- * A time argument of the commands that crmsh lacks. It differs from `parseMoment` in that any length of time is an age:
- * `30m` is minutes, as in the configuration, and `2h` is not a time of day.
+ * A time in the commands that come from crmsh and pcs. Those read `30m` as months, and `2h` as a time of day.
  * @throws CibError `EINVAL`
  */
-export function parseTimeOrAge(text: string, now: Date): number {
-  const age = ageOf(text);
-  return age === undefined ? parseMoment(text, now) : now.getTime() - age;
+export function parseCrmshTime(text: string, now: Date): number {
+  const [, months] = /^-?(\d+)m$/.exec(text) ?? [];
+  if (months !== undefined) return checked(text, now.getTime() - Number(months) * 30 * DAY, 'past');
+  const timeOfDay = /^\s*\d{1,2}\s*h/i.test(text) && !/^\d+H$/.test(text) ? calendarTime(text, now, 'past') : undefined;
+  return timeOfDay ?? parseTime(text, now, 'past');
 }
 
-/** An age without `ago`, in milliseconds. */
-export const ageOf = (text: string): number | undefined =>
-  parseAge(`${text.trim().toLowerCase().replace(/^-/, '')} ago`);
-
-/** @returns milliseconds */
-function parseAge(text: string): number | undefined {
-  if (text === 'yesterday') return DAY;
-  return text.endsWith(' ago') ? parseSpan(text.replace(/^an? /, '1 ').replace(/ +ago$/, '')) : undefined;
+function checked(text: string, time: number | undefined, direction: Direction): number {
+  if (time !== undefined && wallClock(time).getUTCFullYear() <= LAST_YEAR) return time;
+  throw invalidTime(text, `expected one such as ${FORMS[direction]}`);
 }
 
-function parseAbsoluteTime(text: string, now: Date): number | undefined {
-  const { clock, offset, rest } = extractTimeOfDay(text.replace(WEEKDAY, ' ').trim());
-  const words = rest.replace(/today/i, 'today').replace(/[\sT_,]+$|^[\sT_,]+/g, '');
-  if (!clock && words === '') return undefined;
-  const day = words === '' || words === 'today' ? today(now) : parseDay(words, now);
-  if (!day) return undefined;
-  const [hour, minute, second] = clock ?? [0, 0, 0];
-  const shown = Date.UTC(day.year, day.month, day.date, hour, minute, second);
-  return offset === undefined ? fromWallClock(shown) : shown - offset;
+/** Milliseconds from now, negative in the past. Undefined if the time is not relative to now. */
+export function distanceOf(given: string, direction: Direction): number | undefined {
+  const text = given.trim().toLowerCase();
+  if (text === 'now') return 0;
+  if (text === 'yesterday') return -DAY;
+  const [, sign, length = '', ago] = /^([+-])?(.*?)( +ago)?$/s.exec(text) ?? [];
+  if (sign === '+' && ago) return undefined;
+  const span = /^-?\d+Y$/.test(given)
+    ? Number.parseInt(length, 10) * 365 * DAY
+    : parseSpan(length.replace(/^an? /, '1 '));
+  const isAhead = sign === '+' || (direction === 'ahead' && !sign && !ago);
+  return span === undefined || isAhead ? span : -span;
+}
+
+const MIN_NAME_LENGTH = 3;
+
+/** The index of a name, which may be abbreviated; -1 for any other word. */
+const indexOfName = (names: readonly string[], word: string): number =>
+  word.length < MIN_NAME_LENGTH ? -1 : names.findIndex((name) => name.toLowerCase().startsWith(word.toLowerCase()));
+
+function extractWeekday(text: string): { weekday?: number; rest: string } {
+  for (const { 0: all, 1: word = '', index } of text.matchAll(/(?<![a-z\d])([a-z]+)[.,]?/gi)) {
+    const weekday = indexOfName(DAY_NAMES, word);
+    if (weekday >= 0) return { weekday, rest: `${text.slice(0, index)} ${text.slice(index + all.length)}`.trim() };
+  }
+  return { rest: text.trim() };
+}
+
+/** @throws CibError if the weekday contradicts the date */
+function calendarTime(text: string, now: Date, direction: Direction): number | undefined {
+  const { weekday, rest: withoutWeekday } = extractWeekday(text);
+  const { clock, offset, rest } = extractTimeOfDay(withoutWeekday);
+  const date = rest.replace(/(?<![a-z])T(?![a-z])/gi, ' ').replace(/^[\s_,]+|[\s_,]+$/g, '');
+  const timeOn = (day: Day): number => {
+    const shown = Date.UTC(day.year, day.month, day.date, ...(clock ?? MIDNIGHT));
+    return offset === undefined ? fromWallClock(shown) : shown - offset;
+  };
+  if (date !== '') {
+    const day = parseDay(date, now, direction);
+    if (day && weekday !== undefined && weekdayOf(day) !== weekday)
+      throw invalidTime(text, `that day is a ${DAY_NAMES[weekdayOf(day)]}, not a ${DAY_NAMES[weekday]}`);
+    return day && timeOn(day);
+  }
+  if (weekday === undefined && !clock) return undefined;
+  if (weekday === undefined && direction === 'past') return timeOn(dayAfter(now, 0));
+  // With an offset, the nearest occurrence can be on the other side of today.
+  const step = direction === 'past' ? -1 : 1;
+  for (let days = -step; ; days += step) {
+    const day = dayAfter(now, days);
+    if ((weekday ?? weekdayOf(day)) === weekdayOf(day) && (timeOn(day) - now.getTime()) * step >= 0) return timeOn(day);
+  }
 }
 
 type Clock = readonly [hour: number, minute: number, second: number];
+
+const MIDNIGHT: Clock = [0, 0, 0];
 
 const COLONS = /(?<!\d)(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?:\s*([ap])\.?m\.?(?![a-z]))?/i;
 const AM_PM = /(?<!\d)(\d{1,2})()()\s*([ap])\.?m\.?(?![a-z])/i;
 const LETTERS = /(?<!\d)(\d{1,2})\s*h(?:\s*(\d{1,2})\s*m?(?:\s*(\d{1,2})\s*s?)?)?(?![a-z\d])/i;
 const COMPACT = /(?<=^\d{8}[T ]?)(\d\d)(\d\d)(\d\d)?(?=$|Z|[+-])/;
-const OFFSET = /^\s*(?:(Z|UTC|GMT)|([+-])(\d\d):?(\d\d)?)(?=\s|$)/i;
+const OFFSET = /^\s*(?:(Z|UTC|GMT)|([+-])([01]\d|2[0-3]):?([0-5]\d)?)(?=\s|$)/i;
 
 /** Splits a text into the time of day and the rest. */
 function extractTimeOfDay(text: string): { clock?: Clock; offset?: number; rest: string } {
@@ -93,12 +140,18 @@ interface Day {
   readonly date: number;
 }
 
-function today(now: Date): Day {
-  const clock = wallClock(now.getTime());
+function dayAfter(now: Date, days: number): Day {
+  const clock = new Date(wallClock(now.getTime()).getTime() + days * DAY);
   return { year: clock.getUTCFullYear(), month: clock.getUTCMonth(), date: clock.getUTCDate() };
 }
 
-function parseDay(text: string, now: Date): Day | undefined {
+const weekdayOf = ({ year, month, date }: Day): number => new Date(Date.UTC(year, month, date)).getUTCDay();
+
+const NEAR_DAYS = ['yesterday', 'today', 'tomorrow'];
+
+function parseDay(text: string, now: Date, direction: Direction): Day | undefined {
+  const near = NEAR_DAYS.indexOf(text.toLowerCase());
+  if (near >= 0) return dayAfter(now, near - 1);
   const [, y, m, d] = /^(\d{4})([-/.]?)(\d{1,2})\2(\d{1,2})$/.exec(text)?.toSpliced(2, 1) ?? [];
   if (y !== undefined) return validDay(Number(y), Number(m) - 1, Number(d));
   const [, first, second, year] = /^(\d{1,2})[-/.](\d{1,2})[-/.](\d{2}|\d{4})$/.exec(text) ?? [];
@@ -117,12 +170,13 @@ function parseDay(text: string, now: Date): Day | undefined {
     : trailing
       ? [trailing[2], trailing[1], trailing[3]]
       : [];
-  const at = MONTHS.findIndex((each) => month?.toLowerCase().startsWith(each));
+  const at = indexOfName(MONTH_NAMES, month ?? '');
   if (at < 0) return undefined;
   if (yearText !== undefined) return validDay(fullYear(yearText), at, Number(date));
-  const thisYear = today(now).year;
-  const isAhead = fromWallClock(Date.UTC(thisYear, at, Number(date))) > now.getTime();
-  return validDay(isAhead ? thisYear - 1 : thisYear, at, Number(date));
+  const today = dayAfter(now, 0);
+  const side = Math.sign(at - today.month || Number(date) - today.date);
+  const isOtherYear = side === (direction === 'past' ? 1 : -1);
+  return validDay(isOtherYear ? today.year - side : today.year, at, Number(date));
 }
 
 const fullYear = (text: string): number => (text.length === 2 ? 2000 + Number(text) : Number(text));

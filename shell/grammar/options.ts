@@ -4,7 +4,7 @@ import type { Session } from '../session.js';
 import type { Grammar } from './argument.js';
 import { type Expectation, except, oneOf } from './expectation.js';
 import type { Reader } from './reader.js';
-import type { ValueType } from './value-type.js';
+import { INVALID_VALUE, type ValueType } from './value-type.js';
 
 /** A command-line option: `-y`, `--name NAME`. */
 export interface OptionRow {
@@ -145,7 +145,7 @@ function valuesOf<Table extends OptionTable>(table: Table, given: GivenValues, s
 
 function checkedValue({ type, choices, nonEmpty, number }: OptionRow, given: GivenValue, session: Session): unknown {
   const { flag, text, fail } = given;
-  if (type) return type.parse(text, session) ?? fail(type.problem);
+  if (type) return type.parse(text, session) ?? fail(type.problem ?? INVALID_VALUE);
   if (choices && !choices.includes(text)) fail(`${flag} must be one of ${choices.join(', ')}`);
   if (nonEmpty && text.trim() === '') fail(`Empty value not allowed for ${flag}`);
   if (number && !/^\d+$/.test(text)) fail(`${flag} must be a number`);

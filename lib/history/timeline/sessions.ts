@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { readValues, type Values, writeValues } from '../../command/ini-file.js';
-import { parseMoment } from '../moment.js';
+import { parseCrmshTime } from '../moment.js';
 import { Explorer } from './explorer.js';
 import { LIVE } from './report.js';
 import { stampText } from './time.js';
@@ -49,7 +49,7 @@ export function saveSession(cache: string, explorer: Explorer, name: string, ove
 
 /** The inverse of `stamp`. */
 const secondsOf = (text: string | undefined): number | undefined =>
-  text ? parseMoment(text, new Date(0)) / 1000 : undefined;
+  text ? parseCrmshTime(text, new Date(0)) / 1000 : undefined;
 
 /** @throws CibError if the session does not exist or its report cannot be opened */
 export async function loadSession(

@@ -1,5 +1,5 @@
 /** The arguments of `cib log`. */
-import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
+import { CibError } from '../../../cib/result/error.js';
 import type { JournalEntry } from '../../../lib/clients/cib/client.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free, fromSources, orAnyName } from '../../grammar/expectation.js';
@@ -42,13 +42,11 @@ export const SELECTION: Grammar<Selection> = {
 
 /** Times are compared in whole seconds, as the log prints them. @throws CibError for an invalid time */
 export async function entryFilter({ filters }: Selection, now: Date): Promise<(entry: JournalEntry) => boolean> {
-  const { parseTimeOrAge } = await import('../../../lib/history/moment.js');
+  const { parseTime } = await import('../../../lib/history/moment.js');
   const seconds = (time: number): number => Math.floor(time / 1000);
   const [since = -Infinity, until = Infinity] = [filters.get('since'), filters.get('until')].map((text) => {
     if (text === undefined) return undefined;
-    const time = tryOrUndefined(() => parseTimeOrAge(text, now));
-    if (time !== undefined) return seconds(time);
-    throw new CibError('EINVAL', `invalid time '${text}': expected one such as 2h, 14:30 or "2026-08-23 14:30 UTC"`);
+    return seconds(parseTime(text, now, 'past'));
   });
   const name = filters.get('user');
   return ({ time, user, sudoUser }) =>

@@ -50,13 +50,16 @@ function numberedRevision(session: Session, journal: Journal, text: string): str
 /** The revision with this number, or the one that was current at this time. @throws CibError if there is none */
 export async function revisionFor(session: Session, journal: Journal, text: string): Promise<string> {
   if (isRevision(text)) return numberedRevision(session, journal, text);
-  const { ageOf, parseTimeOrAge } = await import('../../../lib/history/moment.js');
-  const timeOf = (moment: string) => tryOrUndefined(() => parseTimeOrAge(moment, session.now()) + REST_OF_SECOND_MS);
+  const { distanceOf, parseTime } = await import('../../../lib/history/moment.js');
+  const timeOf = (moment: string) => tryOrUndefined(() => parseTime(moment, session.now(), 'past') + REST_OF_SECOND_MS);
   const time = timeOf(text);
   if (time === undefined)
     throw new CibError('EINVAL', `'${text}' is neither a revision from \`cib log\` nor a time such as "1 hour ago"`);
   if (time > session.now().getTime() + REST_OF_SECOND_MS) throw new CibError('EINVAL', `${text} is in the future`);
-  const [change, inUtc] = [changeAsOf(journal, time), ageOf(text) === undefined ? timeOf(`${text} UTC`) : time];
+  const [change, inUtc] = [
+    changeAsOf(journal, time),
+    distanceOf(text, 'past') === undefined ? timeOf(`${text} UTC`) : time,
+  ];
   if (inUtc !== undefined && inUtc <= session.now().getTime() && changeAsOf(journal, inUtc) !== change) {
     const example = `"${utcText(time)} UTC" for local time, or "${text} UTC" as in \`cib log\``;
     throw new CibError('EINVAL', `the revision at ${text} depends on the time zone: write ${example}`);

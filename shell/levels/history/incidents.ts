@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { CAUSE_KINDS, CHANGES, type Incident } from '../../../lib/history/incidents/incident.js';
 import { incidentsText, interruptionText } from '../../../lib/history/incidents/text.js';
-import { parseTimeOrAge } from '../../../lib/history/moment.js';
+import { parseTime } from '../../../lib/history/moment.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
 import { containerPattern } from '../../../lib/history/timeline/report.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
@@ -132,7 +132,7 @@ const HOUR_MS = 3_600_000;
 
 /** `10:15` includes all of that minute, and `10:15:30` all of that second. */
 const latestMoment = (time: string, now: Date): number =>
-  parseTimeOrAge(time, now) + (/(?:^|[\sT])\d+:\d\d(?![:\d])/.test(time) ? 59_999 : 999);
+  parseTime(time, now, 'past') + (/(?:^|[\sT])\d+:\d\d(?![:\d])/.test(time) ? 59_999 : 999);
 
 export const WHY = command({
   name: 'why',

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { parseMoment } from '../../../lib/history/moment.js';
+import { parseCrmshTime } from '../../../lib/history/moment.js';
 import { numberOf } from '../../../lib/history/timeline/explorer.js';
 import { LIVE } from '../../../lib/history/timeline/report.js';
 import { stampText } from '../../../lib/history/timeline/time.js';
@@ -43,7 +43,7 @@ export const LIMIT = command({
   grammar: sequence({ from: optional(word(free('<from>'))), to: optional(word(free('<to>'))) }),
   skill: 'administrator',
   async run(given, session) {
-    const secondsOf = (text: string | undefined) => (text ? parseMoment(text, session.now()) / 1000 : undefined);
+    const secondsOf = (text: string | undefined) => (text ? parseCrmshTime(text, session.now()) / 1000 : undefined);
     let [from, to] = [secondsOf(given.from), secondsOf(given.to)];
     if (from !== undefined && from === to) {
       throw new CibError('EINVAL', `${given.from} - ${given.to}: To and from dates cannot be the same`);

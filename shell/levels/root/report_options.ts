@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { wallClock } from '../../../cib/time/wall-clock.js';
-import { parseMoment } from '../../../lib/history/moment.js';
+import { parseCrmshTime } from '../../../lib/history/moment.js';
 import { CRITICAL } from '../../../lib/history/report/analysis.js';
 import { DEFAULT_RULES } from '../../../lib/history/report/mask.js';
 import type { ReportOptions } from '../../../lib/history/report/request.js';
@@ -45,8 +45,8 @@ export const REPORT_GRAMMAR: Grammar<ReportArguments> = withOptions(REPORT_OPTIO
 export async function reportOptions(session: Session, { options, words }: ReportArguments): Promise<ReportOptions> {
   const preferences = await session.preferences();
   const now = session.now();
-  const from = parseMoment(options.from ?? preferences.get('report.from_time'), now);
-  const to = options.to === undefined ? now.getTime() : parseMoment(options.to, now);
+  const from = parseCrmshTime(options.from ?? preferences.get('report.from_time'), now);
+  const to = options.to === undefined ? now.getTime() : parseCrmshTime(options.to, now);
   if (from >= to) throw new CibError('EINVAL', 'The start time must be before the finish time');
   const rules = preferences
     .get('report.sanitize_rule')

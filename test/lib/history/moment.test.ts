@@ -1,5 +1,5 @@
 import t from 'tap';
-import { momentText, parseMoment, parseTimeOrAge } from '../../../lib/history/moment.js';
+import { momentText, parseCrmshTime, parseTime } from '../../../lib/history/moment.js';
 
 const NOW = new Date(2026, 10, 22, 16, 30, 15);
 const local = (...parts: [number, number, number, number?, number?, number?]) => new Date(...parts).getTime();
@@ -47,7 +47,7 @@ t.test('absolute and relative times are parsed', (t) => {
     ['2026-08-23_12:00', local(2026, 7, 23, 12)],
     ['Aug 23 12:00 UTC', Date.UTC(2026, 7, 23, 12)],
   ] as const)
-    t.equal(momentText(parseMoment(text, NOW)), momentText(time), text);
+    t.equal(momentText(parseCrmshTime(text, NOW)), momentText(time), text);
   for (const text of [
     '',
     'now and then',
@@ -61,8 +61,14 @@ t.test('absolute and relative times are parsed', (t) => {
     '2026-02-30',
     'Aug 40',
     '10:15 and more',
+    'mongo 10:15',
+    '23 mariadb',
+    'mon tue 10:15',
+    '10:15+99',
+    '+1h ago',
+    '99999999999999999d',
   ])
-    t.throws(() => parseMoment(text, NOW), { message: `parse_time ${text}: unknown string format` }, text);
+    t.throws(() => parseCrmshTime(text, NOW), { message: `invalid time '${text}': expected one such as` }, text);
   t.end();
 });
 
@@ -75,7 +81,48 @@ t.test('our own commands read any length of time as an age', async (t) => {
     '23h': 82_800,
     '1h30m': 5400,
   }))
-    t.equal(NOW.getTime() - parseTimeOrAge(text, NOW), seconds * 1000, text);
+    t.equal(NOW.getTime() - parseTime(text, NOW, 'past'), seconds * 1000, text);
   for (const text of ['14:30', '14h30', '2pm', '3 mar', '3 sep', '1Y', '2d', 'yesterday'])
-    t.equal(parseTimeOrAge(text, NOW), parseMoment(text, NOW), text);
+    t.equal(parseTime(text, NOW, 'past'), parseCrmshTime(text, NOW), text);
+});
+
+t.test('an incomplete time lies in its direction', async (t) => {
+  // NOW is a Sunday.
+  for (const [text, past, ahead] of [
+    ['friday', '2026-11-20 00:00', '2026-11-27 00:00'],
+    ['Friday 18:00', '2026-11-20 18:00', '2026-11-27 18:00'],
+    ['6pm Tue', '2026-11-17 18:00', '2026-11-24 18:00'],
+    ['Sunday 09:00', '2026-11-22 09:00', '2026-11-29 09:00'],
+    ['sun 18:00', '2026-11-15 18:00', '2026-11-22 18:00'],
+    ['2am', '2026-11-22 02:00', '2026-11-23 02:00'],
+    ['22:00', '2026-11-22 22:00', '2026-11-22 22:00'],
+    ['2h', '2026-11-22 14:30', '2026-11-22 18:30'],
+    ['Aug 23', '2026-08-23 00:00', '2027-08-23 00:00'],
+    ['24 Dec', '2025-12-24 00:00', '2026-12-24 00:00'],
+    ['Nov 22', '2026-11-22 00:00', '2026-11-22 00:00'],
+  ] as const) {
+    t.match(momentText(parseTime(text, NOW, 'past')), past, text);
+    t.match(momentText(parseTime(text, NOW, 'ahead')), ahead, text);
+  }
+});
+
+t.test('a complete time means the same to every command', async (t) => {
+  for (const [text, time] of Object.entries({
+    'yesterday 06:50': '2026-11-21 06:50:00',
+    '06:50 Yesterday': '2026-11-21 06:50:00',
+    'today 9:00': '2026-11-22 09:00:00',
+    tomorrow: '2026-11-23 00:00:00',
+    'Tomorrow 2am': '2026-11-23 02:00:00',
+    'Fri 2026-11-13 18:00': '2026-11-13 18:00:00',
+    '2024-01-31T18:00': '2024-01-31 18:00:00',
+    now: '2026-11-22 16:30:15',
+    '+2h': '2026-11-22 18:30:15',
+    '-5min': '2026-11-22 16:25:15',
+    '5min ago': '2026-11-22 16:25:15',
+  })) {
+    const times = [parseTime(text, NOW, 'past'), parseTime(text, NOW, 'ahead'), parseCrmshTime(text, NOW)];
+    t.same(times.map(momentText), [time, time, time], text);
+  }
+  for (const text of ['Monday 2026-11-20', 'Mon Nov 20 18:00'])
+    t.throws(() => parseCrmshTime(text, NOW), { message: 'that day is a Friday, not a Monday' }, text);
 });

@@ -2,10 +2,9 @@ import t from 'tap';
 import { setLocalZone } from '../../../cib/time/local.js';
 import { parsePosixZone } from '../../../cib/time/zone.js';
 import { formatTime } from '../../../daemon/director/log.js';
-import { parseMoment } from '../../../lib/history/moment.js';
+import { parseCrmshTime, parseTime } from '../../../lib/history/moment.js';
 import { lineTime } from '../../../lib/history/report/logs.js';
 import { stampText } from '../../../lib/history/timeline/time.js';
-import { parseRuleTime } from '../../../shell/levels/rule-time.js';
 
 const utc = (time: number | undefined) => new Date(time ?? 0).toISOString().replace(/(\.000)?Z/, '');
 
@@ -31,9 +30,9 @@ t.test('logs and time arguments are in the zone of a POSIX TZ', async (t) => {
     '2026-10-25 02:30': '2026-10-25T00:30:00',
     '2026-10-25 03:30': '2026-10-25T02:30:00',
   }))
-    t.equal(utc(parseMoment(text, now)), time, text);
-  t.equal(utc(parseRuleTime('tomorrow 02:00', now)), '2027-01-02T01:00:00');
-  t.equal(utc(parseRuleTime('Friday 02:00', now)), '2027-01-01T01:00:00');
+    t.equal(utc(parseCrmshTime(text, now)), time, text);
+  t.equal(utc(parseTime('tomorrow 02:00', now, 'ahead')), '2027-01-02T01:00:00');
+  t.equal(utc(parseTime('Friday 02:00', now, 'ahead')), '2027-01-01T01:00:00');
   t.equal(stampText(now.getTime() / 1000), '2027-01-01 00:30:00');
   t.equal(formatTime(now.getTime()), 'Fri Jan  1 00:30:00 2027');
 });

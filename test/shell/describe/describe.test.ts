@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
 import { complete } from '../../../shell/complete/complete.js';
-import { parseRuleTime } from '../../../shell/levels/rule-time.js';
 import { withScriptLevel } from '../../../shell/terminal/script-alias.js';
 import { meta, nvpairs, pairs, primitive } from '../../harness/cib.js';
 import { onlineCib } from '../../harness/stepped-cluster.js';
@@ -50,7 +49,7 @@ const CASES: readonly (readonly [line: string, ...expected: string[]])[] = [
   ['describe apps', 'tag apps\n', 'Members:    web\n'],
   ['get services web', 'needs:db,ban:n2'],
   ['describe wbe', 'did you mean web?'],
-  ['describe web --at soon', 'Expected a time'],
+  ['describe web --at soon', "invalid time 'soon'"],
   ['resource constraints vip', 'cli-ban-vip-on-n2', 'db (order db-first'],
   ['configure show related:web', 'location any'],
   ['configure show related:site', 'rsc_template base'],
@@ -92,22 +91,6 @@ t.test('a plan for another time follows the rules, and has no id', async (t) => 
   await check('plan');
   await run('commit');
   await check('cib plan draft');
-});
-
-t.test('an incomplete time lies ahead', async (t) => {
-  for (const [text, day, hour] of [
-    ['22:00', 1, 22],
-    ['2am', 2, 2],
-    ['Saturday 02:00', 6, 2],
-    ['mon 9:00', 8, 9],
-    ['today 9:00', 1, 9],
-    ['tomorrow', 2, 0],
-    ['+2h', 1, 14],
-    ['2024-01-31T18:00', 31, 18],
-  ] as const)
-    t.equal(parseRuleTime(text, new Date(now)), new Date(2024, 0, day, hour).getTime(), text);
-  for (const text of ['', '2h', '25:00', 'month', '2024-02-30'])
-    t.equal(parseRuleTime(text, new Date(now)), undefined, text);
 });
 
 const afterStart = (id: string, status: number): string =>

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import type { ReportContext } from '../../../lib/history/context.js';
-import { parseMoment } from '../../../lib/history/moment.js';
+import { parseCrmshTime } from '../../../lib/history/moment.js';
 import { CRITICAL } from '../../../lib/history/report/analysis.js';
 import { DEFAULT_RULES } from '../../../lib/history/report/mask.js';
 import { collectReport } from '../../../lib/history/report/report.js';
@@ -29,8 +29,8 @@ export async function report([destination, ...others]: readonly string[], contex
   }
   const now = world.now();
   const [begin, end] = [context.value('from'), context.value('to')];
-  const from = begin === undefined ? now.getTime() - DAY_MS : parseMoment(begin, now);
-  const to = end === undefined ? now.getTime() : parseMoment(end, now);
+  const from = begin === undefined ? now.getTime() - DAY_MS : parseCrmshTime(begin, now);
+  const to = end === undefined ? now.getTime() : parseCrmshTime(end, now);
   if (from >= to) throw new Refused('The start time must be before the finish time');
   const archive = await collectReport(await reportContext(context), {
     ...{ from, to, destination, call: world.argv.join(' '), patterns: CRITICAL, compressor: 'bzip2' },

@@ -4,7 +4,7 @@ import { isMember } from '../../../../cib/cluster/node-state.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import type { Operation } from '../evidence.js';
 import { timeText } from '../incident.js';
-import { parseTimeoutMs } from './timeout.js';
+import { timeoutIn } from './timeout.js';
 
 const ACTIVATING: ReadonlySet<string> = new Set(['start', 'promote', 'migrate_from']);
 /** Exit codes of a probe that did not fail: OK, not running, promoted. */
@@ -46,7 +46,7 @@ export function operationOf(entry: Element, resource: string, node: string): Ope
   return {
     ...{ kind: 'action', at, time: timeText(at), node, program: 'cib', isCoarse: true },
     ...{ resource, action, interval, target: node, transition: Number(transition), coordinator },
-    took: Math.max(took, parseTimeoutMs(entry.get('exit-reason') ?? '')),
+    took: Math.max(took, timeoutIn(entry.get('exit-reason') ?? '')),
     result: status === 0 ? exitText(exit) : executionText(status),
     reason: entry.get('exit-reason') || undefined,
     failed: status !== 0 || (isProbe ? !PROBE_SUCCESS_CODES.has(exit) : exit !== Number(expected) || isFailure(entry)),

@@ -3,7 +3,7 @@ import type { ClusterEvent, EventRecord } from '../../../os/logging/events.js';
 import { lineTime } from '../../report/logs.js';
 import { stampOf } from '../../timeline/time.js';
 import { timeText } from '../incident.js';
-import { parseTimeoutMs } from './timeout.js';
+import { timeoutIn } from './timeout.js';
 
 /** Parser state from earlier lines of one node's log. */
 interface Pending {
@@ -113,7 +113,7 @@ function parseResult(groups: Groups, { at, pending }: Line): ClusterEvent | unde
   if (/^(?:cancelled|pending)/i.test(result)) return undefined;
   const name = `${resource} ${action} ${target}`;
   const {
-    at: began = at - parseTimeoutMs(`${outcome} ${details}`),
+    at: began = at - timeoutIn(`${outcome} ${details}`),
     transition,
     coordinator,
   } = pending.operations.get(name) ?? {};

@@ -188,7 +188,7 @@ t.test('options', NEEDS_BZIP2, async (t) => {
   t.ok((await step(`report -d -S -Z ${root}`)).ok);
   for (const [line, said] of [
     ['-f 1H -t 2H x', /The start time must be before the finish time/],
-    ['-f nonsense x', /parse_time nonsense: unknown string format/],
+    ['-f nonsense x', /invalid time 'nonsense'/],
     ['-p [ x', /bad regex \[/],
     ['-S /no/such/x', /Directory \/no\/such does not exist/],
     [`-S ${directory}/a*b`, /a\*b is invalid file name/],

@@ -15,7 +15,7 @@ export const HISTORY_ROWS: LevelRows = {
       {
         run: 'history limit nonsense',
         fails: true,
-        prints: 'ERROR: history.limit: parse_time nonsense: unknown string format\n',
+        prints: /^ERROR: history.limit: invalid time 'nonsense': expected /,
       },
       { run: ['history source DIR/report', 'history limit 2019-03-22 2019-03-23'], prints: '' },
     ],
