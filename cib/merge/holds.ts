@@ -88,6 +88,21 @@ export function withoutHolds(cib: Element, isChosen: (pair: Element) => boolean,
   return copy;
 }
 
+/** The ids of the pairs and bans that hold resources. */
+export const holdIds = (cib: Element): (string | undefined)[] =>
+  [...holdsIn(cib), ...holdingBans(cib)].map(({ id }) => id);
+
+const holdingBans = (cib: Element): Element[] =>
+  cib.child('configuration')?.child('constraints')?.elements().filter(isHoldingBan) ?? [];
+
+/** A copy of a CIB as it will be when all holds have ended. */
+export function afterHolds(cib: Element): Element {
+  const copy = cib.clone();
+  releaseHolds(holdsIn(copy));
+  for (const ban of holdingBans(copy)) ban.remove();
+  return copy;
+}
+
 /** The CIB before a change, without the holds that the change ended: a reversal must not restore those. */
 export function withoutEndedHolds(before: Element, after: Element): Element {
   const remaining = new Set(holdsIn(after).map(({ id }) => id));

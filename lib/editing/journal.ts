@@ -19,4 +19,4 @@ export {
 } from './journal/past.js';
 export { redoChange } from './journal/redo.js';
 export { changeAsOf, isRevision, knownRevision } from './journal/revision.js';
-export { undoable, undoChange, undoEdits } from './journal/undo.js';
+export { lastUndoable, undoable, undoChange, undoEdits } from './journal/undo.js';

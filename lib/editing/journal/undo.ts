@@ -1,4 +1,5 @@
-import { withoutEndedHolds } from '../../../cib/merge/holds.js';
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
+import { afterHolds, holdIds, withoutEndedHolds } from '../../../cib/merge/holds.js';
 import { invertRenames, parseRenames } from '../../../cib/merge/recorded.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -7,6 +8,7 @@ import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
 import type { CommitEdits, Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
 import { isStatusChange } from './gaps.js';
+import { pastChanges } from './objects.js';
 import { entryOf, type Journal, lastGap, notInHistory, readJournal, versionsAround } from './past.js';
 
 /**
@@ -22,6 +24,25 @@ export function undoEdits(journal: Journal, revision: string): Edits {
     renames: invertRenames(parseRenames(entry.renames)),
     purpose: 'undo',
   };
+}
+
+/**
+ * The last change that an undo can revert. The stop and the start of a restart are skipped, since they cancel out. A
+ * stop that is still in place, as after an interrupted restart, is not.
+ * @param journal of the configuration's changes only
+ */
+export function lastUndoable({ cib, entries }: Journal): JournalEntry | undefined {
+  const active = new Set(holdIds(cib));
+  for (const { entry, versions } of pastChanges({ cib: cib.clone(), entries })) {
+    if (!versions) return entry;
+    const before = holdIds(versions.before);
+    const after = holdIds(versions.after);
+    const placed = after.filter((id) => !before.includes(id));
+    const isAboutHolds = placed.length > 0 || before.length > after.length;
+    if (!isAboutHolds || placed.some((id) => active.has(id))) return entry;
+    if (!isSameConfiguration(afterHolds(versions.before), afterHolds(versions.after))) return entry;
+  }
+  return undefined;
 }
 
 /** @throws CibError unless the journal can revert the change that led to a revision */

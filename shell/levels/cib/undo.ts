@@ -7,7 +7,7 @@ import { beforeRequests } from '../edits.js';
 import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
-import { latestChanges, REVISION } from './revision.js';
+import { changeText, REVISION } from './revision.js';
 
 /**
  * Preview an undo.
@@ -29,17 +29,28 @@ async function preview(session: Session, revision: string, isShown: boolean): Pr
   return count;
 }
 
+/** Only the first mention counts, since a comment may follow. */
+const isUndo = (command = ''): boolean => /\bcib (\w+)/.exec(command)?.[1]?.startsWith('un') === true;
+
 /** @throws CibError unless the user agrees to undo the last change */
 async function lastRevision(session: Session): Promise<string> {
-  const last = (await latestChanges(session)).at(-1);
+  const { lastUndoable, readJournal, revisionOf } = await import('../../../lib/editing/journal.js');
+  const journal = await readJournal(await journalOf(session), { configuration: true }, await secretNames(session));
+  const last = lastUndoable(journal);
   if (!last) throw new CibError('ENXIO', 'the history has no change to undo');
-  const change = `${last.text}, ${last.about}`;
-  if (session.previews) return last.text;
+  const revision = revisionOf(last.to);
+  const change = `${revision}, ${changeText(last)}`;
+  if (isUndo(last.command))
+    session.say(
+      'warning',
+      `${revision} is itself an undo, so this redoes the change that it reverted; to go further back, name a revision from \`cib log\``,
+    );
+  if (session.previews) return revision;
   // Even with --force, never pick the last change unconfirmed: another user may just have committed a newer one.
   if (session.isOnTerminal && !session.options.force) {
-    const count = await preview(session, last.text, true);
-    const subject = count > 1 ? `${count} changes, up to ${last.text}` : `change, ${change}`;
-    if (await session.ask(`Undo the last ${subject}?`)) return last.text;
+    const count = await preview(session, revision, true);
+    const subject = count > 1 ? `${count} changes, up to ${revision}` : `change, ${change}`;
+    if (await session.ask(`Undo the last ${subject}?`)) return revision;
   }
   throw new CibError('EINVAL', `expected a revision from \`cib log\`; the last change is ${change}`);
 }
@@ -59,7 +70,7 @@ export const REVERSAL_OPTIONS = ['mine', 'theirs', 'force', 'comment'] as const;
 export const UNDO = command({
   name: 'undo',
   summary: 'Revert one configuration change',
-  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, or on a node that has missed changes, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
+  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. It skips restarts, and warns if that change is itself an undo. On Pacemaker, or on a node that has missed changes, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
   examples: ['undo 0.12.0'],
   effect: 'edits',
   grammar: withCommitWords(sequence({ revision: optional(word(REVISION)) }), REVERSAL_OPTIONS),

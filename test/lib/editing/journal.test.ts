@@ -1,6 +1,7 @@
 /** Reading the change history, and undoing or redoing its changes. The CIB manager runs in this process. */
 import t from 'tap';
 import { updateNotices } from '../../../cib/document/notices.js';
+import { HELD_SCORE, holdsIn, markHeld, releaseHolds } from '../../../cib/merge/holds.js';
 import type { Origin, Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -210,5 +211,46 @@ t.test('the history follows a recursive rename, and shows the pattern that it re
     output();
     await run(line);
     t.match(output(), prints, line);
+  }
+});
+
+t.test('an undo without a revision skips a finished restart, and warns of a redo', async (t) => {
+  const { client, run, output } = await after(t.testdir(), ...CHANGES.slice(0, 3));
+  const offered = async () => {
+    output();
+    await run('cib undo');
+    return output();
+  };
+  const patch = async (edit: (cib: Element) => void) => {
+    const cib = (await client.call({ operation: 'query' })).output as Element;
+    edit(cib);
+    await client.call({ operation: 'replace', section: 'configuration', input: cib.child('configuration') as Element });
+  };
+  const ban = `<rsc_location id="cli-ban-a-on-n1" rsc="a" role="Started" node="n1" score="${HELD_SCORE}"/>`;
+  const holds: [place: (cib: Element) => unknown, end: (cib: Element) => unknown][] = [
+    [
+      (cib) => {
+        const pair = new Element('nvpair', { id: 'role', name: 'target-role' });
+        markHeld(find(cib, 'a-meta_attributes').append(pair), 'restart-4', false);
+      },
+      (cib) => releaseHolds(holdsIn(cib)),
+    ],
+    [(cib) => find(cib, 'l').parent?.append(parseXml(ban)), (cib) => find(cib, 'cli-ban-a-on-n1').remove()],
+  ];
+  for (const [place, end] of holds) {
+    await patch(place);
+    t.match(await offered(), /last change is 0\.[57]\.0/, 'a stop that is still in place');
+    await patch(end);
+    t.match(await offered(), /^ERROR.*last change is 0\.4\.0, `.*` by root on /);
+  }
+  t.ok(await run('cib undo 0.4.0'));
+  const history = client.history.bind(client);
+  for (const [command, isRedo] of [
+    ['crm --force cib undo 0.4.0', true],
+    ['crm: cib undo', true],
+    ['crm cib commit s comment instead of cib undo', false],
+  ] as const) {
+    client.history = async (range) => (await history(range)).map((entry) => ({ ...entry, command }));
+    t.equal(/itself an undo, so this redoes/.test(await offered()), isRedo, command);
   }
 });
