@@ -18,6 +18,8 @@ export interface HistoryRange {
   readonly last?: number;
   /** Only configuration changes, without the frequent status updates. */
   readonly configuration?: boolean;
+  /** With `configuration`, also the changes of the schema alone. Release 0.6.0 ignores it. */
+  readonly schema?: boolean;
   /** Only changes after this version, `admin_epoch.epoch.num_updates`. */
   readonly since?: string;
   /** Instead of the journal, the changes and configurations that merges have dropped on this node. */
@@ -58,6 +60,10 @@ export interface JournalEntry {
   /** Instead of a patch, a whole CIB without status that a merge has dropped. */
   readonly configuration?: string;
 }
+
+/** The schema that a change has selected, if it has. */
+export const schemaSetBy = ({ patch }: JournalEntry): string | undefined =>
+  /<change-attr name="validate-with" operation="set" value="([^"]*)"/.exec(patch)?.[1];
 
 /** Only known options are skipped: the word after an unknown one may be a secret value. */
 const CRM_OPTIONS =

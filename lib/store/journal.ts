@@ -1,7 +1,7 @@
 import type { Version } from '../../cib/operations/request.js';
 import type { AppendFile, Files } from '../os/fs/files.js';
 import { checkStoreFormat } from '../os/versions.js';
-import type { HistoryRange, JournalEntry } from './entry.js';
+import { type HistoryRange, type JournalEntry, schemaSetBy } from './entry.js';
 import {
   decodeEntry,
   decodeSegment,
@@ -153,7 +153,7 @@ export async function readHistory(
       if (next && (next.epoch !== entry.to.epoch || next.adminEpoch !== entry.to.adminEpoch))
         resumesAt ??= { ...next, numUpdates: 0 };
       next = entry.from;
-      if (range.configuration && entry.undo === undefined) continue;
+      if (range.configuration && entry.undo === undefined && !(range.schema && schemaSetBy(entry))) continue;
       found.push({ ...entry, ...(resumesAt && { resumesAt }), ...(endsTerm && { endsTerm }) });
       endsTerm = false;
       resumesAt = undefined;

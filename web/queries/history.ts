@@ -31,7 +31,7 @@ const MAX_IDS = 6;
 
 /** The latest changes, newest first. */
 export async function historyOf(client: LiveClient): Promise<PastChange[]> {
-  const journal = await readJournal(client, { last: MAX_CHANGES, configuration: true });
+  const journal = await readJournal(client, { last: MAX_CHANGES, configuration: true, schema: true });
   const gaps = gapNotes(journal.entries);
   return [...pastChanges(journal)].map((change) => pastChange(change, gaps.get(change.entry)));
 }

@@ -227,6 +227,7 @@ export function readRange(body: string): HistoryRange {
   return {
     ...(typeof last === 'number' && { last }),
     ...(range['configuration'] === true && { configuration: true }),
+    ...(range['schema'] === true && { schema: true }),
     ...(range['dropped'] === true && { dropped: true }),
     ...(since !== undefined && { since }),
   };

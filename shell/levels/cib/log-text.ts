@@ -21,6 +21,7 @@ const firstColumns = ({ revision, time, node, user, client, command }: LoggedCha
   command ?? client,
 ];
 
+const schemaText = ({ schema }: LoggedChange): string => (schema === undefined ? '' : `(schema ${schema})`);
 const shadowText = ({ shadow }: LoggedChange): string => (shadow === undefined ? '' : `(shadow copy ${shadow})`);
 const sudoText = ({ unverifiedSudoUser: name }: LoggedChange): string => (name ? `(sudo by ${name}, unverified)` : '');
 const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
@@ -32,7 +33,7 @@ export function logText(changes: readonly LoggedChange[], { isOnTerminal, consol
   const { ok, error } = console.paint.state;
   const lines = changes.flatMap((change, at) => {
     const objects = firstOf(change.objects?.map(objectText) ?? [], MAX_LISTED_OBJECTS, ' ');
-    const summary = [objects, shadowText(change), sudoText(change)].filter(Boolean).join('  ');
+    const summary = [objects || schemaText(change), shadowText(change), sudoText(change)].filter(Boolean).join('  ');
     if (!isOnTerminal) return [rows[at], summary, commentText(change)].filter(Boolean).join('  ');
     const diff = (change.lines ?? []).map((line) => (line.startsWith('+') ? ok(line) : error(line)));
     return [

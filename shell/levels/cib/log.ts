@@ -13,6 +13,7 @@ import {
   readJournal,
   revisionOf,
 } from '../../../lib/editing/journal.js';
+import { schemaSetBy } from '../../../lib/store/entry.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -43,6 +44,8 @@ export interface LoggedChange {
   readonly node?: string;
   readonly comment?: string;
   readonly shadow?: string;
+  /** The schema that the change selected. */
+  readonly schema?: string;
   readonly objects?: readonly LoggedObject[];
   /** In one object's history: the removed and added lines. */
   readonly lines?: readonly string[];
@@ -82,6 +85,7 @@ function toLoggedChange(past: PastChange): LoggedChange {
   const { entry, objects } = past;
   const names = nodeNames(past);
   const { to, time, user, client, command, node, comment, shadow, sudoUser } = entry;
+  const schema = schemaSetBy(entry);
   const loggedObjects = objects?.map(({ change, kind, id, earlier }) => ({
     change,
     kind: kind.name,
@@ -99,6 +103,7 @@ function toLoggedChange(past: PastChange): LoggedChange {
     ...(node === undefined ? {} : { node }),
     ...(comment === undefined ? {} : { comment }),
     ...(shadow === undefined ? {} : { shadow }),
+    ...(schema === undefined ? {} : { schema }),
     ...(loggedObjects && { objects: loggedObjects }),
   };
 }
@@ -116,7 +121,7 @@ async function linesOf({ entry, objects = [], versions }: PastChange, session: S
 async function selectChanges(session: Session, client: CibClient, selection: Selection): Promise<LoggedChange[]> {
   const { id, count, filters } = selection;
   const isSelected = await entryFilter(selection, session.now());
-  const range = { configuration: true, ...(id === undefined && filters.size === 0 && { last: count }) };
+  const range = { configuration: true, schema: true, ...(id === undefined && filters.size === 0 && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
   const gaps = gapNotes(journal.entries);
   for (const note of gaps.values()) session.say('warning', note);
@@ -144,7 +149,7 @@ async function selectChanges(session: Session, client: CibClient, selection: Sel
 export const LOG = command({
   name: 'log',
   summary: 'List the changes of the configuration, newest last',
-  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members.\n\n\`user\` selects the changes of a user, also those made through sudo. The client reports who called sudo, so that name is marked as unverified. \`since\` and \`until\` take a time such as 2h, yesterday (24 hours ago), today (at 00:00) or 14:30, which is local unless you add UTC. \`since\` lifts the default limit.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
+  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), or else its new schema, its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members.\n\n\`user\` selects the changes of a user, also those made through sudo. The client reports who called sudo, so that name is marked as unverified. \`since\` and \`until\` take a time such as 2h, yesterday (24 hours ago), today (at 00:00) or 14:30, which is local unless you add UTC. \`since\` lifts the default limit.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
   examples: ['log', 'log 100', 'log website', 'log user alice since yesterday'],
   effect: 'reads',
   grammar: SELECTION,
@@ -169,6 +174,7 @@ export const LOG = command({
       node: maybe(text('Node on which the change was made')),
       comment: maybe(text()),
       shadow: maybe(text('Shadow copy that was committed')),
+      schema: maybe(text('Schema that the change selected')),
       objects: maybe(
         list(
           'object',
