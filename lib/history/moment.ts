@@ -1,5 +1,5 @@
 /** Parses the times that users give to commands. */
-import { CibError } from '../../cib/result/error.js';
+import { CibError, tryOrUndefined } from '../../cib/result/error.js';
 import { parseSpan } from '../../cib/time/span.js';
 import { DAY_NAMES, MONTH_NAMES } from '../../cib/time/strftime.js';
 import { fromWallClock, wallClock } from '../../cib/time/wall-clock.js';
@@ -35,6 +35,9 @@ export function parseTime(text: string, now: Date, direction: Direction): number
     direction,
   );
 }
+
+export const isTime = (text: string, now: Date): boolean =>
+  tryOrUndefined(() => parseTime(text, now, 'past')) !== undefined;
 
 /**
  * A time in the commands that come from crmsh and pcs. Those read `30m` as months, and `2h` as a time of day.

@@ -1,18 +1,9 @@
 import { invertRenames, type Renames } from '../../../cib/merge/recorded.js';
 import type { Element } from '../../../cib/xml/element.js';
-import {
-  configurationAt,
-  droppedConfiguration,
-  entriesAfter,
-  entryOf,
-  type Journal,
-  readJournal,
-  renamesSince,
-  revisionOf,
-} from '../../../lib/editing/journal.js';
-import { restoreObjects, Workspace } from '../../../lib/editing/workspace.js';
+import { revisionOf } from '../../../lib/editing/journal.js';
+import { Configuration, restoreObjects, Workspace } from '../../../lib/editing/workspace.js';
+import { isTime } from '../../../lib/history/moment.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
 import { type Restored, restored } from '../../plan/restored.js';
@@ -21,92 +12,111 @@ import type { Session } from '../../session.js';
 import { reportDeadline, withCommitWords } from '../commit-words.js';
 import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
-import { journalOf } from './log.js';
-import { REVISION_OR_TIME, revisionFor, TIME_HELP, utcText } from './revision.js';
+import { isSelector, objectsOf } from '../selector.js';
+import {
+  configurationInUse,
+  configurationNamed,
+  type NamedConfiguration,
+  OBJECT,
+  OPERAND,
+  OPERAND_HELP,
+  renamesBetween,
+} from './operand.js';
+import { utcText } from './revision.js';
 
 const OPTIONS = ['force', 'confirm', 'comment', 'test'] as const;
 
-const OBJECT = orAnyName(fromSources('<id>', (sources) => sources.ids()));
-const TIME_WORD = /^(?:[^a-z_].*|.*[ ,].*|ago|utc|gmt|[ap]\.?m\.?|(?:mon|tues|wednes|thurs|fri|satur|sun)day)$/i;
-const TIME_OF_DAY = /^\d\d?(?::\d|h\d|h$| ?[ap]\.?m)/i;
-const UNIT = /^(?:[smhdwy]|(?:sec|second|min|minute|hr|hour|day|week|month|year)s?)$/i;
-const MONTH =
-  /^(?:jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|(?:nov|dec)(?:ember)?)\.?$/i;
+/** Words that cannot be ids. */
+const PART_OF_TIME = /^(?:[\d+-].*|.*[ ,].*|ago)$/i;
+/** Other abbreviations that could end a time, such as `mon` and `ms`, are common ids. */
+const END_OF_TIME = /^(?:[smhdwZ]|hrs?|(?:sec|min)s?|[aApP]\.?[mM]\.?|(?!(?:mon|tue|wed|thu|fri|sat|sun)s?$).{3,})$/;
 
-/**
- * Separates an unquoted time from the ids after it. The parser of times cannot decide that: it takes `mongo` for a
- * Monday, and the whole configuration would be restored.
- */
-export function splitTime(words: readonly string[]): { when: string; ids: string[] } {
-  const isOfTime = (word: string, at: number): boolean =>
-    TIME_WORD.test(word) ||
-    word === 'Z' ||
-    (/^today$/i.test(word) && TIME_OF_DAY.test(words.slice(0, at).join(' '))) ||
-    (/^(?:\d+(?:st|nd|rd|th|\.\d*)?|an?)$/.test(words[at - 1] ?? '') && (UNIT.test(word) || MONTH.test(word)));
-  const isRevision = /^\d+\.\d\S* \D/.test(words.join(' ')) && !UNIT.test(words[1] ?? '') && words[1] !== 'ago';
-  const length = isRevision ? 1 : Math.max(1, words.findLastIndex(isOfTime) + 1);
-  return { when: words.slice(0, length).join(' '), ids: words.slice(length) };
+/** How many words name the configuration, since a time needs no quotes. */
+export function operandLength(words: readonly string[], now: Date): number {
+  const longestTime = words.findLastIndex(
+    (last, at) => END_OF_TIME.test(last) && isTime(words.slice(0, at + 1).join(' '), now),
+  );
+  return (
+    1 +
+    Math.max(
+      0,
+      longestTime,
+      words.findLastIndex((text) => PART_OF_TIME.test(text)),
+    )
+  );
 }
 
 const SOURCE: Grammar<{ when: string; ids: string[] }> = {
-  usage: '<revision>|<time> [<id> ...]',
-  read(reader) {
-    const words = [reader.any(REVISION_OR_TIME)];
+  usage: '<config> [<id> ...]',
+  read(reader, session) {
+    const words = [reader.any(OPERAND)];
     // A time needs no quotes.
     while (!reader.done && !OPTIONS.some((keyword) => keyword === reader.next)) words.push(reader.any(OBJECT));
     reader.expect(OBJECT);
-    return splitTime(words);
+    const length = operandLength(words, session.now());
+    return {
+      when: words.slice(0, length).join(' '),
+      ids: words.slice(length),
+    };
   },
 };
 
 export const RESTORE = command({
   name: 'restore',
   later: true,
-  summary: 'Go back to the configuration of an earlier revision or time',
-  help: `Reverts all later changes at once; \`undo\` reverts a single one. Shows the diff and the planned actions, asks on a terminal, and commits the result as a new change, which \`undo\` can revert. The options are those of \`commit\`. ${TIME_HELP}\n\nWith IDs, restores only those objects and their members, and deletes those that did not exist then. If a reference would dangle, nothing changes, and the error names the object to add.\n\nThe list of nodes and the state that agents keep in the configuration, such as promotion scores, stay as they are now.\n\nA name such as 0.12.0@node3 stands for a dropped configuration that \`status\` lists; run the command on that node. 0.12.0 alone also does, unless the cluster has had that revision too: then write 0.12 for the cluster's.`,
-  examples: ['restore 0.12.0', 'restore 0.12.0 website', 'restore "1 hour ago"', 'restore 0.12.0 --dry-run'],
+  summary: 'Restore the configuration, or some objects, from a revision or a shadow copy',
+  help: `Reverts all later changes at once; \`undo\` reverts a single one. Shows the diff and the planned actions, asks on a terminal, and commits the result as a new change, which \`undo\` can revert. The options are those of \`commit\`. Unlike \`commit\`, it does not merge a copy with later changes.\n\n${OPERAND_HELP}\n\nWith IDs or patterns, restores only those objects and their members, and deletes those that <config> lacks. If a reference would dangle, nothing changes, and the error names the object to add.\n\nThe list of nodes and the state that agents keep in the configuration, such as promotion scores, stay as they are now.\n\nA name such as 0.12.0@node3 stands for a dropped configuration that \`status\` lists; run the command on that node. 0.12.0 alone also does, unless the cluster has had that revision too: then write 0.12 for the cluster's.`,
+  examples: [
+    'restore 0.12.0',
+    'restore 0.12.0 website',
+    'restore "1 hour ago"',
+    'restore test website',
+    'restore 0.12.0 --dry-run',
+  ],
   effect: 'edits',
   grammar: withCommitWords(SOURCE, OPTIONS),
   async run({ when, ids, ...words }, session) {
-    const client = await journalOf(session);
-    const journal = await readJournal(client);
-    const dropped = await droppedConfiguration(client, journal, when);
-    const revision = dropped ? when : await revisionFor(session, journal, when);
-    const past = dropped
-      ? restored(journal.cib, await inSchemaOf(journal.cib, dropped.cib), [], () => false)
-      : await restoredAt(journal, revision);
-    const whole = { ...past, renames: dropped ? undefined : renamesSince(journal, revision) };
-    const { cib, kept, renames } = ids.length > 0 ? limitedTo(ids, journal.cib, whole, session) : whole;
+    const isShadow = Boolean(session.env['CIB_shadow']);
+    const current = await configurationInUse(session);
+    const source = await configurationNamed(session, when, !isShadow);
+    const whole = await restoredFrom(source, current);
+    const { cib, kept, renames } = ids.length > 0 ? limitedTo(ids, current.cib, whole, session) : whole;
     const part = ids.length > 0 ? `${ids.join(', ')} of ` : '';
-    const changes = await planOf(journal.cib, cib, await secretNames(session), renames);
+    const changes = await planOf(current.cib, cib, await secretNames(session), renames);
     if (kept.length > 0)
       session.say('warning', `not restored, because the cluster or an agent maintains it: ${kept.join(', ')}`);
     if (changes.length > 0 && !session.previews) {
-      const made = dropped ? undefined : entryOf(journal.entries, revision);
-      const date = made ? ` of ${utcText(made.time)} UTC` : '';
+      const date = source.past?.time === undefined ? '' : ` of ${utcText(source.past.time)} UTC`;
       session.narrate(
-        `Restoring ${part}${dropped ? 'the dropped ' : ''}revision ${revision}${date} makes these changes:\n${planText(changes, session.console.paint)}`,
+        `Restoring ${part}${source.markRestored ? 'the dropped ' : ''}${source.title}${date} makes these changes:\n${planText(changes, session.console.paint)}`,
       );
     }
-    const options = { ...words, question: 'Do you want to restore it?' };
-    const edits = { base: journal.cib, cib, renames, purpose: 'undo' } as const;
+    const options = { ...words, isShadow, question: 'Do you want to restore it?' };
+    const edits = { base: current.cib, cib, renames, purpose: 'undo' } as const;
     const { version } = await historyCommit(
       session,
-      ['cib restore', revision, ...ids].join(' '),
+      ['cib restore', source.name, ...ids].join(' '),
       options,
       'run the command again',
     )(edits);
-    if (!session.previews) await dropped?.markRestored();
+    if (!session.previews && !isShadow) await source.markRestored?.();
     if (!version)
-      return remarks(`the configuration${part && ` of ${ids.join(', ')}`} is already that of revision ${revision}`);
+      return remarks(`the configuration${part && ` of ${ids.join(', ')}`} is already that of ${source.title}`);
     reportDeadline(session, words);
-    return remarks(`${part}revision ${revision} restored; to revert that: crm cib undo ${revisionOf(version)}`);
+    const advice = isShadow ? ` in ${current.title}` : `; to revert that: crm cib undo ${revisionOf(version)}`;
+    return remarks(`${part}${source.title} restored${advice}`);
   },
 });
 
 type Restoration = Restored & { readonly renames: Renames | undefined };
 
-function limitedTo(ids: readonly string[], current: Element, whole: Restoration, session: Session): Restoration {
+function limitedTo(words: readonly string[], current: Element, whole: Restoration, session: Session): Restoration {
+  const ids = words.flatMap((text) => {
+    const found = isSelector(text)
+      ? [whole.cib, current].flatMap((cib) => objectsOf(new Configuration(cib), text))
+      : [];
+    return found.length > 0 ? [...new Set(found.map(({ id }) => id))] : text;
+  });
   const workspace = new Workspace(current);
   workspace.edit((editor) => {
     for (const text of restoreObjects(editor, whole.cib, ids, invertRenames(whole.renames ?? [])))
@@ -118,17 +128,12 @@ function limitedTo(ids: readonly string[], current: Element, whole: Restoration,
   return { cib: workspace.cib, renames: workspace.renames, kept: whole.kept.filter(isNamed) };
 }
 
-async function restoredAt(journal: Journal, revision: string): Promise<Restored> {
-  const later = entriesAfter(journal, revision);
-  const byTool = later.filter(({ client }) => client === 'crm_attribute').map(({ patch, undo }) => patch + undo);
+async function restoredFrom(source: NamedConfiguration, current: NamedConfiguration): Promise<Restoration> {
+  const byTool = source.later.filter(({ client }) => client === 'crm_attribute').map(({ patch, undo }) => patch + undo);
   const isByTool = ({ id }: Element): boolean =>
     byTool.some((text) => text.includes(`"${id}"`) || text.includes(`'${id}'`));
-  return restored(
-    journal.cib,
-    await inSchemaOf(journal.cib, configurationAt(journal, revision)),
-    renamesSince(journal, revision),
-    isByTool,
-  );
+  const renames = renamesBetween(current, source);
+  return { ...restored(current.cib, await inSchemaOf(current.cib, source.cib), renames ?? [], isByTool), renames };
 }
 
 /** The schema is not restored, so upgrade a configuration from before it was raised. */

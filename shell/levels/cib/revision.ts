@@ -1,5 +1,6 @@
 /** A revision as an argument: its number, or a time. */
 import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
+import type { JournalEntry } from '../../../lib/clients/cib/client.js';
 import {
   changeAsOf,
   entryOf,
@@ -12,29 +13,31 @@ import {
   readJournal,
   revisionOf,
 } from '../../../lib/editing/journal.js';
+import { distanceOf, parseTime } from '../../../lib/history/moment.js';
 import { printable } from '../../../lib/os/logging/printable.js';
-import type { Candidate, Expectation } from '../../grammar/expectation.js';
+import type { Expectation } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
+import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 
 const MAX_COMPLETIONS = 20;
 
 export const utcText = (time: number): string => new Date(time).toISOString().slice(0, 19).replace('T', ' ');
 
-/** The latest changes, oldest first, each with its time and author. */
-export async function latestChanges(session: Session): Promise<Candidate[]> {
-  const { entries } = await readJournal(await journalOf(session), { configuration: true, last: MAX_COMPLETIONS });
-  return entries.map(({ to, time, user, client }) => ({
-    text: revisionOf(to),
-    about: printable(`by ${user} (${client}) on ${utcText(time)}`),
-  }));
+/** The command of a change, with its user and time. */
+export function changeText({ time, user, sudoUser, client, command = client }: JournalEntry): string {
+  const sudo = sudoUser && sudoUser !== user ? ` (sudo by ${sudoUser}, unverified)` : '';
+  return printable(`\`${command}\` by ${user}${sudo} on ${utcText(time)}`);
 }
 
-export const REVISION: Expectation = { title: '<revision>', find: ({ session }) => latestChanges(session) };
-export const REVISION_OR_TIME: Expectation = { ...REVISION, title: '<revision>|<time>' };
-
-export const TIME_HELP =
-  'A time, such as "1 hour ago", 14:30 or "2026-08-23 14:30 UTC", stands for the revision that was current then. A node refuses a time at which it may have missed changes.';
+export const REVISION: Expectation = {
+  title: '<revision>',
+  async find({ session }) {
+    const range = { configuration: true, last: MAX_COMPLETIONS };
+    const { entries } = await readJournal(await journalOf(session), range, await secretNames(session));
+    return entries.map((entry) => ({ text: revisionOf(entry.to), about: changeText(entry) }));
+  },
+};
 
 /** `cib log` prints whole seconds. */
 const REST_OF_SECOND_MS = 999;
@@ -48,18 +51,13 @@ function numberedRevision(session: Session, journal: Journal, text: string): str
 }
 
 /** The revision with this number, or the one that was current at this time. @throws CibError if there is none */
-export async function revisionFor(session: Session, journal: Journal, text: string): Promise<string> {
+export function revisionFor(session: Session, journal: Journal, text: string): string {
   if (isRevision(text)) return numberedRevision(session, journal, text);
-  const { distanceOf, parseTime } = await import('../../../lib/history/moment.js');
-  const timeOf = (moment: string) => tryOrUndefined(() => parseTime(moment, session.now(), 'past') + REST_OF_SECOND_MS);
+  const timeOf = (moment: string): number => parseTime(moment, session.now(), 'past') + REST_OF_SECOND_MS;
   const time = timeOf(text);
-  if (time === undefined)
-    throw new CibError('EINVAL', `'${text}' is neither a revision from \`cib log\` nor a time such as "1 hour ago"`);
   if (time > session.now().getTime() + REST_OF_SECOND_MS) throw new CibError('EINVAL', `${text} is in the future`);
-  const [change, inUtc] = [
-    changeAsOf(journal, time),
-    distanceOf(text, 'past') === undefined ? timeOf(`${text} UTC`) : time,
-  ];
+  const change = changeAsOf(journal, time);
+  const inUtc = distanceOf(text, 'past') === undefined ? tryOrUndefined(() => timeOf(`${text} UTC`)) : time;
   if (inUtc !== undefined && inUtc <= session.now().getTime() && changeAsOf(journal, inUtc) !== change) {
     const example = `"${utcText(time)} UTC" for local time, or "${text} UTC" as in \`cib log\``;
     throw new CibError('EINVAL', `the revision at ${text} depends on the time zone: write ${example}`);

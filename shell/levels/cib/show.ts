@@ -1,25 +1,18 @@
-import { isDroppedName } from '../../../cib/document/dropped.js';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
+import type { PatchChange } from '../../../cib/patch/patchset.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import { queryCib } from '../../../lib/clients/cib/find.js';
-import {
-  configurationAt,
-  droppedConfiguration,
-  type Journal,
-  readJournal,
-  renamesAcross,
-} from '../../../lib/editing/journal.js';
-import { maskedPatch } from '../../../lib/editing/objects.js';
+import { type ConfiguredObject, maskedPatch, noSuchObject } from '../../../lib/editing/objects.js';
+import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, text } from '../../answer/shape.js';
-import { type Grammar, optional, sequence, word } from '../../grammar/argument.js';
+import { type Grammar, many, optional, sequence, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
 import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
-import { ConfigurationPrinter, showAll } from '../../syntax/printer.js';
+import { ConfigurationPrinter } from '../../syntax/printer.js';
 import {
   CONFIGURATION,
   type DescribedConfiguration,
@@ -29,75 +22,118 @@ import {
 } from '../description.js';
 import { wholeCib } from '../schedule.js';
 import { secretNames } from '../secrets.js';
-import { journalOf } from './log.js';
-import { REVISION_OR_TIME, revisionFor, TIME_HELP } from './revision.js';
-import { crmShadow, withCluster } from './shadow.js';
+import { objectsOf, withMembers } from '../selector.js';
+import {
+  configurationInUse,
+  configurationNamed,
+  isOperand,
+  type NamedConfiguration,
+  OBJECT,
+  OPERAND,
+  OPERAND_HELP,
+  renamesBetween,
+} from './operand.js';
+import { crmShadow } from './shadow.js';
 import { commitPreview } from './status.js';
 
 const XML: Grammar<string | undefined> = { usage: '[xml]', read: (reader) => reader.keyword('xml') };
 
+const OBJECTS = many(word(OBJECT));
+
 export const SHOW = command({
   name: 'show',
-  summary: 'Show the configuration as it was at a revision',
-  help: `In crm syntax, or in XML after \`xml\`. \`log\` lists the revisions. Defaults to the current configuration. ${TIME_HELP}`,
-  examples: ['show 0.12.0', 'show xml 0.12.0'],
+  summary: 'Show the configuration of a revision or a shadow copy',
+  help: `In crm syntax, or in XML after \`xml\`. Defaults to the current configuration. IDs, tags and patterns select objects, with their members.\n\n${OPERAND_HELP}`,
+  examples: ['show 0.12.0', 'show xml 0.12.0', 'show test website'],
   effect: 'reads',
-  grammar: sequence({ xml: XML, revision: optional(word(REVISION_OR_TIME)) }),
-  async run({ xml, revision }, session): Promise<{ value: string | DescribedConfiguration }> {
-    const cib = revision === undefined ? await wholeCib(session) : (await versionAt(session, revision)).cib;
+  grammar: sequence({ xml: XML, name: optional(word(OPERAND)), ids: OBJECTS }),
+  async run({ xml, name, ids }, session): Promise<{ value: string | DescribedConfiguration }> {
+    const cib = name === undefined ? await wholeCib(session) : (await configurationNamed(session, name)).cib;
+    const isSelected = selection(ids, cib);
+    if (xml) {
+      // The XML is not masked: cibadmin would store the masks.
+      const roots = ids.length === 0 ? [cib] : outermost(new Configuration(cib).objects.filter(isSelected));
+      const text = roots.map((root) => serializePretty(root.clone())).join('');
+      return { value: session.answer ? describeCib(cib, text) : text };
+    }
     const secret = await secretNames(session);
-    // The XML is not masked: cibadmin would store the masks.
-    const text = () => (xml ? serializePretty(cib) : showAll(cib, secret));
-    if (!session.answer) return { value: text() };
-    if (xml) return { value: describeCib(cib, text()) };
     const printer = new ConfigurationPrinter(cib, secret);
-    return { value: describeObjects(printer, printer.sorted(), secret) };
+    const objects = printer.sorted().filter(isSelected);
+    if (session.answer) return { value: describeObjects(printer, objects, secret) };
+    return { value: linesText(objects.map((object) => printer.text(object))) };
   },
   output: CONFIGURATION,
   render: { xml: (value) => (typeof value === 'string' ? [] : definitions(value)) },
 });
 
-interface PastVersion {
-  readonly cib: Element;
-  readonly journal: Journal;
-  /** Absent for a dropped configuration. */
-  readonly revision?: string;
-}
+const outermost = (objects: readonly ConfiguredObject[]): Element[] =>
+  objects.map(({ element }) => element).filter((element) => !objects.some((other) => other.element === element.parent));
 
-async function versionAt(session: Session, text: string): Promise<PastVersion> {
-  const client = await journalOf(session);
-  const journal = await readJournal(client);
-  const dropped = isDroppedName(text) ? await droppedConfiguration(client, journal, text) : undefined;
-  if (dropped) return { cib: dropped.cib, journal };
-  const revision = await revisionFor(session, journal, text);
-  return { cib: configurationAt(journal, revision), journal, revision };
+/**
+ * Tests for the objects that ids, tags and patterns name in any of these CIBs, with their members. No words select all.
+ * @throws CibError if a word names nothing
+ */
+function selection(words: readonly string[], ...cibs: Element[]): (object: { id?: string | undefined }) => boolean {
+  if (words.length === 0) return () => true;
+  const configurations = cibs.map((cib) => new Configuration(cib));
+  const objects = words.flatMap((text) => {
+    const found = configurations.flatMap((each) => withMembers(each, objectsOf(each, text)));
+    if (found.length === 0) throw noSuchObject(text);
+    return found;
+  });
+  const ids = new Set<string | undefined>(objects.map(({ id }) => id));
+  return ({ id }) => ids.has(id);
 }
 
 export const DIFF = command({
   name: 'diff',
-  summary: 'Compare two revisions, or the current shadow copy with the cluster',
+  summary: 'Compare two revisions or shadow copies, or one with the cluster',
   help:
-    `With one revision, shows the changes since then: in crm syntax, or as a patchset after \`xml\`. ${TIME_HELP}\n\n` +
-    'With none, a terminal shows what committing the shadow copy in use would change, in crm syntax. A pipe gets ' +
+    'Shows the changes that lead from the first configuration to the second, which defaults to the current one: in ' +
+    'crm syntax, or as a patchset after `xml`. IDs, tags and patterns select objects, with their members. ' +
+    `\`status\` shows a copy's own edits.\n\n${OPERAND_HELP}\n\n` +
+    'With no argument, a terminal shows what committing the shadow copy in use would change, in crm syntax. A pipe gets ' +
     'the differences between the two configurations as a patchset, and `xml` adds those of the status. `plan` also ' +
     'shows the actions. To compare a file with the cluster, use `configure apply --plan FILE`.',
-  examples: ['diff', 'diff 0.12.0', 'diff 0.12.0 0.15.0', 'diff "1 hour ago"'],
+  examples: ['diff', 'diff 0.12.0', 'diff 0.12.0 0.15.0', 'diff live test', 'diff "1 hour ago" website'],
   effect: 'reads',
-  grammar: sequence({ xml: XML, from: optional(word(REVISION_OR_TIME)), to: optional(word(REVISION_OR_TIME)) }),
-  async run({ xml, from, to }, session) {
-    if (from === undefined) return { value: linesIn(await copyDiff(session, xml !== undefined)) };
-    const { cib: before, journal, revision } = await versionAt(session, from);
-    const end = to === undefined ? undefined : await versionAt(session, to);
-    const after = end?.cib ?? withoutStatus(await wholeCib(session));
+  grammar: {
+    ...sequence({ xml: XML, first: optional(word(OPERAND)), second: optional(word(OPERAND)), more: OBJECTS }),
+    usage: '[xml] [<config> [<config>] [<id> ...]]',
+  },
+  async run({ xml, first, second, more }, session) {
+    if (first === undefined) return { value: linesIn(await copyDiff(session, xml !== undefined)) };
+    const from = await configurationNamed(session, first);
+    const current = second !== undefined && isOperand(session, second) ? undefined : await configurationInUse(session);
+    const hasObject = ({ cib }: NamedConfiguration): boolean =>
+      objectsOf(new Configuration(cib), second ?? '').length > 0;
+    const isOnlyOne = current && (second === undefined || hasObject(current) || hasObject(from));
+    const to = isOnlyOne ? current : await configurationNamed(session, second as string);
+    const ids = isOnlyOne && second !== undefined ? [second, ...more] : more;
+    const isSelected = selection(ids, from.cib, to.cib);
     const secret = await secretNames(session);
-    if (xml || session.answer)
-      return { value: describePatchset(maskedPatch(diff(before, after, { ignoreVersion: true }), secret)) };
-    const renames =
-      revision && (!end || end.revision) ? renamesAcross(end?.journal ?? journal, revision, end?.revision) : [];
-    return { value: linesIn(planText(await planOf(before, after, secret, renames), session.console.paint)) };
+    if (xml || session.answer) {
+      const patch = diff(from.cib, to.cib, { ignoreVersion: true });
+      const changes = patch.changes.filter((change) => idsAround(change).some((id) => isSelected({ id })));
+      return { value: describePatchset(maskedPatch({ ...patch, changes }, secret)) };
+    }
+    const plan = (await planOf(from.cib, to.cib, secret, renamesBetween(from, to) ?? [])).filter(
+      ({ id, renamedFrom }) => isSelected({ id }) || isSelected({ id: renamedFrom }),
+    );
+    // A copy is neither older nor newer than the cluster, so the direction is not obvious.
+    if (session.isOnTerminal && !from.past && plan.length > 0) session.narrate(`From ${from.title} to ${to.title}:\n`);
+    return { value: linesIn(planText(plan, session.console.paint)) };
   },
   output: list('line', text(), 'Lines that describe the patchset'),
 });
+
+/** The ids of the element that a change concerns, of its ancestors, and of the elements that it creates. */
+const idsAround = (change: PatchChange): (string | undefined)[] => [
+  ...change.path.split('/').map((step) => /\[@id='([^']*)'\]/.exec(step)?.[1]),
+  ...(change.operation === 'create' && change.node.kind === 'element'
+    ? [...change.node.walk()].map(({ id }) => id)
+    : []),
+];
 
 const linesIn = (text: string): string[] => text.split('\n').slice(0, -1);
 
@@ -105,13 +141,8 @@ async function copyDiff(session: Session, hasStatus: boolean): Promise<string> {
   if (hasStatus || session.answer || !session.env['CIB_shadow'])
     return crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
   if (session.isOnTerminal) return commitPreview(session);
-  const [cluster, copy] = [await withCluster(session, queryCib), await wholeCib(session)];
-  if (isSameConfiguration(cluster, copy)) return '';
-  const patch = diff(withoutStatus(cluster), withoutStatus(copy));
-  return linesText(describePatchset(maskedPatch(patch, await secretNames(session))));
-}
-
-function withoutStatus(cib: Element): Element {
-  for (const element of cib.elements('status')) element.children.length = 0;
-  return cib;
+  const cluster = await configurationNamed(session, 'live');
+  const copy = await configurationInUse(session);
+  if (isSameConfiguration(cluster.cib, copy.cib)) return '';
+  return linesText(describePatchset(maskedPatch(diff(cluster.cib, copy.cib), await secretNames(session))));
 }

@@ -1,6 +1,6 @@
 import t from 'tap';
 import { complete } from '../../../../shell/complete/complete.js';
-import { splitTime } from '../../../../shell/levels/cib/restore.js';
+import { operandLength } from '../../../../shell/levels/cib/restore.js';
 import { bench } from '../../harness.js';
 
 const SETUP = [...[...'abcd'].map((id) => `primitive ${id} lsb:x`), 'group g a b', 'clone k d', 'commit'];
@@ -83,6 +83,10 @@ t.test('a resource that stays in or out of a group is reported', async (t) => {
 });
 
 t.test('ids are not taken for a part of a time', async (t) => {
+  const splitTime = (words: string[]) => {
+    const length = operandLength(words, new Date(2026, 10, 22));
+    return { when: words.slice(0, length).join(' '), ids: words.slice(length) };
+  };
   for (const when of [
     '0.1.0',
     '14:30',
@@ -94,9 +98,13 @@ t.test('ids are not taken for a part of a time', async (t) => {
     '1.5 days',
     '2 hours',
     '23 aug',
+    'yesterday 06:50',
+    'fri 18:00',
+    '18:00 friday',
+    'draft',
     'Aug 23 14:30 UTC',
   ])
-    for (const ids of [[], ['mongo'], ['mariadb1', 'd']])
+    for (const ids of [[], ['mongo'], ['mon'], ['ms'], ['t'], ['z'], ['web*'], ['mariadb1', 'd']])
       t.same(splitTime([...when.split(' '), ...ids]), { when, ids });
   for (const when of ['0.1.0', '1 hour ago', 'yesterday'])
     t.same(splitTime([...when.split(' '), 'today']), { when, ids: ['today'] });
