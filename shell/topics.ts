@@ -30,6 +30,25 @@ A line that ends in a backslash continues on the next line. Lines that begin wit
       'use live` switches back.',
   },
   {
+    name: 'Times',
+    summary: 'Times and durations',
+    text: `A duration is written 30s, 5min, 1h30m, 2d or PT1H. A bare number is seconds, or minutes after confirm.
+
+A time is one of
+
+  2h, "2 hours ago", +2h       a distance from now
+  14:30, 2pm                   a time of day
+  friday, "fri 18:00"          a weekday
+  today, "yesterday 06:50"     a nearby day, also tomorrow
+  "Aug 23", 2026-08-23T14:30   a date
+
+A time is local unless UTC or an offset follows the time of day. A day alone means its 00:00, but \`yesterday\` alone is 24 hours ago. A weekday must agree with a date.
+
+In a history, 2h is two hours ago, a weekday is its latest occurrence, and a time of day is today's. For --at, all three lie ahead. As in crmsh, \`history limit\` and \`report\` read 30m as months and 2h as 02:00; write 30min and 2H there.
+
+--since and --until filter \`cib log\`, \`resource logs\`, \`corosync log\`, \`lab logs\` and the lists of \`history\`. They hold for one line, where they replace \`history limit\`. After the keywords \`since\` and \`until\`, a time needs no quotes.`,
+  },
+  {
     name: 'RuleExpressions',
     summary: 'Rule expressions',
     text: `A rule is written

@@ -13,7 +13,6 @@ export {
   noHistory,
   readJournal,
   renamesAcross,
-  renamesSince,
   revisionIn,
   revisionOf,
 } from './journal/past.js';

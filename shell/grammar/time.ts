@@ -1,7 +1,9 @@
 /** Times and durations as arguments and as the values of options. */
+
+import { CibError } from '../../cib/result/error.js';
 import { parseGivenDuration } from '../../cib/time/span.js';
 import { DAY_NAMES } from '../../cib/time/strftime.js';
-import { type Direction, parseCrmshTime, parseTime } from '../../lib/history/moment.js';
+import { type Direction, parseTime } from '../../lib/history/moment.js';
 import { oneOf } from './expectation.js';
 import type { ValueType } from './value-type.js';
 
@@ -15,10 +17,19 @@ const time = (direction: Direction, near: string): ValueType<number> => ({
 /** Milliseconds since 1970, as for all times. */
 export const PAST_TIME = time('past', 'yesterday');
 export const TIME_AHEAD = time('ahead', 'tomorrow');
-export const CRMSH_TIME: ValueType<number> = { ...PAST_TIME, parse: (text, session) => parseCrmshTime(text, session.now()) };
 
 /** Milliseconds. @param unit of a bare number */
 export const duration = (unit: 'seconds' | 'minutes'): ValueType<number> => ({
   expectation: { ...oneOf('<duration>', ['30s', '5min', '1h']), unlisted: /./ },
   parse: (text) => parseGivenDuration(text, unit),
+});
+
+/** A duration for which zero makes no sense. */
+export const positiveDuration = (unit: 'seconds' | 'minutes'): ValueType<number> => ({
+  ...duration(unit),
+  parse(text) {
+    const milliseconds = parseGivenDuration(text, unit);
+    if (milliseconds > 0) return milliseconds;
+    throw new CibError('EINVAL', `invalid duration '${text}': expected more than 0`);
+  },
 });

@@ -2,12 +2,12 @@
 
 import type { Side } from '../../cib/merge/conflict.js';
 import type { Note } from '../../cib/operations/request.js';
-import { parseSpan } from '../../cib/time/span.js';
 import { whyMissing } from '../../lib/clients/cib/capabilities.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Grammar } from '../grammar/argument.js';
-import { FILE, free } from '../grammar/expectation.js';
+import { FILE } from '../grammar/expectation.js';
 import { type OptionTable, type OptionValues, optionsAnd } from '../grammar/options.js';
+import { positiveDuration } from '../grammar/time.js';
 import type { ValueType } from '../grammar/value-type.js';
 import { DEFAULT_TRIAL_MS } from '../outcome/change.js';
 import type { Session } from '../session.js';
@@ -29,10 +29,11 @@ export interface CommitWords {
   at?: number | undefined;
 }
 
+const MINUTES = positiveDuration('minutes');
+
 const TIMER: ValueType<number> = {
-  expectation: free('<minutes>'),
-  problem: 'Expected a number of minutes',
-  parse: (text) => (text === '' ? DEFAULT_TRIAL_MS : (parseSpan(text) ?? parseSpan(`${text}min`)) || undefined),
+  ...MINUTES,
+  parse: (text, session) => (text === '' ? DEFAULT_TRIAL_MS : MINUTES.parse(text, session)),
 };
 
 export const COMMIT_OPTIONS = {

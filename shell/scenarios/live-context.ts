@@ -14,17 +14,17 @@ import { defaultReportOptions } from '../levels/history/state.js';
 import type { Session } from '../session.js';
 
 /** A server can take several minutes to boot. */
-const DEFAULT_TIMEOUT_SECONDS = 900;
+const DEFAULT_TIMEOUT_MS = 900_000;
 
 /** Progress goes to standard error, since standard output may be TAP or JSON. */
-export async function liveContext(session: Session, timeoutSeconds = DEFAULT_TIMEOUT_SECONDS): Promise<LiveContext> {
+export async function liveContext(session: Session, timeoutMs = DEFAULT_TIMEOUT_MS): Promise<LiveContext> {
   const setup = await setupFor(session, { quiet: false, yes: true, inLab: true });
   return {
     setup: { ...setup, note: (text) => session.console.err(`${text}\n`) },
     daemons: session.daemons('crm'),
     filter: isLab(session.env) ? labFilter(session) : portFilter(await session.runner(), session.env),
     sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
-    timeoutMs: 1000 * timeoutSeconds,
+    timeoutMs,
     progress: session.console.progress,
     readLogs: (...request) => readLogs(session, ...request),
   };

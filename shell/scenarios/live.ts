@@ -17,7 +17,8 @@ export interface LiveOptions {
   readonly cluster: string | undefined;
   readonly probe: string | undefined;
   readonly report: string | undefined;
-  readonly timeout: string | undefined;
+  /** Milliseconds. */
+  readonly timeout: number | undefined;
   readonly ready: readonly string[];
   readonly allowsSplit: boolean;
 }
@@ -36,10 +37,8 @@ export async function runLiveTests(
 ): Promise<{ results: readonly LiveResult[]; failed: boolean }> {
   const { probe, report, timeout } = options;
   await checkSession(session);
-  if (timeout !== undefined && Number(timeout) === 0)
-    throw new CibError('EINVAL', "Invalid timeout '0': expected at least 1 second");
   if (report !== undefined) checkDestination(report, tests.file);
-  const live = await liveContext(session, timeout === undefined ? undefined : Number(timeout));
+  const live = await liveContext(session, timeout);
   let outcome = { results: [] as readonly LiveResult[], failed: true };
   await testLive(live, {
     tests,

@@ -1,9 +1,9 @@
 /** The syntax of a file of failover tests. Words, quotes, comments and continuation lines are those of the shell. */
 import { CibError, inFile, throwAll } from '../../cib/result/error.js';
 import { epochSeconds } from '../../cib/time/arithmetic.js';
-import { durationSeconds, parseDuration } from '../../cib/time/duration.js';
 import { localTime } from '../../cib/time/local.js';
 import { parseDate } from '../../cib/time/parse.js';
+import { parseGivenDuration } from '../../cib/time/span.js';
 import type { ScenarioEvent, ScenarioStep, Statement, TestFile } from '../../lib/scenarios/scenario.js';
 import { free } from '../grammar/expectation.js';
 import { located } from '../grammar/fault.js';
@@ -141,14 +141,11 @@ function readFailure(reader: Reader): ScenarioEvent {
     : { kind: 'fault', resource: readId(reader), node: readOnNode(reader), task };
 }
 
-const UNIT_SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, min: 60, h: 3600, d: 86_400 };
-
 function readTime(reader: Reader, now: Date): ScenarioEvent {
-  const [, count, unit = '', duration, date = ''] = reader.need(
-    /\+(\d{1,7})(s|m|min|h|d)|\+(P.+)|(\d{4}-[\dW-]+(?:[ T][\d:]+ ?(?:Z|[+-][\d:]+)?)?)/,
+  const [, duration = '', date = ''] = reader.need(
+    /\+((?:\d{1,7}[a-z]+)+|P.+)|(\d{4}-[\dW-]+(?:[ T][\d:]+ ?(?:Z|[+-][\d:]+)?)?)/,
     'Expected an ISO 8601 date, or a duration such as +90s, +10m, +2h or +1d',
   );
   if (date !== '') return { kind: 'time', ms: 1000 * epochSeconds(parseDate(date, localTime(now))), isRelative: false };
-  const seconds = duration ? durationSeconds(parseDuration(duration)) : Number(count) * (UNIT_SECONDS[unit] ?? 1);
-  return { kind: 'time', ms: 1000 * seconds, isRelative: true };
+  return { kind: 'time', ms: parseGivenDuration(duration, 'seconds'), isRelative: true };
 }

@@ -44,11 +44,6 @@ export function configurationAt({ cib: current, entries }: Journal, revision: st
   return atRevision(cib, revision);
 }
 
-/** The renames that lead back from the current configuration to a revision. */
-export function renamesSince(journal: Journal, revision: string): Renames {
-  return invertRenames(renamesIn(entriesAfter(journal, revision)));
-}
-
 /** The renames that lead from one revision to another, which may be the earlier one. */
 export function renamesAcross({ cib, entries }: Journal, from: string, to = revisionIn(cib)): Renames {
   const position = (revision: string): number =>

@@ -1,4 +1,5 @@
 /** A resource's recent failed operations with their output, from the event logs and the CIB. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
@@ -8,6 +9,7 @@ import type { SetupContext } from '../../hosts/context.js';
 import { type ActionRecord, type FailureSearch, isSelected, MAX_FOUND_LENGTH } from '../../os/logging/event-search.js';
 import { subjectNamed } from '../../scheduler/explain/subject.js';
 import { failureRows } from '../../status/rows/rows.js';
+import { isWithin, type TimeRange } from '../range.js';
 import { type EventContext, openEventAccess, reasonOf, requireLive } from './access.js';
 import { type JournalCommand, journalCommands } from './journals.js';
 import { MAX_LINES, type Quote, quoting } from './quote.js';
@@ -37,7 +39,11 @@ export interface ResourceLogs {
 }
 
 export interface LogsRequest {
+  /** As the user has named the resources. */
   readonly resource: string;
+  /** Their ids, unless `resource` is one. */
+  readonly ids?: readonly string[];
+  readonly range?: TimeRange;
   readonly node?: string | undefined;
   readonly count: number;
   readonly secretNames?: RegExp | undefined;
@@ -51,15 +57,23 @@ export async function resourceLogs(
   cluster: Cluster,
   request: LogsRequest,
 ): Promise<ResourceLogs> {
-  const { resource, count } = request;
+  const { resource, count, range = {} } = request;
   const node = findNode(cluster, request.node)?.name;
   if (request.node !== undefined && node === undefined) throw new CibError('ENXIO', `node ${request.node} not found`);
-  const primitives = subjectNamed(cluster, resource)?.primitives;
-  const ids = new Set(primitives?.map(({ id }) => withoutInstance(id)) ?? [resource]);
+  const subjects = (request.ids ?? [resource]).map((id) => ({ id, primitives: subjectNamed(cluster, id)?.primitives }));
+  const primitives = [...new Set(subjects.flatMap((each) => each.primitives ?? []))];
+  const ids = new Set(subjects.flatMap((each) => each.primitives?.map(({ id }) => withoutInstance(id)) ?? each.id));
   const selectors = [...ids].map((id) => ({ resource: id, node }));
-  const { events, unavailable } = await searchCluster(context, { of: 'action', selectors, count, maxLines: MAX_LINES });
+  // Nodes search from the newest event, and know no range. Their limit of size ends a long search.
+  const searched = range.until === undefined ? count : Number.MAX_SAFE_INTEGER;
+  const search = { of: 'action', selectors, count: searched, maxLines: MAX_LINES } as const;
+  const { events, unavailable } = await searchCluster(context, search);
   // The logs outlast a resource, such as one that a rollback has removed.
-  if (!primitives && events.length === 0) throw new CibError('ENXIO', `resource ${resource} not found`);
+  const missing = subjects.find(
+    ({ id, primitives }) => !primitives && !events.some((event) => isSelected(event, { resource: id })),
+  );
+  if (missing)
+    throw new CibError('ENXIO', `resource ${missing === subjects[0] ? '' : 'or node '}${missing.id} not found`);
   const quote = quoting(cluster.cib.child('configuration'), request.secretNames);
   const onlyInCib = failuresInCib(cluster, quote).filter(
     (failure) =>
@@ -68,6 +82,7 @@ export async function resourceLogs(
       !isLogged(failure, events),
   );
   const failures = [...events.map((event) => failureOf(event, quote)), ...onlyInCib]
+    .filter(({ time }) => isWithin(Date.parse(time), range))
     .sort((a, b) => Date.parse(a.time) - Date.parse(b.time))
     .slice(-count);
   const periods = failures.map(({ resource, node, time, interval_ms }) => {
@@ -75,7 +90,7 @@ export async function resourceLogs(
     const took = events.find((event) => event.time === time && event.resource === resource)?.took ?? 0;
     return { resource, node, since: Date.parse(time) - took - interval_ms };
   });
-  return { resource, failures, journals: await journalCommands(context, primitives ?? [], periods, node), unavailable };
+  return { resource, failures, journals: await journalCommands(context, primitives, periods, node), unavailable };
 }
 
 async function searchCluster(

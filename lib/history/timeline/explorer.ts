@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { secondOf, type TimeRange } from '../range.js';
 import { type DescribedEvent, type DescribedTimeline, describeTimeline } from './describe.js';
 import { EVENTS, type EventKind, expressions } from './patterns.js';
 import { containerPattern, openReport, type Report } from './report.js';
@@ -28,6 +29,18 @@ export class Explorer {
   /** @throws CibError if the source is not a report */
   static open(source: string, name?: string): Explorer {
     return new Explorer(openReport(source, name));
+  }
+
+  /** A view of the same report, in which a range replaces the limit. */
+  within({ since, until }: TimeRange): Explorer {
+    const view = new Explorer(this.report);
+    view.detail = this.detail;
+    view.excluded = this.excluded;
+    view.live = this.live;
+    view.scanned = this.scanned;
+    view.from = since === undefined ? undefined : secondOf(since);
+    view.to = until === undefined ? undefined : secondOf(until) + WITHIN_SECOND;
+    return view;
   }
 
   /** Scans the logs, or returns the cached result. */

@@ -13,13 +13,14 @@ import {
   readJournal,
   revisionOf,
 } from '../../../lib/editing/journal.js';
+import { isBounded } from '../../../lib/history/range.js';
 import { schemaSetBy } from '../../../lib/store/entry.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { loadTables } from '../../terminal/table.js';
 import { secretNames } from '../secrets.js';
-import { DEFAULT_COUNT, entryFilter, SELECTION, type Selection } from './log-selection.js';
+import { DEFAULT_COUNT, isSelected, SELECTION, type Selection } from './log-selection.js';
 import { logText } from './log-text.js';
 
 export interface LoggedObject {
@@ -119,9 +120,9 @@ async function linesOf({ entry, objects = [], versions }: PastChange, session: S
 
 /** Oldest first. @throws CibError if the object is neither configured nor in the history */
 async function selectChanges(session: Session, client: CibClient, selection: Selection): Promise<LoggedChange[]> {
-  const { id, count, filters } = selection;
-  const isSelected = await entryFilter(selection, session.now());
-  const range = { configuration: true, schema: true, ...(id === undefined && filters.size === 0 && { last: count }) };
+  const { id, count, user } = selection;
+  const isFiltered = id !== undefined || user !== undefined || isBounded(selection.range);
+  const range = { configuration: true, schema: true, ...(!isFiltered && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
   const gaps = gapNotes(journal.entries);
   for (const note of gaps.values()) session.say('warning', note);
@@ -129,7 +130,7 @@ async function selectChanges(session: Session, client: CibClient, selection: Sel
   const changes: LoggedChange[] = [];
   for (const change of pastChanges(journal, id)) {
     isKnown = true;
-    if (!isSelected(change.entry)) continue;
+    if (!isSelected(change.entry, selection)) continue;
     const gap = gaps.get(change.entry);
     changes.unshift({
       ...toLoggedChange(change),
@@ -149,8 +150,8 @@ async function selectChanges(session: Session, client: CibClient, selection: Sel
 export const LOG = command({
   name: 'log',
   summary: 'List the changes of the configuration, newest last',
-  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), or else its new schema, its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members.\n\n\`user\` selects the changes of a user, also those made through sudo. The client reports who called sudo, so that name is marked as unverified. \`since\` and \`until\` take a time such as 2h, yesterday (24 hours ago), today (at 00:00) or 14:30, which is local unless you add UTC. \`since\` lifts the default limit.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
-  examples: ['log', 'log 100', 'log website', 'log user alice since yesterday'],
+  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), or else its new schema, its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members.\n\n--user includes the changes made through sudo. The client reports who called sudo, so that name is marked as unverified. --since lifts the default limit; \`help Times\` has its forms.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
+  examples: ['log', 'log 100', 'log website', 'log --user alice --since friday'],
   effect: 'reads',
   grammar: SELECTION,
   async run(selection, session) {

@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { free } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
+import { positiveDuration } from '../../grammar/time.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { setupFor } from './host-engine.js';
@@ -15,9 +16,9 @@ const OPTIONS = {
   dryRun: { flags: ['--dry-run'], summary: 'run the checks, and show the order and the predicted interruptions' },
   timeout: {
     flags: ['--timeout'],
-    value: 'SECONDS',
-    number: true,
-    summary: `limit for each step except the command (default: ${DEFAULT_TIMEOUT_SECONDS})`,
+    value: 'DURATION',
+    type: positiveDuration('seconds'),
+    summary: `limit for each step except the command (default: ${DEFAULT_TIMEOUT_SECONDS}s)`,
   },
   ready: {
     flags: ['--ready'],
@@ -56,12 +57,11 @@ Quote the command; it gets no input. All nodes must be online and reachable as r
     const { status, abort, reboot } = options;
     const [line = ''] = words;
     const { env } = session;
-    const timeoutSeconds = Number(options.timeout ?? DEFAULT_TIMEOUT_SECONDS);
+    const timeoutSeconds = options.timeout === undefined ? DEFAULT_TIMEOUT_SECONDS : Math.ceil(options.timeout / 1000);
     if ((status || abort) && (words.length > 0 || reboot || status === abort))
       throw new CibError('EINVAL', '--status and --abort cannot be combined with a command, --reboot or each other');
     if (!status && !abort && (words.length !== 1 || line.trim() === ''))
       throw new CibError('EINVAL', "Expected one command, in quotes: crm cluster patch 'apt-get -y upgrade'");
-    if (timeoutSeconds === 0) throw new CibError('EINVAL', "Invalid timeout '0': expected at least 1 second");
     if (env['CIB_file'] || env['CIB_shadow'])
       throw new CibError('ENOTSUP', 'Patching works on the live cluster, not on a shadow copy or a CIB file');
     if (isLab(env) && !env['METRONOME_LAB'])

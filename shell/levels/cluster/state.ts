@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import { parseSpan } from '../../../cib/time/span.js';
 import { valuesAt } from '../../../lib/corosync/document.js';
 import { COMPONENTS } from '../../../lib/corosync/stack.js';
 import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { type ServiceState, servicesBy } from '../../../lib/os/processes/services.js';
 import { byName, maybe, object, text } from '../../answer/shape.js';
-import { nothing, optional, word } from '../../grammar/argument.js';
-import { oneOf } from '../../grammar/expectation.js';
+import { nothing, optional } from '../../grammar/argument.js';
+import { duration } from '../../grammar/time.js';
+import { typed } from '../../grammar/value-type.js';
 import { type Command, command } from '../../level.js';
 import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -76,12 +76,10 @@ export const WAIT_FOR_STARTUP = command({
   name: 'wait_for_startup',
   summary: 'Wait until the cluster has started',
   help: `Waits on this node until a DC is elected or the timeout expires (default: ${DEFAULT_TIMEOUT_SECONDS} seconds).`,
-  examples: ['wait_for_startup', 'wait_for_startup 60'],
+  examples: ['wait_for_startup', 'wait_for_startup 5min'],
   effect: 'inspects',
-  grammar: optional(word(oneOf('<seconds>', ['10', '60', '600']))),
-  async run(given = String(DEFAULT_TIMEOUT_SECONDS), session) {
-    const timeout = parseSpan(given) ?? parseSpan(`${given}s`);
-    if (timeout === undefined) throw new CibError('EINVAL', `Invalid timeout '${given}': expected a number of seconds`);
+  grammar: optional(typed(duration('seconds'))),
+  async run(timeout = 1000 * DEFAULT_TIMEOUT_SECONDS, session) {
     const deadline = session.now().getTime() + timeout;
     while (!(await isUp(session))) {
       if (session.now().getTime() >= deadline) throw new CibError('ETIME', 'Timed out waiting for cluster');

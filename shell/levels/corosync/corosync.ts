@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { pathsOf, type Section, setAt, valuesAt, writeDocument } from '../../../lib/corosync/document.js';
+import { isBounded, linesWithin } from '../../../lib/history/range.js';
 import { configurationFile, configurationText, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { addNode, removeNode } from '../../../lib/hosts/corosync/nodes.js';
 import { checkChange, rejectionOf } from '../../../lib/hosts/corosync/validate.js';
@@ -8,6 +9,7 @@ import { ELEMENTS, Elements } from '../../answer/elements.js';
 import { LINES, list, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, verbatim } from '../../grammar/expectation.js';
+import { withRange } from '../../grammar/time-range.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -120,8 +122,8 @@ const LOG = command({
   name: 'log',
   summary: 'Show the log file of Corosync',
   effect: 'inspects',
-  grammar: nothing,
-  async run(_, session) {
+  grammar: withRange(nothing, {}),
+  async run({ range }, session) {
     const [file] = valuesAt(readConfiguration(session.env), 'logging.logfile');
     if (file === undefined) throw new CibError('ENXIO', 'No corosync log file configured');
     const [{ readFileSync }, { fromSystemError }] = await Promise.all([
@@ -130,7 +132,8 @@ const LOG = command({
     ]);
     try {
       const text = readFileSync(file, 'utf8');
-      return { value: session.answer ? text.replace(/\n$/, '').split('\n') : text };
+      const lines = linesWithin(text.replace(/\n$/, '').split('\n'), range, session.now());
+      return { value: session.answer || isBounded(range) ? lines : text };
     } catch (error) {
       throw fromSystemError(error, `${file}: ${(error as Error).message}`);
     }

@@ -1,20 +1,21 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import { CibError } from '../../../cib/result/error.js';
 import { CAUSE_KINDS, CHANGES, type Incident } from '../../../lib/history/incidents/incident.js';
 import { incidentsText, interruptionText } from '../../../lib/history/incidents/text.js';
-import { parseTime } from '../../../lib/history/moment.js';
+import { isTime, parseTime } from '../../../lib/history/moment.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
-import { containerPattern } from '../../../lib/history/timeline/report.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
-import { optional, sequence, word } from '../../grammar/argument.js';
-import { free, orAnyName } from '../../grammar/expectation.js';
-import type { GivenOptions } from '../../grammar/options.js';
-import { withOptions } from '../../grammar/options.js';
+import { type Grammar, word } from '../../grammar/argument.js';
+import { orAnyName } from '../../grammar/expectation.js';
+import { PAST_TIME } from '../../grammar/time.js';
+import { type InRange, withRange, wordsBeforeRange } from '../../grammar/time-range.js';
 import { command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
 import { RESOURCE } from '../arguments.js';
 import { secretNames } from '../secrets.js';
 import { clockWarnings } from './events.js';
-import { currentExplorer, refreshLive } from './state.js';
+import { currentExplorer, explorerIn, refreshLive } from './state.js';
+import { requireResources, type Subjects, subjectsIn } from './subjects.js';
 
 const CAUSE_FIELDS = {
   kind: oneOf(CAUSE_KINDS),
@@ -102,22 +103,36 @@ async function analyse({ report }: Explorer, session: Session) {
   return { analysis: new Analysis(evidence, await secretNames(session)), messages };
 }
 
+const incidentsOf = (incidents: readonly Incident[], { primitives, containers }: Subjects): Incident[] =>
+  incidents.flatMap((incident) => {
+    const interruptions = incident.interruptions.filter(
+      ({ resource }) =>
+        primitives.includes(resource) || primitives.includes(withoutInstance(resource)) || containers?.test(resource),
+    );
+    return interruptions.length > 0 ? { ...incident, interruptions } : [];
+  });
+
 const ALL = { all: { flags: ['--all'], summary: 'list every resource of an incident' } } as const;
 
-export const INCIDENTS = command<GivenOptions<typeof ALL>, Incident[] | string>({
+export const INCIDENTS = command<InRange<typeof ALL, string[]>, Incident[] | string>({
   name: 'incidents',
   summary: 'List the interruptions of service, with their causes',
-  help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. `limit` selects another time range. The text shows eight resources for each incident, or with --all every one.',
+  help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. Resources, tags and patterns select the interruptions of those resources. The text shows eight resources for each incident, or with --all every one.',
+  examples: ['incidents --since friday', 'incidents website'],
   effect: 'inspects',
-  grammar: withOptions(ALL),
+  grammar: withRange(wordsBeforeRange(orAnyName(RESOURCE)), ALL),
   skill: 'administrator',
-  async run({ options }, session) {
-    const explorer = await currentExplorer(session);
+  async run({ input: words, options, range }, session) {
+    const explorer = await explorerIn(session, range, currentExplorer);
+    requireResources(explorer.report, words);
     const { from = 0, to = Number.POSITIVE_INFINITY } = explorer;
     const { analysis, messages } = await analyse(explorer, session);
-    const value = (await analysis.incidents()).filter(({ start, end }) => {
-      return Date.parse(start) / 1000 <= to && (end === undefined || Date.parse(end) / 1000 >= from);
-    });
+    const all = await analysis.incidents();
+    const value = (words.length === 0 ? all : incidentsOf(all, subjectsIn(explorer.report, words))).filter(
+      ({ start, end }) => {
+        return Date.parse(start) / 1000 <= to && (end === undefined || Date.parse(end) / 1000 >= from);
+      },
+    );
     if (value.length === 0) messages.push({ level: 'info', text: 'no incidents found' });
     if (session.options.format !== 'text') return { value, messages };
     const full = incidentsText(value, Number.POSITIVE_INFINITY);
@@ -134,29 +149,51 @@ const HOUR_MS = 3_600_000;
 const latestMoment = (time: string, now: Date): number =>
   parseTime(time, now, 'past') + (/(?:^|[\sT])\d+:\d\d(?![:\d])/.test(time) ? 59_999 : 999);
 
+const RESOURCES_AND_TIME: Grammar<{ words: string[]; time: string | undefined }> = {
+  usage: '<rsc> [<rsc> ...] [<time>]',
+  read(reader, session) {
+    const words = [word(orAnyName(RESOURCE)).read(reader, session)];
+    while (!reader.done) words.push(reader.any(orAnyName(RESOURCE)));
+    reader.expect(orAnyName(RESOURCE));
+    reader.expect(PAST_TIME.expectation);
+    const at = words.findIndex((text, index) => index > 0 && (/^[\d+-]|\s/.test(text) || isTime(text, session.now())));
+    return at < 0 ? { words, time: undefined } : { words: words.slice(0, at), time: words.slice(at).join(' ') };
+  },
+};
+
+/** Whether a resource has the name of an abbreviated weekday, such as `mon`. */
+const isResourceName = async (session: Session, time = ''): Promise<boolean> =>
+  /^[a-z]{3,4}$/i.test(time) && subjectsIn((await currentExplorer(session)).report, [time]).unknown.length === 0;
+
 export const WHY = command({
   name: 'why',
   summary: 'Explain the last stop, move, restart or demotion of a resource',
-  help: 'Shows the first cause, the chain from it to the resource, the last lines of failed operations, why the new node was chosen, and what the downtime consists of. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
+  help: 'Shows the first cause, the chain from it to the resource, the last lines of failed operations, why the new node was chosen, and what the downtime consists of. Of several resources, a tag or a pattern, explains the last interruption of any. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
   examples: ['why website', 'why website 03:15', 'why website "2026-08-23 14:00"'],
   effect: 'inspects',
-  grammar: sequence({ id: word(orAnyName(RESOURCE)), time: optional(word(free('<time>'))) }),
+  grammar: RESOURCES_AND_TIME,
   skill: 'administrator',
-  async run({ id, time }, session) {
+  async run(input, session) {
+    const { words, time } = (await isResourceName(session, input.time))
+      ? { words: [...input.words, input.time as string], time: undefined }
+      : input;
     const given = time === undefined ? undefined : latestMoment(time, session.now());
     if (given !== undefined) await refreshLive(session, { from: given - HOUR_MS });
     const explorer = await currentExplorer(session);
-    const { groups, clones, bundles, primitives } = explorer.report;
-    const members = groups.get(id) ?? clones.get(id) ?? bundles.get(id);
-    const containers = bundles.has(id) ? new RegExp(`^${containerPattern(id)}$`) : undefined;
+    const { primitives, containers, unknown } = subjectsIn(explorer.report, words);
     const { analysis, messages } = await analyse(explorer, session);
     const until = given ?? 1000 * (explorer.to ?? Number.MAX_SAFE_INTEGER);
-    const value = await analysis.last(members ?? [id], until, containers);
-    if (value) return { value, messages };
+    const value = await analysis.last(primitives, until, containers);
+    // The logs outlast a resource, so an unknown one is an error only if they lack it too.
+    const found = await Promise.all(
+      unknown.map((id) => (primitives.length === 1 ? value : analysis.last([id], until))),
+    );
+    const missing = unknown.find((_, at) => !found[at]);
+    if (value && missing === undefined) return { value, messages };
     for (const { level, text } of messages) session.say(level, text);
-    if (!members && !primitives.includes(id)) throw new CibError('ENXIO', `resource ${id} not found`);
+    if (missing !== undefined) throw new CibError('ENXIO', `resource ${missing} not found`);
     const range = time === undefined ? '; give a time to search further back' : ` before ${time}`;
-    throw new CibError('ENXIO', `no stop, move, restart or demotion of ${id} found${range}`);
+    throw new CibError('ENXIO', `no stop, move, restart or demotion of ${words.join(', ')} found${range}`);
   },
   output: INTERRUPTION,
   render: { text: interruptionText },

@@ -5,13 +5,15 @@ import { LIVE } from '../../../lib/history/timeline/report.js';
 import { stampText } from '../../../lib/history/timeline/time.js';
 import { flag, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
 import { choice, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
-import { FILE, free, orAnyName } from '../../grammar/expectation.js';
+import { FILE, orAnyName } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
+import { PAST_TIME } from '../../grammar/time.js';
+import { withRange, wordsBeforeRange } from '../../grammar/time-range.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText } from '../../result.js';
 import { NODE } from '../arguments.js';
 import { forceOption } from '../shared-options.js';
-import { explorerOf, hasSource, refreshLive, selectSource, setNodes, sourceOf } from './state.js';
+import { explorerIn, explorerOf, hasSource, refreshLive, selectSource, setNodes, sourceOf } from './state.js';
 import { logOf } from './transitions.js';
 
 /** Commands that select and filter the history source, and show its logs. */
@@ -37,10 +39,13 @@ export const LIMIT = command({
   name: 'limit',
   aliases: ['timeframe'],
   summary: 'Limit the history to a time range',
-  help: 'Without a time, removes the limit.',
+  help: 'Without a time, removes the limit. As in crmsh, 30m is 30 months and 2h is 02:00; see `help Times`. For a single command, use its --since and --until.',
   examples: ['limit "2019-03-22 10:00" "2019-03-22 12:00"', 'limit'],
   effect: 'local',
-  grammar: sequence({ from: optional(word(free('<from>'))), to: optional(word(free('<to>'))) }),
+  grammar: sequence({
+    from: optional(word({ ...PAST_TIME.expectation, title: '<from>' })),
+    to: optional(word({ ...PAST_TIME.expectation, title: '<to>' })),
+  }),
   skill: 'administrator',
   async run(given, session) {
     const secondsOf = (text: string | undefined) => (text ? parseCrmshTime(text, session.now()) / 1000 : undefined);
@@ -138,9 +143,9 @@ export const LOG = command({
   summary: 'Show the merged logs of nodes',
   help: 'Defaults to all nodes.',
   effect: 'inspects',
-  grammar: many(word(orAnyName(NODE))),
+  grammar: withRange(wordsBeforeRange(orAnyName(NODE)), {}),
   skill: 'administrator',
-  run: async (nodes, session) => ({ value: (await explorerOf(session)).log(nodes) }),
+  run: async ({ input: nodes, range }, session) => ({ value: (await explorerIn(session, range)).log(nodes) }),
   output: LINES,
 });
 

@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
+import { isBounded, type TimeRange } from '../../../lib/history/range.js';
 import type { ReportOptions } from '../../../lib/history/report/request.js';
 import { Explorer } from '../../../lib/history/timeline/explorer.js';
 import type { LiveReportOptions } from '../../../lib/history/timeline/live.js';
@@ -33,14 +35,24 @@ export async function selectSource(session: Session, source: string): Promise<Ex
 const openSource = (session: Session, source: string): Promise<Explorer> | Explorer =>
   existsSync(source) ? Explorer.open(source) : openSavedSession(session, source);
 
-async function openLive(session: Session, request: Partial<LiveReportOptions> = {}): Promise<Explorer> {
+/** @param subdirectory of the cache */
+async function openLive(
+  session: Session,
+  request: Partial<LiveReportOptions> = {},
+  subdirectory = '',
+): Promise<Explorer> {
   const [live, context, cache] = await Promise.all([
     import('../../../lib/history/timeline/live.js'),
     reportContext(session),
     historyCache(session),
   ]);
   const defaults = () => defaultReportOptions(session);
-  return live.openLive(context, cache, { force: false, nodes: nodes.get(session), defaults, ...request });
+  return live.openLive(context, join(cache, subdirectory), {
+    force: false,
+    nodes: nodes.get(session),
+    defaults,
+    ...request,
+  });
 }
 
 /** The report options from the user's preferences. */
@@ -51,6 +63,8 @@ export async function defaultReportOptions(session: Session): Promise<ReportOpti
   return reportOptions(session, readArguments(session, command, given));
 }
 
+/** In the cache, apart from the report that later lines use. */
+const EARLIER_REPORT = '.earlier';
 const MAX_REPORT_AGE_MS = 60_000;
 const nodes = new WeakMap<Session, readonly string[]>();
 
@@ -88,6 +102,28 @@ export async function currentExplorer(session: Session): Promise<Explorer> {
   if (!explorer.live) return explorer;
   const { isCurrent } = await import('../../../lib/history/timeline/live.js');
   return (await isCurrent(explorer, await reportContext(session))) ? explorer : refreshLive(session, { force: true });
+}
+
+/**
+ * The source as one line sees it. Its range replaces the limit, and leaves no trace in later lines.
+ * @param unbounded opens the source for a line without a range
+ */
+export async function explorerIn(session: Session, range: TimeRange, unbounded = explorerOf): Promise<Explorer> {
+  if (!isBounded(range)) return unbounded(session);
+  const selected = hasSource(session) ? await explorerOf(session) : undefined;
+  if (selected && !selected.live) return selected.within(range);
+  const now = session.now().getTime();
+  const usualFrom = (await defaultReportOptions(session)).from;
+  const from = range.since ?? Math.min(range.until ?? now, now) - (now - usualFrom);
+  if (from < (selected?.live?.from ?? usualFrom)) {
+    const earlier = (await openLive(session, { from, force: true }, EARLIER_REPORT)).within(range);
+    earlier.detail = selected?.detail ?? 0;
+    earlier.excluded = selected?.excluded ?? [];
+    return earlier;
+  }
+  await currentExplorer(session);
+  // A cached report can be hours old, and would lack the lines of `--since 5min`.
+  return (await refreshLive(session, { from })).within(range);
 }
 
 async function openSavedSession(session: Session, name: string): Promise<Explorer> {

@@ -11,13 +11,14 @@ import { byName, either, LINES, list, maybe, number, object, text } from '../../
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
 import { many, nothing, word } from '../../grammar/argument.js';
 import { found } from '../../grammar/expectation.js';
+import { withRange, wordsBeforeRange } from '../../grammar/time-range.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { askTool, showTool } from '../../tool.js';
 import { isSimulationWord, SIMULATION_WORDS, simulationFlags } from '../arguments.js';
 import { secretNames } from '../secrets.js';
-import { explorerOf, hasSource } from './state.js';
+import { explorerIn, explorerOf, hasSource } from './state.js';
 
 /** Commands that show transitions and their scheduler inputs. */
 
@@ -71,10 +72,10 @@ export const PEINPUTS = command({
   help: 'Lists all inputs, or the given numbers and ranges. `v` adds the origin of each change.',
   examples: ['peinputs', 'peinputs 440:444 446 v'],
   effect: 'inspects',
-  grammar: { ...many(word(PE)), usage: '[<number>|<from>:<to> ...] [v]' },
+  grammar: withRange(wordsBeforeRange(PE, 0, '[<number>|<from>:<to> ...] [v]'), {}),
   skill: 'administrator',
-  async run(words, session) {
-    const explorer = await explorerOf(session);
+  async run({ input: words, range }, session) {
+    const explorer = await explorerIn(session, range);
     const ranges = words.filter((text) => text !== 'v').map(parseRange);
     const all = await explorer.transitions();
     const chosen =
@@ -128,9 +129,9 @@ export const TRANSITIONS = command({
   name: 'transitions',
   summary: 'List the transitions with their times',
   effect: 'inspects',
-  grammar: nothing,
-  async run(_, session) {
-    return { value: (await (await explorerOf(session)).transitions()).map(summaryOf) };
+  grammar: withRange(nothing, {}),
+  async run({ range }, session) {
+    return { value: (await (await explorerIn(session, range)).transitions()).map(summaryOf) };
   },
   output: list('transition', object(SUMMARY_FIELDS)),
   render: {

@@ -1,10 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { fstatSync } from 'node:fs';
+import { linesWithin } from '../../../lib/history/range.js';
 import type { LabNodeStatus } from '../../../lib/lab/lab.js';
 import { isReservedForScript, readIfReadable } from '../../../lib/os/fs/read.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
+import type { Grammar } from '../../grammar/argument.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { foreign } from '../../grammar/expectation.js';
+import { isAtBound, withRange } from '../../grammar/time-range.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -81,19 +84,25 @@ export const SH = command({
 
 const MAX_LOG_LINES = 100;
 
+const LOG_NODE: Grammar<string | undefined> = {
+  ...optional(labNode),
+  read: (reader, session) => (isAtBound(reader) ? undefined : optional(labNode).read(reader, session)),
+};
+
 export const LOGS = command({
   name: 'logs',
   summary: 'Show the latest log lines of one node or all nodes',
   effect: 'reads',
-  grammar: optional(labNode),
+  grammar: withRange(LOG_NODE, {}),
   output: object({ lines: list('line', text()) }),
-  run(node, session): CommandResult<{ readonly lines: readonly string[] }> {
+  run({ input: node, range }, session): CommandResult<{ readonly lines: readonly string[] }> {
     const lab = openLab(session);
     const nodes = node === undefined ? lab.allNodes : [lab.check(node)];
+    const limit = range.since === undefined ? MAX_LOG_LINES : Infinity;
     // A node that has never run has no log file.
     const logs = nodes.flatMap((one) => readIfReadable(lab.layout.logFile(one)) ?? []);
-    const lines = logs.flatMap((log) => log.trimEnd().split('\n').slice(-MAX_LOG_LINES));
-    return { value: { lines: lines.sort().slice(-MAX_LOG_LINES) } };
+    const lines = logs.flatMap((log) => linesWithin(log.trimEnd().split('\n'), range, session.now()).slice(-limit));
+    return { value: { lines: lines.sort().slice(-limit) } };
   },
   render: { text: ({ lines }) => lines.map((text) => `${text}\n`).join('') },
 });

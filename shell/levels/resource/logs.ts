@@ -1,23 +1,49 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
 import { formatInterval } from '../../../cib/time/interval.js';
+import { Configuration } from '../../../lib/editing/workspace.js';
 import type { LoggedFailure, ResourceLogs } from '../../../lib/history/live/resource-logs.js';
 import { stampText } from '../../../lib/history/timeline/time.js';
 import { list, maybe, number, object, text } from '../../answer/shape.js';
-import { optional, sequence, word } from '../../grammar/argument.js';
-import { free } from '../../grammar/expectation.js';
+import type { Grammar } from '../../grammar/argument.js';
+import { withRange, wordsBeforeRange } from '../../grammar/time-range.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText } from '../../result.js';
-import { node, resource } from '../arguments.js';
+import { NODE, RESOURCE } from '../arguments.js';
 import { currentCib } from '../schedule.js';
 import { secretNames } from '../secrets.js';
+import { resourceIds } from '../selector.js';
 
 const DEFAULT_COUNT = 5;
 const MAX_COUNT = 100;
 
-function readCount(given: string | undefined): number {
-  if (given === undefined) return DEFAULT_COUNT;
+function readCount(given: string): number {
   if (/^[1-9]\d*$/.test(given) && Number(given) <= MAX_COUNT) return Number(given);
   throw new CibError('EINVAL', `Invalid count '${given}': expected 1 to ${MAX_COUNT}`);
+}
+
+const WORDS: Grammar<string[]> = {
+  usage: '[<rsc> ...] [<node>] [<count>]',
+  read(reader, session) {
+    const words = wordsBeforeRange({ ...RESOURCE, unlisted: /./ }).read(reader, session);
+    if (words.length > 0) reader.expect(NODE);
+    return words;
+  },
+};
+
+/** The first word is a resource even if a remote node has its name. */
+function splitWords(cluster: Cluster, words: readonly string[]) {
+  const names = [...words];
+  const isNode = (text: string | undefined): boolean => findNode(cluster, text) !== undefined;
+  const last = names.at(-1) ?? '';
+  const followsNode = names.length > 2 && isNode(names.at(-2));
+  const isCount = /^\d+$/.test(last)
+    ? followsNode || !cluster.nodesByName.has(last)
+    : followsNode && !isNode(last) && !cluster.resourcesById.has(last);
+  const count = isCount ? readCount(names.pop() as string) : undefined;
+  const node = names.length > 1 && isNode(names.at(-1)) ? names.pop() : undefined;
+  return { names, node, count };
 }
 
 function failureLines({
@@ -54,15 +80,17 @@ export const LOGS = command({
   later: true,
   readsStatus: true,
   summary: 'Show the output of recent failed operations',
-  help: `Shows the last ${DEFAULT_COUNT} failures, or <count>, from all nodes or one, even after a cleanup. A group, clone or bundle includes its members. For a systemd unit, also shows the journalctl command to run.\n\nThe output comes from the event logs, which only root and hacluster may read. Without them, as on Pacemaker, the failures in the CIB are shown without output.`,
-  examples: ['logs web', 'logs web 20', 'logs web beta 1'],
+  help: `Shows the last ${DEFAULT_COUNT} failures, or <count>, from all nodes or one, even after a cleanup. With --since, it shows up to ${MAX_COUNT}. A group, clone, bundle or tag includes its members; the default is all resources. For a systemd unit, also shows the journalctl command to run.\n\nThe output comes from the event logs, which only root and hacluster may read. Without them, as on Pacemaker, the failures in the CIB are shown without output.`,
+  examples: ['logs web', 'logs web 20', 'logs web beta 1', 'logs --since 1h'],
   effect: 'inspects',
-  grammar: sequence({ id: resource, first: optional(node), second: optional(word(free('<count>'))) }),
-  async run({ id, first, second }, session): Promise<CommandResult<ResourceLogs>> {
+  grammar: withRange(WORDS, {}),
+  async run({ input: words, range }, session): Promise<CommandResult<ResourceLogs>> {
     const { resourceLogs } = await import('../../../lib/history/live/resource-logs.js');
     const { unpack } = await import('../../../cib/cluster/unpack.js');
     const cluster = unpack(await currentCib(session), { now: session.now().getTime() });
-    const isCount = second === undefined && /^\d+$/.test(first ?? '') && !cluster.nodesByName.has(first ?? '');
+    const { names, node, count = range.since === undefined ? DEFAULT_COUNT : MAX_COUNT } = splitWords(cluster, words);
+    const ids =
+      names.length > 0 ? resourceIds(new Configuration(cluster.cib), names) : cluster.resources.map(({ id }) => id);
     const context = {
       ...session.daemons('crm'),
       env: session.env,
@@ -70,9 +98,11 @@ export const LOGS = command({
       runner: () => session.runner(),
     };
     const value = await resourceLogs(context, cluster, {
-      resource: id,
-      node: isCount ? undefined : first,
-      count: readCount(isCount ? first : second),
+      resource: names.join(', ') || 'any resource',
+      ids,
+      node,
+      count,
+      range,
       secretNames: await secretNames(session),
     });
     return { value, messages: value.unavailable.map((text) => ({ level: 'warning', text })) };

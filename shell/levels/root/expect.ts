@@ -1,6 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { tryInterval } from '../../../cib/time/interval.js';
-import { parseSpan } from '../../../cib/time/span.js';
+import { parseGivenDuration } from '../../../cib/time/span.js';
 import {
   isAboutCluster,
   referencesIn,
@@ -12,12 +11,20 @@ import type { Grammar } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
 import { Reader } from '../../grammar/reader.js';
+import { duration } from '../../grammar/time.js';
 import { plainWords } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import { readExpectation } from '../../scenarios/expectation.js';
 
 const DEFAULT_TIMEOUT = '60s';
-const OPTIONS = { timeout: { flags: ['--timeout'], value: 'DURATION', summary: 'How long to wait; 0 checks once' } };
+const OPTIONS = {
+  timeout: {
+    flags: ['--timeout'],
+    value: 'DURATION',
+    expectation: duration('seconds').expectation,
+    summary: 'How long to wait; 0 checks once',
+  },
+};
 
 /** Words that need the events of a test, and that Tab therefore omits. */
 const TEST_WORDS = ['restarted', 'each', 'that'];
@@ -73,12 +80,6 @@ function requirePresent(expectation: ScenarioExpectation): StateExpectation {
   return expectation;
 }
 
-function timeoutMsOf(timeout: string): number {
-  const milliseconds = parseSpan(timeout) ?? (/^(?:\d|P)/.test(timeout) ? tryInterval(timeout) : undefined);
-  if (milliseconds !== undefined) return milliseconds;
-  throw new CibError('EINVAL', `invalid timeout '${timeout}': expected a time such as 30s, 5min or 1h`);
-}
-
 const HELP = `Succeeds as soon as the expectation holds. After the timeout (default: ${DEFAULT_TIMEOUT}) it fails, and shows the actual state and its cause. With --timeout 0, and on a CIB file or shadow copy, it checks once. It also waits for the daemons to start or restart, and nothing holds until this node has joined the cluster.
 
 The language is that of \`test\`, without the expectations about events:
@@ -120,7 +121,7 @@ export const EXPECT = command<Input, Verdict>({
   render: { text: () => '' },
   async run({ expectation, timeout }, session) {
     const { awaitExpectation } = await import('../../scenarios/await.js');
-    const unmet = await awaitExpectation(session, requirePresent(expectation), timeoutMsOf(timeout));
+    const unmet = await awaitExpectation(session, requirePresent(expectation), parseGivenDuration(timeout, 'seconds'));
     if (!unmet) return { value: { holds: true } };
     const { problem, why, hasWaited } = unmet;
     session.say('error', `expectation not met${hasWaited ? ` within ${timeout}` : ''}: ${problem}`);

@@ -7,12 +7,18 @@ import type { ReportOptions } from '../../../lib/history/report/request.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type GivenOptions, type OptionTable, withOptions } from '../../grammar/options.js';
+import { PAST_TIME } from '../../grammar/time.js';
 import type { Session } from '../../session.js';
 
 /** The options of `report`. */
 export const REPORT_OPTIONS = {
-  from: { flags: ['-f'], value: 'TIME', summary: 'start time: `12H` (ago), `18:00`, a date, or a date and time' },
-  to: { flags: ['-t'], value: 'TIME', summary: 'end time (now)' },
+  from: {
+    flags: ['-f'],
+    value: 'TIME',
+    expectation: PAST_TIME.expectation,
+    summary: 'start time: `12H` (ago), `18:00`, a date, or a date and time',
+  },
+  to: { flags: ['-t'], value: 'TIME', expectation: PAST_TIME.expectation, summary: 'end time (now)' },
   nodes: { flags: ['-n'], value: 'NODES', many: true, summary: 'these nodes only' },
   single: { flags: ['-S'], summary: 'this node only' },
   directory: { flags: ['-d'], summary: 'create a directory instead of an archive' },

@@ -4,6 +4,7 @@ import { flag, list, maybe, number, object, oneOf, text } from '../../answer/sha
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type GivenOptions, withOptions } from '../../grammar/options.js';
+import { positiveDuration } from '../../grammar/time.js';
 import { command } from '../../level.js';
 import type { TestResult } from '../../scenarios/text.js';
 import { stagedCib, warnIfUnreliable } from '../schedule.js';
@@ -26,9 +27,9 @@ const LIVE_OPTIONS = {
   allowsSplit: { flags: ['--allow-split'], summary: 'also run split and heal, which cut one node off' },
   timeout: {
     flags: ['--timeout'],
-    value: 'SECONDS',
-    number: true,
-    summary: 'limit for each wait, such as for a boot (default: 900)',
+    value: 'DURATION',
+    type: positiveDuration('seconds'),
+    summary: 'limit for each wait, such as for a boot (default: 15min)',
   },
 } as const;
 

@@ -19,7 +19,7 @@ import {
   failedRollbacks,
   pastChanges,
   readJournal,
-  renamesSince,
+  renamesAcross,
   revisionOf,
 } from '../../../lib/editing/journal.js';
 import { Disk } from '../../daemon/cib/disk.js';
@@ -127,7 +127,7 @@ t.test('the history', async (t) => {
     /^cannot rebuild revision 0\.2\.0: .* lacks the changes between 0\.3\.0/,
   );
   t.same(resourcesAt('0.4.0', withGap), ['a']);
-  t.same([renamesSince(journal, '0.5.0'), renamesSince(journal, '0.6.0')], [[['z', 'a']], []]);
+  t.same([renamesAcross(journal, '0.5.0'), renamesAcross(journal, '0.6.0')], [[['a', 'z']], []]);
 
   const { time } = journal.entries[2] as JournalEntry;
   const asOf = (moment: number) => revisionOf((changeAsOf(journal, moment) as JournalEntry).to);

@@ -8,7 +8,7 @@ import type { ControllerClient } from '../../../../lib/clients/controller/contro
 import { EVENTS_DENIED } from '../../../../lib/clients/controller/events.js';
 import { followEvents } from '../../../../lib/history/live/follow.js';
 import { type FailedOperation, failureOutputs } from '../../../../lib/history/live/outputs.js';
-import { resourceLogs } from '../../../../lib/history/live/resource-logs.js';
+import { type LogsRequest, resourceLogs } from '../../../../lib/history/live/resource-logs.js';
 import type { Runner } from '../../../../lib/hosts/runner.js';
 import type { Caller } from '../../../../lib/ipc/service.js';
 import type { ClusterEvent } from '../../../../lib/os/logging/events.js';
@@ -128,6 +128,12 @@ t.test("a group's logs list each failure once, with the unit's journal", async (
   t.same(await sizes('shop', 1), ['c 1']);
   t.same(await sizes('web', 5, 'b'), ['b 20']);
   t.same(await sizes('removed', 5), ['c 1']);
+  const nodesOf = async (request: Partial<LogsRequest>) =>
+    (await resourceLogs(context, cluster, { resource: 'web', count: 1, ...request })).failures.map(({ node }) => node);
+  t.same(await nodesOf({ range: { until: NOW - 1 } }), ['b'], 'the range applies before the count');
+  t.same(await nodesOf({ count: 5, range: { since: NOW } }), ['c']);
+  t.same(await nodesOf({ count: 5, ids: ['shop', 'web', 'removed'] }), ['b', 'c', 'c']);
+  await t.rejects(nodesOf({ ids: ['web', 'wbe'] }), { message: 'wbe not found' });
   t.has(await resourceLogs(context, cluster, { resource: 'shop', count: 1 }), {
     journals: [{ node: 'c', command: "journalctl --since '2027-01-15 07:58:59 UTC' -u nginx.service" }],
     unavailable: ['cannot read the event log of old: no SSH'],

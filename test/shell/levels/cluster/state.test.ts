@@ -33,7 +33,7 @@ t.test('wait_for_startup', async (t) => {
   t.equal(asked, 4);
   const never = nodes(t.testdir(), { outside: { currentDc: async () => undefined } });
   t.match(await never.step('cluster wait_for_startup 2'), { ok: false, said: /Timed out waiting for cluster/ });
-  t.match(await never.step('cluster wait_for_startup soon'), { ok: false, said: /Invalid timeout 'soon'/ });
+  t.match(await never.step('cluster wait_for_startup soon'), { ok: false, said: /invalid duration 'soon'/ });
 });
 
 t.test('health', async (t) => {
