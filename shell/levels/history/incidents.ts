@@ -4,6 +4,7 @@ import { CAUSE_KINDS, CHANGES, type Incident } from '../../../lib/history/incide
 import { incidentsText, interruptionText } from '../../../lib/history/incidents/text.js';
 import { isTime, parseTime } from '../../../lib/history/moment.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
+import { stampText } from '../../../lib/history/timeline/time.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { type Grammar, word } from '../../grammar/argument.js';
 import { orAnyName } from '../../grammar/expectation.js';
@@ -154,10 +155,11 @@ const RESOURCES_AND_TIME: Grammar<{ words: string[]; time: string | undefined }>
   read(reader, session) {
     const words = [word(orAnyName(RESOURCE)).read(reader, session)];
     while (!reader.done) words.push(reader.any(orAnyName(RESOURCE)));
+    const at = words.findIndex((text, index) => index > 0 && (/^[\d+-]|\s/.test(text) || isTime(text, session.now())));
+    if (at >= 0) return { words: words.slice(0, at), time: words.slice(at).join(' ') };
     reader.expect(orAnyName(RESOURCE));
     reader.expect(PAST_TIME.expectation);
-    const at = words.findIndex((text, index) => index > 0 && (/^[\d+-]|\s/.test(text) || isTime(text, session.now())));
-    return at < 0 ? { words, time: undefined } : { words: words.slice(0, at), time: words.slice(at).join(' ') };
+    return { words, time: undefined };
   },
 };
 
@@ -192,7 +194,11 @@ export const WHY = command({
     if (value && missing === undefined) return { value, messages };
     for (const { level, text } of messages) session.say(level, text);
     if (missing !== undefined) throw new CibError('ENXIO', `resource ${missing} not found`);
-    const range = time === undefined ? '; give a time to search further back' : ` before ${time}`;
+    const advice =
+      explorer.to === undefined
+        ? '; give a time to search further back'
+        : ` before ${stampText(explorer.to)}; \`history limit\` removes that limit`;
+    const range = time === undefined ? advice : ` before ${time}`;
     throw new CibError('ENXIO', `no stop, move, restart or demotion of ${words.join(', ')} found${range}`);
   },
   output: INTERRUPTION,

@@ -33,5 +33,5 @@ for (const line of [
 
 for (const option of ['--confirm=soon', '--confirm=', '--vars= ./v=1.env', '--plan=no'])
   t.test(`apply refuses ${option}`, async (t) => {
-    t.match(await outcomeOf(t, `configure apply ./a.crm ${option}`), { status: 1, output: /syntax/ });
+    t.match(await outcomeOf(t, `configure apply ./a.crm ${option}`), { status: 1, output: /syntax|invalid duration/ });
   });

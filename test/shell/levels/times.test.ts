@@ -165,4 +165,6 @@ t.test('in the history, a tag or pattern equals the list of its members', async 
   t.match(await said('history why a1 firday'), 'resource firday not found');
   t.match(await said('history events alpha'), 'history node alpha');
   t.match(await said('history events from 06:29:20 to 06:29:40'), '--since 06:29:20');
+  await said('history limit tuesday wednesday');
+  t.match(await said('history why a1'), 'before 2019-03-20 00:00:00; `history limit` removes');
 });
