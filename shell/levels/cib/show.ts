@@ -44,7 +44,7 @@ export const SHOW = command({
   name: 'show',
   summary: 'Show the configuration of a revision or a shadow copy',
   help: `In crm syntax, or in XML after \`xml\`. Defaults to the current configuration. IDs, tags and patterns select objects, with their members.\n\n${OPERAND_HELP}`,
-  examples: ['show 0.12.0', 'show xml 0.12.0', 'show test website'],
+  examples: ['show 0.12.0', 'show xml 0.12.0', 'show test'],
   effect: 'reads',
   grammar: sequence({ xml: XML, name: optional(word(OPERAND)), ids: OBJECTS }),
   async run({ xml, name, ids }, session): Promise<{ value: string | DescribedConfiguration }> {

@@ -105,6 +105,7 @@ export const SETUP: readonly (readonly [example: RegExp, ...steps: Step[]])[] = 
 
   [/^cib (log|show|undo|dismiss|diff 0|restore 0)|^configure blame|commit.* confirm/, cibDaemon],
   [/^cib (use|export|status|rebase|commit|plan|diff$)|shadow:test/, 'cib new test', 'configure property batch-limit=9'],
+  [/^cib (show|diff live|restore) test/, 'cib new test', 'cib use live'],
   [/^cib commit trial/, 'cib new trial', 'configure property batch-limit=8'],
   [/failover\.test/, files({ 'failover.test': 'scenario drain\nstandby node of vip\nexpect vip started\n' })],
   [/^cib commit backup/, 'cib new backup'],
