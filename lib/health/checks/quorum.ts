@@ -27,7 +27,7 @@ export function* checkCorosyncOnly({ cluster }: Survey): Iterable<HealthFinding>
   }
 }
 
-export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<HealthFinding> {
+export function* checkQuorum({ cluster, facts, membership, configuredVotes }: Survey): Iterable<HealthFinding> {
   for (const host of hostsOf(cluster).filter(({ online }) => !online)) {
     const { name: node, kind, remote } = host;
     const fencing =
@@ -60,13 +60,16 @@ export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<H
     yield finding('single-link', text, { inspect: crm('corosync', 'link', 'show') });
   }
   if (!membership?.essential.length || members.length < 2 || cluster.options.noQuorumPolicy === 'ignore') return;
-  const lacksTwoNode =
-    members.length === 2 && !membership.twoNode && !membership.qdevice && !cluster.options.haveWatchdog;
+  // `node delete` leaves the node in corosync.conf, where it still counts.
+  const listed = configuredVotes?.nodes.length ?? members.length;
+  const surplus =
+    listed > members.length ? `: corosync.conf lists ${listed} nodes, but the CIB only ${members.length}` : '';
+  const lacksTwoNode = listed === 2 && !membership.twoNode && !membership.qdevice && !cluster.options.haveWatchdog;
   yield finding(
     'quorum-at-risk',
     cluster.quorate
-      ? `the cluster loses quorum if ${membership.essential.join(' or ')} fails`
-      : 'the cluster has no quorum',
+      ? `the cluster loses quorum if ${membership.essential.join(' or ')} fails${surplus}`
+      : `the cluster has no quorum${surplus}`,
     lacksTwoNode ? { fix: setCorosync('quorum.two_node', 1) } : { inspect: crm('corosync', 'status', 'quorum') },
   );
 }

@@ -18,14 +18,6 @@ import { nodeName } from './names.js';
 
 const TRUE = /^(true|online|[1-9]\d*)$/;
 
-/** The daemons forget the node before the CIB changes, so the commit's check would come too late. */
-async function refuseUnfenced(cib: Element, name: string, now: number): Promise<void> {
-  const { unpack } = await import('../../../cib/cluster/unpack.js');
-  const node = unpack(cib, { now }).nodes.find((each) => each.name === name);
-  const problem = node && unfencedProblem(node);
-  if (problem) throw new CibError('EBUSY', problem);
-}
-
 export const DELETE = command({
   name: 'delete',
   summary: 'Remove a node from the cluster',
@@ -37,8 +29,9 @@ export const DELETE = command({
     const cib = await wholeCib(session);
     if (!nodesOf(cib).some((each) => each.get('uname') === name))
       throw new CibError('ENXIO', `node ${name} not found in the CIB`, { object: name });
-    const { onlineNodes } = await import('../../../lib/status/online-nodes.js');
-    const isOnline = onlineNodes(cib, session.now().getTime()).has(name);
+    const { unpack } = await import('../../../cib/cluster/unpack.js');
+    const found = unpack(cib, { now: session.now().getTime() }).nodes.find((each) => each.name === name);
+    const isOnline = found?.online === true;
     if (isOnline && !session.options.force) {
       throw new CibError('EBUSY', `node ${name} is still active`);
     }
@@ -53,7 +46,9 @@ export const DELETE = command({
       await session.disconnect();
       return remarks(`node ${name} deleted`);
     }
-    if (client.backend === 'live' && !session.options.force) await refuseUnfenced(cib, name, session.now().getTime());
+    // The daemons forget the node before the CIB changes, so the commit's check would come too late.
+    const unfenced = client.backend === 'live' && !session.options.force && found && unfencedProblem(found);
+    if (unfenced) throw new CibError('EBUSY', unfenced);
     await beforeRequests(session);
     const [problem, ...rest] =
       client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];

@@ -69,6 +69,19 @@ t.test('a blocked recovery names only its causes', async (t) => {
   t.same(blocked, [['n1', 'crm resource cleanup web n2 && crm node online n2']]);
 });
 
+t.test('two_node is advised only if corosync.conf has two nodes', async (t) => {
+  const findingWith = (...names: string[]) => {
+    const nodes = names.map((name) => ({ name, votes: 1 }));
+    const configuredVotes = { nodes, expected: nodes.length, device: 0, twoNode: false, waitForAll: false };
+    const findings = findingsOf({ ...PAIR, membership: { essential: ['n1', 'n2'], configuredVotes } });
+    return findings.find(({ code }) => code === 'quorum-at-risk');
+  };
+  t.match(findingWith('n1', 'n2')?.fix, /two_node 1/);
+  const afterDeletion = findingWith('n1', 'n2', 'n3');
+  t.equal(afterDeletion?.fix, undefined);
+  t.match(afterDeletion?.text, /corosync.conf lists 3 nodes, but the CIB only 2/);
+});
+
 t.test('downtime', async (t) => {
   const predicted = (variation: Variation) =>
     findingsOf(variation).flatMap(({ node, downtime }) => (node === 'n1' && downtime ? [downtime] : []));
