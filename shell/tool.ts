@@ -32,11 +32,16 @@ export async function runTool(
   args: readonly string[],
   given: ToolInput = {},
 ): Promise<ToolRun> {
+  const run = await rawRun(session, name, args, given);
+  return { ...run, errorOutput: withoutShownWarnings(session, run.errorOutput) };
+}
+
+async function rawRun(session: Session, name: string, args: readonly string[], given: ToolInput): Promise<ToolRun> {
   const { runEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
   const run = await runEmbedded(await embedder(session, name, given), name, args);
   session.change.toolStatus = run.status;
-  return { ...run, errorOutput: withoutShownWarnings(session, run.errorOutput) };
+  return run;
 }
 
 /** Drops a tool's warnings that the checks of its requests have already given. */
@@ -96,20 +101,58 @@ export async function showTool(
   args: readonly string[],
   given: ToolInput = {},
 ): Promise<boolean> {
+  const { ok, show } = await heldTool(session, name, args, given);
+  show();
+  return ok;
+}
+
+/** A tool that has run, and whose output is not shown yet. */
+export interface HeldTool {
+  readonly ok: boolean;
+  show(): void;
+}
+
+/** As `showTool`, for a caller that shows the output later, or never. */
+export async function heldTool(
+  session: Session,
+  name: string,
+  args: readonly string[],
+  given: ToolInput,
+): Promise<HeldTool> {
   const { answer } = session;
   if (!answer) {
-    const { status, output: all, errorOutput } = await runTool(session, name, args, given);
-    const isAtPrompt = session.prompter !== undefined && session.isOnTerminal && session.effect === 'edits';
-    const output = isAtPrompt ? all.replace(CHATTER, '') : all;
-    if (errorOutput !== '') session.console.err(session.mask.hide(errorOutput));
-    if (status !== 0) session.messages.errors.push(errorOutput);
-    if (output !== '') session.console.out(session.isPreviewing ? session.mask.hide(output) : output);
-    return status === 0;
+    const run = await rawRun(session, name, args, given);
+    return { ok: run.status === 0, show: () => printRun(session, run) };
   }
   const { status, elements, errorOutput } = await askTool(session, name, args, given);
-  for (const line of errorOutput) {
-    session.say(status === 0 ? 'warning' : 'error', line);
+  const show = (): void => {
+    for (const line of errorOutput.filter((each) => withoutShownWarnings(session, each) !== ''))
+      session.say(status === 0 ? 'warning' : 'error', line);
+    answer.elements = [...answer.elements, ...elements];
+  };
+  return { ok: status === 0, show };
+}
+
+function printRun(session: Session, { status, output: all, errorOutput }: ToolRun): void {
+  const isAtPrompt = session.prompter !== undefined && session.isOnTerminal && session.effect === 'edits';
+  const output = isAtPrompt ? all.replace(CHATTER, '') : all;
+  const errors = withoutShownWarnings(session, errorOutput);
+  if (errors !== '') session.console.err(session.mask.hide(errors));
+  if (status !== 0) session.messages.errors.push(errors);
+  if (output !== '') session.console.out(session.isPreviewing ? session.mask.hide(output) : output);
+}
+
+/** Run a tool for each command line, also after one has failed. @returns whether all succeeded */
+export async function showEach(
+  session: Session,
+  name: string,
+  lines: readonly (readonly string[])[],
+  given: ToolInput = {},
+): Promise<boolean> {
+  let failedStatus: number | undefined;
+  for (const args of lines) {
+    if (!(await showTool(session, name, args, given))) failedStatus ??= session.change.toolStatus;
   }
-  answer.elements = [...answer.elements, ...elements];
-  return status === 0;
+  if (failedStatus !== undefined) session.change.toolStatus = failedStatus;
+  return failedStatus === undefined;
 }

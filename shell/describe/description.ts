@@ -9,15 +9,9 @@ import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { promotedOf } from '../../cib/cluster/placement/services.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { groupBy } from '../../cib/order/lists.js';
-import { CibError } from '../../cib/result/error.js';
 import { type ResourceView, resourcesIn, sectionEntries } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
-import { unknownIdText } from '../../lib/command/suggest.js';
-import {
-  type Dependency,
-  dependencyGraph,
-  unpackWithConstraints,
-} from '../../lib/scheduler/dependencies/dependencies.js';
+import { type Dependency, dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
 import { agentText } from '../../lib/status/primitive.js';
 import type { Row } from '../../lib/status/rows/columns.js';
@@ -51,6 +45,7 @@ export interface Description {
   readonly type?: string | undefined;
   readonly parent?: string | undefined;
   readonly description?: string | undefined;
+  readonly definition?: string;
   readonly at?: string | undefined;
   readonly state: string;
   readonly dc?: boolean;
@@ -70,24 +65,23 @@ export interface Description {
   readonly changes?: readonly RecentChange[] | undefined;
 }
 
-export interface Question {
+export interface Subject {
   readonly id: string;
   /** Describe the node, even if a resource has its name. */
-  readonly isNode?: boolean;
-  /** The time for rules, in milliseconds since 1970-01-01 UTC. */
-  readonly at?: number | undefined;
+  readonly isNode?: boolean | undefined;
 }
 
-interface Sources {
+export interface Sources {
+  /** With its constraints unpacked. */
   readonly present: Cluster;
   /** The same CIB at the time for rules. */
   readonly ruled: Cluster;
   readonly secret: RegExp | undefined;
 }
 
-/** @param present with its constraints unpacked @throws CibError `ENXIO` for an unknown id */
-export function describe(present: Cluster, { id, isNode, at }: Question, secret?: RegExp): Description {
-  const sources = { present, ruled: at === undefined ? present : unpackWithConstraints(present.cib, at), secret };
+/** @returns undefined unless it is a resource, node, tag or template */
+export function describe({ id, isNode }: Subject, sources: Sources): Description | undefined {
+  const { present } = sources;
   const views = isNode ? [] : resourcesIn(present.cib);
   const resource = present.resourcesById.get(id);
   const node = present.nodesByName.get(id.toLowerCase());
@@ -95,14 +89,9 @@ export function describe(present: Cluster, { id, isNode, at }: Question, secret?
   const bundle = resource && !node ? bundleOf(resource) : undefined;
   const view =
     views.find((each) => each.id === (resource?.xml.id ?? id)) ?? views.find((each) => each.id === bundle?.id);
-  const found = view
-    ? describeResource(view, sources)
-    : node
-      ? describeNode(node, sources)
-      : !isNode && describeSet(id, views, present);
-  if (found) return at === undefined ? found : { ...found, at: new Date(at).toISOString() };
-  const known = [...views.map((each) => each.id), ...present.nodes.map(({ name }) => name)];
-  throw new CibError('ENXIO', unknownIdText(isNode ? ['node'] : ['resource', 'node'], id, known));
+  if (view) return describeResource(view, sources);
+  if (node) return describeNode(node, sources);
+  return isNode ? undefined : describeSet(id, views, present);
 }
 
 /** The resources of a service by their configured id. A cloned one has an entry for each instance. */
@@ -111,7 +100,7 @@ function partsOf(cluster: Cluster, view: ResourceView): Map<string | undefined, 
   return groupBy(top ? [...within(top)] : [], ({ xml }) => xml.id);
 }
 
-const scoresOf = (locations: readonly Location[]): NodeScore[] =>
+export const scoresOf = (locations: readonly Location[]): NodeScore[] =>
   locations.flatMap(({ id, resource, nodes, role }) =>
     nodes.map(({ node, score }) => ({
       id,
@@ -189,7 +178,12 @@ function describeSet(id: string, views: readonly ResourceView[], cluster: Cluste
   if (!set) return undefined;
   const isTag = cluster.tags.has(id);
   const ids = isTag ? set.members : views.filter(({ template }) => template?.id === id).map((each) => each.id);
-  const viewsById = new Map(views.map((each) => [each.id, each]));
+  return describeMembers(id, isTag ? 'tag' : 'template', ids, cluster);
+}
+
+/** An object that has only the state of its members. */
+export function describeMembers(id: string, kind: string, ids: readonly string[], cluster: Cluster): Description {
+  const viewsById = new Map(resourcesIn(cluster.cib).map((each) => [each.id, each]));
   const members = ids.map((member) => {
     const [view, node] = [viewsById.get(member), cluster.nodesById.get(member)];
     const primitives = primitivesIn((view && partsOf(cluster, view).get(member)) ?? []);
@@ -199,7 +193,7 @@ function describeSet(id: string, views: readonly ResourceView[], cluster: Cluste
   const instances = primitives.flatMap(instancesWithin);
   return {
     id,
-    kind: isTag ? 'tag' : 'template',
+    kind,
     state: primitives.length > 0 ? serviceState(primitives) : 'configured',
     nodes: nodeNames(instances),
     promoted: nodeNames(promotedOf(instances)),

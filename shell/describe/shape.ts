@@ -1,4 +1,5 @@
 /** The result of `describe`. */
+import { OBJECT_KINDS } from '../../lib/editing/objects.js';
 import { flag, list, maybe, number, object, oneOf, orNull, type Shape, text } from '../answer/shape.js';
 import { tableShape } from '../levels/root/get.js';
 
@@ -13,6 +14,10 @@ export const ORIGINS = [
   'transient',
   'scheduler',
 ] as const;
+
+const OTHER_KINDS = OBJECT_KINDS.filter(({ section }) => !['resources', 'nodes', 'tags'].includes(section)).map(
+  ({ name }) => name,
+);
 
 const DEPENDENCY = object({
   dependent: text(),
@@ -38,12 +43,13 @@ const SETTING = object({
 
 export const DESCRIPTION: Shape = object({
   id: text(),
-  kind: oneOf(['primitive', 'group', 'clone', 'bundle', 'node', 'tag', 'template']),
+  kind: oneOf(['primitive', 'group', 'clone', 'bundle', 'node', 'tag', 'template', ...OTHER_KINDS]),
   type: maybe(text('The agent, or the type of the node')),
   parent: maybe(text('Its group, clone or bundle')),
   description: maybe(text()),
+  definition: maybe(text('In crm syntax; only for a constraint and other objects without a state')),
   at: maybe(text('The time of --at: ISO 8601, in UTC')),
-  state: text('As in `get services` or `get nodes`; configured for a tag or template without resources'),
+  state: text('As in `get services` or `get nodes`; otherwise configured'),
   dc: maybe(flag('The node is the Designated Controller')),
   nodes: list('node', text(), 'Where the resource is active'),
   promoted: list('node', text()),
@@ -51,7 +57,7 @@ export const DESCRIPTION: Shape = object({
   members: list(
     'member',
     object({ id: text(), state: text() }),
-    'Its primitives, the members of a tag, the users of a template, or the services on the node',
+    'Its primitives, the members of a tag, the users of a template, the resources of a constraint, or the services on the node',
   ),
   tags: list('tag', text()),
   settings: list('setting', SETTING),

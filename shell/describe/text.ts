@@ -101,8 +101,38 @@ const stateText = ({ id, kind, state, nodes, promoted, dc }: Description): strin
       `see \`${kind === 'tag' || kind === 'template' ? 'get services' : 'resource why'} ${id}\``,
   );
 
+const changeLines = ({ changes = [] }: Description): string[] =>
+  changes.map((each) =>
+    shortened(`${timeText(each.time)} ${each.revision} ${each.user}: ${each.comment ?? each.command}`),
+  );
+
+/** A constraint or another object without a state. Its definition begins with its kind and id. */
+function objectText(description: Description): string {
+  const { definition, members, needs, at } = description;
+  const lines = [
+    definition,
+    ...field('Resources', members.map(({ id, state }) => `${id} (${state})`).join(', ')),
+    ...field('Tags', description.tags.join(', ')),
+    ...field('Rules at', at && timeText(at)),
+    ...field('Locations', ...locationLines(description)),
+    ...field('Effect', ...needs.map(effectText)),
+    ...field('Changes', ...changeLines(description)),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+const effectText = ({ dependent, dependentRole, needs, role, kind, mandatory, anyOf }: Dependency): string =>
+  joined(
+    ' ',
+    joined(':', dependent, dependentRole),
+    kind === 'anti-colocation' ? 'avoids' : 'needs',
+    joined(':', needs, role),
+    `(${joined(', ', joined(' ', !mandatory && 'optional', kind), anyOf && 'any one')})`,
+  );
+
 export function descriptionText(description: Description): string {
-  const { id, kind, type, parent, at, settings, needs, neededBy, members, stopsWith, changes = [] } = description;
+  if (description.definition !== undefined) return objectText(description);
+  const { id, kind, type, parent, at, settings, needs, neededBy, members, stopsWith } = description;
   const isNode = kind === 'node';
   const usual = isNode || description.nodes.length > 0 ? 'running' : description.state;
   const related = (all: readonly Dependency[], side: 'needs' | 'dependent', avoids: boolean): string[] =>
@@ -141,12 +171,7 @@ export function descriptionText(description: Description): string {
     ...field('Avoided by', ...related(neededBy, 'dependent', true)),
     ...field('Also stops', stopsWith.flatMap((each) => (each.whole ? each.service : each.resources)).join(', ')),
     ...field('Failures', ...failureLines(description)),
-    ...field(
-      'Changes',
-      ...changes.map((each) =>
-        shortened(`${timeText(each.time)} ${each.revision} ${each.user}: ${each.comment ?? each.command}`),
-      ),
-    ),
+    ...field('Changes', ...changeLines(description)),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -1,7 +1,10 @@
-import { resourceView } from '../../cib/view/view.js';
+import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
+import { posixPattern } from '../../cib/posix/pattern.js';
+import { resourcesIn, resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import { conditionText } from '../../lib/scheduler/explain/rule.js';
+import { resourcesOf } from '../levels/selector.js';
 
 /** Graphviz attributes by object kind; `*` applies to all. Users can override them in a file. */
 export type Styles = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -35,18 +38,39 @@ function attributes(pairs: Readonly<Record<string, string>>): string {
 /**
  * The configuration as a graph for dot(1): nodes and resources, groups as boxes around their members,
  * orders as arrows, colocations as coloured lines, and locations as dashed lines to nodes or to their rules.
+ * @param services the top-level resources to draw; by default all
  */
-export function configurationGraph(workspace: Workspace, styles: Styles = STYLES): string {
-  const builder = new GraphBuilder(workspace, styles);
-  const lines = workspace.objects.flatMap(({ kind, element }) => builder.object(kind.name, element));
+export function configurationGraph(
+  workspace: Workspace,
+  styles: Styles = STYLES,
+  services?: readonly string[],
+): string {
+  const isShown = services ? shownWith(workspace, services) : () => true;
+  const builder = new GraphBuilder(workspace, styles, isShown);
+  const lines = workspace.objects
+    .filter(({ id, element }) => !RESOURCES_AND_TEMPLATES.has(element.name) || isShown(id))
+    .flatMap(({ kind, element }) => builder.object(kind.name, element));
   const top = Object.entries(styles['.'] ?? {}).map(([name, value]) => `${name}=${quoted(value)};`);
   return `digraph G {\n${[...top, ...lines].map((line) => `  ${line}\n`).join('')}}\n`;
+}
+
+/** Tests whether the id of a resource, template or tag, or a `/pattern/`, covers a part of the services. */
+function shownWith(workspace: Workspace, services: readonly string[]): (reference: string) => boolean {
+  const views = resourcesIn(workspace.cib).filter(({ top }) => services.includes(top.id));
+  const ids = new Set(views.flatMap(({ id, template }) => [id, template?.id ?? id]));
+  return (reference) => {
+    if (!reference.startsWith('/')) return resourcesOf(workspace, reference).some(({ id }) => ids.has(id));
+    const isInverted = reference.startsWith('/!');
+    const pattern = posixPattern(reference.slice(isInverted ? 2 : 1, -1));
+    return services.some((id) => pattern?.test(id) === !isInverted);
+  };
 }
 
 class GraphBuilder {
   constructor(
     private readonly workspace: Workspace,
     private readonly styles: Styles,
+    private readonly isShown: (reference: string) => boolean,
   ) {}
 
   object(keyword: string, element: Element): string[] {
@@ -107,9 +131,7 @@ class GraphBuilder {
     const style = element.get('kind') === 'Optional' ? (this.styles['optional_set'] ?? {}) : {};
     const label = { ...(element.get('kind') ? { label: element.get('kind') as string } : {}), ...style };
     if (sets.length === 0) {
-      return [
-        this.edge(this.firstPrimitiveId(element.get('first')), this.firstPrimitiveId(element.get('then')), label),
-      ];
+      return this.link(this.firstPrimitiveId(element.get('first')), this.firstPrimitiveId(element.get('then')), label);
     }
     const lines: string[] = [];
     let before: string[] = [];
@@ -118,9 +140,9 @@ class GraphBuilder {
       const parallel = set.get('sequential') === 'false';
       const optional = set.get('require-all') === 'false' ? { ...label, ...this.styles['optional_set'] } : label;
       const heads = parallel ? ids : ids.slice(0, 1);
-      for (const one of before) for (const other of heads) lines.push(this.edge(one, other, optional));
+      for (const one of before) for (const other of heads) lines.push(...this.link(one, other, optional));
       if (!parallel)
-        for (const [at, id] of ids.entries()) if (at > 0) lines.push(this.edge(ids[at - 1] as string, id, optional));
+        for (const [at, id] of ids.entries()) if (at > 0) lines.push(...this.link(ids[at - 1] as string, id, optional));
       before = parallel ? ids : ids.slice(-1);
     }
     return lines;
@@ -130,9 +152,9 @@ class GraphBuilder {
   private colocation(element: Element): string[] {
     const score = scoreLabel(element);
     const style = { ...this.styles['colocation'], ...(score.startsWith('-') && this.styles['colocation:negative']) };
-    const edge = (dependent?: string, primary?: string, roles: (string | undefined)[] = []): string => {
+    const edge = (dependent?: string, primary?: string, roles: (string | undefined)[] = []): string[] => {
       const label = [score, roles[0], roles[1] && `with ${roles[1]}`].filter(Boolean).join(' ');
-      return this.edge(this.firstPrimitiveId(dependent), this.firstPrimitiveId(primary), { label, ...style });
+      return this.link(this.firstPrimitiveId(dependent), this.firstPrimitiveId(primary), { label, ...style });
     };
     const sets = element.elements('resource_set').map((set) => ({
       ids: set.elements('resource_ref').map(({ id }) => id),
@@ -140,17 +162,15 @@ class GraphBuilder {
       role: set.get('role'),
     }));
     if (sets.length === 0)
-      return [
-        edge(element.get('rsc'), element.get('with-rsc'), [element.get('rsc-role'), element.get('with-rsc-role')]),
-      ];
+      return edge(element.get('rsc'), element.get('with-rsc'), [element.get('rsc-role'), element.get('with-rsc-role')]);
     // Within a set, each member depends on the previous member. Each set depends on the next set.
     return sets.flatMap(({ ids, isSequential, role }, at) => {
       const next = sets[at + 1];
       const primaries = next?.ids.slice(next.isSequential ? -1 : 0) ?? [];
       return [
-        ...(isSequential ? ids.slice(1).map((id, before) => edge(id, ids[before], [role, role])) : []),
+        ...(isSequential ? ids.slice(1).flatMap((id, before) => edge(id, ids[before], [role, role])) : []),
         ...(isSequential ? ids.slice(0, 1) : ids).flatMap((id) =>
-          primaries.map((primary) => edge(id, primary, [role, next?.role])),
+          primaries.flatMap((primary) => edge(id, primary, [role, next?.role])),
         ),
       ];
     });
@@ -159,7 +179,9 @@ class GraphBuilder {
   private location(element: Element): string[] {
     const pattern = element.get('rsc-pattern');
     const ids = [...element.walk()].flatMap((each) => (each.name === 'resource_ref' ? each.id : each.get('rsc')) ?? []);
-    const targets = pattern === undefined ? ids.map((id) => this.firstPrimitiveId(id)) : [`/${pattern}/`];
+    const all = pattern === undefined ? ids.map((id) => this.firstPrimitiveId(id)) : [`/${pattern}/`];
+    const targets = all.filter(this.isShown);
+    if (targets.length === 0) return [];
     return (element.has('node') ? [element] : element.elements('rule')).flatMap((source, at) => {
       const [expression, other] = source.elements();
       const named = !other && expression?.get('attribute') === '#uname' && expression.get('operation') === 'eq';
@@ -173,6 +195,11 @@ class GraphBuilder {
         ),
       ];
     });
+  }
+
+  /** The edge between two resources, if both are shown. */
+  private link(from: string, to: string, style: Readonly<Record<string, string>>): string[] {
+    return this.isShown(from) && this.isShown(to) ? [this.edge(from, to, style)] : [];
   }
 
   private edge(from: string, to: string, style: Readonly<Record<string, string>>): string {

@@ -61,6 +61,14 @@ export async function serviceGraph(cib: Element, now: number): Promise<ServiceGr
   return { services: [...ids].map((id) => ({ id, members: (contents.get(id) ?? []).map((each) => each.id) })), links };
 }
 
+/** The given services with all that they depend on or avoid, to any depth. */
+export function withDependencies({ services, links }: ServiceGraph, ids: readonly string[]): ServiceGraph {
+  const linksFrom = groupBy(links, ({ from }) => from);
+  const kept = new Set(ids);
+  for (const id of kept) for (const { to } of linksFrom.get(id) ?? []) kept.add(to);
+  return { services: services.filter(({ id }) => kept.has(id)), links: links.filter(({ from }) => kept.has(from)) };
+}
+
 /** Names the two resources only if they are members of their services. */
 function labelOf(dependency: Dependency, from: string, to: string): string {
   const { dependent, needs, kind, mandatory, role, dependentRole, anyOf } = dependency;

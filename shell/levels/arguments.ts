@@ -6,7 +6,6 @@ import { type Expectation, existingId, fromSources } from '../grammar/expectatio
 /** Arguments that many commands take. */
 
 export const RESOURCE: Expectation = existingId('<rsc>', (sources) => sources.resources());
-export const PRIMITIVE: Expectation = fromSources('<rsc>', (sources) => sources.ids('primitive'));
 export const NODE: Expectation = fromSources('<node>', (sources) => sources.nodes());
 
 export const resource = word(RESOURCE);

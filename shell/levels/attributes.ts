@@ -1,22 +1,42 @@
 import { HIDDEN, MASK } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { object, type Shape, text } from '../answer/shape.js';
-import { optional, sequence, word } from '../grammar/argument.js';
+import { reasonOfExit } from '../answer/reason.js';
+import { either, list, object, type Shape, text } from '../answer/shape.js';
+import { type Grammar, mapGrammar, optional, sequence, word } from '../grammar/argument.js';
 import { type Expectation, oneOf } from '../grammar/expectation.js';
 import type { Command, CommandResult } from '../level.js';
-import { succeeded } from '../result.js';
+import { linesText, succeeded } from '../result.js';
 import type { Session } from '../session.js';
 import { askTool, showTool, type ToolInput } from '../tool.js';
 import { changing } from './edits.js';
+import { changeAllByTool } from './tool-batch.js';
 
 /** Builds the tool's arguments for an action. Only `set` has a value. */
 export type ToolLine = (owner: string, attribute: string, value: string) => readonly string[];
 
 const QUERIES = ['show', 'get', 'check'];
 
+/** The argument that says whose attribute it is. */
+export interface Owners {
+  readonly isSingle?: true;
+  /** @param isAction whether a word ends the owners */
+  grammar(isAction: (text: string) => boolean): Grammar<string[]>;
+  resolve(session: Session, words: readonly string[]): Promise<readonly string[]>;
+}
+
+/** @param resolve by default, the word is the owner's name */
+export const oneOwner = (
+  expectation: Expectation,
+  resolve = async (_: Session, name: string): Promise<string> => name,
+): Owners => ({
+  isSingle: true,
+  grammar: () => mapGrammar(word(expectation), (name) => [name]),
+  resolve: async (session, [name = '']) => [await resolve(session, name)],
+});
+
 interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill'> {
-  readonly owner: Expectation;
+  readonly owners: Owners;
   readonly attribute: Expectation;
   /** The kind of set that the attribute is in, if its values can be listed. */
   readonly set?: string;
@@ -28,25 +48,38 @@ interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | '
 }
 
 /** `NAME OWNER set ATTRIBUTE VALUE`, `NAME OWNER show ATTRIBUTE`, and so on, delegated to a CLI tool. */
-export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, ...about }: AttributeCommand): Command {
+export function attributeCommand({
+  owners,
+  attribute,
+  set,
+  tool,
+  onNodes,
+  lines,
+  ...about
+}: AttributeCommand): Command {
   const actions = Object.keys(lines);
   const otherActions = actions.filter((action) => action !== 'set').join('|');
-  const named = sequence({
-    id: word(owner),
-    action: word(oneOf(`{${actions.join('|')}}`, actions)),
-    attribute: word(attribute),
-  });
+  const subjects = owners.grammar((text) => text === 'get' || actions.includes(text));
+  const actionWord = oneOf(`{${actions.join('|')}}`, actions);
+  const named = sequence({ action: word(actionWord), attribute: word(attribute) });
   return {
     ...about,
     effect({ action }: AttributeArguments) {
       if (onNodes) return QUERIES.includes(action) ? 'inspects' : 'operates';
       return QUERIES.includes(action) ? 'reads' : 'edits';
     },
-    output: ATTRIBUTE_OUTPUT,
+    output: owners.isSingle ? ATTRIBUTE_OUTPUT : ATTRIBUTES_OUTPUT,
     grammar: {
-      usage: `${owner.title} set ${attribute.title} <value> | ${owner.title} {${otherActions}} ${attribute.title}`,
+      usage: `${subjects.usage} set ${attribute.title} <value> | ${subjects.usage} {${otherActions}} ${attribute.title}`,
       read(reader, session) {
-        const given = named.read(reader, session);
+        const words = subjects.read(reader, session);
+        if (reader.done && words.length > 2) {
+          reader.expect(actionWord);
+          // No word is an action, so the second is reported as a wrong one.
+          const [owner, action, name, ...rest] = words;
+          return { words: [owner], action, attribute: name, value: rest.join(' ') || undefined };
+        }
+        const given = { words, ...named.read(reader, session) };
         const values: Expectation = {
           title: '<value>',
           ...(given.action === 'set' && !given.attribute.includes('=') && { dashes: 'value' }),
@@ -56,12 +89,13 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
       },
     },
     async run(given: AttributeArguments, session: Session): Promise<CommandResult | undefined> {
-      const { id, action, name, value } = splitAssignment(given);
+      const { action, name, value } = splitAssignment(given);
       const line = new Map(Object.entries(lines)).get(action === 'get' ? 'show' : action);
       const hasTwoValues = name !== given.attribute && given.value !== undefined;
       const problem = hasTwoValues ? `Too many arguments to ${action}` : usageProblem(action, line, value);
       if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
-      if (value !== undefined && MASK.test(value) && (await isMask(session, id, name, value))) {
+      const ids = await owners.resolve(session, given.words);
+      if (value !== undefined && MASK.test(value) && (await isMask(session, ids, name, value))) {
         throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
       }
       if (onNodes?.includes(action) && (await session.cib()).backend !== 'live') {
@@ -70,24 +104,60 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
           `${action} requires a running cluster: it changes files on the nodes, not this CIB`,
         );
       }
-      const args = line(id, name, value ?? '');
-      const input = QUERIES.includes(action) ? {} : await changing(session);
-      if (session.answer) return attributeFrom(session, tool, args, input, name);
-      return succeeded(await showTool(session, tool, args, input));
+      const perOwner = new Map(ids.map((id) => [id, line(id, name, value ?? '')]));
+      const isQuery = QUERIES.includes(action);
+      if (ids.length > 1 && !isQuery) return succeeded(await changeAllByTool(session, tool, [...perOwner.values()]));
+      const input = isQuery ? {} : await changing(session);
+      if (session.answer || ids.length > 1) return attributesFrom(session, tool, perOwner, input, name);
+      return succeeded(await showTool(session, tool, [...perOwner.values()].flat(), input));
+    },
+    render: {
+      text: (values: readonly OwnedValue[]) => linesText(values.map(({ resource, value }) => `${resource}: ${value}`)),
     },
   };
 }
 
-export const ATTRIBUTE_OUTPUT: Shape = object({ name: text(), value: text() }, 'The requested attribute');
+interface OwnedValue {
+  readonly resource: string;
+  readonly name: string | undefined;
+  readonly value: string;
+}
+
+const ATTRIBUTE_OUTPUT: Shape = object({ name: text(), value: text() }, 'The requested attribute');
+
+export const ATTRIBUTES_OUTPUT: Shape = either(
+  ATTRIBUTE_OUTPUT,
+  list('attribute', object({ resource: text(), name: text(), value: text() }), 'If several resources are selected'),
+);
+
+/** As `attributeFrom`, for one or several resources. @param lines the tool's arguments, by resource */
+export async function attributesFrom(
+  session: Session,
+  tool: string,
+  lines: ReadonlyMap<string, readonly string[]>,
+  input: ToolInput,
+  name?: string,
+): Promise<CommandResult> {
+  const values: OwnedValue[] = [];
+  let failed = false;
+  for (const [resource, args] of lines) {
+    const result = await attributeFrom(session, tool, args, input, name);
+    if (lines.size === 1) return result;
+    if (result.failed) session.answer?.failWith(reasonOfExit(session.change.toolStatus));
+    failed ||= result.failed === true;
+    if (result.value) values.push({ resource, ...result.value });
+  }
+  return { failed, ...(values.length > 0 && { value: values }) };
+}
 
 /** A tool's attribute query as structured output, in the same shape for every tool. */
-export async function attributeFrom(
+async function attributeFrom(
   session: Session,
   tool: string,
   args: readonly string[],
   input: ToolInput,
   name?: string,
-): Promise<CommandResult> {
+): Promise<CommandResult<Omit<OwnedValue, 'resource'>>> {
   const { status, elements, errorOutput } = await askTool(session, tool, args, input);
   for (const line of errorOutput) session.say(status === 0 ? 'warning' : 'error', line);
   const value = status === 0 ? extractValue(elements) : undefined;
@@ -104,16 +174,16 @@ function extractValue([first]: readonly Element[]): string | undefined {
 }
 
 interface AttributeArguments {
-  readonly id: string;
+  readonly words: readonly string[];
   readonly action: string;
   readonly attribute: string;
   readonly value: string | undefined;
 }
 
 /** Accept `name=value` in place of `name value`. */
-function splitAssignment({ id, action, attribute, value }: AttributeArguments) {
+function splitAssignment({ action, attribute, value }: AttributeArguments) {
   const pair = /^([\w.#-]+)=(.+)$/s.exec(attribute);
-  return pair ? { id, action, name: pair[1] as string, value: pair[2] } : { id, action, name: attribute, value };
+  return pair ? { action, name: pair[1] as string, value: pair[2] } : { action, name: attribute, value };
 }
 
 function usageProblem(action: string, line: ToolLine | undefined, value: string | undefined): string | undefined {
@@ -124,10 +194,10 @@ function usageProblem(action: string, line: ToolLine | undefined, value: string 
 
 export function badUsage(
   name: string,
-  { id, action, attribute, value }: AttributeArguments,
+  { words: owners, action, attribute, value }: AttributeArguments,
   problem: string,
 ): CommandResult {
-  const words = [id, action, attribute, ...(value === undefined ? [] : [value])].join(' ');
+  const words = [...owners, action, attribute, ...(value === undefined ? [] : [value])].join(' ');
   return {
     messages: [{ level: 'error', text: `Bad usage: ${problem}, command: '${name} ${words}'` }],
     failed: true,
@@ -135,8 +205,8 @@ export function badUsage(
   };
 }
 
-async function isMask(session: Session, id: string, name: string, value: string): Promise<boolean> {
+async function isMask(session: Session, ids: readonly string[], name: string, value: string): Promise<boolean> {
   const { mayBeMask } = await import('../../lib/editing/edits.js');
   const workspace = await session.workspace();
-  return mayBeMask(workspace, { name, value, attribute: 'value' }, workspace.find(id)?.element);
+  return ids.some((id) => mayBeMask(workspace, { name, value, attribute: 'value' }, workspace.find(id)?.element));
 }

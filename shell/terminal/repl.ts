@@ -5,6 +5,7 @@ import type { Workspace } from '../../lib/editing/workspace.js';
 import { clockTextOf } from '../../lib/history/timeline/time.js';
 import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
+import { resourcesOf } from '../levels/selector.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
 import { assist } from './assistance.js';
@@ -146,7 +147,7 @@ async function runTyped(session: Session, line: string): Promise<LineResult> {
 async function isResource(session: Session, id: string): Promise<boolean> {
   session.mayBeStale = true;
   const workspace = await session.workspace().catch(ignoreCibError);
-  return RESOURCES.has(workspace?.findResource(id)?.element.name ?? '');
+  return workspace !== undefined && resourcesOf(workspace, id).some(({ element }) => RESOURCES.has(element.name));
 }
 
 /** Discards the rest of a paste after a failure. Later lines, especially `commit`, may depend on the failed line. */

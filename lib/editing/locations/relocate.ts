@@ -40,10 +40,34 @@ export async function relocate(
   now: Date,
   commit: CommitEdits,
 ): Promise<Relocated> {
-  const state = await currentState(client, now);
-  const relocated = await relocateCopy(state, relocation, now);
-  await commit({ base: state.cib, cib: relocated.cib });
-  return relocated;
+  return (await relocateAll(client, [relocation], now, commit))[0] as Relocated;
+}
+
+/**
+ * Like `relocate`, for several resources in one change. A resource that is already on the node of a move gets its
+ * constraint too, so that it stays there, unless that is true of all.
+ */
+export async function relocateAll(
+  client: CibClient,
+  relocations: readonly Relocation[],
+  now: Date,
+  commit: CommitEdits,
+): Promise<Relocated[]> {
+  const { cluster, cib: base } = await currentState(client, now);
+  const all: Relocated[] = [];
+  let inPlace = 0;
+  let cib = base;
+  for (const relocation of relocations) {
+    const state = { cluster, cib };
+    const relocated = await relocateCopy(state, relocation, now).catch((error: unknown) => {
+      if (!(error instanceof CibError) || error.code !== 'already' || ++inPlace === relocations.length) throw error;
+      return relocateCopy(state, { ...relocation, force: true }, now);
+    });
+    all.push(relocated);
+    cib = relocated.cib;
+  }
+  await commit({ base, cib });
+  return all;
 }
 
 /** Like `relocate`, but changes only a copy of the CIB. */

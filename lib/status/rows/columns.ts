@@ -94,6 +94,15 @@ export const COLUMNS = {
       ),
     ),
   },
+  operations: {
+    resource: text('The primitive'),
+    operation: text('Such as start or monitor'),
+    role: orNull(text('The role that it is limited to')),
+    interval_ms: number('0 unless the operation recurs'),
+    timeout_ms: number('The timeout in effect: its own, or a default'),
+    enabled: flag('The cluster runs it'),
+    id: text('The id of the operation, which may belong to a template'),
+  },
 } satisfies Record<string, Record<string, Column>>;
 
 export type TableName = keyof typeof COLUMNS;

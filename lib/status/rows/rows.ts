@@ -18,6 +18,7 @@ import { agentText, stateText } from '../primitive.js';
 import { ALL } from '../view.js';
 import { type Row, type TableName, timeCell } from './columns.js';
 import { constraintRows } from './constraints.js';
+import { operationRows } from './operations.js';
 import { type IdKind, type RowSelection, selectionOf, selects } from './selection.js';
 import { serviceRows } from './services.js';
 
@@ -133,6 +134,7 @@ const TABLES: { readonly [Name in TableName]: Table<Name> } = {
   attributes: { kinds: ['node'], rows: attributeRows },
   constraints: { kinds: ['constraint', 'resource', 'node'], rows: constraintRows },
   tickets: { kinds: ['ticket'], rows: ticketRows },
+  operations: { kinds: ['resource'], rows: operationRows },
   services: {
     kinds: ['resource', 'node'],
     rows: (cluster, selection) => serviceRows(cluster, selection, failureRows(cluster, {})),

@@ -4,14 +4,14 @@ import { Element } from '../../../cib/xml/element.js';
 import { define } from '../../../lib/editing/edits.js';
 import type { Configuration, Workspace } from '../../../lib/editing/workspace.js';
 import { object, text } from '../../answer/shape.js';
-import { many, word } from '../../grammar/argument.js';
 import { plainWords } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import { readObject } from '../../syntax/read.js';
-import { PRIMITIVE } from '../arguments.js';
 import { level } from '../define.js';
+import { selection, selectionOf } from '../resource-selection.js';
+import { selectResources } from '../selector.js';
 
-const PRIMITIVES = many(word(PRIMITIVE), 1);
+const PRIMITIVES = selection({ expectation: selectionOf((sources) => sources.ids('primitive')) });
 
 /** @throws CibError unless every id names a primitive */
 function primitivesOf(configuration: Configuration, ids: readonly string[]): Element[] {
@@ -35,8 +35,9 @@ const TEMPLATE = command({
   effect: 'edits',
   grammar: PRIMITIVES,
   skill: 'administrator',
-  async run(ids, session) {
+  async run(words, session) {
     const workspace = await session.workspace();
+    const ids = selectResources(workspace, words, 'named');
     const primitives = primitivesOf(workspace, ids);
     if (primitives.every((primitive) => primitive.has('template'))) return undefined;
     const [first] = primitives as [Element];
@@ -72,9 +73,10 @@ const WEAK_BOND = command({
   effect: 'edits',
   grammar: PRIMITIVES,
   skill: 'administrator',
-  async run(ids, session) {
-    if (ids.length < 2) throw new CibError('EINVAL', 'Need at least two arguments');
+  async run(words, session) {
     const workspace = await session.workspace();
+    const ids = selectResources(workspace, words, 'named');
+    if (ids.length < 2) throw new CibError('EINVAL', 'Need at least two arguments');
     primitivesOf(workspace, ids);
     const [constraint, dummy] = [unusedId(workspace, 'place-constraint-'), unusedId(workspace, 'place-dummy-')];
     session.narrate(

@@ -17,6 +17,7 @@ import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
 import { isSimulationWord, node, resource, SIMULATION_WORDS, simulationFlags } from '../arguments.js';
 import { level } from '../define.js';
+import { selectedOne } from '../resource-selection.js';
 import { draftOf, inject, load, pathOf, QUORUM_CHANGE, readCib, setQuorum } from './draft.js';
 
 const SOURCE: Expectation = {
@@ -192,19 +193,20 @@ const OP = command({
   effect: 'local',
   grammar: sequence({
     operation: word(oneOf('<operation>', OPERATIONS)),
-    id: resource,
+    subject: resource,
     code: word(oneOf('<exit code>', Object.keys(EXIT_CODES))),
     state: optional(word(oneOf('<op status>', Object.keys(STATUS_CODES)))),
     name: optional(node),
   }),
   skill: 'expert',
-  async run({ operation, id, code, state, name }, session) {
+  async run({ operation, subject, code, state, name }, session) {
     const exit = EXIT_CODES[code] ?? code;
     if (!/^\d+$/.test(exit)) throw new CibError('EINVAL', `Invalid exit code '${exit}'`);
     const status = state === undefined ? undefined : (STATUS_CODES[state] ?? state);
     if (status !== undefined && !/^-?\d+$/.test(status)) {
       throw new CibError('EINVAL', `Invalid operation status '${status}'`);
     }
+    const id = await selectedOne(session, subject);
     const found = await resolveOperation(session, operation, id, name);
     const spec = `${id}_${found.task}_${found.interval}@${found.node}=${exit}`;
     const change = `rc=${exit}${status === undefined ? '' : `,op-status=${status}`}`;

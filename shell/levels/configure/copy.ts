@@ -3,6 +3,7 @@ import { type Grammar, many, mapGrammar, sequence, word } from '../../grammar/ar
 import { free } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
 import { resource } from '../arguments.js';
+import { onlyResource } from '../selector.js';
 import type { Pair } from './copy/constraints.js';
 
 const PAIR = sequence({ from: resource, to: word(free('<new id>')) });
@@ -35,8 +36,9 @@ export const COPY = command({
   examples: ['copy vip vip2 vip2.params.ip=192.168.1.21', 'copy vip blog-ip web blog'],
   effect: 'edits',
   grammar: sequence({ pairs: PAIRS, assignments: many(ASSIGNMENT) }),
-  async run({ pairs, assignments }, session) {
+  async run({ pairs: given, assignments }, session) {
     const workspace = await session.workspace();
+    const pairs = given.map(({ from, to }) => ({ from: onlyResource(workspace, from), to }));
     const { stageCopies } = await import('./copy/stage.js');
     const { guardId } = await import('../../../lib/editing/edits.js');
     const { sharedValues } = await import('./copy/remaining.js');

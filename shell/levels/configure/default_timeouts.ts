@@ -7,10 +7,9 @@ import { findAgent } from '../../../lib/agents/read.js';
 import { dropTemplateCopies, ownOperations, type Remark } from '../../../lib/editing/edits.js';
 import { assignIds, makeId, noSuchObject } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
-import { many, word } from '../../grammar/argument.js';
-import { fromSources } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
-import { primitivesOf, resourceIds } from '../selector.js';
+import { selection } from '../resource-selection.js';
+import { resourceIds } from '../selector.js';
 
 const BASIC_OPERATIONS = ['start', 'stop'];
 const PROMOTABLE = ['promote', 'demote'];
@@ -23,12 +22,12 @@ export const DEFAULT_TIMEOUTS = command({
   help: 'Missing operations are added with their advised timeouts. A group, clone, tag or pattern selects its primitives.',
   examples: ['default-timeouts vip web'],
   effect: 'edits',
-  grammar: many(word(fromSources('<primitive>', (sources) => sources.ids('primitive'))), 1),
+  grammar: selection(),
   async run(ids, session) {
     const workspace = await session.workspace();
     const messages: Message[] = [];
     const advice = new Map<string, AgentMetadata>();
-    for (const id of resourceIds(workspace, ids, primitivesOf)) {
+    for (const id of resourceIds(workspace, ids, 'primitives')) {
       const found = workspace.findResource(id);
       if (!found) messages.push({ level: 'error', text: `object ${id} does not exist` });
       else if (found.kind.name !== 'primitive') {

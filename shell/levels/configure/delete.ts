@@ -9,7 +9,7 @@ import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { command, type Message } from '../../level.js';
-import { isSelector, objectsOf, resourceIds } from '../selector.js';
+import { isSelector, objectsOf, resourceIds, SELECTOR_SYNTAX } from '../selector.js';
 import { SELECTOR } from './selection.js';
 
 const OPTIONS = {
@@ -19,7 +19,7 @@ const OPTIONS = {
 
 const ID: Expectation = {
   title: '<id>',
-  unlisted: /[*?[]|^(tag|type):/,
+  unlisted: SELECTOR_SYNTAX,
   complete: (sources, partial) =>
     /^(tag|type):/.test(partial)
       ? (SELECTOR.complete?.(sources, partial) ?? [])

@@ -5,6 +5,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { type Monitor, newMonitor, readMonitor } from '../../syntax/monitor.js';
 import { vocabularyOf } from '../../syntax/vocabulary.js';
+import { onlyResource } from '../selector.js';
 
 const GRAMMAR: Grammar<Monitor> = {
   usage: '<resource>[:<role>] <interval>[:<timeout>]',
@@ -20,8 +21,8 @@ export const MONITOR = command({
   grammar: GRAMMAR,
   isStatement: true,
   async run(monitor, session) {
-    const { resource } = monitor;
     const workspace = await session.workspace();
+    const resource = onlyResource(workspace, monitor.resource);
     const found = workspace.findResource(resource);
     if (!found) throw noSuchObject(resource);
     if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `${resource} is not a primitive`);

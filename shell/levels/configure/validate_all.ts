@@ -11,6 +11,7 @@ import { fromSources } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { nodeName } from '../node/names.js';
+import { onlyResource } from '../selector.js';
 
 export const VALIDATE_ALL = command({
   name: 'validate-all',
@@ -23,8 +24,9 @@ export const VALIDATE_ALL = command({
   effect: 'local',
   grammar: word(fromSources('<primitive>', (sources) => sources.ids('primitive'))),
   skill: 'administrator',
-  async run(id, session) {
+  async run(name, session) {
     const workspace = await session.workspace();
+    const id = onlyResource(workspace, name);
     const found = workspace.findResource(id);
     if (!found) throw new CibError('ENXIO', `Not found: ${id}`);
     if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `Not a primitive: ${id}`);

@@ -6,6 +6,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { StandInRecord } from '../../../lib/agents/stand-ins/model.js';
 import type { CopyStore } from '../../../lib/agents/stand-ins/store.js';
 import { openLive } from '../../../lib/clients/cib/live.js';
+import { Configuration } from '../../../lib/editing/workspace.js';
 import { addFaults, crash, removeFaults } from '../../../lib/lab/copy/faults.js';
 import type { Lab } from '../../../lib/lab/lab.js';
 import { failureTargets, primitivesNamed, resourcesNamed } from '../../../lib/scenarios/observed/resources.js';
@@ -15,6 +16,7 @@ import { free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { onlyResource } from '../selector.js';
 import { labNode, openLab } from './open.js';
 
 const RESOURCE = word(free('<rsc>'));
@@ -30,15 +32,16 @@ function openLabCopy(session: Session): { readonly lab: Lab; readonly store: Cop
   return { lab, store };
 }
 
-/** @throws CibError `ENXIO` if the resource is not configured */
-async function loadClusterWithResource(session: Session, lab: Lab, id: string): Promise<Cluster> {
+/** The lab's cluster, and the resource that a word names. @throws CibError unless it names one */
+async function loadResource(session: Session, lab: Lab, name: string): Promise<{ cluster: Cluster; id: string }> {
   const { unpack } = await import('../../../cib/cluster/unpack.js');
   const { upgradeConfigured } = await import('../../../cib/upgrade/configured.js');
   const client = await openLive(lab.layout.clientEnvironment(session.env), 'crm');
   const { output } = await client.call({ operation: 'query' }).finally(() => client.close());
   const cluster = unpack((await upgradeConfigured(output as Element)).root, { now: session.now().getTime() });
+  const id = onlyResource(new Configuration(cluster.cib), name);
   if (primitivesNamed(cluster, id).length === 0) throw new CibError('ENXIO', `the lab has no resource ${id}`);
-  return cluster;
+  return { cluster, id };
 }
 
 export const FAIL = command({
@@ -52,13 +55,14 @@ export const FAIL = command({
   effect: 'operates',
   grammar: sequence({
     action: choice('monitor', 'start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from', 'fence'),
-    id: RESOURCE,
+    subject: RESOURCE,
     node: optional(labNode),
   }),
-  async run({ action, id, node }, session) {
+  async run({ action, subject, node }, session) {
     const { lab, store } = openLabCopy(session);
     const nodes = node === undefined ? lab.allNodes : [lab.check(node)];
-    const all = failureTargets(await loadClusterWithResource(session, lab, id), id);
+    const { cluster, id } = await loadResource(session, lab, subject);
+    const all = failureTargets(cluster, id);
     const ids = [...new Set(all.map((each) => withoutInstance(each.id)))];
     const where = node === undefined ? '' : ` on ${node}`;
     if (action === 'fence' && !all[0]?.fenceDevice) throw new CibError('EINVAL', `${id} is not a fence device`);
@@ -89,13 +93,11 @@ export const REPAIR = command({
   examples: ['repair', 'repair database'],
   effect: 'operates',
   grammar: optional(RESOURCE),
-  async run(id, session) {
+  async run(subject, session) {
     const { lab, store } = openLabCopy(session);
-    await removeFaults(
-      store,
-      id === undefined ? undefined : resourcesNamed(await loadClusterWithResource(session, lab, id), id),
-    );
-    return remarks(`The operations of ${id ?? 'all resources'} succeed again`);
+    const found = subject === undefined ? undefined : await loadResource(session, lab, subject);
+    await removeFaults(store, found && resourcesNamed(found.cluster, found.id));
+    return remarks(`The operations of ${found?.id ?? 'all resources'} succeed again`);
   },
 });
 

@@ -12,8 +12,11 @@ import type { Session } from '../../session.js';
 import { resource } from '../arguments.js';
 import { withCluster } from '../cib/shadow.js';
 import { level } from '../define.js';
-import { changeByTool, editNow } from '../edits.js';
+import { editNow } from '../edits.js';
 import { nodeName } from '../node/names.js';
+import { selected, selection } from '../resource-selection.js';
+import { onlyResource } from '../selector.js';
+import { changeAllByTool } from '../tool-batch.js';
 import type { ActionRun } from './action.js';
 
 async function setMaintenanceMode(session: Session, value: string): Promise<boolean> {
@@ -35,21 +38,22 @@ async function setMaintenanceMode(session: Session, value: string): Promise<bool
   });
 }
 
-const switchCommand = (name: 'on' | 'off', summary: string): Command<string | undefined> =>
+const switchCommand = (name: 'on' | 'off', summary: string): Command<string[]> =>
   command({
     name,
     summary,
     help: 'Without a resource, applies to the whole cluster.',
     examples: [name, `${name} vip`],
     effect: 'edits',
-    grammar: optional(resource),
+    grammar: selection({ isOptional: true }),
     skill: 'administrator',
     output: SETTINGS_OUTPUT,
-    async run(id: string | undefined, session: Session) {
+    async run(words: string[], session: Session) {
       const value = name === 'on' ? 'true' : 'false';
-      if (id === undefined) return succeeded(await setMaintenanceMode(session, value));
-      const change = ['-r', id, '--meta', '-p', 'maintenance', '-v', value];
-      return succeeded(await changeByTool(session, 'crm_resource', change));
+      if (words.length === 0) return succeeded(await setMaintenanceMode(session, value));
+      const ids = await selected(session, words);
+      const lines = ids.map((id) => ['-r', id, '--meta', '-p', 'maintenance', '-v', value]);
+      return succeeded(await changeAllByTool(session, 'crm_resource', lines));
     },
   });
 
@@ -127,7 +131,7 @@ const ACTION = command({
     'not running. A start warns if the cluster last saw the resource on another node.',
   examples: ['action vip monitor', 'action vip validate-all'],
   effect: 'acts',
-  grammar: sequence({ id: resource, action: choice(...ACTIONS), ssh: optional(choice('ssh')) }),
+  grammar: sequence({ name: resource, action: choice(...ACTIONS), ssh: optional(choice('ssh')) }),
   skill: 'administrator',
   output: object({
     state: maybe(oneOf(['ok', 'not running', 'promoted'])),
@@ -135,8 +139,9 @@ const ACTION = command({
     lines: list('line', text(), 'Output of the agent'),
   }),
   render: { text: ({ lines }: ActionRun) => lines.map((line) => `${line}\n`).join('') },
-  async run({ id, action, ssh }, session) {
+  async run({ name, action, ssh }, session) {
     const workspace = await session.workspace();
+    const id = onlyResource(workspace, name);
     const found = workspace.findResource(id);
     if (!found) throw new CibError('ENXIO', `Resource not found: ${id}`);
     if (found.kind.section !== 'resources') throw new CibError('EINVAL', `Not a resource: ${id}`);

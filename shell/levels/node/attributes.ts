@@ -1,7 +1,7 @@
 import { fromSources } from '../../grammar/expectation.js';
 import type { Command } from '../../level.js';
 import { NODE } from '../arguments.js';
-import { attributeCommand, type ToolLine } from '../attributes.js';
+import { attributeCommand, oneOwner, type ToolLine } from '../attributes.js';
 
 /** crm_attribute arguments for the node attributes of a section. */
 const nodeLines = (section: 'nodes' | 'status', ...kind: readonly string[]): Record<string, ToolLine> => {
@@ -15,7 +15,7 @@ const nodeLines = (section: 'nodes' | 'status', ...kind: readonly string[]): Rec
 
 const namesIn = (set: 'instance_attributes' | 'utilization') =>
   fromSources('<attr>', (sources) => sources.nodeAttributes(set));
-const commonFields = { owner: NODE, attribute: namesIn('instance_attributes'), tool: 'crm_attribute' };
+const commonFields = { owners: oneOwner(NODE), attribute: namesIn('instance_attributes'), tool: 'crm_attribute' };
 
 export const ATTRIBUTE: Command = attributeCommand({
   ...commonFields,

@@ -1,8 +1,10 @@
 import type { Expectation } from '../../grammar/expectation.js';
 import type { Command } from '../../level.js';
 import { RESOURCE } from '../arguments.js';
-import { attributeCommand, type ToolLine } from '../attributes.js';
+import { attributeCommand, type Owners, oneOwner, type ToolLine } from '../attributes.js';
+import { selected, selectedOne, selection } from '../resource-selection.js';
 
+const RESOURCES: Owners = { grammar: (until) => selection({ until }), resolve: selected };
 const PARAMETER: Expectation = { title: '<param>', complete: (sources) => sources.attributes('instance_attributes') };
 const META_ATTRIBUTE: Expectation = { title: '<attr>', complete: (sources) => sources.attributes('meta_attributes') };
 
@@ -15,10 +17,10 @@ const resourceLines = (...kind: readonly string[]): Record<string, ToolLine> => 
 
 export const PARAM: Command = attributeCommand({
   name: 'param',
-  summary: 'Set, delete or show a parameter of a resource',
+  summary: 'Set, delete or show a parameter of resources',
   examples: ['param vip set ip 10.0.0.9', 'param vip show ip', 'param vip delete nic'],
   skill: 'administrator',
-  owner: RESOURCE,
+  owners: RESOURCES,
   attribute: PARAMETER,
   set: 'instance_attributes',
   tool: 'crm_resource',
@@ -27,11 +29,11 @@ export const PARAM: Command = attributeCommand({
 
 export const META: Command = attributeCommand({
   name: 'meta',
-  summary: 'Set, delete or show a meta-attribute of a resource',
+  summary: 'Set, delete or show a meta-attribute of resources',
   help: 'For a cloned resource, applies to the clone unless the resource itself already has the attribute.',
   examples: ['meta vip set priority 10', 'meta vip show target-role'],
   skill: 'administrator',
-  owner: RESOURCE,
+  owners: RESOURCES,
   attribute: META_ATTRIBUTE,
   set: 'meta_attributes',
   tool: 'crm_resource',
@@ -40,10 +42,10 @@ export const META: Command = attributeCommand({
 
 export const UTILIZATION: Command = attributeCommand({
   name: 'utilization',
-  summary: 'Set, delete or show a utilization attribute of a resource',
+  summary: 'Set, delete or show a utilization attribute of resources',
   examples: ['utilization vm1 set memory 4096', 'utilization vm1 show memory'],
   skill: 'administrator',
-  owner: RESOURCE,
+  owners: RESOURCES,
   attribute: { title: '<attr>', complete: (sources) => sources.attributes('utilization') },
   tool: 'crm_resource',
   lines: resourceLines('--utilization'),
@@ -59,7 +61,7 @@ export const SECRET: Command = attributeCommand({
   help: 'A secret is stored in a file on each node, with only a placeholder in the CIB. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies the checksum of the file.',
   examples: ['secret fence1 set passwd s3cret', 'secret fence1 stash passwd'],
   skill: 'administrator',
-  owner: RESOURCE,
+  owners: oneOwner(RESOURCE, selectedOne),
   attribute: PARAMETER,
   tool: 'cibsecret',
   onNodes: ['set', 'stash', 'unstash', 'delete'],

@@ -1,18 +1,18 @@
-import { CibError } from '../../../cib/result/error.js';
 import { CHECK_OUTPUT } from '../../answer/tools.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { literal } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 import { succeeded } from '../../result.js';
-import { NODE, RESOURCE } from '../arguments.js';
-import { changeByTool } from '../edits.js';
+import { showEach } from '../../tool.js';
+import { changing } from '../edits.js';
+import { selectedOn, selectionAndNode } from '../resource-selection.js';
+
+const SELECTION = selectionAndNode({ isOptional: true });
 
 const TARGETS: Grammar<string[]> = {
-  usage: '[<rsc>] [<node>] [force]',
-  read(reader) {
-    const words = reader.rest().map(({ text }) => text);
-    const next = [RESOURCE, NODE][words.filter((text) => text !== 'force').length];
-    if (next) reader.expect(next);
+  usage: `${SELECTION.usage} [force]`,
+  read(reader, session) {
+    const words = SELECTION.read(reader, session);
     if (!words.includes('force')) reader.expect(literal('force'));
     return words;
   },
@@ -29,20 +29,23 @@ const cleanupCommand = (
     grammar: TARGETS,
     output: CHECK_OUTPUT,
     async run(words, session) {
-      const [id, node, extra] = words.filter((text) => text !== 'force');
-      if (extra !== undefined) throw new CibError('EINVAL', `usage: ${name} ${TARGETS.usage}`);
-      const args = [
-        `--${name}`,
-        ...(id === undefined ? [] : ['--resource', id]),
+      const { ids, node } = await selectedOn(
+        session,
+        words.filter((text) => text !== 'force'),
+        'outermost',
+      );
+      const subjects = ids.length > 0 ? ids.map((id) => ['--resource', id]) : [[]];
+      const modifiers = [
         ...(node === undefined ? [] : ['--node', node]),
         ...(words.includes('force') ? ['--force'] : []),
       ];
-      return succeeded(await changeByTool(session, 'crm_resource', args));
+      const lines = subjects.map((subject) => [`--${name}`, ...subject, ...modifiers]);
+      return succeeded(await showEach(session, 'crm_resource', lines, await changing(session)));
     },
   });
 
 export const CLEANUP = cleanupCommand('cleanup', {
-  summary: 'Clean up the failures of a resource',
+  summary: 'Clean up the failures of resources',
   help: 'Clears the operation history on the nodes where the resource failed, and probes it there again. Defaults to all resources.',
   examples: ['cleanup', 'cleanup vip', 'cleanup vip alpha'],
   skill: 'administrator',
@@ -50,7 +53,7 @@ export const CLEANUP = cleanupCommand('cleanup', {
 
 export const REFRESH = cleanupCommand('refresh', {
   aliases: ['reprobe'],
-  summary: 'Refresh the state of a resource by probing it again',
+  summary: 'Refresh the state of resources by probing them again',
   help: 'Clears the operation history, whether or not the resource failed. With `force`, refreshes only the named member of a group or clone.',
   examples: ['refresh', 'refresh vip alpha'],
 });

@@ -8,16 +8,20 @@ import { free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
-import { showTool } from '../../tool.js';
-import { node, resource } from '../arguments.js';
-import { ATTRIBUTE_OUTPUT, attributeFrom } from '../attributes.js';
+import { showEach } from '../../tool.js';
+import { node } from '../arguments.js';
+import { ATTRIBUTES_OUTPUT, attributesFrom } from '../attributes.js';
 import { changeByTool, changing } from '../edits.js';
+import { selected, selection } from '../resource-selection.js';
+import { resourceNotFound } from '../selector.js';
 
+const ACTIONS = ['set', 'delete', 'show'] as const;
+const SELECTION = selection({ until: (text) => ACTIONS.some((action) => action === text.toLowerCase()) });
 const USAGE = 'Usage: failcount <rsc> set <node> <value> [operation] [interval]';
 
 interface FailcountArguments {
-  readonly id: string;
-  readonly action: 'set' | 'delete' | 'show';
+  readonly words: readonly string[];
+  readonly action: (typeof ACTIONS)[number];
   readonly node: string;
   readonly value: string | undefined;
   readonly operation: string | undefined;
@@ -38,42 +42,63 @@ const toSeconds = (milliseconds: string): string => String(Math.floor(Number(mil
 
 export const FAILCOUNT = command({
   name: 'failcount',
-  summary: 'Set, delete or show the fail count of a resource on a node',
+  summary: 'Set, delete or show the fail counts of resources on a node',
   help: 'Each operation has its own fail count; name the operation if there are several. Intervals are in seconds. For a group or clone, the only value is 0, which resets its members.',
   examples: ['failcount vip show alpha', 'failcount vip set alpha 0', 'failcount vip set alpha 3 monitor 10'],
   effect: ({ action }) => (action === 'show' ? 'reads' : 'edits'),
   grammar: {
     ...sequence({
-      id: resource,
-      action: choice('set', 'delete', 'show'),
+      words: SELECTION,
+      action: choice(...ACTIONS),
       node,
       value: optional(word(free('<value>'))),
       operation: optional(word(free('<operation>'))),
       interval: optional(word(free('<interval>'))),
     }),
-    usage: '<rsc> set <node> <value> [<operation> [<interval>]] | <rsc> {delete|show} <node>',
+    usage: `${SELECTION.usage} set <node> <value> [<operation> [<interval>]] | ${SELECTION.usage} {delete|show} <node>`,
   },
-  output: ATTRIBUTE_OUTPUT,
+  output: ATTRIBUTES_OUTPUT,
   async run(given: FailcountArguments, session) {
     const workspace = await session.workspace();
-    const found = workspace.findResource(given.id);
-    if (!found) {
-      session.say('warning', `Resource ${given.id} not in this cluster`);
+    const ids = await selected(session, given.words, 'outermost', workspace);
+    const unknown = ids.find((id) => !workspace.findResource(id));
+    if (unknown !== undefined) {
+      if (ids.length > 1) throw resourceNotFound(unknown);
+      session.say('warning', `Resource ${unknown} not in this cluster`);
       return undefined;
     }
     const name = workspace.nodeName(given.node) ?? workspace.findNode(given.node)?.element.get('uname');
     if (name === undefined) throw new CibError('ENXIO', `Node ${given.node} not in this cluster`);
-    if (given.action === 'set') return set(session, found.element, { ...given, node: name });
+    if (given.action === 'set') {
+      const elements = ids.map((id) => workspace.findResource(id)?.element as Element);
+      return set(session, elements, { ...given, node: name });
+    }
     const flag = given.action === 'delete' ? '-D' : '-G';
-    const args = [flag, '-r', given.id, '-N', name];
+    const lines = new Map(ids.map((id) => [id, [flag, '-r', id, '-N', name]]));
     const input = given.action === 'delete' ? await changing(session) : {};
-    if (session.answer) return attributeFrom(session, 'crm_failcount', args, input);
-    return succeeded(await showTool(session, 'crm_failcount', args, input));
+    if (session.answer) return attributesFrom(session, 'crm_failcount', lines, input);
+    return succeeded(await showEach(session, 'crm_failcount', [...lines.values()], input));
   },
 });
 
-async function set(session: Session, element: Element, given: FailcountArguments): Promise<CommandResult | undefined> {
-  const { id, value, operation, interval } = given;
+async function set(
+  session: Session,
+  elements: readonly Element[],
+  given: FailcountArguments,
+): Promise<CommandResult | undefined> {
+  const attributes: string[] = [];
+  for (const element of elements) attributes.push(...(await attributesToSet(session, element, given)));
+  for (const attribute of attributes) {
+    const change = ['-t', 'status', '-n', attribute, '-N', given.node, '-v', given.value as string];
+    if (!(await changeByTool(session, 'crm_attribute', change))) return { failed: true };
+  }
+  return undefined;
+}
+
+/** @throws CibError if the value is invalid for this resource, or the operation is ambiguous */
+async function attributesToSet(session: Session, element: Element, given: FailcountArguments): Promise<string[]> {
+  const { value, operation, interval } = given;
+  const { id = '' } = element;
   if (value === undefined || !/^(\d+|INFINITY)$/.test(value)) {
     throw new CibError('EINVAL', "value should be a non-negative integer or 'INFINITY'");
   }
@@ -87,7 +112,7 @@ async function set(session: Session, element: Element, given: FailcountArguments
     // Scripts reset fail counts that may not exist.
     if (value !== '0') throw new CibError('EINVAL', `${id} has no fail count on ${given.node} yet. ${problem}`);
     session.say('warning', problem);
-    return undefined;
+    return [];
   }
   const matching = counts.filter(
     (count) =>
@@ -98,13 +123,7 @@ async function set(session: Session, element: Element, given: FailcountArguments
   if (matching.length > 1 && value !== '0')
     throw new CibError('EINVAL', operationChoicesText({ ...given, operation: undefined }, counts));
   const named = matching.map((count) => count.attribute);
-  for (const attribute of named.length > 0
-    ? named
-    : [`fail-count-${id}#${operation}_${toMilliseconds(interval as string)}`]) {
-    const change = ['-t', 'status', '-n', attribute, '-N', given.node, '-v', value];
-    if (!(await changeByTool(session, 'crm_attribute', change))) return { failed: true };
-  }
-  return undefined;
+  return named.length > 0 ? named : [`fail-count-${id}#${operation}_${toMilliseconds(interval as string)}`];
 }
 
 function operationChoicesText({ operation, interval }: FailcountArguments, counts: readonly FailCount[]): string {

@@ -1,33 +1,38 @@
 import { choice, optional, sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { succeeded } from '../../result.js';
-import { resource } from '../arguments.js';
+import { selection } from '../resource-selection.js';
 import { setMeta } from './meta.js';
+
+const STATES = ['on', 'off', 'true', 'false'];
 
 export const MANAGE = command({
   name: 'manage',
-  summary: 'Put a resource in managed mode',
+  summary: 'Put resources in managed mode',
   effect: 'edits',
-  grammar: resource,
-  run: async (id, session) => succeeded(await setMeta(session, [id], 'is-managed', 'true')),
+  grammar: selection(),
+  run: async (words, session) => succeeded(await setMeta(session, words, 'is-managed', 'true')),
 });
 
 export const UNMANAGE = command({
   name: 'unmanage',
-  summary: 'Put a resource in unmanaged mode',
+  summary: 'Put resources in unmanaged mode',
   help: 'The cluster neither starts nor stops an unmanaged resource, but still monitors it. `maintenance` also suspends monitoring.',
   effect: 'edits',
-  grammar: resource,
-  run: async (id, session) => succeeded(await setMeta(session, [id], 'is-managed', 'false')),
+  grammar: selection(),
+  run: async (words, session) => succeeded(await setMeta(session, words, 'is-managed', 'false')),
 });
 
 export const MAINTENANCE = command({
   name: 'maintenance',
-  summary: 'Enable or disable maintenance mode for a resource',
+  summary: 'Enable or disable maintenance mode for resources',
   help: 'In maintenance mode, the cluster neither manages nor monitors the resource. The default is `on`.',
   examples: ['maintenance vip', 'maintenance vip off'],
   effect: 'edits',
-  grammar: sequence({ id: resource, state: optional(choice('on', 'off', 'true', 'false')) }),
-  run: async ({ id, state = 'on' }, session) =>
-    succeeded(await setMeta(session, [id], 'maintenance', ['on', 'true'].includes(state) ? 'true' : 'false')),
+  grammar: sequence({
+    words: selection({ until: (text) => STATES.includes(text.toLowerCase()) }),
+    state: optional(choice(...STATES)),
+  }),
+  run: async ({ words, state = 'on' }, session) =>
+    succeeded(await setMeta(session, words, 'maintenance', ['on', 'true'].includes(state) ? 'true' : 'false')),
 });

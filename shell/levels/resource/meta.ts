@@ -14,24 +14,21 @@ import type { ConfiguredObject } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
-import { resourcesOf } from '../selector.js';
+import { resourceNotFound, resourcesOf, selectResources } from '../selector.js';
 
 /**
- * Set a meta-attribute on resources or tags. Conflicting settings of their members are removed if the user agrees.
+ * Set a meta-attribute on the selected resources. Conflicting settings of their members are removed if the user agrees.
  * @returns false on failure, which has been reported
  */
-export const setMeta = (session: Session, ids: readonly string[], name: string, value: string): Promise<boolean> =>
+export const setMeta = (session: Session, words: readonly string[], name: string, value: string): Promise<boolean> =>
   editNow(session, async (workspace) => {
     const holders = new Set<string>();
-    for (const id of ids) {
-      const resources = resourcesOf(workspace, id);
-      if (resources.length === 0) {
-        session.answer?.failWith('not-found');
-        session.say('error', `Resource not found: ${id}`);
-        return false;
-      }
-      for (const resource of resources) holders.add(await setOne(session, workspace, resource, name, value));
-    }
+    const resources = selectResources(workspace, words, 'templates').map((id) => {
+      const [resource] = resourcesOf(workspace, id);
+      if (!resource) throw resourceNotFound(id);
+      return resource;
+    });
+    for (const resource of resources) holders.add(await setOne(session, workspace, resource, name, value));
     for (const id of holders) {
       const owner = workspace.findResource(id)?.element as Element;
       for (const text of overridesOf({ owner, kind: 'meta_attributes', name, value })) session.say('warning', text);

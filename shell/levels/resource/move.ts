@@ -1,14 +1,22 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseSpan } from '../../../cib/time/span.js';
-import { banLines, type Relocated, type Relocation, relocate } from '../../../lib/editing/locations.js';
-import type { CommitEdits } from '../../../lib/editing/workspace.js';
-import { type Grammar, optional, sequence } from '../../grammar/argument.js';
+import { banLines, type Relocated, type Relocation, relocateAll } from '../../../lib/editing/locations.js';
+import type { CommitEdits, Configuration } from '../../../lib/editing/workspace.js';
+import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { rejection, remarks } from '../../result.js';
+import { linesText, rejection, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { node as nodeArgument, resource } from '../arguments.js';
 import { commitNow } from '../edits.js';
+import {
+  isNodeIn,
+  namesResources,
+  selected,
+  selectedOn,
+  selection,
+  selectionAndNode,
+  splitNode,
+} from '../resource-selection.js';
 
 /** Words that are meant as a lifetime, valid or not. */
 const LIFETIME = /^(P\d|P\w*T\d|\d{4}-|reboot$|forever$)/;
@@ -22,98 +30,109 @@ function isoLifetime(word: string): string {
 
 const LIFETIMES = ['PT1H', 'P1D', 'forever'];
 
-/** Completes the next argument: first a node, then a lifetime. */
+/** Completes what follows the resources: first a node, then a lifetime. */
 const targetAfter = (words: readonly string[]): Expectation => ({
   title: '<node>|<lifetime>|force',
   unlisted: /^(P|reboot$|forever$)/,
   complete(sources) {
-    const rest = words.filter((text) => text !== 'force');
-    const [node] = rest;
-    const next = node === undefined ? sources.nodes() : rest.length === 1 ? LIFETIMES : [];
+    const last = words.slice(1).findLast((text) => text !== 'force');
+    const nodes = sources.nodes();
+    const next = last !== undefined && nodes.includes(last) ? LIFETIMES : isLifetime(last ?? '') ? [] : nodes;
     return [...next, ...(words.includes('force') ? [] : ['force'])].map((text) => ({ text }));
   },
 });
 
-const GRAMMAR: Grammar<MoveRequest> = {
-  usage: '<rsc> [<node>] [<lifetime>] [force]',
+const SELECTION = selection({ isAfter: (text, sources) => isNodeIn(text, sources) || isLifetime(text) });
+
+const GRAMMAR: Grammar<string[]> = {
+  usage: `${SELECTION.usage} [<node>] [<lifetime>] [force]`,
   read(reader, session) {
-    const id = resource.read(reader, session);
-    const words: string[] = [];
-    while (!reader.done) words.push(reader.any(targetAfter(words)));
+    const words = SELECTION.read(reader, session);
     reader.expect(targetAfter(words));
-    return { id, words };
+    return words;
   },
 };
 
-interface MoveRequest {
-  readonly id: string;
-  readonly words: readonly string[];
+/** After a resource, the last word is the lifetime if it looks like one, or if it can be nothing else after a node. */
+function splitLifetime(configuration: Configuration, words: readonly string[]): { words: string[]; lifetime?: string } {
+  const lifetime = words.at(-1) ?? '';
+  const rest = words.slice(0, -1);
+  const isUnknownAfterNode =
+    rest.length > 1 && configuration.isNode(rest.at(-1) ?? '') && !namesResources(configuration, lifetime);
+  const isLast = rest.length > 0 && !configuration.isNode(lifetime) && (isLifetime(lifetime) || isUnknownAfterNode);
+  return isLast ? { words: rest, lifetime } : { words: [...words] };
 }
 
-async function constrain(
-  session: Session,
-  action: 'move' | 'ban',
-  { id, words }: MoveRequest,
-): Promise<CommandResult | undefined> {
-  const title = action === 'move' ? 'Move' : 'Ban';
-  const force = words.includes('force') || session.options.force;
-  const rest = words.filter((text) => text !== 'force');
-  if (rest.length > 2) throw new CibError('EINVAL', `usage: ${action} ${GRAMMAR.usage}`);
-  const [first, second] = rest;
-  const node = first === undefined ? undefined : (await session.workspace()).nodeName(first);
-  if (first !== undefined && node === undefined && (second !== undefined || !isLifetime(first))) {
-    throw new CibError('ENXIO', `Not our node: ${first}`);
-  }
-  const given = node === undefined ? first : second;
-  const lifetime = given === 'forever' ? undefined : given && isoLifetime(given);
+/** @throws CibError for an unknown resource or node, or an invalid lifetime */
+async function targetOf(session: Session, given: readonly string[]) {
+  const workspace = await session.workspace();
+  const timed = splitLifetime(workspace, given);
+  const placed = splitNode(workspace, timed.words);
+  const node = placed.node === undefined ? undefined : workspace.nodeName(placed.node);
+  if (placed.node !== undefined && node === undefined) throw new CibError('ENXIO', `Not our node: ${placed.node}`);
+  const lifetime = timed.lifetime === 'forever' ? undefined : timed.lifetime && isoLifetime(timed.lifetime);
   if (lifetime !== undefined && !lifetime.startsWith('P')) {
     throw new CibError(
       'EINVAL',
       `invalid lifetime '${lifetime}': expected a duration such as 30min, 2h or P1D, or forever`,
     );
   }
+  return { ids: await selected(session, placed.words, 'outermost', workspace), node, lifetime };
+}
+
+async function constrain(session: Session, action: 'move' | 'ban', given: readonly string[]): Promise<CommandResult> {
+  const title = action === 'move' ? 'Move' : 'Ban';
+  const words = given.filter((text, at) => at === 0 || text !== 'force');
+  const force = words.length < given.length || session.options.force;
+  const { ids, node, lifetime } = await targetOf(session, words);
   if (action === 'move' && node === undefined && !force) {
     throw new CibError('EINVAL', `No target node: ${title} requires either a target node or 'force'`);
   }
-  let relocated: Relocated;
+  let relocated: Relocated[];
   try {
-    relocated = await relocateNow(session, { action, id, node, lifetime, force });
-    if (action === 'ban' && !session.answer) session.narrate(`${banLines(relocated.ban).join('\n')}\n`);
+    relocated = await relocateNow(session, ids, { action, node, lifetime, force });
   } catch (error) {
     if (!(error instanceof CibError) || error.code !== 'already') throw error;
-    return rejection(
-      'refused',
-      `${id} already runs on ${node}: nothing was changed (\`force\` creates the constraint anyway)`,
-    );
+    const state = `${ids.join(', ')} already ${ids.length > 1 ? 'run' : 'runs'} on ${node}`;
+    return rejection('refused', `${state}: nothing was changed (\`force\` creates the constraint anyway)`);
   }
+  if (action === 'ban' && !session.answer) session.narrate(linesText(relocated.flatMap(({ ban }) => banLines(ban))));
   const place = node === undefined ? '' : ` to ${node}`;
   const result = remarks(
-    `${title} constraint created for ${id}${place}`,
-    `Use \`crm resource clear ${id}\` to remove this constraint`,
+    ...ids.map((id) => `${title} constraint created for ${id}${place}`),
+    `Use \`crm resource clear ${ids.join(' ')}\` to remove ${ids.length > 1 ? 'these constraints' : 'this constraint'}`,
   );
-  return { ...result, goals: [{ kind: action, id, node, before: relocated.before }] };
+  return {
+    ...result,
+    goals: relocated.map(({ before }, at) => ({ kind: action, id: ids[at] as string, node, before })),
+  };
 }
 
-async function relocateNow(session: Session, relocation: Relocation): Promise<Relocated> {
-  const commit: CommitEdits = (edits) => commitNow(session, edits, { withoutQuorum: relocation.force });
-  return relocate(await session.cib(), relocation, session.now(), commit);
+async function relocateNow(
+  session: Session,
+  ids: readonly string[],
+  how: Omit<Relocation, 'id'>,
+): Promise<Relocated[]> {
+  const commit: CommitEdits = (edits) => commitNow(session, edits, { withoutQuorum: how.force });
+  const relocations = ids.map((id) => ({ ...how, id }));
+  return relocateAll(await session.cib(), relocations, session.now(), commit);
 }
 
 export const MOVE = command({
   name: 'move',
   aliases: ['migrate'],
-  summary: 'Move a resource to another node',
-  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D. For a promotable clone it moves the primary: to switch over, `crm -w resource move CLONE NODE`, then `clear CLONE`. It stays there if the agent raises its promotion score, as most do, or with stickiness.',
+  summary: 'Move resources to another node',
+  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D. For a promotable clone it moves the primary: to switch over, `crm -w resource move CLONE NODE`, then `clear CLONE`. It stays there if the agent raises its promotion score, as most do, or with stickiness. Of several resources, those already on the node get the constraint too.',
   examples: ['move vip alpha', 'move vip alpha 2h', 'move vip force'],
   effect: 'edits',
   grammar: GRAMMAR,
   skill: 'administrator',
-  run: (request, session) => constrain(session, 'move', request),
+  run: (words, session) => constrain(session, 'move', words),
 });
 
 export const BAN = command({
   name: 'ban',
-  summary: 'Ban a resource from a node',
+  summary: 'Ban resources from a node',
   help:
     'Creates a location constraint that bans the resource from the node (default: its current node). It lasts ' +
     'until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D.',
@@ -121,7 +140,7 @@ export const BAN = command({
   effect: 'edits',
   grammar: GRAMMAR,
   skill: 'administrator',
-  run: (request, session) => constrain(session, 'ban', request),
+  run: (words, session) => constrain(session, 'ban', words),
 });
 
 export const CLEAR = command({
@@ -130,14 +149,17 @@ export const CLEAR = command({
   summary: 'Clear the constraints that move and ban created',
   help: 'With a node, clears only those that name it.',
   effect: 'edits',
-  grammar: sequence({ id: resource, node: optional(nodeArgument) }),
+  grammar: selectionAndNode(),
   skill: 'administrator',
-  async run({ id, node }, session) {
-    const { removed } = await relocateNow(session, { action: 'clear', id, node });
+  async run(words, session) {
+    const { ids, node } = await selectedOn(session, words);
+    const cleared = await relocateNow(session, ids, { action: 'clear', node });
     return remarks(
-      removed.length > 0
-        ? `Removed migration constraints for ${id}`
-        : `${id} has no migration constraints${node ? ` on ${node}` : ''}`,
+      ...ids.map((id, at) =>
+        cleared[at]?.removed.length
+          ? `Removed migration constraints for ${id}`
+          : `${id} has no migration constraints${node ? ` on ${node}` : ''}`,
+      ),
     );
   },
 });

@@ -1,13 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Presence } from '../../../lib/editing/live.js';
-import { many } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { reportingOf } from '../../outcome/change.js';
 import { failure, rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idleCluster, waiterOf } from '../../wait.js';
-import { resource } from '../arguments.js';
 import { beforeRequests } from '../edits.js';
+import { selected, selection } from '../resource-selection.js';
 import { resourcesOf } from '../selector.js';
 import { setMeta } from './meta.js';
 
@@ -16,30 +15,30 @@ export const RESTART = command({
   summary: 'Restart resources',
   help: 'Stops the resources with their dependants, waits, and lets what ran before start again. Their configuration ends as it was, also after an error or Ctrl-C, so a stopped member of a group stays stopped. Tags and glob patterns select running resources. A stopped resource that is named itself is started.',
   effect: 'operates',
-  grammar: many(resource, 1),
+  grammar: selection(),
   async run(words, session) {
     if ((await session.cib()).backend !== 'live') {
       throw new CibError('ENOTCONN', 'waiting for resources to stop needs a running cluster on this node');
     }
     const workspace = await session.workspace();
-    const unknown = words.find((word) => resourcesOf(workspace, word).length === 0);
+    const ids = await selected(session, words, 'templates', workspace);
+    const unknown = ids.find((id) => resourcesOf(workspace, id).length === 0);
     if (unknown !== undefined) throw new CibError('ENXIO', `resource ${unknown} does not exist`);
     // Without a DC, the resources would stop unexpectedly later, once a DC is elected.
     if ((await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
-    const ids = [...new Set(words.flatMap((word) => resourcesOf(workspace, word)).map(({ id }) => id))];
     const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/live.js');
     const { cluster } = await currentState(await session.cib(), session.now());
     const active = activeResources(cluster);
     const running = ids.filter((id) => active.has(id));
     const toStart = ids.filter((id) => !active.has(id) && words.includes(id));
-    const selected = [...running, ...toStart];
-    for (const id of selected) {
+    const chosen = [...running, ...toStart];
+    for (const id of chosen) {
       const part = unmanagedPart(cluster, id);
       if (part !== undefined)
         return rejection('refused', `cannot restart ${id}: ${part === id ? 'it' : part} is unmanaged`);
     }
-    if (selected.length === 0) return rejection('refused', `cannot restart ${ids.join(', ')}: not running`);
-    for (const id of ids.filter((each) => !selected.includes(each))) {
+    if (chosen.length === 0) return rejection('refused', `cannot restart ${ids.join(', ')}: not running`);
+    for (const id of ids.filter((each) => !chosen.includes(each))) {
       session.say('info', `${id} is not running, and stays stopped`);
     }
     // It waits by itself, and under -w not for unrelated resources.

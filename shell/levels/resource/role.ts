@@ -1,18 +1,16 @@
 import { resourceView } from '../../../cib/view/view.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
-import { many, word } from '../../grammar/argument.js';
-import { existingId } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { reportingOf } from '../../outcome/change.js';
 import { rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
-import { resource } from '../arguments.js';
-import { changeByTool } from '../edits.js';
-import { resourcesOf } from '../selector.js';
+import { selected, selection, selectionOf } from '../resource-selection.js';
+import { selectResources } from '../selector.js';
+import { changeAllByTool } from '../tool-batch.js';
 import { setMeta } from './meta.js';
 
-const RESOURCES = many(resource, 1);
+const RESOURCES = selection();
 
 async function startOrStop(session: Session, words: readonly string[], kind: 'start' | 'stop'): Promise<CommandResult> {
   if (!(await setMeta(session, words, 'target-role', kind === 'start' ? 'Started' : 'Stopped')))
@@ -20,7 +18,7 @@ async function startOrStop(session: Session, words: readonly string[], kind: 'st
   // If edits were already staged, this change is staged too, so there is nothing to wait for.
   if (!reportingOf(session) || session.openWorkspace?.isChanged) return {};
   const workspace = await session.workspace();
-  return { goals: words.flatMap((text) => resourcesOf(workspace, text)).map(({ id }) => ({ kind, id })) };
+  return { goals: selectResources(workspace, words, 'templates').map((id) => ({ kind, id })) };
 }
 
 export const START = command({
@@ -43,36 +41,50 @@ export const STOP = command({
   run: (words, session) => startOrStop(session, words, 'stop'),
 });
 
-async function setRole(session: Session, id: string, role: string): Promise<CommandResult> {
+async function setRole(session: Session, words: readonly string[], role: string): Promise<CommandResult> {
   const workspace = await session.workspace();
-  const found = workspace.findResource(id);
-  if (!found || !resourceView(found.element).hasPromotedRole)
-    return rejection(found ? 'invalid' : 'not-found', `${id} is not a promotable resource`);
+  const [first, node] = words;
+  if (role === 'Promoted' && node !== undefined && workspace.isNode(node))
+    return rejection('invalid', `the cluster chooses the node to promote: use \`resource move ${first} ${node}\``);
+  const ids = await selected(session, words, 'outermost', workspace);
+  for (const id of ids) {
+    const found = workspace.findResource(id);
+    if (!found || !resourceView(found.element).hasPromotedRole)
+      return rejection(found ? 'invalid' : 'not-found', `${id} is not a promotable resource`);
+  }
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
-  const change = ['--meta', '--resource', id, '--set-parameter', 'target-role', '--parameter-value', name];
-  if (!(await changeByTool(session, 'crm_resource', change))) return { failed: true };
-  return { goals: [{ kind: role === 'Promoted' ? 'promote' : 'demote', id }] };
+  const lines = ids.map((id) => [
+    '--meta',
+    '--resource',
+    id,
+    '--set-parameter',
+    'target-role',
+    '--parameter-value',
+    name,
+  ]);
+  if (!(await changeAllByTool(session, 'crm_resource', lines))) return { failed: true };
+  return { goals: ids.map((id) => ({ kind: role === 'Promoted' ? 'promote' : 'demote', id })) };
 }
 
-const promotable = word(
-  existingId('<rsc>', (sources) => sources.idsWhere((element) => resourceView(element).hasPromotedRole)),
-);
+const PROMOTABLE = selection({
+  expectation: selectionOf((sources) => sources.idsWhere((element) => resourceView(element).hasPromotedRole)),
+});
 
 export const PROMOTE = command({
   name: 'promote',
-  summary: 'Promote a promotable clone',
+  summary: 'Promote promotable clones',
   help: 'The cluster chooses the node. To switch the primary to another node, use `move`.',
   effect: 'edits',
-  grammar: promotable,
+  grammar: PROMOTABLE,
   output: SETTINGS_OUTPUT,
-  run: (id, session) => setRole(session, id, 'Promoted'),
+  run: (words, session) => setRole(session, words, 'Promoted'),
 });
 
 export const DEMOTE = command({
   name: 'demote',
-  summary: 'Demote all instances of a promotable clone',
+  summary: 'Demote all instances of promotable clones',
   effect: 'edits',
-  grammar: promotable,
+  grammar: PROMOTABLE,
   output: SETTINGS_OUTPUT,
-  run: (id, session) => setRole(session, id, 'Unpromoted'),
+  run: (words, session) => setRole(session, words, 'Unpromoted'),
 });

@@ -1,4 +1,3 @@
-import { Configuration } from '../../../lib/editing/workspace.js';
 import {
   CONSTRAINTS_OUTPUT,
   OPERATIONS_OUTPUT,
@@ -6,27 +5,23 @@ import {
   RESOURCES_OUTPUT,
   SIMULATION_OUTPUT,
 } from '../../answer/tools.js';
-import { many, nothing, optional, sequence } from '../../grammar/argument.js';
+import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
-import { showTool } from '../../tool.js';
-import { node, resource } from '../arguments.js';
+import { showEach, showTool } from '../../tool.js';
+import { configurationFor, selected, selectedOn, selection, selectionAndNode } from '../resource-selection.js';
 import { currentCib } from '../schedule.js';
-import { resourceIds } from '../selector.js';
+import { selectResources } from '../selector.js';
 
-const tool = async (session: Session, args: readonly string[]) =>
-  succeeded(await showTool(session, 'crm_resource', args));
+const tool = async (session: Session, ...lines: readonly (readonly string[])[]) =>
+  succeeded(await showEach(session, 'crm_resource', lines));
 
+/** An unknown id does not keep the others from being shown. */
 async function locate(words: readonly string[], session: Session) {
-  // The tool reports an unreadable CIB itself.
-  const ids = await currentCib(session).then(
-    (cib) => resourceIds(new Configuration(cib), words),
-    () => words,
-  );
-  let ok = true;
-  for (const id of ids) ok = (await showTool(session, 'crm_resource', ['--locate', '--resource', id])) && ok;
-  return succeeded(ok);
+  const configuration = await configurationFor(session, words);
+  const ids = words.flatMap((text) => selectResources(configuration, [text], 'named'));
+  return tool(session, ...ids.map((id) => ['--locate', '--resource', id]));
 }
 
 export const STATUS = command({
@@ -37,7 +32,7 @@ export const STATUS = command({
   help: 'Defaults to all resources. For specified resources, shows the nodes on which they run.',
   examples: ['status', 'status vip'],
   effect: 'reads',
-  grammar: many(resource),
+  grammar: selection({ isOptional: true }),
   output: RESOURCES_OUTPUT,
   run: (ids, session) => (ids.length > 0 ? locate(ids, session) : tool(session, ['--list'])),
 });
@@ -47,7 +42,7 @@ export const LOCATE = command({
   readsStatus: true,
   summary: 'Show where resources run',
   effect: 'reads',
-  grammar: many(resource, 1),
+  grammar: selection(),
   output: PLACES_OUTPUT,
   run: locate,
 });
@@ -56,29 +51,37 @@ export const OPERATIONS = command({
   name: 'operations',
   readsStatus: true,
   summary: 'Show the operation history',
-  help: 'Optionally filtered by resource and node.',
+  help: 'Optionally filtered by resources and a node. A group or clone stands for its primitives.',
   effect: 'reads',
-  grammar: sequence({ id: optional(resource), node: optional(node) }),
+  grammar: selectionAndNode({ isOptional: true }),
   output: OPERATIONS_OUTPUT,
-  run: ({ id, node: name }, session) =>
-    tool(session, ['-O', ...(id === undefined ? [] : ['-r', id]), ...(name === undefined ? [] : ['-N', name])]),
+  async run(words, session) {
+    const { ids, node } = await selectedOn(session, words, 'primitives');
+    if (ids.length === 0) return tool(session, ['-O']);
+    return tool(session, ...ids.map((id) => ['-O', '-r', id, ...(node === undefined ? [] : ['-N', node])]));
+  },
 });
+
+async function showOmittedConstraints(session: Session, id: string): Promise<void> {
+  const { omittedConstraints } = await import('../../describe/constraints.js');
+  for (const text of omittedConstraints(await currentCib(session), id, session.now().getTime())) {
+    // Scripts parse the tool's output.
+    if (session.answer || session.isOnTerminal) session.say('info', text);
+    else session.console.err(`INFO: ${text}\n`);
+  }
+}
 
 export const CONSTRAINTS = command({
   name: 'constraints',
-  summary: 'Show the constraints that affect a resource',
-  help: 'Lists the locations and colocations of its top-level resource. Orders, tickets and the constraints of members follow as messages. `describe` shows all of them together.',
+  summary: 'Show the constraints that affect resources',
+  help: 'Lists the locations and colocations of the top-level resource. Orders, tickets and the constraints of members follow as messages. `describe` shows all of them together.',
   effect: 'reads',
-  grammar: resource,
+  grammar: selection(),
   output: CONSTRAINTS_OUTPUT,
-  async run(id, session) {
-    if (!(await showTool(session, 'crm_resource', ['-a', '-r', id]))) return succeeded(false);
-    const { omittedConstraints } = await import('../../describe/constraints.js');
-    const cib = await currentCib(session);
-    for (const text of omittedConstraints(cib, id, session.now().getTime())) {
-      // Scripts parse the tool's output.
-      if (session.answer || session.isOnTerminal) session.say('info', text);
-      else session.console.err(`INFO: ${text}\n`);
+  async run(words, session) {
+    for (const id of await selected(session, words, 'outermost')) {
+      if (!(await showTool(session, 'crm_resource', ['-a', '-r', id]))) return succeeded(false);
+      await showOmittedConstraints(session, id);
     }
     return succeeded(true);
   },

@@ -10,8 +10,8 @@ import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { PRIMITIVE } from '../arguments.js';
 import { editNow } from '../edits.js';
+import { configurationFor, namesResources, selected, selection } from '../resource-selection.js';
 
 const OPERATIONS = [
   'probe',
@@ -26,6 +26,9 @@ const OPERATIONS = [
   'reload',
 ];
 const OPERATION: Expectation = oneOf('<operation>', OPERATIONS);
+const PRIMITIVES = selection({
+  until: (text) => OPERATIONS.includes(text) || isInterval(text) || text.startsWith('/'),
+});
 const TRACE_PARAMETER = 'trace_ra';
 const DIRECTORY_PARAMETER = 'trace_dir';
 /** In the id of a copy of a template's operation, so that `untrace` can tell it from the primitive's own. */
@@ -51,22 +54,32 @@ function operationsOf(resource: Element, { name, interval }: Selector): Element[
     );
 }
 
-/** Edits a primitive and commits. Reports an error if there is none. */
-const editPrimitive = (
+/** After a resource, a last word that names none is meant as the operation. @throws CibError */
+async function selectedPrimitives(session: Session, words: readonly string[], usage = ''): Promise<string[]> {
+  const configuration = await configurationFor(session, words);
+  const last = words.at(-1) ?? '';
+  if (words.length > 1 && !namesResources(configuration, last))
+    throw new CibError('EINVAL', `invalid operation ${last}${usage && `; ${usage}`}`);
+  return selected(session, words, 'primitives', configuration);
+}
+
+/** Edits primitives, and commits once. Reports an error if an id is not that of a primitive. */
+const editPrimitives = (
   session: Session,
-  id: string,
+  ids: readonly string[],
   change: (editor: ConfigurationEditor, primitive: Element) => void,
 ): Promise<boolean> =>
   editNow(session, (workspace) => {
-    const object = workspace.findResource(id);
-    if (object?.element.name !== 'primitive') {
+    for (const id of ids) {
+      const object = workspace.findResource(id);
+      if (object?.element.name === 'primitive') continue;
       session.answer?.failWith(object ? 'invalid' : 'not-found');
       session.say('error', object ? `element ${id} is not a primitive resource` : `resource ${id} does not exist`);
       return false;
     }
     workspace.edit((editor) => {
-      change(editor, editor.findResource(id)?.element as Element);
-      return [id];
+      for (const id of ids) change(editor, editor.findResource(id)?.element as Element);
+      return [...ids];
     });
     return true;
   });
@@ -77,14 +90,14 @@ export const TRACE = command({
   help:
     'Writes one trace file per run to the given directory (default: trace_ra under path.heartbeat_dir). Defaults ' +
     'to all operations. Tracing `start` restarts a running resource and its dependants, and so does `untrace`. ' +
-    'Other operations, except monitors, are traced the next time they run. Only OCF agents can be traced.',
+    'Other operations, except monitors, are traced the next time they run. Only OCF agents can be traced. A group or clone stands for its primitives.',
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   effect: 'edits',
   grammar: {
-    ...sequence({ id: word(PRIMITIVE), words: many(word(OPERATION)) }),
-    usage: '<rsc> [<operation>] [<interval>] [<directory>]',
+    ...sequence({ resources: PRIMITIVES, words: many(word(OPERATION)) }),
+    usage: `${PRIMITIVES.usage} [<operation>] [<interval>] [<directory>]`,
   },
-  async run({ id, words }, session) {
+  async run({ resources, words }, session) {
     const usage = 'usage: trace <rsc> [<op>] [<interval>] [<log-dir>]';
     const atMostOne = (found: readonly string[]) => {
       if (found.length > 1) throw new CibError('EINVAL', usage);
@@ -100,9 +113,10 @@ export const TRACE = command({
       throw new CibError('EINVAL', `invalid operation ${selector.name}; ${usage}`);
     }
     const directory = place ?? `${(await session.preferences()).get('path.heartbeat_dir')}/trace_ra`;
-    let type = '';
-    const ok = await editPrimitive(session, id, (editor, primitive) => {
-      type = tracedAgentType(primitive);
+    const ids = await selectedPrimitives(session, resources, usage);
+    const types = new Map<string | undefined, string>();
+    const ok = await editPrimitives(session, ids, (editor, primitive) => {
+      types.set(primitive.id, tracedAgentType(primitive));
       const operations = ownOperations(editor, primitive, selector.name, (text) => session.say('info', text));
       enableTracing(editor, operations, selector, directory);
     });
@@ -111,10 +125,12 @@ export const TRACE = command({
     const what = name === undefined || name === 'monitor' ? 'non-monitor operations' : `the ${name} operation`;
     // ACLs may hide the status, and the change is already committed.
     const state = await currentState(await session.cib(), session.now()).catch(ignoreCibError);
-    const restarts = (name === undefined || name === 'start') && state && activeResources(state.cluster).has(id);
+    const restarted = (name === undefined || name === 'start') && state ? activeResources(state.cluster) : undefined;
     return remarks(
-      `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${type}`,
-      restarts ? 'Trace set' : `Trace set, restart ${id} to trace ${what}`,
+      ...ids.flatMap((id) => [
+        `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${types.get(id)}`,
+        restarted?.has(id) ? 'Trace set' : `Trace set, restart ${id} to trace ${what}`,
+      ]),
     );
   },
 });
@@ -181,18 +197,21 @@ export const UNTRACE = command({
   examples: ['untrace vip', 'untrace vip start'],
   effect: 'edits',
   grammar: sequence({
-    id: word(PRIMITIVE),
+    resources: PRIMITIVES,
     operation: optional(word(OPERATION)),
     interval: optional(word(free('<interval>'))),
   }),
-  async run({ id, operation, interval }, session) {
+  async run({ resources, operation, interval }, session) {
     if (operation !== undefined && !OPERATIONS.includes(operation)) {
       throw new CibError('EINVAL', `invalid operation ${operation}`);
     }
     const selector = selectorOf(operation, interval);
-    const ok = await editPrimitive(session, id, (editor, primitive) => disableTracing(editor, primitive, selector));
+    const ids = await selectedPrimitives(session, resources);
+    const ok = await editPrimitives(session, ids, (editor, primitive) => disableTracing(editor, primitive, selector));
     if (!ok) return { failed: true };
-    return remarks(`Stop tracing ${id}${selector.name === undefined ? '' : ` for operation ${selector.name}`}`);
+    return remarks(
+      ...ids.map((id) => `Stop tracing ${id}${selector.name === undefined ? '' : ` for operation ${selector.name}`}`),
+    );
   },
 });
 

@@ -1,12 +1,13 @@
+import { CibError } from '../../../cib/result/error.js';
 import { hasFullerText } from '../../../lib/scheduler/explain/account.js';
 import type { Explanation } from '../../../lib/scheduler/explain/explanation.js';
 import { explanationParts, explanationText } from '../../../lib/scheduler/explain/text.js';
+import { oneOrList, oneOrListOf } from '../../answer/several.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
-import { optional, sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { placeAfter } from '../../terminal/editor/width.js';
-import { node, resource } from '../arguments.js';
+import { selectedOn, selectionAndNode } from '../resource-selection.js';
 import { currentCib } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 
@@ -138,8 +139,9 @@ export const WHY = command({
   help: 'If the resource does not run, shows the cause, and the smallest change that would start it, found by simulation. Undoing a stop, a move, standby or failures is preferred to changing the configuration. For root and hacluster, it quotes the last lines of failed and slow operations. The details follow: the current and planned location, dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',
   examples: ['why web', 'why web beta'],
   effect: 'reads',
-  grammar: sequence({ id: resource, name: optional(node) }),
-  async run({ id, name }, session) {
+  grammar: selectionAndNode(),
+  async run(words, session) {
+    const { ids, node } = await selectedOn(session, words, 'outermost');
     const { explain } = await import('../../../lib/scheduler/explain/explain.js');
     const { schedule } = await import('../../../lib/scheduler/schedule.js');
     const { asIfStarted } = await import('../../../lib/prediction/start.js');
@@ -149,9 +151,20 @@ export const WHY = command({
     const cluster = schedule(cib, { now: session.now().getTime(), explain: true });
     const { withIgnoredFailures } = await import('../../../lib/health/ignored-failures.js');
     const { withOutputs } = await import('../../../lib/history/live/explanation-outputs.js');
-    const found = await withIgnoredFailures(session, cluster, explain(cluster, id, name, { isLive }));
-    return { value: await withOutputs(session, cluster, found, await secretNames(session)) };
+    const nodeId = ids.find((id) => cluster.nodesByName.has(id) && !cluster.resourcesById.has(id));
+    if (nodeId !== undefined)
+      throw new CibError('ENXIO', `${nodeId} is a node, not a resource: use \`describe ${nodeId}\``);
+    const secret = await secretNames(session);
+    const explanations: Explanation[] = [];
+    for (const id of ids) {
+      const found = await withIgnoredFailures(session, cluster, explain(cluster, id, node, { isLive }));
+      explanations.push(await withOutputs(session, cluster, found, secret));
+    }
+    return { value: oneOrList(explanations) };
   },
-  output: EXPLANATION,
-  render: { text: whyText },
+  output: oneOrListOf('explanation', EXPLANATION),
+  render: {
+    text: (value: Explanation | Explanation[], session) =>
+      Array.isArray(value) ? value.map((each) => explanationText(each)).join('\n') : whyText(value, session),
+  },
 });

@@ -8,6 +8,7 @@ import { type Expectation, existingId, fromSources, oneOf } from '../../grammar/
 import { withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
+import { ANY_RESOURCE } from '../resource-selection.js';
 import { currentCib } from '../schedule.js';
 import type { Rows } from './rows-text.js';
 
@@ -31,6 +32,7 @@ const IDS: Readonly<Record<TableName, Expectation>> = {
     ...sources.resources(),
     ...sources.nodes(),
   ]),
+  operations: ANY_RESOURCE,
   tickets: fromSources('<id>', (sources) => sources.tickets()),
 };
 
@@ -72,13 +74,13 @@ export const tableShape = (name: TableName): Shape =>
     `The result of \`get ${name}\``,
   );
 
-const HELP = `Prints flat rows. A resource has a row for each instance. A service is a top-level resource; its one row says where it runs and what holds it, such as a ban, a stop or maintenance mode. Services with problems come first. Staged edits are not included.
+const HELP = `Prints flat rows. A resource has a row for each instance. A service is a top-level resource; its one row says where it runs and what holds it, such as a ban, a stop or maintenance mode. Services with problems come first. \`operations\` lists the configured operations, also those of templates; \`resource operations\` has their results. Staged edits are not included.
 
 In a pipe, the fields are separated by tabs, and there is no header unless --header is given. A missing or empty value is \`-\`. A tab, newline or backslash in a value is written as \\t, \\n or \\\\. With \`crm -o json\`, the values are booleans, numbers, text or null. \`schema get\` describes the columns:
 
 ${TABLE_NAMES.map((name) => `  ${name}\n      ${Object.keys(COLUMNS[name]).join(' ')}`).join('\n')}
 
-An <id> selects the rows of a resource, group, clone, tag, node, constraint or ticket. Resources and nodes together select those resources on those nodes.`;
+An <id> or a pattern selects the rows of a resource, group, clone, tag, node, constraint or ticket. Resources and nodes together select those resources on those nodes.`;
 
 export async function clusterFor(
   session: Session,
@@ -102,7 +104,14 @@ export const GET = command<Query, Rows | string>({
   later: true,
   summary: 'List services, resources, nodes, failures and more as rows',
   help: HELP,
-  examples: ['get services', 'get resources', 'get resources vip', 'get nodes --header', 'get failures'],
+  examples: [
+    'get services',
+    'get resources',
+    'get resources vip',
+    'get nodes --header',
+    'get failures',
+    'get operations vip',
+  ],
   effect: 'reads',
   grammar: GRAMMAR,
   output: either(...TABLE_NAMES.map(tableShape)),

@@ -28,6 +28,10 @@ async function crmRows(): Promise<Row[]> {
   );
 }
 
+/** All commands of crm, with the usage lines of their tables. */
+export const crmCommands = async (): Promise<TableCommand[]> =>
+  (await crmRows()).map(([name, syntax]) => ({ name, usages: [`${name} (${syntax})`] }));
+
 /** The commands that accept a CIB file. */
 async function pcsRows(): Promise<Row[]> {
   const rows = new Map<PcsCommand, Row>();
@@ -67,6 +71,14 @@ export async function tableCommands(): Promise<TableCommand[]> {
 const RESOURCE = /^(?:rsc|resource|primitive|stonith.id|id$)/;
 const RESOURCES = [...PRIMITIVES, ...CONTAINERS];
 
+/** @param subjects the resources to use first */
+export function fillPlaceholder(placeholder: string, random: Random, subjects: string[] = []): string {
+  const values = VALUES.find(([pattern]) => pattern.test(placeholder))?.slice(1) as string[] | undefined;
+  if (values) return random.pick(values);
+  if (RESOURCE.test(placeholder)) return subjects.pop() ?? random.pick(RESOURCES);
+  return /node/.test(placeholder) ? random.pick(NODES) : 'new';
+}
+
 /**
  * Distinct lines for a command. Its first resource is each of the cluster's in turn, and the rest is random.
  * @param rounds how often each resource gets its turn
@@ -76,12 +88,7 @@ export function linesOf({ name, usages }: TableCommand, seed: number, rounds = 1
   const lines = usages.flatMap((usage) =>
     Array.from({ length: rounds * RESOURCES.length }, (_, turn) => {
       const subjects = [RESOURCES[turn % RESOURCES.length] as string];
-      return drawArguments(usage, random, (placeholder) => {
-        const values = VALUES.find(([pattern]) => pattern.test(placeholder))?.slice(1) as string[] | undefined;
-        if (values) return random.pick(values);
-        if (RESOURCE.test(placeholder)) return subjects.pop() ?? random.pick(RESOURCES);
-        return /node/.test(placeholder) ? random.pick(NODES) : 'new';
-      });
+      return drawArguments(usage, random, (placeholder) => fillPlaceholder(placeholder, random, subjects));
     }),
   );
   return [...new Set(lines)];

@@ -43,7 +43,7 @@ const LIST = '(<param>=<value> | meta <attr>=<value> | op monitor interval=15s)'
 /** Replacements for the usage lines that are too free to draw from. */
 export const USAGE: readonly (readonly [command: RegExp, ...syntaxes: string[]])[] = [
   [/^crm resource meta/, ATTRIBUTE, '<rsc> (show|delete) target-role', '<rsc> set resource-stickiness 9'],
-  [/^crm get/, '(services|resources|failures|constraints) [<resource>]', '(nodes|attributes|tickets)'],
+  [/^crm get/, '(services|resources|failures|constraints|operations) [<resource>]', '(nodes|attributes|tickets)'],
   [/^crm describe/, '(<resource>|<node>)'],
   [/^crm expect/, '<resource> (started|stopped)'],
   [/^crm resource logs/, '<rsc> [<node>] [3]'],

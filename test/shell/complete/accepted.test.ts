@@ -18,6 +18,8 @@ async function offered(line: string): Promise<string[]> {
   return candidates.filter(({ open }) => !open).map(({ text }) => text);
 }
 
+const RESOURCES = ['a', 'b', 'both', 'c', 'd', 'e', 'g', 'p'];
+
 t.test('every completion of these commands runs', async (t) => {
   const lines = [
     'resource move vip',
@@ -29,9 +31,12 @@ t.test('every completion of these commands runs', async (t) => {
   for (const line of lines) {
     for (const word of await offered(line)) {
       const { run, output } = clusterBench(directory);
-      const ok = await run(`${line} ${word}`);
+      // A further resource is tried once, and may need a node.
+      const isFurther = line.includes(' vip') && RESOURCES.includes(word);
+      const ok = await run(`${line} ${word}${isFurther && /move|ban/.test(line) ? ' beta' : ''}`);
       const text = output();
       t.ok(ok || text.includes('already runs on'), `${line} ${word}: ${text}`);
+      if (isFurther) continue;
       if (!/^resource (cleanup|refresh)$/.test(line) || word === 'vip') lines.push(`${line} ${word}`);
     }
   }

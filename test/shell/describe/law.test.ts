@@ -8,7 +8,7 @@ import { unpackWithConstraints } from '../../../lib/scheduler/dependencies/depen
 import { schedule } from '../../../lib/scheduler/schedule.js';
 import { SimulatedCluster } from '../../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../../lib/simulation/transition.js';
-import { describe } from '../../../shell/describe/description.js';
+import { type Description, describe } from '../../../shell/describe/description.js';
 import { meta, pairs, primitive } from '../../harness/cib.js';
 import { scaled } from '../../harness/scale.js';
 import { NODES, onlineCib } from '../../harness/stepped-cluster.js';
@@ -90,7 +90,8 @@ for (const seed of [...seeds, ...KEPT_SEEDS]) {
   const all = resourcesIn(cib);
   const missed: string[] = [];
   for (const view of random.shuffle(all).slice(0, 8)) {
-    const { stopsWith } = describe(unpackWithConstraints(cib, now), { id: view.id });
+    const present = unpackWithConstraints(cib, now);
+    const { stopsWith } = describe({ id: view.id }, { present, ruled: present, secret: undefined }) as Description;
     const listed = [...view.within().map(({ id }) => id), ...stopsWith.flatMap(({ resources }) => resources)];
     const changed = cib.clone();
     resourcesIn(changed)[all.indexOf(view)]?.element.append(parseXml(meta('stop', { 'target-role': 'Stopped' })));

@@ -23,7 +23,7 @@ const SESSIONS: readonly (readonly [prints: RegExp, ...lines: string[]])[] = [
   [/^Stopped/, 'resource stop loop', 'resource meta vip show target-role'],
   [/Too many arguments/, 'resource param vip set ip=10.0.0.2 nic=eth0'],
   [/Bad usage/, 'resource param vip constructor ip'],
-  [/usage: cleanup/, 'resource cleanup vip alpha beta'],
+  [/Resource not found: alpha/, 'resource cleanup vip alpha beta'],
   [/^(?!.*op start).*trace_ra=1/s, 'resource trace vip 10', 'configure show vip'],
   [/rc-code="1"/, ...STARTED, 'op start vip unknown', 'show'],
   [/rc-code="5"/, ...STARTED, 'op start vip unknown done', 'op start vip installed done', 'show'],

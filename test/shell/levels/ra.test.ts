@@ -179,7 +179,7 @@ t.test('completion knows the parameters and operations of agents', async (t) => 
     ['configure primitive x Thing op start timeout=', ['timeout=20s']],
     ['configure primitive x Thing op monitor interval=', ['interval=10s']],
     ['resource param vip set ', ['ip', 'speed']],
-    ['resource param vip ', ['delete', 'set', 'show']],
+    ['resource param vip ', ['a', 'b', 'both', 'c', 'd', 'delete', 'e', 'g', 'p', 'set', 'show']],
     ['resource stop g', ['g']],
     ['node standby be', ['beta']],
     ['ra info Thi', ['Thing']],

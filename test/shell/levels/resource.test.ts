@@ -94,7 +94,7 @@ t.test('invalid moves are reported', async (t) => {
     ['resource param vip show ip 3', /^ERROR: Bad usage: Too many arguments to show/],
     ['resource restart vip', /needs a running cluster/],
     ['resource start', /Expected <rsc>/],
-    ['resource trace g', /^ERROR: element g is not a primitive resource\n/],
+    ['resource trace g monitor', /No monitor operation configured for a/],
     ['resource trace vip start stop', /usage: trace/],
     ['resource untrace vip start', /Operation start not found in vip/],
     ['resource failcount vip set beta x', /value should be a non-negative integer/],

@@ -106,7 +106,7 @@ const EDITS: readonly (readonly [setup: string, line: string, changes: readonly 
   ['tag h-a vip', 'copy g h', [], /h-a is already in use/],
   ['', 'copy g h h-a.nonsense=1', [], /not found/],
   ['', 'copy vip x vip.ip=1', [], /starts with one of x/],
-  ['', 'copy both x', [], /expected a primitive/],
+  ['', 'copy both x', [], /both is a tag.*name one of vip, c/],
   ['order o Mandatory: vip g', 'delete -r g a', [...NO_G, '-order o Mandatory: vip g']],
   ['clone k g; tag t k', 'delete --recursive t', [...NO_G, '-clone k g', '-tag t k']],
   ['', 'delete g', ['-group g a b']],
