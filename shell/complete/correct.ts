@@ -1,10 +1,14 @@
 /** "Did you mean" suggestions for the arguments of any command, based on its completions. */
+
 import { ignoreCibError } from '../../cib/result/error.js';
 import { resourceView } from '../../cib/view/view.js';
 import { nearestQualified } from '../../lib/command/suggest.js';
 import type { Level } from '../level.js';
 import type { Session } from '../session.js';
+import { targetOf } from '../target.js';
 import { offerAfter, wordsOf } from './complete.js';
+import { adviceFor } from './instead.js';
+import { reworded } from './reword.js';
 
 /** Each word costs a pass over the configuration. */
 const MAX_WORDS = 40;
@@ -19,11 +23,25 @@ export async function explainInstance(session: Session, line: string): Promise<v
   session.say('info', `${instance} is an instance of a clone: ${advice}`);
 }
 
-/** After a line has failed: suggest a correction for the first word that an error names and that is nearly valid. */
+/** After a line has failed: suggest one that would work. */
 export async function correct(session: Session, level: Level, line: string): Promise<void> {
+  const { words } = await targetOf(level, line);
+  const errors = session.messages.errors.join('\n');
+  const args = words.slice(1).map(({ start, end }) => line.slice(start, end));
+  // A command that has started can fail for a reason that has nothing to do with its words.
+  const isAboutWords = session.change.effect === undefined || args.some((word) => errors.includes(word));
+  const better = isAboutWords ? await reworded(session, level, line) : undefined;
+  if (better) return session.say('info', `did you mean \`${better}\`?`);
+  if (await correctSpelling(session, level, line)) return;
+  const advice = isAboutWords && adviceFor([...session.command.split('.'), ...args].join(' '));
+  if (advice) session.say('info', advice);
+}
+
+/** Suggests a correction for the first word that an error names and that is nearly valid. @returns whether it did */
+async function correctSpelling(session: Session, level: Level, line: string): Promise<boolean> {
   // The errors are read as text, because they can include the stderr of external programs: ssh, agents, Corosync's tools.
   const errors = session.messages.errors.join('\n');
-  if (/did you mean|No such command/.test(errors)) return;
+  if (/did you mean|No such command/.test(errors)) return false;
   const named = new Set(
     errors.split(/[\s'"<>,()=]+/).flatMap((word) => [word.replace(/[.:]$/, ''), ...word.split(':')]),
   );
@@ -40,7 +58,10 @@ export async function correct(session: Session, level: Level, line: string): Pro
       if (!command || exists || valid.includes(name) || valid.includes(text)) break;
       const isScore = /^inf(inity)?$/i.test(name) && valid.includes('Mandatory:');
       const near = isScore ? `${name}:` : nearestQualified(name, valid);
-      if (near !== undefined) return session.say('info', `did you mean '${near}' instead of '${name}'?`);
+      if (near === undefined) continue;
+      session.say('info', `did you mean '${near}' instead of '${name}'?`);
+      return true;
     }
   }
+  return false;
 }

@@ -63,12 +63,23 @@ export async function observeTool(session: Session, { backend }: Pick<CibClient,
   const { change } = session;
   const { rerun } = change;
   change.rerun = undefined;
-  const isAsking = asksFirst(session, { backend });
   if (rerun && isGuarded(session, backend === 'shadow')) await rehearse(session, rerun, admitCopy);
-  else if (rerun) await rehearse(session, rerun, isAsking ? predict : undefined).catch(ignoreCibError);
-  const { rehearsal, impact } = change.written ?? {};
-  if (rerun && rehearsal && isAsking) await confirmBeyond(session, rehearsal.base, impact);
+  else if (rerun)
+    await rehearse(session, rerun, asksFirst(session, { backend }) ? predict : undefined).catch(ignoreCibError);
+  if (rerun && asksFirst(session, { backend })) await confirmWritten(session);
   if (backend === 'live') await openLog(session);
+}
+
+/** Asks as if the line made another change, which is only rehearsed. @throws Declined */
+export async function confirmRehearsed(session: Session, rerun: NonNullable<LineChange['rerun']>): Promise<void> {
+  await rehearse(session, rerun, predict).catch(ignoreCibError);
+  await confirmWritten(session);
+  session.change.written = {};
+}
+
+async function confirmWritten(session: Session): Promise<void> {
+  const { rehearsal, impact } = session.change.written ?? {};
+  if (rehearsal) await confirmBeyond(session, rehearsal.base, impact);
 }
 
 async function rehearse(
@@ -78,6 +89,7 @@ async function rehearse(
 ): Promise<void> {
   const other = session.fork({ dryRun: true, format: 'text', rollbackOnFailure: false });
   other.prompter = undefined;
+  other.effect = 'edits';
   try {
     const result = await redirected(SILENT, async () => rerun(other));
     const copy = other.previews?.copies.get(session.env['CIB_shadow'] ?? '');

@@ -121,7 +121,7 @@ function promptOf(session: Session, observer: Observer, editor: Editor): () => s
 }
 
 /** Run a line with the interactive extensions: commands of other levels, and pipes. */
-async function runTyped(session: Session, line: string): Promise<LineResult> {
+export async function runTyped(session: Session, line: string): Promise<LineResult> {
   const namesResource = (id: string): Promise<boolean> => isResource(session, id);
   const { route: typed, program } = await pipelineOf(
     session,

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Presence } from '../../../lib/editing/live.js';
 import { command } from '../../level.js';
-import { reportingOf } from '../../outcome/change.js';
-import { failure, rejection } from '../../result.js';
+import { asksFirst, reportingOf } from '../../outcome/change.js';
+import { failure, rejection, succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idleCluster, waiterOf } from '../../wait.js';
 import { beforeRequests } from '../edits.js';
@@ -41,12 +41,19 @@ export const RESTART = command({
     for (const id of ids.filter((each) => !chosen.includes(each))) {
       session.say('info', `${id} is not running, and stays stopped`);
     }
+    if (asksFirst(session, { backend: 'live' }) && running.length > 0) await confirmStop(session, running);
     // It waits by itself, and under -w not for unrelated resources.
     if (reportingOf(session) !== 'wait') await beforeRequests(session);
     const problems = [...(await restart(session, running)), ...(await start(session, toStart))];
     return problems.length > 0 ? failure(...problems) : undefined;
   },
 });
+
+/** A restart has no plan, but it interrupts what a stop would. @throws Declined */
+async function confirmStop(session: Session, ids: readonly string[]): Promise<void> {
+  const { confirmRehearsed } = await import('../../outcome/observe.js');
+  await confirmRehearsed(session, async (other) => succeeded(await setMeta(other, ids, 'target-role', 'Stopped')));
+}
 
 type Active = ReadonlyMap<string, Presence>;
 
