@@ -37,7 +37,7 @@ export const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
   'json, scripting, automation': ['get', 'expect', '--opt', 'schema'],
   'pause, freeze': ['resource maintenance', 'resource unmanage', 'node maintenance', 'maintenance on'],
   enable: ['resource start'],
-  'disable, deactivate': ['resource stop'],
+  disable: ['resource stop'],
   'stash, park': ['cib new'],
   'replace, substitute': ['configure filter', 'configure set'],
   merge: ['cib commit', 'cib rebase'],

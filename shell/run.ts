@@ -165,7 +165,9 @@ async function executeWords(session: Session, line: Line): Promise<LineResult> {
   if (result?.failed && /:\d+(\s|$)/.test(text))
     await (await import('./complete/correct.js')).explainInstance(session, text);
   if (result?.failed && session.isOnTerminal)
-    await (await import('./complete/correct.js')).correct(session, level, text);
+    await session.withEffect('reads', async () =>
+      (await import('./complete/correct.js')).correct(session, level, text),
+    );
   const staged = session.openWorkspace?.checkpoint(text);
   if (staged && !keepsStaged(session, isConfiguring)) result = { failed: true };
   // Check only inside `configure`. A command run from another level is checked by the commit that follows.

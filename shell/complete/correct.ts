@@ -3,6 +3,7 @@
 import { ignoreCibError } from '../../cib/result/error.js';
 import { resourceView } from '../../cib/view/view.js';
 import { nearestQualified } from '../../lib/command/suggest.js';
+import { looksLikeOption } from '../grammar/take-options.js';
 import type { Level } from '../level.js';
 import type { Session } from '../session.js';
 import { targetOf } from '../target.js';
@@ -47,6 +48,8 @@ async function correctSpelling(session: Session, level: Level, line: string): Pr
   );
   const words = (await wordsOf(level, line)).slice(0, MAX_WORDS);
   for (const [at, { text }] of words.entries()) {
+    // The error for an option has its own suggestion.
+    if (looksLikeOption(text)) continue;
     // A name may have a value, a role or a path after it.
     const names = [text.replace(/=.*/s, ''), text.replace(/[=:.].*/s, '')].filter((name) => named.has(name));
     for (const name of new Set(names)) {
