@@ -89,7 +89,8 @@ export async function beforeRequests(session: Session): Promise<void> {
   const { env, change, previews } = session;
   const target = { backend: env['CIB_shadow'] ? 'shadow' : env['CIB_file'] ? 'file' : 'live' } as const;
   change.hasCommitted ||= target.backend === 'live' && !previews;
-  if (isObserved(session, target)) await (await import('../outcome/observe.js')).observeTool(session, target);
+  if (isObserved(session, target) || asksFirst(session, target))
+    await (await import('../outcome/observe.js')).observeTool(session, target);
 }
 
 /** The input of a tool that changes the cluster, through its CIB or a daemon. */

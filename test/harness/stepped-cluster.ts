@@ -49,6 +49,8 @@ interface Operation {
 }
 
 export interface Caller {
+  /** Answers crm's questions, as at the prompt. */
+  readonly prompter?: (question: string) => Promise<string>;
   readonly user?: string;
   readonly env?: Record<string, string>;
   /** Runs before each CIB request and each sleep of the command. */
@@ -107,7 +109,7 @@ export class SteppedCluster {
   }
 
   /** Run a line of crm, pcs or a tool, split at spaces. */
-  async run(line: string, { user, step, env = {} }: Caller = {}): Promise<Outcome> {
+  async run(line: string, { user, step, prompter, env = {} }: Caller = {}): Promise<Outcome> {
     const [program = '', ...args] = line.split(' ');
     const client = this.client(async (request) => {
       // No commit waits for its confirmation.
@@ -122,12 +124,13 @@ export class SteppedCluster {
     const { daemons } = this;
     if (program === 'crm') {
       const { options, words } = parseCommandLine(args);
-      const { run, output, result } = bench(this.directory, {
+      const { run, output, result, session } = bench(this.directory, {
         env: { ...env, CIB_file: '' },
         options: { ...options, settings: [['core.ignore_missing_metadata', 'yes'], ...(options.settings ?? [])] },
         clock: () => this.time,
         outside: { sleep, daemons, currentDc: async () => 'n1', cib: async () => client },
       });
+      session.prompter = prompter;
       return {
         status: (await run(words.join(' '))) ? 0 : result().isFailedChange ? result().status : 1,
         output: output(),

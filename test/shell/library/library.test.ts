@@ -206,6 +206,13 @@ t.test('ACLs apply', async (t) => {
   }
 });
 
+t.test('a handle with CIB_user refuses what the ACLs do not cover', async (t) => {
+  const { env, file } = await setUp(t);
+  const cluster = await open({ file, env: { ...env, CIB_user: 'nobody' } });
+  for (const line of ['resource secret app show password', 'node fence a --force', 'cib export a b', 'history events'])
+    await t.rejects(cluster.run(line.split(' ')), { code: 'denied', message: /CIB_user cannot limit/ }, line);
+});
+
 t.test('only xml() shows a password', async (t) => {
   const { cluster } = await setUp(t);
   const transaction = await cluster.transaction();
