@@ -5,7 +5,7 @@ import { allowanceOf, type Effect } from './effect.js';
 import { safeguardOf } from './outcome/change.js';
 import type { Session } from './session.js';
 
-export const cannotGuard = (session: Session): CibError =>
+const cannotGuard = (session: Session): CibError =>
   new CibError(
     'ENOTSUP',
     `${safeguardOf(session)} cannot cover a command that does more than change the CIB; nothing was run`,

@@ -78,6 +78,8 @@ export class OptionScanner {
     const flags = [...text.slice(1)].map((letter) => `-${letter}`);
     for (const [index, flag] of flags.entries()) {
       const found = this.find(flag, words, at);
+      // Help would hide the error in a word such as -hard.
+      if (found.name === 'help' && flags.length > 1) throw new SyntaxFault(`Unknown option ${text}`, words, at);
       if (found.row.value === undefined) this.store(found, flag, undefined, words, at);
       else return this.store(found, flag, text.slice(index + 2) || undefined, words, at);
     }

@@ -45,13 +45,16 @@ function rethrow(thrown: unknown): never {
   throw new MetronomeError(reasonOf(error), [error.located, ...error.details].join('\n'));
 }
 
-/** The daemons other than the CIB manager ignore CIB_user, so such a handle may only query them. */
+/** Hosts and the other daemons ignore CIB_user, so such a handle may only query those daemons. */
 function limitsOfUser(env: Environment): Outside {
   if (!env['CIB_user']) return {};
   const refuse = (): never => {
-    throw new CibError('EACCES', 'this change goes to a daemon that CIB_user cannot limit');
+    throw new CibError('EACCES', 'this needs more than the CIB, so CIB_user cannot limit it');
   };
-  return { daemons: checkedDaemons(localDaemons(env, 'crm'), refuse) };
+  return {
+    daemons: checkedDaemons(localDaemons(env, 'crm'), refuse),
+    runner: { run: refuse, copy: refuse, read: refuse, write: refuse },
+  };
 }
 
 async function inMemory(xml: string, user: string | undefined): Promise<Outside> {

@@ -51,8 +51,8 @@ async function openOurs(env: ClientEnvironment, program: string, about: About): 
   return client;
 }
 
-/** `cibsecret set` and `crm resource secret ID set`, whose words may be abbreviated. */
-const SETS_SECRET = /(?:\bcibsecret(?: \S+)*?|\br[a-z]* se[cret]* \S+) set(?= )/;
+/** `cibsecret set` and `crm resource secret ID set`, whose words may be abbreviated, or have options between them. */
+const SETS_SECRET = /(?:\bcibsecret(?: \S+)*?|\br[a-z]*(?: -\S+(?: \S+)*?)? se[cret]*(?: \S+)+?) set(?= )/;
 /** The shell commands of `crm test --live` can hold a password in any form. */
 const RUNS_CHECK = /\btes?t? (?:\S+ )*?--(?:p[robe]*|rea[dy]*)(?=[ =])/;
 

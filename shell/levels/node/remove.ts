@@ -5,10 +5,9 @@ import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import { nodeNamed, nodesOf } from '../../../lib/editing/edits.js';
 import { deleteNode } from '../../../lib/editing/workspace.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
-import { cannotGuard } from '../../admit.js';
+import { admit } from '../../admit.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
-import { safeguardOf } from '../../outcome/change.js';
 import { failure, rejection, remarks, succeeded, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
@@ -17,6 +16,18 @@ import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
 const TRUE = /^(true|online|[1-9]\d*)$/;
+
+/** A running node would rejoin at once, so it is removed from the hosts too. Only the cluster's state shows that. */
+async function removeRunning(session: Session, name: string): Promise<CommandResult<never>> {
+  admit(session, 'acts');
+  const { setupFor } = await import('../cluster/host-engine.js');
+  const { removeFromCluster } = await import('../../../lib/setup/bootstrap/remove.js');
+  await session.withEffect('acts', async () =>
+    removeFromCluster(await setupFor(session, { quiet: false, yes: true }), [name], true),
+  );
+  await session.disconnect();
+  return remarks(`node ${name} deleted`);
+}
 
 export const DELETE = command({
   name: 'delete',
@@ -37,15 +48,7 @@ export const DELETE = command({
     }
     const client = await session.cib();
     requireCapability(client, 'nodeRemoval');
-    if (isOnline && client.backend === 'live') {
-      if (safeguardOf(session)) throw cannotGuard(session);
-      // A running node would rejoin at once.
-      const { setupFor } = await import('../cluster/host-engine.js');
-      const { removeFromCluster } = await import('../../../lib/setup/bootstrap/remove.js');
-      await removeFromCluster(await setupFor(session, { quiet: false, yes: true }), [name], true);
-      await session.disconnect();
-      return remarks(`node ${name} deleted`);
-    }
+    if (isOnline && client.backend === 'live') return removeRunning(session, name);
     // The daemons forget the node before the CIB changes, so the commit's check would come too late.
     const unfenced = client.backend === 'live' && !session.options.force && found && unfencedProblem(found);
     if (unfenced) throw new CibError('EBUSY', unfenced);

@@ -78,6 +78,7 @@ for (const [line, error] of [
   ['resource stop vip --cib draft', /--cib holds for a whole run/],
   ['resource stop vip -o csv', /Expected -o text, xml or json/],
   ['--forse resource stop vip', /Unknown option --forse \(did you mean --force/],
+  ['resource stop vip -hard', /Unknown option -hard/],
   ['--force configure', /--force needs a command/],
   ['configure fencing_topology alpha: power -x', /Unknown option -x/],
 ] as const) {

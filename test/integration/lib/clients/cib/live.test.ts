@@ -14,6 +14,8 @@ const RECORDED = [
   ['cibsecret -V set db passwd hunter2', 'cibsecret -V set'],
   ['crm resource secret db set passwd hunter2', 'crm resource secret db set'],
   ['crm res sec db set passwd hunter2', 'crm res sec db set'],
+  ['crm resource secret -w db set passwd hunter2', 'crm resource secret -w db set'],
+  ['crm resource --comment a b secret db set passwd hunter2', 'crm resource --comment a b secret db set'],
   ['crm resource param secret set port 80', 'crm resource param secret set port 80'],
 ];
 
