@@ -20,6 +20,8 @@ export type Source = 'live' | 'copy' | 'text';
 
 /** Hosts, files and most daemons ignore CIB_user, so these would run with the rights of the process. */
 const NEEDS_OWN_RIGHTS: readonly Effect[] = ['inspects', 'local', 'operates', 'acts'];
+/** Hosts only add details to their answers, and such a handle gets no access to hosts. */
+const ANSWERED_FROM_CIB = ['resource why', 'audit', 'configure audit', 'configure ptest'];
 const NEEDS_MORE_THAN_TEXT: readonly Effect[] = ['local', 'acknowledges', 'operates'];
 /** Shadow copies and logs belong to this machine's cluster, which is not that of the text. */
 const LEVELS_OF_MACHINE = ['cib', 'history'];
@@ -42,7 +44,7 @@ export async function commandOf(session: Session, words: readonly string[], sour
     throw invalid(`${name} acts on the nodes, and so needs a handle on the live cluster`);
   if (source === 'text' && command && (LEVELS_OF_MACHINE.includes(level) || NEEDS_MORE_THAN_TEXT.includes(effect)))
     throw invalid(`${name} needs more than a CIB, and so cannot run on XML text`);
-  if (session.env['CIB_user'] && NEEDS_OWN_RIGHTS.includes(effect))
+  if (session.env['CIB_user'] && NEEDS_OWN_RIGHTS.includes(effect) && !ANSWERED_FROM_CIB.includes(name))
     throw new MetronomeError('denied', `${name} needs more than the CIB, so CIB_user cannot limit it`);
   return () => {
     session.stack.push(ROOT);
