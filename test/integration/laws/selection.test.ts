@@ -46,6 +46,7 @@ const EXCEPTIONS: readonly (readonly [command: RegExp, reason: string])[] = [
   [/^crm (?:history|lab)\b/, 'needs the logs of a cluster, or a lab'],
   [/^crm resource restart/, 'needs the daemons, and starts only a resource that is named itself'],
   [/^crm configure rsctest/, 'reaches other hosts'],
+  [/^crm resource logs/, 'needs event logs, and names its subject as it was given'],
 ];
 
 /** For usage lines that do not call their resources so, or are too free to draw from. */
@@ -64,7 +65,6 @@ const USAGES: Readonly<Record<string, string>> = {
   'crm resource failcount': '<rsc> ... (set <node> 3 monitor 10 | (delete|show) <node>)',
   'crm resource trace': '<rsc> ... [start]',
   'crm resource untrace': '<rsc> ...',
-  'crm resource logs': '<rsc> ... [<node>] [3]',
   'crm expect': '<rsc> (started|stopped)',
 };
 
