@@ -119,6 +119,22 @@ export interface Rows {
     /** Separated by commas: needs:ID (a stopped dependency), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources */
     holds: string | null;
   };
+  operations: {
+    /** The primitive */
+    resource: string;
+    /** Such as start or monitor */
+    operation: string;
+    /** The role that it is limited to */
+    role: string | null;
+    /** 0 unless the operation recurs */
+    interval_ms: number;
+    /** The timeout in effect: its own, or a default */
+    timeout_ms: number;
+    /** The cluster runs it */
+    enabled: boolean;
+    /** The id of the operation, which may belong to a template */
+    id: string;
+  };
 }
 
 export interface Plan {
