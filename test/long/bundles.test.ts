@@ -1,53 +1,23 @@
 /** The commands of docs/recipes/bundles.md, on three fresh hosts. */
-import { execFileSync } from 'node:child_process';
 import t from 'tap';
-import { buildPackage, formCluster, installPackage } from '../harness/debian/cluster.js';
+import { inContainer, PAGE, PODMAN_PACKAGES, setUpBundleHosts } from '../harness/debian/bundles.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { debianImage } from '../harness/debian/image.js';
 import { blocksOf, followManual } from '../harness/debian/manual.js';
-import { DatabaseWriter, MARIADB_PACKAGES, mariadbImage } from '../harness/debian/mariadb.js';
+import { DatabaseWriter, MARIADB_PACKAGES } from '../harness/debian/mariadb.js';
 import {
   activeHost,
   assertRecovered,
   type Database,
-  disableThrottling,
   failoverStages,
   waitForDatabase,
 } from '../harness/debian/outages.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
-const PAGE = 'recipes/bundles';
-const PACKAGES = ['podman', 'runc', 'netavark', 'iptables'];
 const single: Database = { writer: new DatabaseWriter(), resource: 'mariadb', isReplicated: false };
 const galera: Database = { writer: new DatabaseWriter(), resource: 'galera', isReplicated: true };
 
-const STORAGE_CONF = `[storage]
-driver = "overlay"
-runroot = "/run/containers/storage"
-graphroot = "/mnt/local/containers"
-`;
-/** The hosts' cgroups may lack the pids controller. */
-const CONTAINERS_CONF = '[containers]\npids_limit = 0\n';
-
-/** The hosts have no package mirror, so the base image has MariaDB already, and no package sources. */
-async function importBaseImage(hosts: DebianHosts): Promise<void> {
-  const excluded = ['etc/apt/sources.list*', 'usr/share/doc', 'usr/share/locale', 'var/lib/mysql/*'];
-  const options = ['--numeric-owner', ...excluded.map((path) => `--exclude=./${path}`)];
-  execFileSync('tar', ['-cf', '/run/shared-volume/debian.tar', ...options, '-C', mariadbImage(), '.']);
-  await hosts.each(async (host) => {
-    await hosts.write(host, '/etc/containers/storage.conf', STORAGE_CONF);
-    await hosts.write(host, '/etc/containers/containers.conf', CONTAINERS_CONF);
-    // At boot, podman found that its default directory cannot hold overlays, and cached that.
-    await hosts.run(host, 'rm -rf /run/containers; podman import /mnt/shared/debian.tar localhost/debian');
-  });
-  await hosts.run('node1', 'rm /mnt/shared/debian.tar');
-}
-
 const containers = (hosts: DebianHosts): Promise<string[]> => hosts.each((host) => hosts.run(host, 'podman ps -q'));
-
-/** Runs a script in the container that serves the client. */
-const inContainer = async (hosts: DebianHosts, script: string): Promise<string> =>
-  hosts.run(await activeHost(hosts), 'podman exec -i $(podman ps -q) sh -e', script);
 
 /** Runs a script on the active host that ends its server, and waits until the cluster has counted the failure. */
 async function injectFailure(hosts: DebianHosts, script: string): Promise<void> {
@@ -131,21 +101,15 @@ function bundleStages(heading: string, bundle: string, database: Database): Reco
 
 const STAGES: Record<string, Stage> = {
   async 'the package installs in an image'(t, hosts) {
-    const file = buildPackage('deb');
-    await installPackage(hosts, file);
-    await importBaseImage(hosts);
-    await hosts.each((host) => hosts.upload(host, file, '/root/metronome.deb'));
-    t.match(await followManual(hosts, PAGE, 'Build the image'), 'Setting up metronome');
-    await formCluster(hosts);
-    await disableThrottling(hosts);
+    t.match(await setUpBundleHosts(hosts), 'Setting up metronome');
   },
   ...bundleStages('One server on shared storage', 'db', single),
   ...bundleStages('A promotable bundle', 'galera-bundle', galera),
 };
 
-if (withDebianHosts(PACKAGES, () => debianImage(MARIADB_PACKAGES))) {
+if (withDebianHosts(PODMAN_PACKAGES, () => debianImage(MARIADB_PACKAGES))) {
   t.test('bundles with podman', (t) => {
     for (const { writer } of [single, galera]) t.teardown(() => writer.stop());
-    return runStages(t, { count: 3, packages: PACKAGES }, STAGES);
+    return runStages(t, { count: 3, packages: PODMAN_PACKAGES }, STAGES);
   });
 }

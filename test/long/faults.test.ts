@@ -1,5 +1,5 @@
 /**
- * One table of faults against recipes that run in containers. `CELLS` is a regular expression that selects
+ * One table of faults against each recipe that runs in containers. `CELLS` is a regular expression that selects
  * cells by their names, such as `postgresql/full-disk`.
  */
 import t, { type Test } from 'tap';
@@ -8,12 +8,17 @@ import { debianImage } from '../harness/debian/image.js';
 import { APACHE } from './faults/apache.js';
 import { type Cell, runCell, type Service } from './faults/cell.js';
 import { createDisks } from './faults/disks.js';
+import { ANSIBLE, GALERA, GALERA_BUNDLE, MARIADB_BUNDLE } from './faults/mariadb.js';
 import { POSTGRESQL } from './faults/postgresql.js';
 import { FAULTS, type FaultName } from './faults/table.js';
 
 const SERVICES: Readonly<Record<string, Service>> = {
   postgresql: POSTGRESQL,
   apache: APACHE,
+  galera: GALERA,
+  'bundle-mariadb': MARIADB_BUNDLE,
+  'bundle-galera': GALERA_BUNDLE,
+  ansible: ANSIBLE,
 };
 
 const HOSTS = ['node1', 'node2', 'node3'];

@@ -26,7 +26,7 @@ export const moveToDisk = (hosts: DebianHosts, host: string, directory: string, 
   hosts.run(
     host,
     `mkdir -p ${directory}
-    [ ${directory} = /mnt/shared ] || cp -a ${directory}/. /mnt/shared/disk-${disk}
+    cp -a ${directory}/. /mnt/shared/disk-${disk}
     echo '/mnt/shared/disk-${disk} ${directory} none bind' >> /etc/fstab
     mount ${directory}
     systemctl daemon-reload`,
