@@ -1,5 +1,6 @@
 /** The commands of docs/recipes/postgresql.md, on three fresh hosts. faults.test.ts has the faults of the primary. */
 import t from 'tap';
+import { resetFencingCounts } from '../harness/debian/cluster.js';
 import { withDebianHosts } from '../harness/debian/hosts.js';
 import { blocksOf, followManual } from '../harness/debian/manual.js';
 import { activeHost, assertHealthy, assertStartsResource } from '../harness/debian/outages.js';
@@ -49,6 +50,7 @@ const STAGES: Record<string, Stage> = {
   async 'a standby crashes'(t, hosts) {
     const primary = await activeHost(hosts);
     const victim = hosts.names.findLast((host) => host !== primary) as string;
+    await resetFencingCounts(hosts);
     await hosts.crash(victim);
     await assertNoLostRows(t, writer);
     await hosts.until(victim, 'pg_isready');
@@ -60,6 +62,7 @@ const STAGES: Record<string, Stage> = {
   async 'a crashed standby returns in standby mode'(t, hosts) {
     const primary = await activeHost(hosts);
     const victim = hosts.names.findLast((host) => host !== primary) as string;
+    await resetFencingCounts(hosts);
     hosts.bootsAfterFencing = false;
     await hosts.crash(victim);
     await hosts.until(primary, 'crm_mon -1', new RegExp(`OFFLINE: \\[ ${victim} \\]`));

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { FENCING_RECORDS } from '../../../cib/document/fencings.js';
 import { repository } from '../repository.js';
 import { cachedDirectory } from './cache.js';
 import type { DebianHosts } from './hosts.js';
@@ -56,6 +57,10 @@ export async function shareSshKey(hosts: DebianHosts): Promise<void> {
 
 export const waitForNodes = (hosts: DebianHosts, nodes = hosts.names): Promise<string> =>
   hosts.until(nodes[0] as string, 'crm_mon -1', new RegExp(`Online: \\[ ${nodes.join(' ')} \\]`));
+
+/** Keeps earlier fencings from counting towards `fencing-loop-limit`, for a test that causes one fault after another. */
+export const resetFencingCounts = (hosts: DebianHosts, host = 'node1'): Promise<string> =>
+  hosts.run(host, `cibadmin --delete-all --force --xpath ${FENCING_RECORDS}`);
 
 /** Makes a cluster with working fencing of hosts that have metronome installed. */
 export async function formCluster(hosts: DebianHosts, nodes = hosts.names): Promise<void> {

@@ -1,6 +1,6 @@
 /** Faults that every database recipe must survive while a client writes. */
 import type { Test } from 'tap';
-import { waitForNodes } from './cluster.js';
+import { resetFencingCounts, waitForNodes } from './cluster.js';
 import { addressOf, type DebianHosts } from './hosts.js';
 import { DATABASE_ADDRESS, type DatabaseWriter } from './mariadb.js';
 import type { Stage } from './scenario.js';
@@ -56,6 +56,7 @@ export async function assertRecovered(
     fenced.map((host) => `reboot ${host}`),
     'no other host was fenced',
   );
+  await resetFencingCounts(hosts);
 }
 
 export async function assertHealthy(t: Test, hosts: DebianHosts): Promise<void> {

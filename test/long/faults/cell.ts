@@ -1,7 +1,7 @@
 /** One cell of the table: a fault strikes a service while a client uses it. */
 import type { Test } from 'tap';
-import { FENCING_RECORDS } from '../../../cib/document/fencings.js';
 import type { Client } from '../../harness/debian/client.js';
+import { resetFencingCounts } from '../../harness/debian/cluster.js';
 import type { DebianHosts } from '../../harness/debian/hosts.js';
 import { DatabaseWriter } from '../../harness/debian/mariadb.js';
 import { activeHost, assertStartsResource } from '../../harness/debian/outages.js';
@@ -55,8 +55,7 @@ export async function runCell(t: Test, hosts: DebianHosts, service: Service, cli
   const survivor = hosts.names.find((host) => host !== victim) as string;
   const site = { hosts, victim, survivor, client, processes: service.processes, disk: service.sharedDisk ?? victim };
 
-  // The fencings of earlier cells must not count towards `fencing-loop-limit`.
-  await hosts.run(survivor, `cibadmin --delete-all --force --xpath ${FENCING_RECORDS}`);
+  await resetFencingCounts(hosts, survivor);
   await cell.fault.inject(site);
   await cell.operator?.(t, site);
   await assertServed(t, client, cell.operator ? 'after the operator has acted' : 'unaided', [undefined]);
