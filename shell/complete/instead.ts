@@ -33,7 +33,7 @@ const INSTEAD: readonly Row[] = [
     /^configure modgroup fencing_topology remove (\S+:)$/,
     'name a device after $1, or use `configure edit type:fencing_topology`',
   ],
-  [/^cib diff (\S+) ([a-z][\w.-]*)$/i, 'for one object, use `cib show $1 $2` or `cib restore $1 $2 --dry-run`'],
+  [/^resource move (\S+) from (.+)$/, 'use `resource ban $1 $2`'],
   [/^cib export (\S+)$/, 'use `cib export $1 FILE`'],
   [/^configure deactivate (\S+)$/, 'no command suspends a constraint: `configure delete $1` and later `cib undo`'],
   [

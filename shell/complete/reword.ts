@@ -6,14 +6,30 @@ import type { Session } from '../session.js';
 import { argumentsOf, targetOf } from '../target.js';
 import { offerAfter } from './complete.js';
 
-/** Words of plain English, and of the language of `test`. */
-const FILLERS = ['to', 'from', 'on', 'node'];
+/** By command, the word of plain English or of `test` that may be left out before its last argument. */
+const FILLERS: Readonly<Record<string, string>> = {
+  move: 'to',
+  ban: 'from',
+  clear: 'from',
+  why: 'on',
+  describe: 'node',
+};
 const MAX_ARGUMENTS = 5;
 
-function rewordings(words: readonly Word[]): (readonly Word[])[] {
-  const shorter = words.flatMap(({ text }, at) => (FILLERS.includes(text) ? [words.toSpliced(at, 1)] : []));
+function rewordings(name: string, words: readonly Word[]): (readonly Word[])[] {
+  const shorter = words.length > 1 && words.at(-2)?.text === FILLERS[name] ? [words.toSpliced(-2, 1)] : [];
   const swapped = words.slice(1).map((word, at) => words.toSpliced(at, 2, word, words[at] as Word));
-  return [...shorter, ...swapped].filter((each) => each.length > 0);
+  return [...shorter, ...swapped];
+}
+
+/** The line with other arguments in the places of its own. Its options stay. */
+function replaced(line: string, args: readonly Word[], others: readonly Word[]): string {
+  let text = line;
+  for (const [at, { start, end }] of [...args.entries()].toReversed()) {
+    const other = others[at];
+    text = other ? text.slice(0, start) + other.text + text.slice(end) : text.slice(0, start - 1) + text.slice(end);
+  }
+  return text;
 }
 
 /** Whether Tab would offer each argument at its place. */
@@ -38,7 +54,7 @@ export async function reworded(session: Session, level: Level, line: string): Pr
   const name = [...path, ...words.slice(0, 1)];
   const args = words.slice(1);
   if (args.length > MAX_ARGUMENTS || (await isOffered(session, level, name, args))) return undefined;
-  for (const each of rewordings(args))
-    if (await isOffered(session, level, name, each)) return [...name, ...each].map(({ text }) => text).join(' ');
+  for (const each of rewordings(command.name, args))
+    if (await isOffered(session, level, name, each)) return replaced(line, args, each);
   return undefined;
 }

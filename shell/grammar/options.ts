@@ -71,7 +71,7 @@ export interface OptionsAnd<Table extends OptionTable, Input> {
 export const optionsAnd = <const Table extends OptionTable, Input>(
   table: Table,
   grammar: Grammar<Input>,
-  usage = [...Object.values(table).map(optionUsage), grammar.usage].join(' ').trim(),
+  usage = usageWith(table, grammar.usage),
 ): Grammar<OptionsAnd<Table, Input>> => ({
   usage,
   options: table,
@@ -82,8 +82,18 @@ export const optionsAnd = <const Table extends OptionTable, Input>(
   },
 });
 
-const optionUsage = ({ flags, value }: OptionRow): string =>
-  `[${flags.at(-1)}${value === undefined ? '' : ` <${value.toLowerCase()}>`}]`;
+/** Options precede the arguments, and keywords follow them. */
+function usageWith(table: OptionTable, usage: string): string {
+  const rowUsage = ({ flags, keyword, value, optionalValue }: OptionRow): string => {
+    const placeholder = `<${value?.toLowerCase()}>`;
+    const rest = value === undefined ? '' : ` ${optionalValue ? `[${placeholder}]` : placeholder}`;
+    return `[${keyword ?? flags.at(-1)}${rest}]`;
+  };
+  const rows = Object.values(table);
+  const before = rows.filter(({ keyword }) => !keyword).map(rowUsage);
+  const after = rows.filter(({ keyword }) => keyword).map(rowUsage);
+  return [...before, usage, ...after].filter(Boolean).join(' ');
+}
 
 export interface GivenOptions<Table extends OptionTable> {
   readonly options: OptionValues<Table>;

@@ -106,7 +106,8 @@ export function attributeCommand({
       }
       const perOwner = new Map(ids.map((id) => [id, line(id, name, value ?? '')]));
       const isQuery = QUERIES.includes(action);
-      if (ids.length > 1 && !isQuery) return succeeded(await changeAllByTool(session, tool, [...perOwner.values()]));
+      if (ids.length > 1 && !isQuery)
+        return succeeded(await changeAllByTool(session, tool, [...perOwner.values()], action === 'delete'));
       const input = isQuery ? {} : await changing(session);
       if (session.answer || ids.length > 1) return attributesFrom(session, tool, perOwner, input, name);
       return succeeded(await showTool(session, tool, [...perOwner.values()].flat(), input));

@@ -74,7 +74,7 @@ export function withCommitWords<Input extends object>(
   const table: OptionTable = Object.fromEntries(names.map((name) => [name, COMMIT_OPTIONS[name]]));
   const whole = optionsAnd(table, grammar);
   return {
-    usage: [grammar.usage, '[<option> ...]'].join(' ').trim(),
+    usage: whole.usage.replace('[mine] [theirs]', '[mine|theirs]').replace('[merge] [replace]', '[merge|replace]'),
     options: table,
     read(reader, session) {
       const { options, input } = whole.read(reader, session);

@@ -1,7 +1,9 @@
 /** The argument type of commands that name resources: ids, tags and patterns, one or several. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
-import { ignoreCibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { resourceView } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { Configuration, readCurrent } from '../../lib/editing/workspace.js';
 import { type Grammar, word } from '../grammar/argument.js';
@@ -125,6 +127,11 @@ export const selectedOne = async (session: Session, text: string): Promise<strin
 /** After a resource, the last word is the node if a node has that name, or if no resource has it. */
 export function splitNode(configuration: Configuration, words: readonly string[]): { words: string[]; node?: string } {
   const node = words.at(-1) ?? '';
+  const element =
+    words.length > 1 && !configuration.isNode(node) ? configuration.findResource(node)?.element : undefined;
+  const guest = element && resourceView(element).guestNode;
+  if (guest)
+    throw new CibError('ENXIO', `${node} is not a node: it runs the guest node ${guest}; to select it, name it first`);
   const isNode = words.length > 1 && (configuration.isNode(node) || !namesResources(configuration, node));
   return isNode ? { words: words.slice(0, -1), node } : { words: [...words] };
 }

@@ -1,9 +1,10 @@
 /** The commands of docs/recipes/drbd-nfs.md, on two virtual machines. */
+
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import t from 'tap';
-import { formCluster } from '../harness/debian/cluster.js';
+import { formCluster, resetFencingCounts } from '../harness/debian/cluster.js';
 import type { DebianHosts } from '../harness/debian/hosts.js';
 import { followManual } from '../harness/debian/manual.js';
 import { assertHealthy, disableThrottling } from '../harness/debian/outages.js';
@@ -82,6 +83,7 @@ const STAGES: Record<string, Stage> = {
     const heal = dropPackets('tcp dport 7788');
     await hosts.until(primary, HANDLER_RESULT, /returned 4/);
     await writer.progress();
+    await resetFencingCounts(hosts, primary);
     await hosts.crash(primary);
     await hosts.until(outdated, 'crm_mon -1', /OFFLINE/);
     const state = await hosts.run(outdated, 'crm_resource --wait; cat /proc/drbd; crm_mon -1');

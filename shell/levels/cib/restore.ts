@@ -1,6 +1,7 @@
 import { invertRenames, type Renames } from '../../../cib/merge/recorded.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { revisionOf } from '../../../lib/editing/journal.js';
+import { TAG } from '../../../lib/editing/objects.js';
 import { Configuration, restoreObjects, Workspace } from '../../../lib/editing/workspace.js';
 import { isTime } from '../../../lib/history/moment.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -117,6 +118,8 @@ function limitedTo(words: readonly string[], current: Element, whole: Restoratio
       : [];
     return found.length > 0 ? [...new Set(found.map(({ id }) => id))] : text;
   });
+  for (const tag of words.filter((text) => new Configuration(current).find(text)?.kind === TAG))
+    session.say('warning', `this restores the tag ${tag} itself; for its resources, write tag:${tag}`);
   const workspace = new Workspace(current);
   workspace.edit((editor) => {
     for (const text of restoreObjects(editor, whole.cib, ids, invertRenames(whole.renames ?? [])))

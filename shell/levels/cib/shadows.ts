@@ -41,7 +41,7 @@ export const NEW = command({
     'overwritten only with `force`.',
   examples: ['new test', 'new test empty', 'new'],
   effect: 'local',
-  grammar: withOptions(NEW_OPTIONS, free('<shadow>'), '[<shadow>] [<option> ...]'),
+  grammar: withOptions(NEW_OPTIONS, free('<shadow>'), '[<shadow>] [withstatus] [force] [empty]'),
   async run({ options, words: [name, ...more] }, session) {
     if (more.length > 0) throw new CibError('EINVAL', `Unexpected argument(s): ${more.join(' ')}`);
     const force = session.options.force || options.force || name === undefined;

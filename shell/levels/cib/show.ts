@@ -2,6 +2,7 @@ import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import type { PatchChange } from '../../../cib/patch/patchset.js';
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { type ConfiguredObject, maskedPatch, noSuchObject } from '../../../lib/editing/objects.js';
@@ -104,10 +105,12 @@ export const DIFF = command({
   async run({ xml, first, second, more }, session) {
     if (first === undefined) return { value: linesIn(await copyDiff(session, xml !== undefined)) };
     const from = await configurationNamed(session, first);
-    const current = second !== undefined && isOperand(session, second) ? undefined : await configurationInUse(session);
+    const current = await configurationInUse(session);
     const hasObject = ({ cib }: NamedConfiguration): boolean =>
       objectsOf(new Configuration(cib), second ?? '').length > 0;
-    const isOnlyOne = current && (second === undefined || hasObject(current) || hasObject(from));
+    // A node's id can look like a revision.
+    const isOnlyOne = second === undefined || (/^\D/.test(second) && (hasObject(current) || hasObject(from)));
+    if (isOnlyOne && second !== undefined && isOperand(session, second)) throw ambiguous(first, second);
     const to = isOnlyOne ? current : await configurationNamed(session, second as string);
     const ids = isOnlyOne && second !== undefined ? [second, ...more] : more;
     const isSelected = selection(ids, from.cib, to.cib);
@@ -126,6 +129,12 @@ export const DIFF = command({
   },
   output: list('line', text(), 'Lines that describe the patchset'),
 });
+
+const ambiguous = (first: string, word: string): CibError =>
+  new CibError(
+    'EINVAL',
+    `${word} names both an object and a configuration: for the object write \`${first} live ${word}\`, for a copy shadow:${word}`,
+  );
 
 /** The ids of the element that a change concerns, of its ancestors, and of the elements that it creates. */
 const idsAround = (change: PatchChange): (string | undefined)[] => [

@@ -54,7 +54,8 @@ const OPTIONS = {
 const WORDS = optionsAnd(OPTIONS, many(word(FILE), 1));
 
 export const APPLY_GRAMMAR: Grammar<Apply> = {
-  usage: '<path> [<path> ...] [<selector> ...] [<option> ...]',
+  usage:
+    '<path> [<path> ...] [--vars <file>] [--plan [--at <time>] [--snapshot <file>]] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
   options: OPTIONS,
   read(reader, session) {
     const { options, input: words } = WORDS.read(reader, session);

@@ -13,7 +13,7 @@ export const UPGRADE = command({
   summary: 'Upgrade the configuration to the newest schema',
   help: 'Upgrades the CIB immediately, without staging. If the current schema is still supported, `force` is required.',
   effect: 'edits',
-  grammar: withOptions({ force: forceOption('also upgrade a schema that is still supported') }),
+  grammar: withOptions({ force: forceOption('also upgrade a schema that is still supported') }, undefined, '[force]'),
   skill: 'administrator',
   async run({ options: { force } }, session) {
     const workspace = await session.workspace();

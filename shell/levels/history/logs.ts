@@ -194,7 +194,7 @@ export const REFRESH = command({
   summary: 'Refresh the logs',
   help: 'The logs of a live cluster are collected again if they are over a minute old, or always with `force`.',
   effect: 'local',
-  grammar: withOptions({ force: forceOption('collect the logs however new they are') }),
+  grammar: withOptions({ force: forceOption('collect the logs however new they are') }, undefined, '[force]'),
   skill: 'administrator',
   async run({ options }, session) {
     const { transitions, events, missing } = await (await refreshLive(session, options)).scan(true);

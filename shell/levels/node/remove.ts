@@ -2,6 +2,7 @@ import { unfencedProblem } from '../../../cib/cluster/fence.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
+import { liveSource } from '../../../lib/clients/cib/client.js';
 import { nodeNamed, nodesOf } from '../../../lib/editing/edits.js';
 import { deleteNode } from '../../../lib/editing/workspace.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
@@ -48,7 +49,7 @@ export const DELETE = command({
     }
     const client = await session.cib();
     requireCapability(client, 'nodeRemoval');
-    if (isOnline && client.backend === 'live') return removeRunning(session, name);
+    if (isOnline && liveSource(client)) return removeRunning(session, name);
     // The daemons forget the node before the CIB changes, so the commit's check would come too late.
     const unfenced = client.backend === 'live' && !session.options.force && found && unfencedProblem(found);
     if (unfenced) throw new CibError('EBUSY', unfenced);

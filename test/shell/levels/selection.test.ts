@@ -120,3 +120,24 @@ t.test('a change of several has one plan, which the safeguards cover', async (t)
     t.equal(Number(cluster.root.get('epoch')), epoch + 1, line);
   }
 });
+
+t.test('a document of several edits does not repeat their value', async (t) => {
+  const { run, output } = clusterBench(t.testdir());
+  t.ok(await run('resource param vip a set passwd Example43 -o json'));
+  t.notMatch(output(), 'Example43');
+});
+
+t.test('an attribute is deleted from those resources that have it', async (t) => {
+  const { run, output, saved } = clusterBench(t.testdir());
+  t.ok(await run('resource param a vip d delete ip'), output());
+  t.notMatch(saved(), 'name="ip"');
+  t.notOk(await run('resource param a vip delete ip'));
+});
+
+t.test("a guest's machine is not taken for a second resource", async (t) => {
+  const { run, output, saved } = clusterBench(t.testdir());
+  await run('configure primitive vm ocf:heartbeat:Thing meta remote-node=guest --force');
+  t.notOk(await run('resource ban vip vm'));
+  t.match(output(), 'it runs the guest node guest');
+  t.same(relocations(saved()), []);
+});

@@ -101,5 +101,6 @@ t.test('--no-interrupt holds if a concurrent edit conflicts with the plan of a t
 t.test('a forced delete of a running node reaches the hosts, unless a safeguard refuses it', async (t) => {
   const cluster = shop(t);
   t.match(await cluster.run('crm node delete n2 --force --no-interrupt'), { status: 1, output: /cannot cover/ });
+  t.match(await cluster.run('crm node delete n2 --force --dry-run'), { status: 1, output: /cannot be previewed/ });
   t.match(await cluster.run('crm node delete n2 --force'), { status: 1, output: /Cluster is not active/ });
 });
