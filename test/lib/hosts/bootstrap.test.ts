@@ -1,5 +1,7 @@
 /** The less common ways to build a cluster: by stages, with an SSH agent, through sudo, and across sites. */
+
 import t from 'tap';
+import { withCall } from '../../../lib/clients/cib/forced.js';
 import { deleteNode } from '../../../lib/editing/workspace/change.js';
 import { HostError } from '../../../lib/os/processes/host-error.js';
 import { LOCK, type Program } from './fake.js';
@@ -114,15 +116,15 @@ t.test("a join as root replaces a member's outdated login for this node", async 
 t.test('a node is deleted although its entry changes meanwhile', async (t) => {
   const { session, saved } = new Site(directory, { members: NAMES }).shell;
   const client = await session.cib();
-  const call = client.call.bind(client);
-  client.call = async (request) => {
-    if (request.operation !== 'query') {
-      client.call = call;
+  let hasChanged = false;
+  const racing = withCall(client, async (request) => {
+    if (request.operation !== 'query' && !hasChanged) {
+      hasChanged = true;
       await session.runTool('crm_attribute', ['--node=gamma', '--name=site', '--update=b']);
       t.match(saved(), 'name="site"');
     }
-    return call(request);
-  };
-  await deleteNode(client, 'gamma');
+    return client.call(request);
+  });
+  await deleteNode(racing, 'gamma');
   t.notMatch(saved(), 'gamma');
 });

@@ -55,7 +55,9 @@ const isLocked = ({ members }: RunningSite): boolean => members.some(({ files })
 /** @returns the error, if there is one */
 async function run({ site }: RunningSite, operation: Operation, dryRun = false): Promise<string | undefined> {
   try {
-    await operation.run(await setupFor(site.shell.session, { yes: true, quiet: false, dryRun }));
+    const { session } = site.shell;
+    const act = async () => operation.run(await setupFor(session, { yes: true, quiet: false, dryRun }));
+    await session.withEffect(dryRun ? 'inspects' : 'acts', act);
     return undefined;
   } catch (error) {
     if (error instanceof CibError) return [error.message, ...error.details].join('\n');

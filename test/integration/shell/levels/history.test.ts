@@ -123,7 +123,7 @@ t.test('transitions', async (t) => {
     ],
     ['transition nosuch', 'transition nosuch not found'],
     ['peinputs 9:3', '9:3: invalid peinputs range'],
-    ['limit nonsense', 'unknown string format'],
+    ['limit nonsense', "invalid time 'nonsense'"],
     ['exclude [', 'bad regex ['],
     ['source /no/such', "source /no/such doesn't exist"],
     ['session update', 'need to load a history session'],

@@ -103,7 +103,7 @@ t.test('restart', async (t) => {
   t.same(steps, ['stop', 'start']);
   t.match(one.output(), /^INFO: ordering vip to restart\n/);
   t.notOk(await one.run('resource restart vip nosuch'));
-  t.match(one.output(), 'resource nosuch does not exist');
+  t.match(one.output(), 'Resource not found: nosuch');
   const alone = at(undefined);
   t.notOk(await alone.run('resource restart vip'));
   t.match(alone.output(), "can't find DC");

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
 import { CibError } from '../../../../../cib/result/error.js';
+import { withCall } from '../../../../../lib/clients/cib/forced.js';
 import { Cluster } from './cluster.js';
 
 const directory = t.testdir();
@@ -170,11 +171,12 @@ t.test('a pair that regains quorum by a removal gets its fencing delays', async 
   const { session, step, saved } = cluster.site.shell;
   await step('cluster stop gamma delta');
   const client = await session.cib();
-  const call = client.call.bind(client);
-  client.call = (request) =>
-    request.operation === 'query' || cluster.site.withQuorum().includes('host')
-      ? call(request)
-      : Promise.reject(new CibError('no_quorum'));
+  session.cib = async () =>
+    withCall(client, (request) =>
+      request.operation === 'query' || cluster.site.withQuorum().includes('host')
+        ? client.call(request)
+        : Promise.reject(new CibError('no_quorum')),
+    );
   t.match(await step('cluster remove -y gamma delta'), { ok: true });
   t.ok(saved().includes('host:15s'));
 });
