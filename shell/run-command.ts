@@ -107,7 +107,7 @@ async function prepare(session: Session, command: Command, effect: Effect, typed
     await (await import('./preferences/saved-force.js')).warnOfSavedForce(session);
   if ((session.prompter || session.line > 0) && !command.isStatement)
     session.commandArguments = await recordedArguments(session, command, typed);
-  const notice = effect === 'acts' ? await liveNotice(session.env, 'crm') : undefined;
+  const notice = effect === 'acts' || ownDryRunOf(command) ? await liveNotice(session.env, 'crm') : undefined;
   if (notice !== undefined) session.say('warning', notice);
   if (command.readsStatus && session.env['CIB_shadow'])
     await (await import('./levels/cib/present.js')).warnOfOwnStatus(session);

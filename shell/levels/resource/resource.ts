@@ -15,7 +15,7 @@ export const RESOURCE = level({
   name: 'resource',
   edits: true,
   summary: 'Resource management: start, stop, move, clean up',
-  help: 'Controls the configured resources and shows their status. Each change is committed at once.\n\nA <rsc> is an id, a tag or a glob pattern. A change of several resources is one commit: if one is refused, none changes. Where a node may follow, a last word that names a node is the node.',
+  help: 'Controls the configured resources and shows their status. Each change is committed at once. A <rsc> is an id, a tag or a glob pattern.',
   entries: [
     STATUS,
     START,

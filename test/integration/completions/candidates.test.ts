@@ -24,7 +24,7 @@ const LINES: Readonly<Record<string, readonly string[]>> = {
   'crm -c live resource stop dr': [],
   'crm -c nosuch resource stop ': [],
   'crm -- resource sto': ['stop'],
-  'crm resource stop -w': [],
+  'crm resource stop -w': ['-w'],
   'crm -o j': ['json'],
   'crm -o core.wait=y': ['core.wait=yes'],
   'crm -f ~/': ['~/cib.xml', '~/fence/', '~/my dir/', '~/ocf/', '~/shadow.draft'],

@@ -86,19 +86,18 @@ t.test('the event log records a recovery', async (t) => {
   const { events } = describeTimeline(logs, [], {
     ...{ names: [], isDetailed: false, collected: new Date(1970, 11, 31), from: undefined, to: undefined },
   });
-  t.same(
-    events.map(({ nodes, text }) => `${nodes.length}: ${text.replace(/ after \d+ ms/, '')}`),
-    [
-      '2: node2 is lost',
-      '1: node3 is elected DC',
-      '1: transition 1 begins with 8 actions (unknown): DC election',
-      '1: stop of c on node3 ended: OK',
-      '1: start of a on node3 ended: OK',
-      '1: start of b on node3 ended: OK',
-      '1: start of c on node1 ended: OK',
-      '1: transition 1 is complete',
-    ],
-  );
+  const lines = events.map(({ nodes, text }) => `${nodes.length}: ${text.replace(/ after \d+ ms/, '')}`);
+  // Nothing orders the three starts.
+  t.same(lines.toSpliced(4, 3, ...lines.slice(4, 7).sort()), [
+    '2: node2 is lost',
+    '1: node3 is elected DC',
+    '1: transition 1 begins with 8 actions (unknown): DC election',
+    '1: stop of c on node3 ended: OK',
+    '1: start of a on node3 ended: OK',
+    '1: start of b on node3 ended: OK',
+    '1: start of c on node1 ended: OK',
+    '1: transition 1 is complete',
+  ]);
 });
 
 t.test('a node does not exit with running resources while there is no DC', async (t) => {

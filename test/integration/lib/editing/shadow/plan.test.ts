@@ -95,7 +95,8 @@ t.test('a dry run of a command reaches no daemon', async (t) => {
     ['cluster health --local -f', /cannot be previewed/],
     ['cib undo', /- batch-limit=4/],
     ['resource restart web', /cannot be previewed/],
-    ['cluster stop', /`crm cluster stop --dry-run` shows its steps; nothing was run/],
+    ['cluster stop', /already stopped/],
+    ['cluster enable', /cannot be previewed/],
   ] as const)
     t.match((await shell(line, { options: { dryRun: true } })).output, printed, line);
   const { output } = await shell('resource stop web', { options: { dryRun: true, format: 'json' } });

@@ -7,13 +7,15 @@ import { routeOf, runRouted } from '../../../../../shell/terminal/route.js';
 import { changesBetween } from '../../../../shell/levels/commands/changes.js';
 import { filesIn, prepared, ROWS } from './prepared.js';
 
+const top = t.testdir();
+
 /** These change the CIB, but also run programs or write files. */
 const NOT_PREVIEWED = /^(script run|cibstatus|configure resume|cluster|sbd)\b/;
 
 t.test('a dry run changes no file, and previews exactly what the command does', async (t) => {
   let previewed = 0;
   for (const { level, row } of ROWS) {
-    const { session, directory, original, saved, line, output } = await prepared(level, row);
+    const { session, directory, original, saved, line, output } = await prepared(top, level, row);
     if (session.stack.length > 1 || session.openWorkspace?.isChanged) continue;
     const [files, isUnchanged] = [filesIn(directory), saved() === original];
     const dry = session.fork({ dryRun: true });
@@ -38,7 +40,7 @@ t.test('inside configure, only a commit or an answer changes the CIB', async (t)
   let typed = 0;
   for (const { level, name, row } of ROWS) {
     if (!row.changes?.length || row.bench?.options?.force || name === 'commit') continue;
-    const { session, saved, line, run } = await prepared(level, row);
+    const { session, saved, line, run } = await prepared(top, level, row);
     const command = line.slice(level.level.length).trim();
     // A line that begins with another level names it.
     if (!line.startsWith(level.level) || /^(maintenance|node|status)\b/.test(command)) continue;

@@ -8,6 +8,8 @@ import { effectOfLine, targetOf } from '../../../../../shell/target.js';
 import { nodes } from '../../../../shell/levels/cluster/nodes.js';
 import { filesIn, prepared, ROWS } from './prepared.js';
 
+const top = t.testdir();
+
 const WRONG_PLAN = '--if-plan 000000000000';
 
 /** These take the rest of the line for another program, or are no command. */
@@ -38,7 +40,7 @@ async function outcome(session: Session, output: () => string, line: string) {
 
 t.test('a dry run changes no file, wherever it stands and however it is written', async (t) => {
   for (const { level, row } of SAMPLE) {
-    const { session, directory, line, output } = await prepared(level, row);
+    const { session, directory, line, output } = await prepared(top, level, row);
     if (TAKES_NO_OPTIONS.test(line) || session.stack.length > 1 || session.openWorkspace?.isChanged) continue;
     const before = filesIn(directory);
     const [first = '', ...others] = placements(line, '--dry-run');
@@ -52,7 +54,7 @@ t.test('a dry run changes no file, wherever it stands and however it is written'
 t.test('a wrong plan id changes neither the CIB nor corosync.conf', async (t) => {
   let refused = 0;
   for (const { level, row } of SAMPLE) {
-    const { session, directory, line, output } = await prepared(level, row);
+    const { session, directory, line, output } = await prepared(top, level, row);
     if (TAKES_NO_OPTIONS.test(line) || session.stack.length > 1 || session.openWorkspace?.isChanged) continue;
     const guarded = () => filesIn(directory).filter(([name]) => name === 'cib.xml' || name === 'corosync.conf');
     const before = guarded();
@@ -69,7 +71,7 @@ t.test('a wrong plan id changes neither the CIB nor corosync.conf', async (t) =>
 t.test('a command that reports changes no file, and one that claims so wrongly fails', async (t) => {
   const counts = { reporting: 0, lying: 0 };
   for (const { level, row } of SAMPLE) {
-    const { session, directory, line, run, saved, original } = await prepared(level, row);
+    const { session, directory, line, run, saved, original } = await prepared(top, level, row);
     const target = await targetOf(session.level, line);
     const { command } = target;
     if (!command || session.openWorkspace?.isChanged || saved() !== original) continue;

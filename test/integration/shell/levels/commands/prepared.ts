@@ -1,18 +1,13 @@
 /** The rows of all commands, each ready for its last line. */
-import { mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import t from 'tap';
 import { clusterBench, installAgent } from '../../../../shell/levels/cluster.js';
 import { LEVELS } from '../../../../shell/levels/commands/levels.js';
 import type { LevelRows, Row } from '../../../../shell/levels/commands/row.js';
 
-const top = t.testdir();
-let count = 0;
-
 /** A row's bench after all lines but the last. It records the programs that run on hosts. */
-export async function prepared(level: LevelRows, row: Row) {
-  const directory = join(top, String(count++));
-  mkdirSync(directory);
+export async function prepared(top: string, level: LevelRows, row: Row) {
+  const directory = mkdtempSync(join(top, 'row-'));
   installAgent(directory);
   await level.prepare?.(directory);
   const env = { PATH: process.env['PATH'] ?? '', ...level.env?.(directory), ...row.bench?.env };

@@ -16,7 +16,7 @@ const COMPLETED: [typed: string, line: string][] = [
   ['options check-mode r', 'options check-mode relaxed '],
   ['resource stop v', 'resource stop vip '],
   ['resource param vip set i', 'resource param vip set ip '],
-  ['resource move vip b', 'resource move vip beta '],
+  ['resource move vip be', 'resource move vip beta '],
   ['node standby al', 'node standby alpha '],
   ['node attribute alpha set ra', 'node attribute alpha set rack '],
   ['maintenance action vip val', 'maintenance action vip validate-all '],
@@ -73,7 +73,7 @@ scene('Tab completes', async (t, person) => {
 /** The typed line, and the expected and forbidden menu entries. */
 const LISTED: [typed: string, menu: RegExp, absent?: RegExp][] = [
   ['', / configure +Cluster configuration/],
-  ['configure delete a ', /^ {2}alpha +node.* vip +ocf:heartbeat:Thing$/s, / a +ocf/],
+  ['configure delete a ', /^ {2}alpha +node.* vip +ocf:heartbeat:Thing\n +--force /s, / a +ocf/],
   [
     'configure primitive x Thing params ',
     /^ {2}ip= +\(required\) Address\n {2}speed= +Speed\n {2}meta +options/,
