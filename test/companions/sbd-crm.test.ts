@@ -8,6 +8,8 @@ if (inNamespace(PROGRAMS))
     const site = new WatchedSite();
     t.teardown(() => site.end());
     await site.setUpByCrm(t, '-S');
+    // The same node is fenced again and again.
+    site.must(t, 'node1', 'crm configure property fencing-loop-limit=0');
 
     for (const [name, fault] of Object.entries({
       'who is cut off': () => site.hosts.link('node3', 'down'),
