@@ -12,6 +12,7 @@ import type { ValueType } from '../grammar/value-type.js';
 import { DEFAULT_TRIAL_MS } from '../outcome/change.js';
 import type { Session } from '../session.js';
 import { AT } from './rule-time.js';
+import { forceOption } from './shared-options.js';
 
 const MINUTE_MS = 60_000;
 
@@ -41,7 +42,7 @@ export const COMMIT_OPTIONS = {
   replace: { flags: ['--replace'], keyword: 'replace', summary: 'overwrite the changes that others have made' },
   mine: { flags: ['--mine'], keyword: 'mine', summary: 'resolve every conflict with your version' },
   theirs: { flags: ['--theirs'], keyword: 'theirs', summary: "resolve every conflict with the cluster's version" },
-  force: { flags: ['--force'], keyword: 'force', summary: 'accept verification errors, and ask nothing' },
+  force: forceOption('accept verification errors, and ask nothing'),
   confirm: {
     flags: ['--confirm'],
     keyword: 'confirm',

@@ -8,6 +8,12 @@ export const ALL_NODES = { flags: ['--all'], summary: 'select every node' } as c
 /** @param summary what it overrides in this command */
 export const forceOption = (summary: string) => ({ flags: ['--force'], keyword: 'force', summary }) as const;
 
+interface MayBeDry {
+  readonly dryRun: boolean;
+}
+
 /** The effect of a command that changes hosts unless it has `--dry-run`. */
-export const actsUnlessDry = ({ options }: { readonly options: { readonly dryRun: boolean } }): 'acts' | 'inspects' =>
-  options.dryRun ? 'inspects' : 'acts';
+export const hostEffect = ({ dryRun }: MayBeDry): 'acts' | 'inspects' => (dryRun ? 'inspects' : 'acts');
+
+/** The same, for an input that keeps its options apart. */
+export const actsUnlessDry = ({ options }: { readonly options: MayBeDry }): 'acts' | 'inspects' => hostEffect(options);

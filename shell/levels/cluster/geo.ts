@@ -3,7 +3,7 @@ import { initArbitrator, initGeo, joinGeo, parseClusters } from '../../../lib/se
 import { mapGrammar } from '../../grammar/argument.js';
 import { type OptionTable, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
-import { DRY_RUN } from '../shared-options.js';
+import { DRY_RUN, hostEffect } from '../shared-options.js';
 import { setupFor } from './host-engine.js';
 import { AGENT, COMMON_OPTIONS } from './setup.js';
 
@@ -40,7 +40,7 @@ export const GEO_INIT = command({
   summary: 'Make this cluster a site of a geo cluster',
   help: `Creates the first site; the others join with \`geo_join\`.`,
   examples: ['geo_init -y --clusters paris=192.168.10.10,lyon=192.168.11.10 --tickets ticketA'],
-  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
+  effect: hostEffect,
   grammar: mapGrammar(withOptions(INIT), ({ options }) => ({
     ...options,
     clusters: parseClusters(required(options.clusters, '--clusters')),
@@ -66,7 +66,7 @@ export const GEO_JOIN = command({
   aliases: ['geo-join'],
   summary: 'Join this cluster to a geo cluster',
   examples: ['geo_join -y -c 192.168.10.10 --clusters paris=192.168.10.10,lyon=192.168.11.10'],
-  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
+  effect: hostEffect,
   grammar: mapGrammar(withOptions(JOIN), ({ options }) => ({
     ...options,
     host: required(options.node, '--cluster-node'),
@@ -86,7 +86,7 @@ export const GEO_INIT_ARBITRATOR = command({
   aliases: ['geo-init-arbitrator'],
   summary: 'Make this node the arbitrator of a geo cluster',
   examples: ['geo_init_arbitrator -y -c 192.168.10.10'],
-  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
+  effect: hostEffect,
   grammar: mapGrammar(withOptions(ARBITRATOR), ({ options }) => ({
     ...options,
     host: required(options.node, '--cluster-node'),

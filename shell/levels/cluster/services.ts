@@ -11,6 +11,7 @@ import { isLab } from '../../../lib/os/lab.js';
 import { isActive, isStopped } from '../../../lib/os/processes/services.js';
 import { type Command, type CommandResult, command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
+import { hostEffect } from '../shared-options.js';
 import { setupFor } from './host-engine.js';
 import { chosenNodes, type NodeChoice, nodeChoice } from './nodes.js';
 
@@ -155,7 +156,7 @@ const bootSettingCommand = (name: 'enable' | 'disable', summary: string, extra: 
     summary,
     help: `Defaults to the local node. With \`--now\`, ${extra}.`,
     examples: [name, `${name} --all`],
-    effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
+    effect: hostEffect,
     grammar: nodeChoice(true),
     skill: 'administrator',
     run: onNodes(async (run, session, { now }) => {
@@ -180,7 +181,7 @@ export const START = command({
   summary: 'Start the cluster on nodes',
   help: 'Defaults to the local node.',
   examples: ['start', 'start --all', 'start alpha beta'],
-  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
+  effect: hostEffect,
   grammar: nodeChoice(),
   skill: 'administrator',
   run: onNodes((run) => start(run)),
@@ -191,7 +192,7 @@ export const STOP = command({
   summary: 'Stop the cluster on nodes',
   help: 'Defaults to the local node. Its resources are moved or stopped first. If the other nodes would lose quorum, it asks on a terminal, and warns in a script.',
   examples: ['stop', 'stop --all'],
-  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
+  effect: hostEffect,
   grammar: nodeChoice(),
   skill: 'administrator',
   run: onNodes((run, session) => stop(session, run)),
@@ -201,7 +202,7 @@ export const RESTART = command({
   name: 'restart',
   summary: 'Restart the cluster on nodes',
   help: 'Defaults to the local node.',
-  effect: ({ dryRun }) => (dryRun ? 'inspects' : 'acts'),
+  effect: hostEffect,
   grammar: nodeChoice(),
   skill: 'administrator',
   run: onNodes(async (run, session) => {
