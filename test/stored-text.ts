@@ -35,7 +35,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'daemon/controller/driver.ts',
     'lib/agents/alerts/recipients.ts',
   ],
-  ['rewrites or merges the stored text', 'cib/upgrade/', 'cib/merge/', 'lib/editing/secrets/masked-cib.ts'],
+  ['rewrites or merges the stored text', 'cib/upgrade/', 'cib/merge/', 'lib/editing/secrets/'],
   [
     'parses or prints the stored text',
     'shell/syntax/',

@@ -1,7 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { emptyCib } from '../cib/document/empty.js';
-import { configurationOf } from '../cib/merge/configuration.js';
 import { describePatchset } from '../cib/patch/describe.js';
 import { diff } from '../cib/patch/diff.js';
 import { type Patchset, writePatchset } from '../cib/patch/patchset.js';
@@ -18,10 +17,10 @@ import type { Context } from '../lib/command/context.js';
 import { configuredSecrets } from '../lib/command/crm-conf.js';
 import { lastWins } from '../lib/command/exclusive.js';
 import { quoteWords } from '../lib/command/quote.js';
-import { EXIT_CHANGES, impactText } from '../lib/editing/impact.js';
+import { EXIT_CHANGES, hasImpact, type Impact, impactText } from '../lib/editing/impact.js';
 import { maskedPatch } from '../lib/editing/objects.js';
-import { Branch, createShadow, type Shadow, ShadowStore } from '../lib/editing/shadow.js';
-import type { Transaction, TransactionSettings } from '../lib/editing/transaction.js';
+import { Branch, createShadow, mergeOf, replacementBy, type Shadow, ShadowStore } from '../lib/editing/shadow.js';
+import type { Plan, Transaction, TransactionSettings } from '../lib/editing/transaction.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
@@ -38,10 +37,14 @@ interface Value {
   readonly content?: string;
   /** The differences from the cluster's CIB, as text. */
   readonly diff?: readonly string[];
-  /** The differences as a patchset. Secrets are not masked, because programs must be able to apply it. */
+  /** The differences as a patchset. Only a plan masks its secrets: programs must be able to apply that of --diff. */
   readonly patchset?: string;
   /** The actions that a commit would cause, as text. */
   readonly actions?: string;
+  /** The same as data. */
+  readonly impact?: Impact;
+  /** For --if-plan. */
+  readonly plan_id?: string;
   /** Shown only in text output. */
   readonly notes?: readonly string[];
   /** What to do next. */
@@ -84,6 +87,9 @@ const OPTIONS = {
     group: 'additional',
   }),
   'dry-run': flag('With --commit: only show the changes, findings and actions; exit with 2 if there are changes', {
+    group: 'additional',
+  }),
+  'if-plan': value('id', 'With --commit: commit only if the plan has this id, which --dry-run prints', {
     group: 'additional',
   }),
   batch: flag('(Advanced) Do not start a shell', { short: 'b', group: 'additional' }),
@@ -252,7 +258,7 @@ function enter(run: Run, prefix: string, notes: readonly string[] = []): Command
 
 async function commit(run: Run): Promise<CommandResult<Value>> {
   if (run.args.has('dry-run')) return plan(run);
-  if (run.args.has('merge')) return merge(run);
+  if (run.args.has('merge') || run.args.has('if-plan')) return commitVerified(run);
   if (!run.args.has('force')) {
     const result = forceRequired(run, 'The commit command overwrites the active cluster configuration', 'cluster');
     // A script that works on CIB files gets exactly Pacemaker's message.
@@ -274,10 +280,11 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
 
 const settingsFor = ({ context, args, instance }: Run, checks: TransactionSettings['checks']): TransactionSettings => ({
   now: () => context.now(),
+  env: context.env,
+  ifPlan: args.value('if-plan'),
   checks,
   acceptsErrors: args.has('force'),
   removal: { waiter: context, force: args.has('force') && !args.has('merge') },
-  secret: configuredSecrets(),
   advice: `Resolve the conflicts with: crm cib rebase ${instance}`,
 });
 
@@ -288,7 +295,7 @@ async function replacement(
   checks: TransactionSettings['checks'],
 ): Promise<Transaction> {
   const { Transaction } = await import('../lib/editing/transaction.js');
-  return Transaction.replacing(client, shadow, settingsFor(run, checks), run.args.has('all'));
+  return new Transaction(client, await replacementBy(shadow, client, run.args.has('all')), settingsFor(run, checks));
 }
 
 /** The commit that the options select; without --force, a merge. */
@@ -299,55 +306,63 @@ async function verifiedCommit(run: Run, client: CibClient): Promise<Transaction>
   ]);
   const [shadow, checks] = [await run.readWithBase(), defaultChecks(run.context.env)];
   if (run.args.has('force') && !run.args.has('merge')) return replacement(run, client, shadow, checks);
-  return Transaction.merging(await Branch.require(shadow, client), settingsFor(run, checks));
+  return new Transaction(client, mergeOf(await Branch.require(shadow, client)), settingsFor(run, checks));
 }
 
-async function merge(run: Run): Promise<CommandResult<Value>> {
+async function commitVerified(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
+  const { PlanRefused } = await import('../lib/editing/transaction.js');
   let lines: string[] = [];
-  const { warnings } = await run.withRealCib(async (client) =>
-    (await verifiedCommit(run, client)).commit({
-      verified({ violations, findings }) {
-        lines = [...violations, ...findings].map(({ text }) => text);
-      },
-      overrides() {
-        throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, lines);
-      },
-      planned: (impact) => run.context.warn(impactText(impact)),
-    }),
-  );
-  return committed(run, [...lines, ...warnings]);
+  try {
+    const { warnings } = await run.withRealCib(async (client) =>
+      (await verifiedCommit(run, client)).commit({
+        verified({ violations, findings, accepted }) {
+          lines = [...violations, ...findings].map(({ text }) => text);
+          if (!accepted && !run.args.has('force'))
+            throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, lines);
+        },
+        planned(impact) {
+          if (hasImpact(impact)) run.context.warn(impactText(impact));
+        },
+      }),
+    );
+    return committed(run, [...lines, ...warnings]);
+  } catch (error) {
+    if (!(error instanceof PlanRefused)) throw error;
+    return {
+      value: await planValue(run, error.plan),
+      exit: 'ERROR',
+      errors: [`${run.context.program}: ${error.message}`],
+    };
+  }
+}
+
+async function planValue({ instance }: Run, { diff, impact, id }: Plan): Promise<Value> {
+  const { diffLines } = await import('../lib/editing/transaction.js');
+  const lines = diffLines(diff);
+  const identified = { shows: 'diff', instance, ...(id && { plan_id: id }) } as const;
+  if (!diff || lines.length === 0) return { ...identified, diff: ['Nothing to change.'] };
+  return {
+    ...identified,
+    diff: lines,
+    patchset: serializePretty(writePatchset(diff.patch())),
+    ...(impact && { actions: impactText(impact).trimEnd(), impact }),
+  };
 }
 
 async function plan(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
   const { context } = run;
-  const {
-    diff: patch,
-    verdict,
-    warnings,
-    impact,
-    refusal,
-  } = await run.withRealCib(async (client) =>
-    (await verifiedCommit(run, client)).plan(({ base, cib }) =>
-      diff(configurationOf(base), configurationOf(cib), { ignoreVersion: true }),
-    ),
-  );
+  const { errorOf, planIdText } = await import('../lib/editing/transaction.js');
+  const planned = await run.withRealCib(async (client) => (await verifiedCommit(run, client)).plan());
+  const { verdict, warnings, id } = planned;
   committed(run, [...warnings, ...[...verdict.violations, ...verdict.findings].map(({ text }) => text)]);
-  const errors = refusal && [`${context.program}: the commit would be refused: ${refusal.message}`, ...refusal.details];
-  if (!patch?.changes.length)
-    return errors
-      ? { exit: 'ERROR', errors }
-      : { value: { shows: 'diff', instance: run.instance, diff: ['Nothing to change.'] } };
-  const actions = impact ? impactText(impact).trimEnd() : undefined;
-  const lines = describePatchset(maskedPatch(patch, configuredSecrets(context.env)));
-  const value: Value = {
-    shows: 'diff',
-    instance: run.instance,
-    diff: lines,
-    patchset: serializePretty(writePatchset(patch)),
-    ...(actions && { actions }),
-  };
+  const refusal = planned.refusal ?? planned.objection;
+  const error = refusal && errorOf(refusal);
+  const errors = error && [`${context.program}: the commit would be refused: ${error.message}`, ...error.details];
+  const value = await planValue(run, planned);
+  if (value.patchset === undefined) return errors ? { exit: 'ERROR', errors } : { value };
+  if (id && context.format === 'text') context.warn(planIdText(id, '--if-plan'));
   return errors ? { value, exit: 'ERROR', errors } : { value, exit: EXIT_CHANGES };
 }
 
@@ -446,12 +461,9 @@ export const crmShadow = command<Value, typeof OPTIONS>({
     if (args.positional.length > 0) throw new UsageError(`non-option ARGV-elements: ${args.positional.join(' ')}`);
     const chosen = args.last(...(Object.keys(RUNNERS) as (keyof typeof RUNNERS)[]));
     if (!chosen) throw new UsageError('Must specify a query or command option');
-    if (args.has('merge') && (chosen.name !== 'commit' || args.has('all'))) {
-      throw new UsageError('--merge requires --commit and cannot be combined with --all');
-    }
-    if (args.has('dry-run') && (chosen.name !== 'commit' || args.has('all'))) {
-      throw new UsageError('--dry-run requires --commit and cannot be combined with --all');
-    }
+    const misplaced = (['merge', 'dry-run', 'if-plan'] as const).find((name) => args.has(name));
+    if (misplaced && (chosen.name !== 'commit' || args.has('all')))
+      throw new UsageError(`--${misplaced} requires --commit and cannot be combined with --all`);
     const run = new Run(args, context, chosen.value);
     return RUNNERS[chosen.name](run);
   },
@@ -461,10 +473,10 @@ export const crmShadow = command<Value, typeof OPTIONS>({
       const lines = [...notes, instruction, ...(shown ?? []), actions].filter((line) => line !== undefined);
       return lines.map((line) => `${line}\n`).join('');
     },
-    xml: ({ instance, file, content, patchset, actions, instruction, shows }) => {
+    xml: ({ instance, file, content, patchset, actions, instruction, shows, plan_id }) => {
       if (instruction !== undefined) return [new Element('instruction', {}, [new Text(instruction)])];
       if (shows === 'nothing') return [];
-      const shadow = element('shadow', { instance, file });
+      const shadow = element('shadow', { instance, file, plan_id });
       if (content !== undefined) shadow.append(new Element('content', {}, [new Text(content, true)]));
       if (patchset !== undefined) shadow.append(new Element('xml-patchset', {}, [new Text(patchset, true)]));
       if (actions !== undefined) shadow.append(new Element('actions', {}, [new Text(actions, true)]));

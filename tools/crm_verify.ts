@@ -109,15 +109,17 @@ async function commitVerdict(
   args: Args<Name>,
   context: Context,
 ): Promise<Verdict> {
-  const [{ documentClient }, { Transaction }] = await Promise.all([
+  const [{ documentClient }, { Transaction }, { Workspace }] = await Promise.all([
     import('../lib/clients/cib/document.js'),
     import('../lib/editing/transaction.js'),
+    import('../lib/editing/workspace.js'),
   ]);
   const isLive = !args.last('xml-file', 'xml-pipe', 'xml-text');
   const client = isLive ? await context.cib() : documentClient(root.clone(), context.now().getTime());
   // A snapshot has the metadata of its agents.
   const env = file === undefined ? context.env : { ...context.env, CIB_file: file };
-  return (await Transaction.open(client, { checks: defaultChecks(env), now: () => context.now() })).verifyAll();
+  const settings = { checks: defaultChecks(env), now: () => context.now() };
+  return new Transaction(client, await Workspace.open(client), settings).verifyAll();
 }
 
 const VERDICTS = { invalid: 'invalid', doubtful: 'may need attention', 'no CIB': '' } as const;

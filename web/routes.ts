@@ -102,6 +102,7 @@ const revisionRoute = (command: string, use: (client: LiveClient, revision: stri
 const plannerOf = ({ previews, outcomes, access, as, clock, may }: RouteContext): Planner => ({
   follow: (change) => outcomes.follow(as, () => access.cib(as), change),
   previews,
+  user: as,
   now: clock.now,
   mayGrant: may('grant'),
 });

@@ -1,24 +1,27 @@
 /** How every front end verifies, previews and commits a change. See docs/design/transaction.md. */
+
 import type { Request, Version } from '../../cib/operations/request.js';
 import type { CibClient, Reply } from '../clients/cib/client.js';
 import { withCall } from '../clients/cib/forced.js';
 import type { PreviewClient } from '../clients/cib/preview.js';
 import { type Verdict, verify } from './checks/verify.js';
-import { predictEdits } from './impact/edits.js';
-import type { Branch } from './shadow/branch.js';
-import type { Shadow } from './shadow/store.js';
+import type { Plan } from './plan/plan.js';
 import { type Change, changeByRequest, changeOfPreview, mayChangeConfiguration } from './transaction/change.js';
 import { Execution } from './transaction/execute.js';
-import { type Describe, type Plan, planOf } from './transaction/plan.js';
-import { NO_FINDINGS, type Reviewer, verdictOn } from './transaction/review.js';
-import type { TransactionSettings } from './transaction/settings.js';
+import { NO_FINDINGS, verdictOn } from './transaction/findings.js';
+import type { Reviewer } from './transaction/review.js';
+import type { Safeguards, TransactionSettings } from './transaction/settings.js';
 import type { Edits } from './workspace/merge.js';
-import { Workspace } from './workspace/workspace.js';
+import type { Workspace } from './workspace/workspace.js';
 
-export { errorOf, type Plan } from './transaction/plan.js';
+export { Diff, type SecretChange, secretChangeText } from './plan/diff.js';
+export { errorOf, type Plan, PlanRefused } from './plan/plan.js';
+export { statusChanges } from './plan/status.js';
+export { diffLines, planIdText } from './plan/text.js';
+export { exposuresFor } from './transaction/forecast.js';
 export type { RemovalPolicy } from './transaction/removal.js';
 export { watchingTrials } from './trial/watch.js';
-export type { Reviewer, TransactionSettings };
+export type { Change, Reviewer, Safeguards, TransactionSettings };
 
 export interface Committed {
   /** The version after the write; undefined if there was nothing to write. */
@@ -28,71 +31,17 @@ export interface Committed {
 
 /** A change of the live CIB, a shadow copy or a file. Only `commit` writes. */
 export class Transaction<Staged extends Edits = Edits> {
+  private readonly change: Change<Staged>;
   private readonly settings: TransactionSettings;
 
-  private constructor(
+  /** @param source edits of any earlier version of the configuration are merged with the changes since */
+  constructor(
     readonly client: CibClient,
-    private readonly change: Change<Staged>,
+    source: Staged | Change<Staged>,
     settings: TransactionSettings,
   ) {
-    this.settings = { ...settings, ...change.settings };
-  }
-
-  /** A transaction without edits yet. Make them in `edits`. */
-  static async open(client: CibClient, settings: TransactionSettings): Promise<Transaction<Workspace>> {
-    return Transaction.of(client, await Workspace.open(client), settings);
-  }
-
-  /** Edits of any earlier version of the configuration, which are merged with the changes since. */
-  static of<Staged extends Edits>(
-    client: CibClient,
-    edits: Staged,
-    settings: TransactionSettings,
-  ): Transaction<Staged> {
-    return new Transaction(client, { edits }, settings);
-  }
-
-  /** Merges the edits of a shadow copy into its cluster. */
-  static async merging(branch: Branch, settings: TransactionSettings): Promise<Transaction> {
-    const { mergeOf } = await import('./shadow/transfer.js');
-    return new Transaction(branch.client, mergeOf(branch, settings), settings);
-  }
-
-  /** Replaces the configuration with that of a shadow copy. @param isWhole replace the status too */
-  static async replacing(
-    client: CibClient,
-    shadow: Shadow,
-    settings: TransactionSettings,
-    isWhole = false,
-  ): Promise<Transaction> {
-    const { replacementBy } = await import('./shadow/transfer.js');
-    return new Transaction(client, await replacementBy(shadow, client, settings, isWhole), settings);
-  }
-
-  /** The plan of all that a dry run has committed to its copy, for the CIB that the copy was made from. */
-  static planPreview<Diff>(
-    copy: PreviewClient,
-    settings: Pick<TransactionSettings, 'now' | 'findExposures' | 'impactOf'>,
-    describe: Describe<Diff>,
-  ): Promise<Plan<Diff>> {
-    const change = changeOfPreview(copy);
-    const { edits } = change;
-    const impactOf = async () =>
-      (await settings.impactOf?.(edits)) ?? predictEdits(edits, copy, settings.now().getTime(), settings.findExposures);
-    return new Transaction(copy.original, change, { ...settings, checks: 'none', impactOf }).plan(() =>
-      describe(edits),
-    );
-  }
-
-  /** A client that commits each change of the configuration as a transaction, for a command that runs a tool. */
-  static perRequest(client: CibClient, settings: TransactionSettings, reviewer: Reviewer): CibClient {
-    const call = async (request: Request): Promise<Reply> => {
-      const change = mayChangeConfiguration(request) && (await changeByRequest(client, request, settings.now()));
-      if (!change) return client.call(request);
-      const { version } = await new Transaction(client, change, settings).commit(reviewer);
-      return version ? { version } : client.call({ operation: 'noop' });
-    };
-    return withCall(client, call, { verifies: true });
+    this.change = 'edits' in source ? source : { edits: source };
+    this.settings = this.change.adapt?.(settings) ?? settings;
   }
 
   get edits(): Staged {
@@ -111,18 +60,39 @@ export class Transaction<Staged extends Edits = Edits> {
   }
 
   /** What `commit` would do now. It asks no question, and returns a refusal instead of throwing it. */
-  plan<Diff>(describe: Describe<Diff>): Promise<Plan<Diff>> {
-    return planOf(this.client, this.change, { ...this.settings, chooser: undefined }, describe);
+  async plan(): Promise<Plan> {
+    return (await import('./transaction/plan.js')).planOf(this.client, this.change, this.settings);
   }
 
-  /** @throws CibError with nothing changed: a refusal, `Conflicting`, or what the reviewer throws */
+  /** @throws CibError with nothing changed: a refusal, `Conflicting`, `PlanRefused`, or what the reviewer throws */
   async commit(reviewer: Reviewer = {}): Promise<Committed> {
     const { client, change, settings } = this;
-    const version = await new Execution(client, settings, reviewer, false).run(change).catch(async (error: unknown) => {
-      await change.failed?.();
-      throw error;
-    });
+    const version = await new Execution(client, change, settings, reviewer, false)
+      .run()
+      .catch(async (error: unknown) => {
+        await change.failed?.();
+        throw error;
+      });
     if (version) reviewer.written?.(version);
-    return { version, warnings: (await change.committed?.(version)) ?? [] };
+    return { version, warnings: (await change.committed?.(version, settings)) ?? [] };
   }
+}
+
+/** The plan of all that a dry run has committed to its copy. Its commands have verified their edits. */
+export const planOfPreview = (copy: PreviewClient, settings: Omit<TransactionSettings, 'checks'>): Promise<Plan> =>
+  new Transaction(copy.original, changeOfPreview(copy), { ...settings, checks: 'none' }).plan();
+
+/** The plan of a command that has found nothing to write. */
+export const emptyPlan = async (safeguards: Safeguards): Promise<Plan> =>
+  (await import('./plan/safeguards.js')).emptyPlan(safeguards);
+
+/** A client that commits each change of the configuration as a transaction, for a command that runs a tool. */
+export function committingClient(client: CibClient, settings: TransactionSettings, reviewer: Reviewer): CibClient {
+  const call = async (request: Request): Promise<Reply> => {
+    const change = mayChangeConfiguration(request) && (await changeByRequest(client, request, settings.now()));
+    if (!change) return client.call(request);
+    const { version } = await new Transaction(client, change, settings).commit(reviewer);
+    return version ? { version } : client.call({ operation: 'noop' });
+  };
+  return withCall(client, call, { verifies: true });
 }

@@ -101,7 +101,7 @@ export class OwnChanges {
     await this.save({ edits: [...this.saved.edits, edit] });
     const { context } = this.live.setup;
     const note = { comment: `${COMMENT}${text}` };
-    await Transaction.of(
+    await new Transaction(
       await context.cib(),
       { base, cib },
       { now: () => context.now(), checks: 'none', note },
@@ -183,7 +183,7 @@ export class OwnChanges {
       base,
     );
     const now = (): Date => this.live.setup.context.now();
-    await Transaction.of(client, { base, cib }, { now, checks: 'none', note, prefer: 'theirs' }).commit();
+    await new Transaction(client, { base, cib }, { now, checks: 'none', note, prefer: 'theirs' }).commit();
     await this.save({ edits: [] });
   }
 

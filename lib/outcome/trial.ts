@@ -87,7 +87,7 @@ async function revert({ log, context }: Follower, edits: Edits, version: Version
     outcome.failures.length > 0 ? `${operationsText(outcome.failures.slice(0, 1))} failed` : outcome.verdict;
   const note = { comment: `${rollbackComment(revisionOf(version))}${reason}` };
   const kept = new Set<string>();
-  await Transaction.of(log.client, inverse, {
+  await new Transaction(log.client, inverse, {
     ...{ now: context.now, checks: 'none', prefer: 'theirs', note },
     removal: { waiter: context },
   }).commit({

@@ -6,12 +6,13 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import type { Renames } from '../../cib/merge/recorded.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { QuorumVotes } from '../corosync/votes.js';
+import type { Environment } from '../os/environment.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
 import { ResourceNames } from './audit-text.js';
 import { baseline, type Outcome } from './engine/predict.js';
 import { relatedIds, restrictedTo } from './engine/related.js';
 import { infrastructureOf } from './infrastructure.js';
-import { type PredictionContext, votesOf } from './start.js';
+import { votesOf } from './start.js';
 
 /** A new single point of failure: after the change, losing this node would cause a lasting outage. */
 export interface Exposure {
@@ -28,10 +29,8 @@ export interface ScheduledChange {
   readonly renames?: Renames | undefined;
 }
 
-export const exposureFinder =
-  (context: PredictionContext) =>
-  async (change: ScheduledChange): Promise<Exposure[]> =>
-    addedExposures(change, await votesOf(context, change.after));
+export const exposuresOf = async (change: ScheduledChange, env: Environment): Promise<Exposure[]> =>
+  addedExposures(change, await votesOf({ env }, change.after));
 
 export function addedExposures(
   { base, before, after, renames }: ScheduledChange,

@@ -7,6 +7,7 @@ import type { CibClient } from '../clients/cib/client.js';
 import { openAdministration } from '../clients/membership/open.js';
 import { withClient } from '../clients/with-client.js';
 import type { QuorumVotes } from '../corosync/votes.js';
+import type { Environment } from '../os/environment.js';
 import { membersOf } from '../protection/protection.js';
 import { quorumVotes, savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
@@ -21,7 +22,10 @@ export interface PredictionContext {
 }
 
 /** The votes of a snapshot, or of the running cluster, also for a shadow copy of it. Undefined if they cannot be read. */
-export async function votesOf(context: PredictionContext, cluster: Cluster): Promise<QuorumVotes | undefined> {
+export async function votesOf(
+  context: { readonly env: Environment },
+  cluster: Cluster,
+): Promise<QuorumVotes | undefined> {
   const saved = savedVotes(cluster.cib);
   if (saved || context.env['CIB_file']) return saved;
   return withClient(openAdministration(context.env, 'crm'), async (engine) => {

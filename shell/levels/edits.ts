@@ -7,6 +7,7 @@ import { report } from '../report.js';
 import type { Session } from '../session.js';
 import { showTool, type ToolInput } from '../tool.js';
 import { checkSettings, commitObserved, impactInShadow, observing } from './review.js';
+import { secretNames } from './secrets.js';
 
 /**
  * Change the configuration and commit at once. If edits are already staged, the change is only staged too.
@@ -62,26 +63,27 @@ async function immediately(
   };
   const isShadow = Boolean(session.env['CIB_shadow']);
   const [confirmWithin, impactOf] = [trialTime(session, isShadow), isShadow ? impactInShadow(session) : undefined];
-  return [{ now: session.now, checks, acceptsErrors: force, withoutQuorum, confirmWithin, impactOf }, { verified }];
+  const { now, env } = session;
+  const secret = await secretNames(session);
+  return [{ now, env, secret, checks, acceptsErrors: force, withoutQuorum, confirmWithin, impactOf }, { verified }];
 }
 
 /** Commit the edits of a command that writes at once. */
 export async function commitNow(session: Session, edits: Edits, options: Immediate = {}): Promise<Committed> {
-  const { Transaction } = await import('../../lib/editing/transaction.js');
   const [settings, reviewer] = await immediately(session, options);
   const client = await session.cib();
   const planned: Reviewer['planned'] = async (impact) =>
     (await import('../outcome/beyond.js')).confirmBeyond(session, edits.base, impact);
   const asking = asksFirst(session, client) ? { ...reviewer, planned } : reviewer;
-  return commitObserved(session, Transaction.of(client, edits, settings), asking);
+  return commitObserved(session, { client, source: edits, settings }, asking);
 }
 
 /** The session's CIB for a command that writes by requests. Each is committed as by `commitNow`. */
 export async function committingCib(session: Session): Promise<CibClient> {
-  const { Transaction } = await import('../../lib/editing/transaction.js');
+  const { committingClient } = await import('../../lib/editing/transaction.js');
   await beforeRequests(session);
   const [client, [settings, reviewer]] = [await session.cib(), await immediately(session, {})];
-  return Transaction.perRequest(client, settings, await observing(session, client, reviewer));
+  return committingClient(client, settings, await observing(session, client, reviewer));
 }
 
 /** Call it before a command's first request that changes the cluster. @throws CibError if a safeguard refuses it */

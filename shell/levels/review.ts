@@ -5,16 +5,15 @@ import { CibError } from '../../cib/result/error.js';
 import { agentCatalog } from '../../lib/agents/catalog.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { CheckSettings, Verdict } from '../../lib/editing/checks.js';
-import { type Impact, isLongPlan } from '../../lib/editing/impact.js';
-import type { Committed, Reviewer, Transaction, TransactionSettings } from '../../lib/editing/transaction.js';
-import type { CommitEdits, ConflictPolicy } from '../../lib/editing/workspace.js';
-import { isGuarded, isObserved, trialTime } from '../outcome/change.js';
+import { hasImpact, type Impact, isLongPlan } from '../../lib/editing/impact.js';
+import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
+import type { CommitEdits, ConflictPolicy, Edits } from '../../lib/editing/workspace.js';
+import { isObserved, safeguardsOf, trialTime } from '../outcome/change.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import { canChoose } from '../questions.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import { type CommitWords, warnOfLostComment } from './commit-words.js';
-import { exposureFinder } from './schedule.js';
 import { secretNames } from './secrets.js';
 
 /** The user declined, or could not be asked. The reason was already shown. */
@@ -65,6 +64,8 @@ export async function transactionSettings(
       ? { secret: await secretNames(session) }
       : await conflictPolicy(session, line, options.prefer)),
     now: session.now,
+    env: session.env,
+    rulesAt: options.at,
     checks: { ...(await checkSettings(session)), statedClusterName: options.statedClusterName },
     acceptsErrors: force,
     withoutQuorum: force,
@@ -72,8 +73,7 @@ export async function transactionSettings(
     confirmWithin,
     note: options.note,
     test: await testGateFor(session, options.test),
-    findExposures: isInteractive(session, options) ? exposureFinder(session) : undefined,
-    impactOf: options.isShadow ? impactInShadow(session) : undefined,
+    impactOf: options.isShadow ? impactInShadow(session, options.at) : undefined,
   };
 }
 
@@ -82,16 +82,19 @@ export const impactInShadow =
   async (edits) =>
     (await import('./cib/present.js')).impactOfCopy(session, edits, undefined, at);
 
+/** What the constructor of a transaction takes. */
+export interface Commit {
+  readonly client: CibClient;
+  readonly source: Edits | Change;
+  readonly settings: TransactionSettings;
+}
+
 /** Commit with the user's review. @throws Declined, or another CibError with nothing changed */
-export async function commitReviewed(
-  session: Session,
-  transaction: Transaction,
-  options: ReviewOptions,
-): Promise<Committed> {
-  warnOfLostComment(session, transaction.client, options.note);
+export async function commitReviewed(session: Session, commit: Commit, options: ReviewOptions): Promise<Committed> {
+  warnOfLostComment(session, commit.client, options.note);
   const held: Verdict[] = [];
   try {
-    return await commitObserved(session, transaction, reviewerFor(session, options, held));
+    return await commitObserved(session, commit, reviewerFor(session, options, held));
   } catch (error) {
     // No caller reports this error.
     if (error instanceof Declined) session.answer?.failWith(error);
@@ -108,11 +111,22 @@ function showHeld(session: Session, held: Verdict[]): void {
 /** Commit under the options that guard and follow a change. */
 export async function commitObserved(
   session: Session,
-  transaction: Transaction,
+  { client, source, settings }: Commit,
   reviewer: Reviewer,
 ): Promise<Committed> {
-  const committed = await transaction.commit(await observing(session, transaction.client, reviewer));
-  if (!committed.version) await commitNothing(session, transaction.client);
+  const { Transaction } = await import('../../lib/editing/transaction.js');
+  const safeguards = safeguardsOf(session, client.backend === 'shadow');
+  const admitting: Reviewer = {
+    ...reviewer,
+    approved(edits, impact) {
+      session.change.isAdmitted = true;
+      return reviewer.approved?.(edits, impact);
+    },
+  };
+  const committed = await new Transaction(client, source, { ...settings, ...safeguards })
+    .commit(await observing(session, client, admitting))
+    .catch(async (error: unknown) => (await import('../outcome/safeguards.js')).showRefusedPlan(session, error));
+  if (!committed.version) await commitNothing(session, client);
   return committed;
 }
 
@@ -120,23 +134,16 @@ export async function observing(session: Session, client: CibClient, reviewer: R
   warnOfLostComment(session, client);
   session.change.hasCommitted ||= client.backend === 'live';
   if (!isObserved(session, client)) return reviewer;
-  const observer = (await import('../outcome/observe.js')).observer(session, client);
-  return {
-    ...reviewer,
-    ...observer,
-    async approved(edits, impact) {
-      await reviewer.approved?.(edits, impact);
-      await observer.approved?.(edits, impact);
-    },
-  };
+  return (await import('../outcome/observe.js')).observed(session, client, reviewer);
 }
 
 /** A commit that finds nothing to write is still awaited. @throws CibError if --if-plan names a change */
 export async function commitNothing(session: Session, client: CibClient): Promise<void> {
-  const { change, previews } = session;
-  change.hasCommitted ||= client.backend === 'live';
-  if (previews || change.admitted || !isGuarded(session, client.backend === 'shadow')) return;
-  await (await import('../outcome/safeguards.js')).admitPlan(session, { changes: [] });
+  session.change.hasCommitted ||= client.backend === 'live';
+  const safeguards = safeguardsOf(session, client.backend === 'shadow');
+  if (safeguards.ifPlan === undefined || session.change.isAdmitted) return;
+  const { emptyPlan } = await import('../../lib/editing/transaction.js');
+  await (await import('../outcome/safeguards.js')).admitPlan(session, await emptyPlan(safeguards));
 }
 
 /** @param held collects the warnings that wait for the plan, which could push them off the screen */
@@ -146,27 +153,31 @@ function reviewerFor(session: Session, options: ReviewOptions, held: Verdict[]):
   const shouldLog = options.logsImpact === true && !session.options.dryRun;
   return {
     merged: options.showsDiff && session.isOnTerminal && !session.previews ? diffPrinter(session) : undefined,
-    verified(verdict) {
+    async verified(verdict) {
       if (shouldAsk && session.isOnTerminal && verdict.accepted) held.push(verdict);
       else showVerdict(session, verdict);
-      if (!verdict.accepted && (options.force || session.options.force)) session.say('info', 'commit forced');
+      if (verdict.accepted) return false;
+      if (options.force || session.options.force) session.say('info', 'commit forced');
+      else await confirmDespite(session, verdict);
+      return true;
     },
-    async overrides(verdict) {
-      const code = isOnlyRunning(verdict) ? 'EBUSY' : 'EINVAL';
-      if (session.options.dryRun) throw new Declined(code, 'verification failed');
-      if (await session.ask('Do you still want to commit?')) return true;
-      const isSingle = !session.canAsk && !session.answer && session.line === 0;
-      if (isSingle && (await session.console.askIfTyped?.('Do you still want to commit (y/n)? '))) return true;
-      throw new Declined(code, 'verification failed; nothing was changed (`force` commits anyway)');
-    },
-    approved: async () => showHeld(session, held),
-    alwaysPlans: options.question !== undefined,
+    approved: () => showHeld(session, held),
     planned: shouldAsk
       ? (impact) => confirmImpact(session, impact, options, held)
       : shouldLog
         ? (impact) => log(session, impact)
         : undefined,
   };
+}
+
+/** @throws Declined unless the user wants to commit what the findings refuse */
+async function confirmDespite(session: Session, verdict: Verdict): Promise<void> {
+  const code = isOnlyRunning(verdict) ? 'EBUSY' : 'EINVAL';
+  if (session.options.dryRun) throw new Declined(code, 'verification failed');
+  if (await session.ask('Do you still want to commit?')) return;
+  const isSingle = !session.canAsk && !session.answer && session.line === 0;
+  if (isSingle && (await session.console.askIfTyped?.('Do you still want to commit (y/n)? '))) return;
+  throw new Declined(code, 'verification failed; nothing was changed (`force` commits anyway)');
 }
 
 /** The change is valid, but removes resources that would have to be stopped first. */
@@ -178,13 +189,11 @@ export function isOnlyRunning({ violations, findings }: Verdict): boolean {
 /** Prints the diff again only if a concurrent change has altered it. */
 function diffPrinter(session: Session): Reviewer['merged'] {
   let shown: string | undefined;
-  return async (edits) => {
-    const [{ describeEdits }, { PREVIEW }] = await Promise.all([import('./plans.js'), import('../plan/preview.js')]);
-    const diff = await describeEdits(session, edits);
-    const text = PREVIEW.render.text(diff, session);
+  return async (diff) => {
+    const { PREVIEW, previewOfDiff } = await import('../plan/preview.js');
+    const text = PREVIEW.render.text(await previewOfDiff(diff), session);
     if (text !== shown) session.narrate(text);
     shown = text;
-    session.change.diff = diff;
     session.change.isDiffShown = true;
   };
 }
@@ -200,6 +209,7 @@ export function showVerdict(session: Session, { violations, findings }: Verdict)
 
 /** Asks for confirmation if running resources would be interrupted, or the command has a question of its own. */
 async function confirmImpact(session: Session, impact: Impact, options: ReviewOptions, held: Verdict[]): Promise<void> {
+  if (!hasImpact(impact) && options.question === undefined) return;
   session.change.isPlanShown = true;
   if (!isLongPlan(impact)) showHeld(session, held);
   session.narrate(impactTextFor(session, impact, options.isShadow));
@@ -211,6 +221,7 @@ async function confirmImpact(session: Session, impact: Impact, options: ReviewOp
 }
 
 function log(session: Session, impact: Impact): void {
+  if (!hasImpact(impact)) return;
   session.change.isPlanShown = true;
   if (session.answer) session.say('info', impactTextFor(session, impact).trimEnd());
   else session.console.err(impactTextFor(session, impact));
@@ -237,10 +248,13 @@ export async function conflictPolicy(
 export const historyCommit =
   (session: Session, line: string, options: ReviewOptions, advice?: string): CommitEdits =>
   async (edits) => {
-    const { Transaction } = await import('../../lib/editing/transaction.js');
     const settings = { ...(await transactionSettings(session, options, line)), ...(advice && { advice }) };
-    return commitReviewed(session, Transaction.of(await session.cib(), edits, settings), {
-      ...options,
-      logsImpact: true,
-    });
+    return commitReviewed(
+      session,
+      { client: await session.cib(), source: edits, settings },
+      {
+        ...options,
+        logsImpact: true,
+      },
+    );
   };

@@ -1,7 +1,6 @@
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
-import type { ExposureFinder } from '../../lib/editing/impact.js';
 import type { Session } from '../session.js';
 
 /** The current CIB with its status, without staged edits. */
@@ -30,11 +29,6 @@ export async function withCurrentStatus(client: CibClient, edited: Element): Pro
   if (schema !== undefined) cib.set('validate-with', schema);
   return (await upgradeConfigured(cib)).root;
 }
-
-export const exposureFinder =
-  (session: Session): ExposureFinder =>
-  async (change) =>
-    (await import('../../lib/prediction/exposure.js')).exposureFinder(session)(change);
 
 export async function warnIfUnreliable(session: Session, client: CibClient): Promise<void> {
   const { schedulerWarning } = await import('../../lib/scenarios/start.js');

@@ -1,9 +1,12 @@
+import { firstOf } from '../../cib/order/lists.js';
 import type { Element } from '../../cib/xml/element.js';
 import { snapshotAgents } from '../../lib/agents/snapshot.js';
 import { glob } from '../../lib/command/glob.js';
 import { keepMasks, type PlacedDraft } from '../../lib/editing/objects.js';
 import { obscuredNames } from '../input-mask.js';
 import type { Session } from '../session.js';
+
+const MAX_NAMED_OBJECTS = 5;
 
 /**
  * A pattern for the names of attributes to mask. Uses the `given` globs if there are any, otherwise the built-in
@@ -17,10 +20,13 @@ export async function secretNames(session: Session, given: readonly string[] = [
 }
 
 /** A snapshot's passwords are masked, so mask them in the drafts too. Otherwise they would appear as changes. */
-export async function maskAsInSnapshot({ env }: Session, cib: Element, drafts: readonly PlacedDraft[]): Promise<void> {
-  if (!snapshotAgents(env)) return;
-  keepMasks(
+export async function maskAsInSnapshot(session: Session, cib: Element, drafts: readonly PlacedDraft[]): Promise<void> {
+  if (!snapshotAgents(session.env)) return;
+  const owners = keepMasks(
     cib,
     drafts.map(({ element }) => element),
   );
+  if (owners.length === 0) return;
+  const assumption = `this assumes that the secrets of ${firstOf(owners, MAX_NAMED_OBJECTS)} are unchanged`;
+  session.say('warning', `${assumption}: the snapshot masks them, and a new value can restart a resource`);
 }

@@ -170,11 +170,13 @@ export interface Plan {
     byPacemaker?: boolean;
     /** Effects that wait for the end of maintenance mode, or for a resource to be managed */
     deferred?: Array<Effect>;
-    /** Interruptions that time rules will cause within a day */
+    /** Interruptions that time rules and other timers will cause within a day */
     timed?: Array<{
       /** ISO 8601, in UTC */
       at: string;
       rules: Array<string>;
+      /** Without rules: the settings whose timer may end then */
+      timers?: Array<string>;
       effects: Array<Effect>;
     }>;
     /** Nodes whose loss becomes a lasting outage */
@@ -186,7 +188,7 @@ export interface Plan {
     /** Why the impact is unknown or incomplete */
     unknown?: string;
   };
-  /** For `crm --if-plan`: a digest of the masked diff and the interruptions */
+  /** For `crm --if-plan`: a digest of the change and its effects */
   plan_id?: string;
 }
 
@@ -273,6 +275,10 @@ interface Effect {
   what: string;
   /** Resource or node */
   subject: string;
+  /** The top-level resource that it belongs to */
+  service?: string;
+  /** That of the instance before the change */
+  role?: 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
   /** Node */
   from?: string;
   /** Node */
@@ -282,11 +288,17 @@ interface Effect {
   /** As crm_simulate gives it */
   reason?: string;
   /** What in the change leads to the action */
+  causes?: Array<string>;
+  /** The same as one text */
   cause?: string;
   /** The action is required but blocked */
   blocked: boolean;
   /** A running resource is interrupted */
   interrupts: boolean;
+  /** No instance of the resource remains, or no promoted one */
+  staysDown?: boolean;
+  /** Whether the interruption happens depends on timing */
+  uncertain?: boolean;
 }
 
 interface ActionResult {

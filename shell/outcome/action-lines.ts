@@ -1,6 +1,6 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { type GroupIndex, wholeGroup } from '../../cib/view/view.js';
-import { GROUPS, type Impact } from '../../lib/editing/impact.js';
+import { GROUPS, type Impact, isLongPlan } from '../../lib/editing/impact.js';
 import { type ActionResult, actionText } from '../../lib/outcome/outcome.js';
 
 /** Prints actions as they end, except successful monitors. In a long plan, the same action on a whole group takes one line. */
@@ -14,7 +14,7 @@ export class ActionLines {
   foldFor(impact: Impact | undefined): void {
     const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
     this.groups = new Map(
-      [...(impact?.[GROUPS] ?? [])].filter(
+      [...((impact && isLongPlan(impact) && impact[GROUPS]) || [])].filter(
         ([, { members }]) => members.length > 1 && members.every((id) => planned.has(id)),
       ),
     );

@@ -1,11 +1,11 @@
 /** What a line has done to the cluster, and which of crm's options apply to that. */
 
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { Safeguards } from '../../lib/editing/transaction.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
 import type { Effect } from '../effect.js';
 import type { CommandResult } from '../level.js';
-import type { Preview } from '../plan/preview.js';
 import type { Session, ShellOptions } from '../session.js';
 
 export interface LineChange {
@@ -17,16 +17,14 @@ export interface LineChange {
   hasCommitted?: boolean;
   /** Runs the line's command in another session. Absent if a dry run cannot preview it, or has done so. */
   rerun?: ((other: Session) => Promise<CommandResult | undefined> | CommandResult | undefined) | undefined;
-  /** The plan that has passed --if-plan and --no-interrupt. */
-  admitted?: Preview;
+  /** Its plan has passed --if-plan and --no-interrupt. */
+  isAdmitted?: boolean;
   /** The exit status of its last tool, which explains a failure that has no other cause. */
   toolStatus?: number;
   /** The findings that it has reported for a tool's requests, or for other immediate edits. */
   findings?: readonly string[];
   /** The level of its command, if that was a successful edit, even one without effect. */
   editedLevel?: string;
-  /** The diff of the edits under review, if the review has needed it. */
-  diff?: Preview;
   /** It has warned that this CIB records no comment. */
   hasLostComment?: boolean;
   isDiffShown?: boolean;
@@ -53,10 +51,17 @@ export function isGuarded(session: Session, isShadow: boolean): boolean {
   return safeguardOf(isLeftToCommit ? { options: session.lineOptions ?? {} } : session) !== undefined;
 }
 
+/** Those that the line's next commit must pass. A dry run applies them to its sum, and a rehearsal to all requests. */
+export function safeguardsOf(session: Session, isShadow: boolean): Safeguards {
+  const { options, previews, change } = session;
+  if (previews || change.written?.rehearsal || !isGuarded(session, isShadow)) return {};
+  return { ifPlan: options.ifPlan, noInterrupt: options.noInterrupt };
+}
+
 /** Whether the line may not write yet, because --if-plan or --no-interrupt has not seen its plan. */
 export function needsAdmission(session: Session, isShadow: boolean): boolean {
   const { ifPlan, noInterrupt } = session.options;
-  return (ifPlan !== undefined || noInterrupt === true) && isGuarded(session, isShadow) && !session.change.admitted;
+  return (ifPlan !== undefined || noInterrupt === true) && isGuarded(session, isShadow) && !session.change.isAdmitted;
 }
 
 /** Whether a command that writes at once asks before it interrupts more than it names. */

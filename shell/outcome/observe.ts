@@ -3,18 +3,16 @@
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
-import { errorOf, type Reviewer } from '../../lib/editing/transaction.js';
+import type { Impact } from '../../lib/editing/impact.js';
+import { errorOf, type Reviewer, statusChanges } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { ResultLog } from '../../lib/outcome/result-log.js';
 import { whyNoTrial } from '../../lib/outcome/trial.js';
-import { reasonOfExit } from '../answer/reason.js';
+import { type Reason, reasonOfExit } from '../answer/reason.js';
 import { connect } from '../connection.js';
 import { redirected, SILENT } from '../console.js';
 import { planOfCopy } from '../dry-run/report.js';
-import { statusChanges } from '../dry-run/status-changes.js';
 import { onCancel, throwIfInterrupted } from '../interruption.js';
-import { describeEdits } from '../levels/plans.js';
-import type { Preview } from '../plan/preview.js';
 import type { Session } from '../session.js';
 import { confirmBeyond } from './beyond.js';
 import { asksFirst, isGuarded, type LineChange, reportingOf } from './change.js';
@@ -41,14 +39,19 @@ export async function closeLog({ log }: LineChange): Promise<void> {
   await log?.client.close();
 }
 
-/** The part of a commit's reviewer that serves the safeguards and the verdict. */
-export function observer(session: Session, { backend }: CibClient): Reviewer {
-  const { change } = session;
-  const admits: Reviewer['admits'] = async (edits, impact) =>
-    admitChange(session, edits, impact, async () => change.diff ?? describeEdits(session, edits));
+/** Adds to a commit's reviewer what its trial and its verdict need. */
+export function observed(session: Session, { backend }: CibClient, reviewer: Reviewer): Reviewer {
+  const { change, options } = session;
+  const isTrial = options.rollbackOnFailure && isGuarded(session, backend === 'shadow') && !change.written?.rehearsal;
+  const plannedTrial: Reviewer['planned'] = (impact, edits) => {
+    admitTrial(edits, impact);
+    return reviewer.planned?.(impact, edits);
+  };
   return {
-    admits: isGuarded(session, backend === 'shadow') && !change.written?.rehearsal ? admits : undefined,
+    ...reviewer,
+    planned: isTrial ? plannedTrial : reviewer.planned,
     async approved(edits, impact) {
+      await reviewer.approved?.(edits, impact);
       if (backend === 'live') await openLog(session);
       change.written = { ...change.written, edits, impact: change.written?.impact ?? impact };
     },
@@ -58,20 +61,24 @@ export function observer(session: Session, { backend }: CibClient): Reviewer {
   };
 }
 
+type Rerun = NonNullable<LineChange['rerun']>;
+
 /** A tool may send several requests, also to other daemons. So its plan comes from a dry run of the command. */
 export async function observeTool(session: Session, { backend }: Pick<CibClient, 'backend'>): Promise<void> {
   const { change } = session;
   const { rerun } = change;
   change.rerun = undefined;
-  if (rerun && isGuarded(session, backend === 'shadow')) await rehearse(session, rerun, admitCopy);
-  else if (rerun)
-    await rehearse(session, rerun, asksFirst(session, { backend }) ? predict : undefined).catch(ignoreCibError);
-  if (rerun && asksFirst(session, { backend })) await confirmWritten(session);
+  if (rerun) {
+    const isAsking = asksFirst(session, { backend });
+    if (isGuarded(session, backend === 'shadow')) await rehearseGuarded(session, rerun);
+    else await rehearse(session, rerun, isAsking ? predict : ignore).catch(ignoreCibError);
+    if (isAsking) await confirmWritten(session);
+  }
   if (backend === 'live') await openLog(session);
 }
 
 /** Asks as if the line made another change, which is only rehearsed. @throws Declined */
-export async function confirmRehearsed(session: Session, rerun: NonNullable<LineChange['rerun']>): Promise<void> {
+export async function confirmRehearsed(session: Session, rerun: Rerun): Promise<void> {
   await rehearse(session, rerun, predict).catch(ignoreCibError);
   await confirmWritten(session);
   session.change.written = {};
@@ -82,10 +89,21 @@ async function confirmWritten(session: Session): Promise<void> {
   if (rehearsal) await confirmBeyond(session, rehearsal.base, impact);
 }
 
+/** The command of a rehearsal has failed. */
+class Unplanned extends CibError {
+  constructor(
+    errors: string,
+    readonly reason: Reason | undefined,
+  ) {
+    super('error', errors.trim() || 'the command has no plan; nothing was changed');
+  }
+}
+
+/** @param use gets the copy while its original is still open */
 async function rehearse(
   session: Session,
-  rerun: NonNullable<LineChange['rerun']>,
-  admit?: (session: Session, copy: PreviewClient) => Promise<void>,
+  rerun: Rerun,
+  use: (session: Session, copy: PreviewClient) => Promise<void>,
 ): Promise<void> {
   const other = session.fork({ dryRun: true, format: 'text', rollbackOnFailure: false });
   other.prompter = undefined;
@@ -95,16 +113,24 @@ async function rehearse(
     const copy = other.previews?.copies.get(session.env['CIB_shadow'] ?? '');
     if (result?.failed || !copy) {
       const errors = [...other.messages.errors, ...(result?.messages ?? []).map(({ text }) => text)].join('\n');
-      if (admit === admitCopy) session.answer?.failWith(result?.reason ?? reasonOfExit(other.change.toolStatus));
-      throw new CibError('error', errors.trim() || 'the command has no plan; nothing was changed');
+      throw new Unplanned(errors, result?.reason ?? reasonOfExit(other.change.toolStatus));
     }
     const { base, cib, stops } = copy;
     session.change.written = { rehearsal: { base, cib, stops } };
-    await admit?.(session, copy);
+    await use(session, copy);
   } finally {
     await other.close();
   }
 }
+
+async function rehearseGuarded(session: Session, rerun: Rerun): Promise<void> {
+  await rehearse(session, rerun, admitCopy).catch((error: unknown) => {
+    if (error instanceof Unplanned) session.answer?.failWith(error.reason);
+    throw error;
+  });
+}
+
+const ignore = async (): Promise<void> => {};
 
 async function predict(session: Session, copy: PreviewClient): Promise<void> {
   const { impact } = await planOfCopy(session, copy, '');
@@ -115,23 +141,18 @@ async function admitCopy(session: Session, copy: PreviewClient): Promise<void> {
   const { options, change, env } = session;
   if (options.rollbackOnFailure && (copy.writes > 1 || statusChanges(copy.base, copy.cib).length > 0))
     throw noTrial('it is not a single change of the configuration');
-  const { diff, impact, refusal } = await planOfCopy(session, copy, env['CIB_shadow'] ?? '');
+  const plan = await planOfCopy(session, copy, env['CIB_shadow'] ?? '');
+  const { impact, refusal } = plan;
   // A concurrent edit can conflict with the plan, although the command itself would overwrite it.
   if (refusal && !impact) throw errorOf(refusal);
-  await admitChange(session, copy, impact, async () => diff ?? { changes: [] });
+  if (options.rollbackOnFailure) admitTrial(copy, impact);
+  await admitPlan(session, plan);
   change.written = { ...change.written, impact };
 }
 
-async function admitChange(
-  session: Session,
-  edits: Edits,
-  impact: Preview['impact'],
-  diff: () => Promise<Preview>,
-): Promise<void> {
-  const { rollbackOnFailure, ifPlan, noInterrupt } = session.options;
-  const reason = rollbackOnFailure && whyNoTrial(edits, impact);
+function admitTrial(edits: Edits, impact: Impact | undefined): void {
+  const reason = whyNoTrial(edits, impact);
   if (reason) throw noTrial(reason);
-  if (ifPlan !== undefined || noInterrupt) await admitPlan(session, { ...(await diff()), impact });
 }
 
 const noTrial = (reason: string): CibError =>

@@ -1,6 +1,6 @@
 import { foldedImpactText, type Impact, impactText } from '../../lib/editing/impact.js';
 import type { Session } from '../session.js';
 
-/** A long plan is folded on a terminal. A pipe gets one line for each action. */
+/** A terminal gets one line for a whole group or clone. A pipe gets one line for each action. */
 export const impactTextFor = ({ isOnTerminal }: Session, impact: Impact, isShadow = false): string =>
   (isOnTerminal ? foldedImpactText : impactText)(impact, isShadow);

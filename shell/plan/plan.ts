@@ -1,13 +1,12 @@
 import type { Renames } from '../../cib/merge/recorded.js';
-import { secretFields, secretsOf } from '../../cib/options/secrets.js';
+import { groupBy } from '../../cib/order/lists.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import { ownerOf } from '../../lib/editing/edits.js';
 import { type ConfiguredObject, type ObjectChange, objectKey } from '../../lib/editing/objects.js';
+import { Diff, secretChangeText } from '../../lib/editing/transaction.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { sameOrder } from './children.js';
-import { withoutStraySecrets } from './stray-secrets.js';
 
 /** The planned change to one object. */
 export interface PlannedChange {
@@ -53,12 +52,14 @@ function roughDiff(previous: readonly string[], next: readonly string[]) {
 }
 
 /** How a configuration differs from another, object by object, in the order of `show`. */
-export async function planOf(
-  before: Element,
-  after: Element,
-  secret?: RegExp,
-  recorded?: Renames,
-): Promise<PlannedChange[]> {
+export const planOf = (base: Element, cib: Element, secret?: RegExp, renames?: Renames): Promise<PlannedChange[]> =>
+  changesIn(new Diff({ base, cib, renames }, secret));
+
+export async function changesIn(diff: Diff): Promise<PlannedChange[]> {
+  const { base: before, cib: after, renames: recorded } = diff.configurations();
+  const secrets = groupBy(diff.secrets(), ({ object }) => object);
+  const secretLines = (object: ConfiguredObject): string[] =>
+    (secrets.get(objectKey(object)) ?? []).flatMap((each) => secretChangeText(each) ?? []).map((text) => `+ # ${text}`);
   const { diffArrays } = await import('diff');
   const changedLines = (previous: string[], next: string[]): string[] => {
     const parts = diffArrays(previous, next, { maxEditLength: MAX_DIFF_LINES }) ?? roughDiff(previous, next);
@@ -66,9 +67,8 @@ export async function planOf(
       added || removed ? value.map((line) => `${added ? '+' : '-'} ${line}`) : [],
     );
   };
-  const printerOf = (cib: Element): ConfigurationPrinter =>
-    new ConfigurationPrinter(withoutStraySecrets(cib, secret), secret);
-  const [old, current] = [printerOf(before), printerOf(after)];
+  const old = new ConfigurationPrinter(before);
+  const current = new ConfigurationPrinter(after);
   const known = new Map(old.objects.map((object) => [objectKey(object), object]));
   const kept = new Set(current.objects.map(objectKey));
   const isRenamePossible =
@@ -86,6 +86,7 @@ export async function planOf(
     { kind, id, element }: ConfiguredObject,
     previous: string | undefined,
     next: string | undefined,
+    masked: readonly string[] = [],
   ): PlannedChange => ({
     change: previous === undefined ? 'create' : next === undefined ? 'delete' : 'update',
     kind: kind.name,
@@ -93,40 +94,25 @@ export async function planOf(
     ...(element.name === 'node' && { name: element.get('uname') ?? id }),
     ...(previous === undefined ? {} : { before: previous }),
     ...(next === undefined ? {} : { after: next }),
-    lines: changedLines(linesOf(previous), linesOf(next)),
+    lines: [...changedLines(linesOf(previous), linesOf(next)), ...masked],
   });
   return [
     ...deleted.map((object) => planned(object, old.text(object), undefined)),
     ...current.sorted().flatMap((object): PlannedChange[] => {
+      const masked = secretLines(object);
       const former = renames.get(objectKey(object));
-      if (former) return [{ ...planned(object, old.text(former), current.text(object)), renamedFrom: former.id }];
+      if (former)
+        return [{ ...planned(object, old.text(former), current.text(object), masked), renamedFrom: former.id }];
       const previous = known.get(objectKey(object));
-      if (previous && (equal(previous.element, object.element) || changedKeys?.has(objectKey(object)) === false))
-        return [];
-      const [earlier, text] = [previous && old.text(previous), current.text(object)];
-      const change = planned(object, earlier, text);
-      const masked = previous && secret ? changedSecrets(previous, object, secret) : [];
-      return earlier === text && masked.length === 0 ? [] : [{ ...change, lines: [...change.lines, ...masked] }];
+      const isSame =
+        previous && (equal(previous.element, object.element) || changedKeys?.has(objectKey(object)) === false);
+      if (isSame && masked.length === 0) return [];
+      const earlier = previous && old.text(previous);
+      const text = current.text(object);
+      return earlier === text && masked.length === 0 ? [] : [planned(object, earlier, text, masked)];
     }),
     ...current.competingSets.flatMap((sets) => reordering(old, sets)),
   ];
-}
-
-/** One line per changed secret, since masking hides these changes from the diff. */
-function changedSecrets(previous: ConfiguredObject, next: ConfiguredObject, secret: RegExp): string[] {
-  const valuesIn = (object: Element): Map<string, string> => {
-    const values = new Map<string, string>();
-    for (const { element, attribute, name, value } of secretFields(object, secret)) {
-      const label = name || `${element.name} ${attribute}`;
-      const texts = secretsOf(name, value, secret).map(({ text }) => text);
-      if (ownerOf(element).id === object.id) values.set(label, [values.get(label), ...texts].join('\0'));
-    }
-    return values;
-  };
-  const earlier = valuesIn(previous.element);
-  return [...valuesIn(next.element)].flatMap(([name, value]) =>
-    (earlier.get(name) ?? value) === value ? [] : `+ # ${name} has a new value`,
-  );
 }
 
 /** Report reordered option sets: their order decides which value takes precedence, even if no statement changed. */

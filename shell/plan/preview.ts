@@ -1,12 +1,13 @@
 /** The output of a preview: the changes, then the actions. */
 
 import type { Impact } from '../../lib/editing/impact.js';
+import { type Diff, type Plan, planIdText } from '../../lib/editing/transaction.js';
 import { list, maybe, object, text } from '../answer/shape.js';
 import type { Command } from '../level.js';
 import { IMPACT_OUTPUT } from '../levels/configure/impact.js';
 import type { Session } from '../session.js';
 import { impactTextFor } from './impact-text.js';
-import { PLANNED_CHANGE, type PlannedChange, planText } from './plan.js';
+import { changesIn, PLANNED_CHANGE, type PlannedChange, planText } from './plan.js';
 
 export interface Preview {
   readonly changes: readonly PlannedChange[];
@@ -21,6 +22,18 @@ export interface Preview {
   readonly plan_id?: string | undefined;
 }
 
+/** @param known the changes, if the caller has listed them already */
+export async function previewOfDiff(diff: Diff | undefined, known?: Preview['changes']): Promise<Preview> {
+  if (!diff) return { changes: [] };
+  const { schema } = diff;
+  const status = diff.status();
+  return { changes: known ?? (await changesIn(diff)), ...(schema && { schema }), ...(status.length > 0 && { status }) };
+}
+
+export async function previewOf({ diff, impact, id }: Plan, known?: Preview['changes']): Promise<Preview> {
+  return { ...(await previewOfDiff(diff, known)), ...(impact && { impact }), ...(id && { plan_id: id }) };
+}
+
 function previewText({ changes, status = [], schema, shadow, impact }: Preview, session: Session): string {
   const { console } = session;
   const { ok, error } = console.paint.state;
@@ -32,11 +45,11 @@ function previewText({ changes, status = [], schema, shadow, impact }: Preview, 
   return diff + (impact ? impactTextFor(session, impact, shadow !== undefined) : '');
 }
 
-export const PLAN_ID = maybe(text('For `crm --if-plan`: a digest of the masked diff and the interruptions'));
+export const PLAN_ID = maybe(text('For `crm --if-plan`: a digest of the change and its effects'));
 
 /** Piped output has only the plan itself. */
 export const planIdNote = ({ plan_id: id, changes, status, schema }: Preview): string | undefined =>
-  id && (changes.length > 0 || status || schema) && `Plan id: ${id} (for \`crm --if-plan\`)\n`;
+  id && (changes.length > 0 || status || schema) && planIdText(id, 'crm --if-plan');
 
 export const PREVIEW = {
   output: object({

@@ -95,7 +95,7 @@ async function verify(
   // Advice could be wrong while statements are missing. A missing monitor is often intended.
   const advice = errors.length === 0 && { notes: { ignored: [...ignoredAdvice(env), 'resource-unmonitored'] } };
   const settings = isRepeated ? { ...checks, frequency: 'never' as const } : { ...checks, ...advice };
-  const transaction = Transaction.of(NO_CLUSTER, workspace, { checks: settings, now });
+  const transaction = new Transaction(NO_CLUSTER, workspace, { checks: settings, now });
   const { violations, findings, notes = [] } = await transaction.verify();
   const blame = new Blame(entries);
   const refused = new Set(errors.flatMap(({ place }) => entries.at(place.file, place.line ?? 0) ?? []));

@@ -109,6 +109,7 @@ async function perform(
   // Host commands declare --dry-run and implement it themselves.
   if (context.has('dry-run') && !command.options?.includes('dry-run'))
     return (await import('./cli/dry-run.js')).dryRun(command, words, context);
+  if (context.has('if-plan')) await (await import('./cli/dry-run.js')).admitPlan(command, words, context);
   context.createMissingFile();
   const answer = (await command.run(words, context)) ?? undefined;
   if (!answer?.cmd || formatOf(context.given) !== 'cmd' || !command.options?.includes('f')) return answer;
@@ -162,11 +163,11 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
   return { path, command: entry, words: [...placeholderValues, ...rest], actsLive };
 }
 
-export function checkOptions({ options = [], formats = [], changed }: PcsCommand, given: GivenOptions): void {
+export function checkOptions({ options = [], formats = [], changed, hasPlan }: PcsCommand, given: GivenOptions): void {
   const known = new Set<OptionName>([...options, 'debug']);
   if (formats.length > 0) known.add('output-format');
-  // Every command that takes -f supports a dry run.
-  if (known.has('f')) known.add('dry-run');
+  // Every command that takes -f has a plan.
+  if (known.has('f') || hasPlan) known.add('dry-run').add('if-plan');
   // On a live cluster these commands also accept --force, which overrides a lack of quorum.
   if (known.has('f') && !given.has('f')) known.add('force');
   const others = [...given.keys()].filter((name) => !known.has(name)).map(withDashes);
@@ -174,7 +175,7 @@ export function checkOptions({ options = [], formats = [], changed }: PcsCommand
     const verb = plural(others.length, 'is');
     throw new CommandLineError(
       `Specified ${plural(others.length, 'option')} ${listed(others)} ${verb} not supported in this command`,
-      changed === undefined || others.includes('--dry-run')
+      changed === undefined || others.includes('--dry-run') || others.includes('--if-plan')
         ? {}
         : { hint: `Syntax has changed from previous version. See 'man pcs' -> Changes in pcs-${changed}.` },
     );

@@ -1,6 +1,5 @@
-import { findResource, withoutInstance } from '../../cib/cluster/find.js';
+import { findResource } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { within } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { unpack } from '../../cib/cluster/unpack.js';
@@ -8,7 +7,6 @@ import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { sectionEntries } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
-import type { InstalledScheduler } from '../../lib/clients/cib/capabilities.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { dryRunning } from '../../lib/clients/cib/forced.js';
 import {
@@ -18,48 +16,59 @@ import {
   writingAllStates,
   writingState,
 } from '../../lib/clients/cib/guard.js';
-import { type Impact, predict } from '../../lib/editing/impact.js';
+import { PreviewClient } from '../../lib/clients/cib/preview.js';
+import { predict } from '../../lib/editing/impact.js';
 import { heldCopy } from '../../lib/editing/live.js';
-import { clearFailures } from '../../lib/scheduler/explain/edit.js';
+import { type Plan, planOfPreview } from '../../lib/editing/transaction.js';
+import { run } from './commands.js';
 import type { ChangeRequest, OperationName } from './request.js';
+import { type Requester, settingsFor } from './review.js';
 
 /** An action on the cluster that does not change its configuration. */
 interface Operation {
   /** The arguments of `pcs`. */
   readonly words: readonly string[];
-  /** Predicts the impact by simulating the operation on a copy of the CIB. */
-  predict(cib: Element, now: number, installed: InstalledScheduler | undefined): Promise<Impact>;
+  /** Only an operation that crm and pcs can preview has an id. */
+  plan(client: LiveClient, cib: Element, requester: Requester): Promise<Partial<Pick<Plan, 'impact' | 'id'>>>;
 }
 
 const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>> = {
   cleanup: (resource) => ({
     words: ['resource', 'cleanup', resource],
-    predict: predictAfter((cib, cluster) => {
-      const ids = [...within(requireResource(cluster, resource))].map(({ id }) => withoutInstance(id));
-      for (const id of new Set(ids)) clearFailures(id, undefined).apply(cib);
-    }),
+    async plan(client, cib, requester) {
+      requireResource(await clusterOf(cib, requester), resource);
+      const settings = settingsFor(requester);
+      const copy = await PreviewClient.of(client, settings.now);
+      await run(this.words, copy, requester.now);
+      return planOfPreview(copy, { ...settings, removal: undefined });
+    },
   }),
   fence: (node) => ({
     words: ['stonith', 'fence', node],
-    async predict(...args) {
-      const impact = await predictAfter((cib, cluster) =>
-        requestFencing(cib, findNode(cluster, node)?.name ?? notFound(`node ${node}`)),
-      )(...args);
-      if (impact.effects.some(({ what }) => what.startsWith('Fence'))) return impact;
+    async plan(client, cib, requester) {
+      const copy = cib.clone();
+      requestFencing(copy, findNode(await clusterOf(cib, requester), node)?.name ?? notFound(`node ${node}`));
+      const impact = await predict(cib, copy, requester.now(), await client.installedScheduler?.());
+      if (impact.effects.some(({ what }) => what.startsWith('Fence'))) return { impact };
       // The fencer acts even if the scheduler would not, as when fencing is disabled.
       const effects = [{ what: 'Fence', subject: node, interrupts: true, blocked: false }, ...impact.effects];
-      return { unknown: 'the scheduler cannot simulate this fencing', ...impact, effects, interrupts: true };
+      return {
+        impact: { unknown: 'the scheduler cannot simulate this fencing', ...impact, effects, interrupts: true },
+      };
     },
   }),
   restart: (resource) => ({
     words: ['resource', 'restart', resource],
-    async predict(cib, now, installed) {
-      requireResource(unpack((await upgradeConfigured(cib.clone())).root, { now }), resource);
+    async plan(client, cib, requester) {
+      requireResource(await clusterOf(cib, requester), resource);
       const stop = { ids: [resource], cib: heldCopy(cib, [resource]), cause: `${resource} is restarted` };
-      return predict(cib, cib, now, installed, undefined, stop);
+      return { impact: await predict(cib, cib, requester.now(), await client.installedScheduler?.(), undefined, stop) };
     },
   }),
 };
+
+const clusterOf = async (cib: Element, { now }: Requester): Promise<Cluster> =>
+  unpack((await upgradeConfigured(cib.clone())).root, { now: now() });
 
 export const operationOf = ({ name, subject }: ChangeRequest & { kind: 'operation' }): Operation =>
   OPERATIONS[name](subject);
@@ -71,14 +80,6 @@ function notFound(subject: string): never {
 /** A cloned primitive is found by its first instance. */
 const requireResource = (cluster: Cluster, id: string): Resource =>
   findResource(cluster, id) ?? findResource(cluster, `${id}:0`) ?? notFound(`resource ${id}`);
-
-const predictAfter =
-  (edit: (copy: Element, cluster: Cluster) => void): Operation['predict'] =>
-  async (cib, now, installed) => {
-    const copy = cib.clone();
-    edit(copy, unpack((await upgradeConfigured(cib.clone())).root, { now }));
-    return predict(cib, copy, now, installed);
-  };
 
 /** Sets the transient attribute `terminate`, which makes the scheduler fence the node. */
 function requestFencing(cib: Element, node: string): void {

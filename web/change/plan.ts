@@ -21,15 +21,14 @@ import { refuseAclChanges } from './grant.js';
 import { checkOperation, operationOf } from './operations.js';
 import type { Draft, Previews } from './previews.js';
 import type { Applied, ChangeRequest, Plan } from './request.js';
-import { commitApproved, digestOf, PlanChanged, review } from './review.js';
+import { commitApproved, digestOf, PlanChanged, type Requester, review } from './review.js';
 
 type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
 
-export interface Planner {
+export interface Planner extends Requester {
   readonly previews: Previews;
   /** The user has pcsd's permission to change ACLs. */
   readonly mayGrant: boolean;
-  now(): number;
   /** Makes a change, and gives an id if it then follows it. */
   follow?(change: () => Promise<Written>): Promise<Written & { id?: string }>;
 }
@@ -57,7 +56,7 @@ export function commandsOf(request: ChangeRequest): string[] {
 /** Previews a change. Errors are returned in the plan's `problem`. */
 export async function plan(client: LiveClient, request: ChangeRequest, planner: Planner): Promise<Plan> {
   try {
-    if (request.kind === 'operation') return await planOperation(client, request, planner.now);
+    if (request.kind === 'operation') return await planOperation(client, request, planner);
     return await planDraft(client, await draftOf(client, request, planner.now), planner);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
@@ -77,7 +76,7 @@ export async function applyChange(
 ): Promise<Applied> {
   const { previews, now, follow = (change): Promise<Written & { id?: string }> => change() } = planner;
   if (request.kind === 'operation') {
-    const current = await planOperation(client, request, now);
+    const current = await planOperation(client, request, planner);
     if (current.digest !== digest) return { plan: current };
     const { id } = await follow(() => run(operationOf(request).words, client, now).then(() => ({ impact: current })));
     return { revision: '', ...(id && { outcome: id }) };
@@ -86,7 +85,7 @@ export async function applyChange(
   const matchesPreview = previewed !== undefined && digestOf(previewed.commands) === digestOf(commandsOf(request));
   const draft = matchesPreview ? previewed : await draftOf(client, request, now);
   if (!planner.mayGrant) refuseAclChanges(draft.edits);
-  const reviewed = await review(client, draft, now);
+  const reviewed = await review(client, draft, planner);
   if (reviewed.plan.digest !== digest) {
     previews.keep(reviewed.plan.digest, draft);
     return { plan: reviewed.plan };
@@ -96,7 +95,7 @@ export async function applyChange(
     throw new CibError('EINVAL', 'Verification failed; nothing was changed', {}, findings);
   }
   try {
-    const { version, id } = await follow(() => commitApproved(client, draft.edits, reviewed, now));
+    const { version, id } = await follow(() => commitApproved(client, draft.edits, reviewed, planner));
     return { revision: version ? revisionOf(version) : '', ...(id && { outcome: id }) };
   } catch (error) {
     if (error instanceof PlanChanged) return { plan: await planDraft(client, draft, planner) };
@@ -104,18 +103,25 @@ export async function applyChange(
   }
 }
 
-async function planDraft(client: LiveClient, draft: Draft, { previews, now, mayGrant }: Planner): Promise<Plan> {
+async function planDraft(client: LiveClient, draft: Draft, planner: Planner): Promise<Plan> {
+  const { previews, mayGrant } = planner;
   if (!mayGrant) refuseAclChanges(draft.edits);
-  const reviewed = await review(client, draft, now);
+  const reviewed = await review(client, draft, planner);
   previews.keep(reviewed.plan.digest, draft);
   return reviewed.plan;
 }
 
-async function planOperation(client: LiveClient, request: OperationRequest, now: () => number): Promise<Plan> {
+async function planOperation(client: LiveClient, request: OperationRequest, requester: Requester): Promise<Plan> {
   const cib = await readCib(client);
   await checkOperation(client, cib, request);
-  const impact = await operationOf(request).predict(cib, now(), await client.installedScheduler?.());
-  return { ...EMPTY_PLAN, commands: commandsOf(request), ...impact, digest: digestOf(impact) };
+  const { impact, id } = await operationOf(request).plan(client, cib, requester);
+  return {
+    ...EMPTY_PLAN,
+    commands: commandsOf(request),
+    ...impact,
+    plan_id: id,
+    digest: id ?? digestOf(impact?.effects),
+  };
 }
 
 async function draftOf(

@@ -1,4 +1,4 @@
-import type { Effect, TimedImpact } from '../../lib/editing/impact.js';
+import type { Impact } from '../../lib/editing/impact.js';
 import type { Outcome } from '../../lib/outcome/outcome.js';
 
 /** A change, as the browser sends it. */
@@ -14,7 +14,7 @@ export const OPERATIONS = ['cleanup', 'restart', 'fence'] as const;
 export type OperationName = (typeof OPERATIONS)[number];
 
 /** The preview of a change. */
-export interface Plan {
+export interface Plan extends Impact {
   /** The equivalent shell commands. */
   readonly commands: readonly string[];
   /** The error that prevents the change. */
@@ -28,15 +28,9 @@ export interface Plan {
   readonly needsForce?: boolean;
   /** Elements of the configuration that change. */
   readonly changes: readonly string[];
-  readonly effects: readonly Effect[];
-  /** A running resource is interrupted, or a node is fenced. */
-  readonly interrupts: boolean;
-  /** Why the prediction is incomplete. */
-  readonly unknown?: string;
-  /** Why the transition could not complete. */
-  readonly stalled?: string;
-  readonly timed?: readonly TimedImpact[];
-  /** Covers the edits, findings and effects. `apply` must send it, so that only the previewed plan is applied. */
+  /** As the other front ends give it. */
+  readonly plan_id?: string | undefined;
+  /** Covers the commands, the findings and the plan. `apply` must send it, so that only the previewed plan is applied. */
   readonly digest: string;
 }
 

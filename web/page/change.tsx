@@ -90,7 +90,8 @@ export function ChangeDialog({ request, close }: Props) {
 }
 
 function PlanText({ plan, isEmpty }: { readonly plan: Plan; readonly isEmpty: boolean }) {
-  const { problem, remarks, errors = [], warnings = [], changes, effects, unknown, stalled, timed } = plan;
+  const { problem, remarks, errors = [], warnings = [], changes, effects, unknown, stalled } = plan;
+  const { deferred, timed } = plan;
   if (problem !== undefined) return <p class="problem lines">{problem}</p>;
   return (
     <>
@@ -108,9 +109,15 @@ function PlanText({ plan, isEmpty }: { readonly plan: Plan; readonly isEmpty: bo
       {isEmpty ? <p>Nothing would be changed.</p> : <Effects effects={effects} />}
       {unknown !== undefined && <p class="problem">Further impact is unknown: {unknown}</p>}
       {stalled !== undefined && <p class="problem">{stalled}</p>}
-      {timed?.map(({ at, rules, effects }) => (
+      {deferred && (
+        <div>
+          <p>Deferred until maintenance mode ends, or the resources are managed again:</p>
+          <Effects effects={deferred} />
+        </div>
+      )}
+      {timed?.map(({ at, rules, timers = [], effects }) => (
         <div key={at}>
-          <p>{`From ${new Date(at).toLocaleString()}, by time rule ${rules.join(', ')}:`}</p>
+          <p>{`From ${new Date(at).toLocaleString()}, by ${rules.length > 0 ? `time rule ${rules.join(', ')}` : timers.join(' or ') || 'a timer'}:`}</p>
           <Effects effects={effects} />
         </div>
       ))}

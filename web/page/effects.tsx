@@ -3,17 +3,17 @@ import type { Effect } from '../../lib/editing/impact.js';
 /** Lists with more effects than this begin with a summary line. */
 const SUMMARY_THRESHOLD = 5;
 
-/** The predicted actions, with service interruptions first. */
+/** The predicted actions. */
 export function Effects({ effects }: { readonly effects: readonly Effect[] }) {
   if (effects.length === 0) return <p class="calm">Nothing is started, stopped or moved.</p>;
-  const sorted = [...effects].sort((a, b) => Number(b.interrupts) - Number(a.interrupts));
   return (
     <>
-      {effects.length > SUMMARY_THRESHOLD && <p>{totalOf(sorted)}</p>}
+      {effects.length > SUMMARY_THRESHOLD && <p>{totalOf(effects)}</p>}
       <ul class="effects">
-        {sorted.map((effect) => (
+        {effects.map((effect) => (
           <li key={`${effect.what} ${effect.subject} ${placeOf(effect)}`} class={effect.interrupts ? 'interrupts' : ''}>
             <b>{effect.what}</b> {effect.subject.replace(/:\d+$/, '')} <span class="soft">{placeOf(effect)}</span>
+            {effect.role === 'Promoted' && !/mote$/.test(effect.what) && <b> – the Promoted instance</b>}
             {effect.alternatives && (
               <span class="soft">{` – may ${/promote/i.test(effect.what) ? 'be promoted' : 'start'} on ${effect.alternatives.join(' or ')}`}</span>
             )}

@@ -11,9 +11,17 @@ export function isRestricted(env: Environment): Promise<boolean> {
   return withClient(openLive(env, 'crm'), isSubjectToAcls);
 }
 
-/** The warning for a prediction from a CIB of which ACLs may hide parts. */
-export async function restrictionWarning(client: CibClient, env: Environment): Promise<string | undefined> {
-  const isPartial = liveSource(client) && (await isRestricted(env).catch(ignoreCibError));
+/**
+ * The warning for a prediction from a CIB of which ACLs may hide parts.
+ * @param isForCluster the client is a shadow copy, but the prediction has used the copy's cluster
+ */
+export async function restrictionWarning(
+  client: CibClient,
+  env: Environment,
+  isForCluster = false,
+): Promise<string | undefined> {
+  const isLive = liveSource(client) !== undefined || (isForCluster && !env['CIB_file']);
+  const isPartial = isLive && (await isRestricted(env).catch(ignoreCibError));
   return isPartial
     ? 'the prediction may be wrong: ACLs restrict this user, so it covers only the readable CIB'
     : undefined;

@@ -7,7 +7,7 @@ import { OTHER_AGENTS } from '../../prediction/engine/agent-model.js';
 import { type Course, courseOf } from './course.js';
 import type { Doubt, Effect } from './impact.js';
 import { isRoleChange, nameIn, nameOf } from './net.js';
-import { isInterruption } from './summary.js';
+import { isInterruption, withCause } from './summary.js';
 
 /** The limit on scheduler runs multiplied by resources. */
 const REPLAY_BUDGET = 6000;
@@ -32,15 +32,15 @@ export function withAlternatives(effects: readonly Effect[], course: Course, oth
   if (others.length === 0) return [...effects];
   const all = [...effects];
   const known = interruptionsIn(course);
-  const causes = new Map(effects.map(({ subject, cause }) => [withoutInstance(subject), cause]));
+  const causes = new Map(effects.map((effect) => [withoutInstance(effect.subject), effect.causes]));
   for (const effect of others.flatMap(({ net }) => [...net.values()].flat()).filter(isInterruption)) {
     if (known.has(interruptionKey(effect))) continue;
-    all.push({ ...effect, cause: causes.get(withoutInstance(effect.subject)) ?? timingCause(effect, course) });
+    all.push(withCause(effect, causes.get(withoutInstance(effect.subject)) ?? timingCause(effect, course)));
     for (const key of impliedKeys(effect)) known.add(key);
   }
   const { after } = course.commit;
   const byName = groupBy(all, (effect) => nameIn(after, effect));
-  return all.map((effect) => {
+  return markUncertain(all, [course, ...others]).map((effect) => {
     if (effect.blocked || effect.what === 'Demote') return effect;
     const name = nameIn(after, effect);
     const targetsOf = (list: readonly Effect[] = []): string[] =>
@@ -76,6 +76,14 @@ const impliedKeys = (effect: Effect): string[] => [effect, { ...effect, what: 'D
 const interruptionsIn = ({ net }: Course): Set<string> =>
   new Set([...net.values()].flat().filter(isInterruption).flatMap(impliedKeys));
 
+/** Marks the interruptions that only some of the courses have. */
+function markUncertain(effects: readonly Effect[], courses: readonly Course[]): Effect[] {
+  const interrupted = courses.map(interruptionsIn);
+  const isUncertain = (effect: Effect): boolean =>
+    isInterruption(effect) && new Set(interrupted.map((keys) => keys.has(interruptionKey(effect)))).size > 1;
+  return effects.map((effect) => (isUncertain(effect) ? { ...effect, uncertain: true } : effect));
+}
+
 /** The nodes on which a course promotes a resource, and leaves it promoted. */
 function promotedIn({ transitions }: Course, name: string): string[] {
   const nodes = new Set<string>();
@@ -98,11 +106,7 @@ export function doubtsAbout(
 ): Doubt[] {
   if (course.isEndless)
     return [{ text: 'the cluster may not become idle, because each transition causes another', mayInterrupt: true }];
-  const interrupted = [course, ...others].map(interruptionsIn);
-  const uncertain = effects.filter(
-    (effect) =>
-      isInterruption(effect) && new Set(interrupted.map((keys) => keys.has(interruptionKey(effect)))).size > 1,
-  );
+  const uncertain = effects.filter((effect) => effect.uncertain);
   const planned = new Set(effects.map((effect) => nameIn(course.commit.after, effect)));
   const promoted = course.transitions.flatMap(({ operations }) => operations.filter(({ task }) => task === 'promote'));
   const contested = promoted.flatMap(({ primitive }) => {

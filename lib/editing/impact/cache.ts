@@ -1,7 +1,7 @@
 /** Reuses an impact while all its inputs are unchanged: `impact` is often followed by `commit`. */
 import { type Element, equal } from '../../../cib/xml/element.js';
 import type { Edits } from '../workspace/merge.js';
-import type { Impact } from './impact.js';
+import { EXPIRY_SETTINGS, type Impact } from './impact.js';
 
 /** Limits the age of the inputs that are not in the CIB, such as the votes. */
 const TTL_MS = 30_000;
@@ -42,12 +42,5 @@ const covers = (earlier: ImpactInputs, { edits, at, findsExposures }: ImpactInpu
 
 const keyOf = ({ cib, renames = [], stops }: Edits): string => JSON.stringify([cib.flat, renames, stops]);
 
-const EXPIRY_SETTINGS: ReadonlySet<string | undefined> = new Set([
-  'failure-timeout',
-  'node-pending-timeout',
-  'reconnect_interval',
-  'shutdown-lock-limit',
-]);
-
 const dependsOnTime = (part: Element): boolean =>
-  part.name === 'date_expression' || EXPIRY_SETTINGS.has(part.get('name'));
+  part.name === 'date_expression' || EXPIRY_SETTINGS.includes(part.get('name') ?? '');

@@ -32,6 +32,11 @@ const MIN_REPLAYS = 4;
 const MAX_REPLAYS = 300;
 const MAX_NAMED_EDITS = 3;
 
+const RENAMED = 'renamed to ';
+
+/** Whether the resource goes on under another id. */
+export const isByRename = ({ cause }: Effect): boolean => cause?.startsWith(RENAMED) === true;
+
 export class Causes {
   private search: CauseSearch | undefined;
   private renames: ReadonlyMap<string, string> | undefined;
@@ -39,10 +44,10 @@ export class Causes {
   constructor(private readonly evidence: Evidence) {}
 
   /** @returns undefined if nothing can be added to the scheduler's reason */
-  async of(effect: Effect): Promise<string | undefined> {
+  async of(effect: Effect): Promise<string[] | undefined> {
     const resource = this.evidence.cluster.resourcesById.get(effect.subject);
     const existence = resource && (await this.lifecycleCause(withoutInstance(resource.xml.id ?? '')));
-    if (existence !== undefined) return existence;
+    if (existence !== undefined) return [existence];
     this.search ??= this.newSearch();
     const edits = this.search.causesOf(decisionOf(effect)).flat();
     const own = lineageOf(resource);
@@ -51,7 +56,8 @@ export class Causes {
     ];
     const more = texts.length > MAX_NAMED_EDITS ? [`${texts.length - MAX_NAMED_EDITS} more edits`] : [];
     const copies = resource && hasExtraCopies(resource) ? [`it is active on ${resource.activeNodes.length} nodes`] : [];
-    return [...texts.slice(0, MAX_NAMED_EDITS), ...more, ...copies].join('; ') || undefined;
+    const causes = [...texts.slice(0, MAX_NAMED_EDITS), ...more, ...copies];
+    return causes.length > 0 ? causes : undefined;
   }
 
   private newSearch(): CauseSearch {
@@ -70,7 +76,7 @@ export class Causes {
     const existed = primitives.before.has(id);
     if (existed === primitives.after.has(id)) return undefined;
     this.renames ??= (await import('../objects/changes.js')).renamesBetween(cibs.before, cibs.after, renames);
-    if (existed) return this.renames.has(id) ? `renamed to ${this.renames.get(id)}` : 'deleted';
+    if (existed) return this.renames.has(id) ? `${RENAMED}${this.renames.get(id)}` : 'deleted';
     const former = [...this.renames].find(([, to]) => to === id)?.[0];
     return former === undefined ? 'created' : `renamed from ${former}`;
   }

@@ -70,12 +70,12 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
   const explained = (name: string, effect: Effect): Effect => {
     const own = lines.get(name)?.filter(({ interrupts }) => interrupts || !effect.interrupts) ?? [];
     const line = own.find(({ from }) => from === effect.from) ?? own[0];
-    const { reason, cause } = line ?? laterLines.get(name)?.[0]?.effect ?? {};
+    const { reason, causes } = line ?? laterLines.get(name)?.[0]?.effect ?? {};
     // A later scheduler run may have given the instance another number.
     const { subject } = own.find(({ from, to }) => (effect.from ? from === effect.from : to === effect.to)) ?? effect;
     return withCause(
       { ...effect, subject, ...(reason !== undefined && { reason }) },
-      line?.cause ?? causeOf(name) ?? cause,
+      line?.causes ?? causeOf(name) ?? causes,
     );
   };
   const replaced = new Set<string>();

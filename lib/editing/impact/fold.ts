@@ -1,19 +1,23 @@
-/** Shortens a long plan for a terminal. Effects share a line only if they are the same action, so none is hidden. */
+/** Shortens a plan for a terminal. Effects share a line only if they are the same action, so none is hidden. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { type GroupIndex, groupIndex, wholeGroup } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type Effect, GROUPS, type Impact, impactText } from './impact.js';
+import { type Effect, GROUPS, hitsPrimary, type Impact, impactText } from './impact.js';
+import { withCause } from './summary.js';
 
 /** With more, the lines often wrap beyond a screen of 80x24. */
-const MAX_UNFOLDED_EFFECTS = 10;
+const MAX_SHORT_PLAN = 10;
 
-export const isLongPlan = ({ effects, deferred = [], timed = [] }: Impact): boolean =>
-  [...effects, ...deferred, ...timed.flatMap((each) => each.effects)].length > MAX_UNFOLDED_EFFECTS;
+const sizeOf = ({ effects, deferred = [], timed = [] }: Impact): number =>
+  effects.length + deferred.length + timed.flatMap((each) => each.effects).length;
 
-/** Gives a long plan the groups after the change, and those that the change deletes. */
+export const isLongPlan = (impact: Impact): boolean => sizeOf(impact) > MAX_SHORT_PLAN;
+
+/** Gives a plan the groups after the change, and those that the change deletes. */
 export function withGroups(impact: Impact, before: Element, after: Element): Impact {
-  if (!isLongPlan(impact)) return impact;
+  if (sizeOf(impact) < 2) return impact;
   const groups = groupIndex(after);
   const remaining = new Set([...groups.values()].map(({ id }) => id));
   const deleted = [...groupIndex(before)].filter(([, { id }]) => !remaining.has(id));
@@ -32,10 +36,9 @@ function foldEffects(effects: readonly Effect[], groups: GroupIndex): Effect[] {
   );
 }
 
-const actionOf = ({ what, blocked, interrupts, alternatives }: Effect): string =>
-  [what, blocked, interrupts, alternatives].join(' ');
+const actionOf = (effect: Effect): string =>
+  [effect.what, effect.blocked, effect.interrupts, effect.alternatives, hitsPrimary(effect)].join(' ');
 const instanceOf = ({ subject }: Effect): string => subject.slice(withoutInstance(subject).length);
-const distinct = (texts: readonly string[]): string => [...new Set(texts)].join('; ');
 
 /** @param keyOf undefined for an effect that keeps its own line */
 function merged(
@@ -49,7 +52,7 @@ function merged(
 }
 
 const causesOf = (effects: readonly Effect[]): string[] =>
-  effects.flatMap(({ cause, reason }) => cause ?? reason ?? []);
+  effects.flatMap(({ causes, cause, reason }) => causes ?? cause ?? reason ?? []);
 
 function foldMembers(effects: readonly Effect[], groups: GroupIndex): Effect[] {
   const keyOf = (effect: Effect): string | undefined => {
@@ -65,7 +68,7 @@ function foldMembers(effects: readonly Effect[], groups: GroupIndex): Effect[] {
         !subjects.includes(/^(?:required|unrunnable|it must run with|colocation with) (\S+)/.exec(cause)?.[1] ?? ''),
     );
     const subject = group ? `group ${group.id}${instanceOf(first)}` : subjects.join(', ');
-    return { ...first, subject, cause: distinct(causes) };
+    return withCause({ ...first, subject }, [...new Set(causes)]);
   });
 }
 
@@ -78,6 +81,6 @@ function foldInstances(effects: readonly Effect[]): Effect[] {
   return merged(effects, keyOf, (first, all) => {
     const nodes = [...new Set(all.map(({ from, to }) => to ?? from))].join(', ');
     const subject = `${all.length} instances of ${withoutInstance(first.subject)}`;
-    return { ...first, subject, from: nodes, to: nodes, cause: distinct(causesOf(all).filter(Boolean)) };
+    return withCause({ ...first, subject, from: nodes, to: nodes }, [...new Set(causesOf(all))]);
   });
 }

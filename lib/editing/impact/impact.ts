@@ -18,7 +18,7 @@ export interface Doubt {
 
 /** The actions that a configuration change would cause. */
 export interface Impact {
-  /** Until the cluster is idle, in the order of the transition summaries. */
+  /** Until the cluster is idle. Those of a service are adjacent, and the services that suffer most come first. */
   readonly effects: readonly Effect[];
   /** A running resource is interrupted, or a node is fenced. */
   readonly interrupts: boolean;
@@ -34,20 +34,22 @@ export interface Impact {
   readonly deferred?: readonly Effect[];
   readonly timed?: readonly TimedImpact[];
   readonly exposures?: readonly Exposure[];
-  /** Only a long plan has them, to fold its text. */
+  /** To fold its text. */
   readonly [GROUPS]?: GroupIndex;
 }
 
-/** The interruptions that time rules will cause within a day, as a result of the change. */
+/** The interruptions that time rules and other timers will cause within a day, as a result of the change. */
 export interface TimedImpact {
   /** ISO 8601, in UTC. */
   readonly at: string;
   /** The ids of the rules whose date expressions change then. */
   readonly rules: readonly string[];
+  /** Without rules: the settings whose timer may end then, such as `failure-timeout`. */
+  readonly timers?: readonly string[];
   readonly effects: readonly Effect[];
 }
 
-/** The interruptions that a change causes now, or once a block or maintenance ends, or by a time rule. */
+/** The interruptions that a change causes now, or once a block or maintenance ends, or by a timer. */
 export const possibleInterruptions = ({ effects, deferred = [], timed = [] }: Impact): Effect[] =>
   [...effects, ...deferred, ...timed.flatMap((each) => each.effects)].filter(({ interrupts }) => interrupts);
 
@@ -55,7 +57,11 @@ export const possibleInterruptions = ({ effects, deferred = [], timed = [] }: Im
 export const doubtOfInterruptions = ({ stalled, unknown, [DOUBTS]: doubts }: Impact): string | undefined =>
   stalled ?? (doubts ? doubts.find(({ mayInterrupt }) => mayInterrupt)?.text : unknown);
 
-/** Finds new single points of failure. Supplied by the front end, which has access to the membership layer. */
+/** Whether a plan has anything to say about the cluster's reaction. */
+export const hasImpact = ({ effects, stalled, deferred, timed, exposures }: Impact): boolean =>
+  effects.length > 0 || (stalled ?? deferred ?? timed ?? exposures) !== undefined;
+
+/** Finds new single points of failure. */
 export type ExposureFinder = (change: ScheduledChange) => Promise<readonly Exposure[]>;
 
 export interface Effect {
@@ -63,6 +69,10 @@ export interface Effect {
   readonly what: string;
   /** Resource or node. */
   readonly subject: string;
+  /** The top-level resource that it belongs to. */
+  readonly service?: string;
+  /** That of the instance before the change. */
+  readonly role?: 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
   readonly from?: string;
   readonly to?: string;
   /** Other nodes on which it may end, depending on the agents' timing and promotion scores. */
@@ -70,10 +80,16 @@ export interface Effect {
   /** The scheduler's reason, as `crm_simulate` prints it. */
   readonly reason?: string;
   /** The edits that cause it. */
+  readonly causes?: readonly string[];
+  /** The same as one text. */
   readonly cause?: string;
   /** The action is required, but cannot run. */
   readonly blocked: boolean;
   readonly interrupts: boolean;
+  /** No instance of the resource remains, or no promoted one. */
+  readonly staysDown?: true;
+  /** Whether the interruption happens depends on timing. */
+  readonly uncertain?: true;
 }
 
 /** Merges effects that can share a line. */
@@ -92,21 +108,36 @@ export function impactText(impact: Impact, isShadow = false, fold: Fold = (effec
     plannedText(impact, isShadow, fold),
     later && `Deferred until maintenance mode ends, or the resources are managed again:\n${later}`,
     ...timed.map((each) => timedText({ ...each, effects: fold(each.effects) })),
-    ...exposures.map(exposureText),
+    ...exposures.map((each) => `WARNING: ${exposureSummary(each)}\n`),
   ].join('');
 }
 
 const MAX_NAMED_RULES = 3;
 
-function timedText({ at, rules, effects }: TimedImpact): string {
-  const time = formatDate(localTime(new Date(at)), { zone: true });
-  const lines = effects.map((effect) => `  * ${effectText(effect)}\n`).join('');
-  return `From ${time}, by time rule ${firstOf(rules, MAX_NAMED_RULES)}:\n${lines}`;
+/** The settings that give the scheduler a time at which it must run again. */
+export const EXPIRY_SETTINGS: readonly string[] = [
+  'failure-timeout',
+  'node-pending-timeout',
+  'reconnect_interval',
+  'shutdown-lock-limit',
+];
+
+export const RECHECK = 'cluster-recheck-interval';
+
+function timedHeading({ rules, timers = [] }: TimedImpact, time: string): string {
+  if (timers.includes(RECHECK)) return `At the next scheduler run, by ${time} (${RECHECK}):`;
+  const cause = rules.length > 0 ? `time rule ${firstOf(rules, MAX_NAMED_RULES)}` : timers.join(' or ') || 'a timer';
+  return `From ${time}, by ${cause}:`;
 }
 
-function exposureText({ node, resources, reason }: Exposure): string {
+function timedText(timed: TimedImpact): string {
+  const time = formatDate(localTime(new Date(timed.at)), { zone: true });
+  return `${timedHeading(timed, time)}\n${timed.effects.map((effect) => `  * ${effectText(effect)}\n`).join('')}`;
+}
+
+export function exposureSummary({ node, resources, reason }: Exposure): string {
   const outage = resources.length > 0 ? `${resources.join(', ')} would not be recovered` : undefined;
-  return `WARNING: new single point of failure: if ${node} fails, ${[outage, reason].filter(Boolean).join('; ')}\n`;
+  return `new single point of failure: if ${node} fails, ${[outage, reason].filter(Boolean).join('; ')}`;
 }
 
 function plannedText({ effects, unknown, stalled, byPacemaker }: Impact, isShadow: boolean, fold: Fold): string {
@@ -141,12 +172,17 @@ function countText(effects: readonly Effect[]): string {
   return `Total: ${shown.map((each) => `${each.count} ${each.outcome}`).join(', ')}`;
 }
 
-export function effectText({ what, subject, from, to, alternatives, reason: given, cause, blocked }: Effect): string {
+/** A demotion or promotion says the role itself. */
+export const hitsPrimary = ({ role, what }: Effect): boolean => role === 'Promoted' && !/(?:de|pro)mote$/i.test(what);
+
+export function effectText(effect: Effect): string {
+  const { what, subject, from, to, alternatives, reason: given, cause, blocked } = effect;
   const reason = cause ?? given;
   const place = from && to && from !== to ? ` from ${from} to ${to}` : (to ?? from) ? ` on ${to ?? from}` : '';
   const verb = /promote/i.test(what) ? 'be promoted' : 'start';
   const others = alternatives ? ` - may ${verb} on ${alternatives.join(' or ')}` : '';
-  return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${others}${blocked ? ' - blocked' : ''}`;
+  const notes = `${hitsPrimary(effect) ? ' - the Promoted instance' : ''}${others}${blocked ? ' - blocked' : ''}`;
+  return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${notes}`;
 }
 
 /** The exit status of a plan that would change something. */

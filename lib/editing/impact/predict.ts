@@ -20,8 +20,9 @@ import { withGroups } from './fold.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
 import { DOUBTS, type Doubt } from './impact.js';
 import { interruptionsUntilProbed } from './probes.js';
+import { byService } from './services.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
-import { timedImpacts } from './time-rules.js';
+import { timedImpacts } from './timers.js';
 
 /** The CIBs before and after a change, and our scheduler's results for them. */
 interface Runs {
@@ -75,7 +76,8 @@ export async function predict(
     const exposures = await findExposures?.({ base, before, after, renames });
     const whole: Impact = {
       ...impact,
-      ...(deferred.length > 0 && { deferred }),
+      effects: byService(impact.effects, after, base),
+      ...(deferred.length > 0 && { deferred: byService(deferred, after, base) }),
       ...(timed?.length && { timed }),
       ...(exposures?.length && { exposures }),
     };
@@ -200,8 +202,8 @@ function ofOtherResources(effects: readonly Effect[], known: readonly Effect[]):
 
 /** Adds the dependants that only the installed scheduler stops before the change. */
 function withInstalledStops(impact: Impact, { cause }: OrderedStop, stops: Impact): Impact {
-  const further = ofOtherResources(stops.effects.filter(isInterruption), impact.effects).map(
-    (effect): Effect => ({ ...effect, what: effect.what === 'Stop' ? 'Restart' : effect.what, cause }),
+  const further = ofOtherResources(stops.effects.filter(isInterruption), impact.effects).map((effect) =>
+    withCause({ ...effect, what: effect.what === 'Stop' ? 'Restart' : effect.what }, cause),
   );
   if (!stops.byPacemaker || further.length === 0) return impact;
   return { ...withInterruptions(impact, further), byPacemaker: true };
@@ -222,7 +224,7 @@ async function reconcileWithInstalled(ours: Impact, runs: Runs, scheduler: Insta
     const simulate = (cib: Element) => installedChanges(scheduler, cib, { now: after.run.now });
     const theirs = comparison.without(...(await Promise.all([simulate(changed), simulate(given)])));
     if (comparison.areSame(theirs, comparison.without(after.changes, before?.changes ?? []))) return ours;
-    const causes = new Map(runs.effects.map((effect) => [keyOf(effect), effect.cause]));
+    const causes = new Map(runs.effects.map((effect) => [keyOf(effect), effect.causes]));
     const effects = theirs.map(effectOf).map((effect) => withCause(effect, causes.get(keyOf(effect))));
     const later = ofOtherResources(without(ours.effects, [...runs.effects, ...effects]), [...runs.effects, ...effects]);
     return { ...impactOf([...effects, ...later], { before: undefined, after }), byPacemaker: true };

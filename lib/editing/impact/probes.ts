@@ -9,7 +9,7 @@ import { reactionTo } from '../../prediction/engine/change.js';
 import { rescheduled } from './course.js';
 import type { Effect } from './impact.js';
 import { netEffects } from './net.js';
-import { isInterruption, without } from './summary.js';
+import { isInterruption, withCause, without } from './summary.js';
 
 const MAX_NAMED_RESOURCES = 3;
 
@@ -32,5 +32,5 @@ export function interruptionsUntilProbed(probed: Cluster, erased: readonly Erase
   const names = firstOf([...new Set(unknown.map(({ primitive }) => printableId(primitive)))], MAX_NAMED_RESOURCES);
   const cause = `the history of ${names} is missing until the probes end`;
   const effects = without(interruptions(unprobed, SLOW_PROBES, unknown), interruptions(probed, USUAL_AGENTS));
-  return effects.map((effect) => ({ ...effect, cause }));
+  return effects.map((effect) => withCause(effect, cause));
 }

@@ -16,8 +16,10 @@ export const isInterruption = ({ interrupts, blocked }: Effect): boolean => inte
 export const decisionOf = ({ what, subject, from, to, blocked }: Effect): string =>
   [what, withoutInstance(subject), from, to, blocked].join(' ');
 
-export const withCause = (effect: Effect, cause: string | undefined): Effect =>
-  cause === undefined ? effect : { ...effect, cause };
+export function withCause(effect: Effect, given: string | readonly string[] | undefined): Effect {
+  const causes = typeof given === 'string' ? [given] : given;
+  return causes === undefined ? effect : { ...effect, causes, cause: causes.join('; ') };
+}
 
 export const without = (effects: readonly Effect[], others: readonly Effect[], key = decisionOf): Effect[] =>
   withoutEach(effects, others, key);

@@ -1,5 +1,4 @@
-/** Finds the interruptions that time rules will cause within a day, and would not cause without the change. */
-import { withoutInstance } from '../../../cib/cluster/find.js';
+/** Finds the times within a day at which the time rules that are tied to a change begin or cease to hold. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { addTo } from '../../../cib/order/lists.js';
 import { evaluateDate } from '../../../cib/rules/date.js';
@@ -7,19 +6,11 @@ import { passes } from '../../../cib/rules/verdict.js';
 import { epochSeconds } from '../../../cib/time/arithmetic.js';
 import { localFromEpoch } from '../../../cib/time/local.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
-import { USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
 import { relatedIds } from '../../prediction/engine/related.js';
-import { type Course, courseOf, effectsOfCourse, rescheduled } from './course.js';
-import type { Effect, TimedImpact } from './impact.js';
-import { effectsOf, isInterruption, without } from './summary.js';
 
-const HORIZON_SECONDS = 86_400;
+export const HORIZON_SECONDS = 86_400;
 /** In every time zone, an hour begins at a quarter of an hour in UTC. */
 const QUARTER_SECONDS = 900;
-/** The limit on examined times multiplied by resources. */
-const TIME_BUDGET = 2000;
-const MIN_TIMES = 2;
-const MAX_TIMES = 48;
 
 function dateExpressions(cib: Element): Element[] {
   const isDate = ({ name }: Element): boolean => name === 'date_expression';
@@ -47,30 +38,13 @@ function changesOf(expression: Element, { run, clock }: Cluster): number[] {
 const outermostRule = (element: Element): Element =>
   element.parent?.name === 'rule' ? outermostRule(element.parent) : element;
 
-/** The interruptions at each of the ascending times. */
-function interruptionsAt(times: readonly number[], start: Course): Effect[][] {
-  const { after } = start.commit;
-  let course = start;
-  const advance = (time: number): Effect[] => {
-    course = courseOf({ after: rescheduled(after, course.status(), time * 1000) }, USUAL_AGENTS);
-    return effectsOfCourse(course, effectsOf(course.commit.after)).filter(isInterruption);
-  };
-  return times.map((time, at) => {
-    // Rebalancing and expired failures are not the rule's doing.
-    const { recheckBy } = course.commit.after;
-    if (at === 0 || (recheckBy > 0 && recheckBy < time)) advance(time - 1);
-    return advance(time);
-  });
-}
-
 /**
  * @param base the CIB before the change
- * @param unchanged the course that the cluster would take without the change
+ * @returns the ids of the rules, by the seconds since 1970. The times of changed expressions come first.
  */
-export function timedImpacts(base: Element, course: Course, unchanged: () => Course): TimedImpact[] {
-  const { after } = course.commit;
+export function ruleTimes(base: Element, after: Cluster): Map<number, string[]> {
   const current = dateExpressions(after.cib);
-  if (current.length === 0 || !after.nodes.some(({ online }) => online)) return [];
+  if (current.length === 0) return new Map();
   const related = after.options.placementStrategy === 'default' ? relatedIds(base, after.cib) : undefined;
   const isRelated = ({ id = '' }: Element): boolean => related?.has(id) ?? true;
   const former = new Map(
@@ -82,18 +56,5 @@ export function timedImpacts(base: Element, course: Course, unchanged: () => Cou
   const rules = new Map<number, string[]>();
   for (const expression of current.filter(isRelated).sort((a, b) => Number(isOld(a)) - Number(isOld(b))))
     for (const time of changesOf(expression, after)) addTo(rules, time, outermostRule(expression).id ?? '');
-  const limit = Math.min(MAX_TIMES, Math.max(MIN_TIMES, TIME_BUDGET / after.resourcesById.size));
-  const times = [...rules.keys()].slice(0, limit).sort((a, b) => a - b);
-  const found = interruptionsAt(times, course);
-  const needed = times.slice(0, found.findLastIndex((effects) => effects.length > 0) + 1);
-  const anyway = needed.length > 0 && former.size > 0 ? interruptionsAt(needed, unchanged()) : [];
-  const named = new Set<string>();
-  const keyOf = ({ what, subject }: Effect): string => `${what} ${withoutInstance(subject)}`;
-  return needed.flatMap((time, at) => {
-    const effects = without(found[at] ?? [], anyway[at] ?? [], keyOf).filter((each) => !named.has(keyOf(each)));
-    for (const effect of effects) named.add(keyOf(effect));
-    return effects.length > 0
-      ? { at: new Date(time * 1000).toISOString(), rules: [...new Set(rules.get(time))], effects }
-      : [];
-  });
+  return rules;
 }

@@ -94,8 +94,12 @@ function replaceDigests(state: Element, clusters: readonly Cluster[]): void {
   }
 }
 
-/** Apply a snapshot's masks to objects from a file, so that their real passwords do not count as changes. */
-export function keepMasks(snapshot: Element, objects: readonly Element[]): void {
+/**
+ * Apply a snapshot's masks to objects from a file, so that their real passwords do not count as changes.
+ * @returns the objects whose values it has masked
+ */
+export function keepMasks(snapshot: Element, objects: readonly Element[]): string[] {
+  const owners = new Set<string>();
   const keysOf = (predicate: (name: string, value: string) => boolean) =>
     new Set(fieldsOf(snapshot, predicate).map(keyOf));
   const [whole, partial] = [keysOf((_, value) => value === HIDDEN), keysOf(hasMaskedPart)];
@@ -104,11 +108,15 @@ export function keepMasks(snapshot: Element, objects: readonly Element[]): void 
     const key = keyOf(field);
     if (whole.has(key) && (name !== '' || FORMERLY_MASKED.test(value))) set(HIDDEN);
     else if (partial.has(key)) set(withMaskedParts(name, value));
+    if (field.element.get(field.attribute) !== value && field.attribute !== 'comment') owners.add(ownerName(field));
   }
+  return [...owners];
 }
 
 /** A key that matches a field between a CIB and a file, even if the file omits the IDs of nested elements. */
-function keyOf({ element, attribute, name }: Field): string {
+const keyOf = (field: Field): string => `${ownerName(field)} ${field.element.name} ${field.attribute} ${field.name}`;
+
+function ownerName({ element }: Field): string {
   const owner = ownerOf(element);
-  return `${owner.get('uname') ?? owner.id} ${element.name} ${attribute} ${name}`;
+  return owner.get('uname') ?? owner.id ?? owner.name;
 }

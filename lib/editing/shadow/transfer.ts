@@ -9,22 +9,23 @@ import { changedObjects } from '../objects/changes.js';
 import { objectKey, objectName } from '../objects/configured.js';
 import { type Change, replacing } from '../transaction/change.js';
 import { type ConflictPolicy, discardWarnings } from '../transaction/conflicts.js';
-import type { TransactionSettings } from '../transaction/settings.js';
 import { readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { Branch } from './branch.js';
 import type { Shadow } from './store.js';
 
 /** The change that merges a copy's edits into the cluster. */
-export function mergeOf(branch: Branch, { note, confirmWithin }: TransactionSettings): Change {
+export function mergeOf(branch: Branch): Change {
   let resolved: Edits | undefined;
   const keep = (edits: Edits): void => {
     resolved = edits;
   };
   return {
     edits: branch.edits,
-    settings: branch.naming({ note: { ...note, shadow: branch.shadow.store.name }, keep }),
-    committed: (version) => branch.markCommitted(confirmWithin && version ? revisionOf(version) : undefined),
+    adapt: (settings) =>
+      branch.naming({ ...settings, note: { ...settings.note, shadow: branch.shadow.store.name }, keep }),
+    committed: (version, { confirmWithin }) =>
+      branch.markCommitted(confirmWithin && version ? revisionOf(version) : undefined),
     async failed() {
       if (resolved && branch.client.backend !== 'preview') await keepResolution(branch, resolved);
     },
@@ -37,13 +38,11 @@ async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
   await writeRebased(branch, resolved, branch.shadow.cib.elements('status')).catch(ignoreCibError);
 }
 
-/** The change that replaces the cluster's configuration with a copy's. The warnings name what that overwrites. */
-export async function replacementBy(
-  shadow: Shadow,
-  client: CibClient,
-  { note, confirmWithin, removal }: TransactionSettings,
-  isWhole: boolean,
-): Promise<Change> {
+/**
+ * The change that replaces the cluster's configuration with a copy's. The warnings name what that overwrites.
+ * @param isWhole replace the status too
+ */
+export async function replacementBy(shadow: Shadow, client: CibClient, isWhole = false): Promise<Change> {
   const isUsable = !shadow.damage && shadow.cib.child('configuration') !== undefined;
   const branch = isUsable ? await Branch.open(shadow, client) : undefined;
   const { cib: current } = await readCurrent(client);
@@ -56,10 +55,14 @@ export async function replacementBy(
     request: isWhole
       ? { operation: 'replace', input: cib }
       : { operation: 'replace', section: 'configuration', input: cib.child('configuration') },
-    // A whole CIB brings its own status, and its version would be outdated after a stop.
-    settings: { note: { ...note, shadow: shadow.store.name }, removal: isWhole ? undefined : removal },
+    adapt: (settings) => ({
+      ...settings,
+      note: { ...settings.note, shadow: shadow.store.name },
+      // A whole CIB brings its own status, and its version would be outdated after a stop.
+      removal: isWhole ? undefined : settings.removal,
+    }),
     warnings,
-    async committed(version) {
+    async committed(version, { confirmWithin }) {
       if (client.backend === 'preview') return warnings;
       const revision = version && revisionOf(version);
       const problems = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];

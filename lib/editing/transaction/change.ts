@@ -19,14 +19,16 @@ export interface Change<Staged extends Edits = Edits> {
   readonly edits: Staged;
   /** A request that makes the edits. It is sent as it is, without a merge, unless resources have to stop first. */
   readonly request?: Request;
-  /** The edits include the status, which this request changes. Only a plan supports that. */
+  /** The edits include the status, and are planned as they are. Only a plan supports that. */
+  readonly hasStatus?: boolean;
+  /** The request that changes the status, if they do. */
   readonly statusRequest?: Request | undefined;
-  /** These take precedence over the front end's. */
-  readonly settings?: Partial<TransactionSettings>;
+  /** Adapts the front end's settings to this kind of change. */
+  adapt?(settings: TransactionSettings): TransactionSettings;
   /** Warnings for a plan. */
   readonly warnings?: readonly string[];
   /** Runs after the write. @returns warnings */
-  committed?(version: Version | undefined): Promise<readonly string[]>;
+  committed?(version: Version | undefined, settings: TransactionSettings): Promise<readonly string[]>;
   /** Runs after a commit that failed or was declined. */
   failed?(): Promise<void>;
 }
@@ -57,14 +59,15 @@ const withOwnInput = (request: Request): Request => ({
   ...(request.requests && { requests: request.requests.map(withOwnInput) }),
 });
 
-/** All that commands have done to the copy of a dry run. They have verified their edits already. */
+/** All that commands have done to the copy of a dry run, as a change of its original. */
 export function changeOfPreview({ base, cib, needsQuorum, stops, renames, erased }: PreviewClient): Change {
   const changes = diff(base, cib, { ignoreVersion: true }).changes.filter(({ path }) => path.startsWith('/cib/status'));
   const statusRequest: Request = { operation: 'patch', input: writePatchset({ changes }) };
   return {
     edits: { base, cib, stops, renames, erased },
+    hasStatus: true,
     statusRequest: changes.length > 0 ? statusRequest : undefined,
-    settings: { withoutQuorum: !needsQuorum },
+    adapt: (settings) => ({ ...settings, withoutQuorum: !needsQuorum }),
   };
 }
 

@@ -1,4 +1,5 @@
 /** The steps of a commit: merge, review, stop, write. A plan takes the same steps, but only tests the last two. */
+
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { CallOptions, Request, Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -11,6 +12,7 @@ import type { Edits } from '../workspace/merge.js';
 import { writeOver } from '../workspace/write.js';
 import type { Change } from './change.js';
 import { discardWarnings, Reconciler } from './conflicts.js';
+import { Forecaster } from './forecast.js';
 import { needsStop, OrderedRemoval } from './removal.js';
 import { Review, type Reviewer } from './review.js';
 import type { TransactionSettings } from './settings.js';
@@ -22,24 +24,27 @@ export class Execution {
 
   constructor(
     private readonly client: CibClient,
+    private readonly change: Change,
     private readonly settings: TransactionSettings,
     reviewer: Reviewer,
     private readonly isPlan: boolean,
   ) {
-    this.review = new Review(client, settings, reviewer);
+    this.review = new Review(client, new Forecaster(client, change, settings), settings, reviewer);
   }
 
   /**
    * @returns the version after the write, or undefined if there was nothing to write
    * @throws CibError with nothing changed
    */
-  async run({ edits, request }: Change): Promise<Version | undefined> {
+  async run(): Promise<Version | undefined> {
+    const { edits, request } = this.change;
     const { client, settings } = this;
     if (settings.confirmWithin !== undefined) await admitTrial(client);
     const isUsable = edits.cib.child('configuration') !== undefined;
     if (!request || (isUsable && settings.removal && (await needsStop(client, edits, settings.removal))))
       return this.mergeAndWrite(edits);
     if (isUsable && !isSameConfiguration(edits.base, edits.cib)) await this.review.run(edits);
+    else await this.review.skip();
     const version = await this.send(request);
     return String(version.epoch) === edits.base.get('epoch') ? undefined : version;
   }
@@ -63,7 +68,10 @@ export class Execution {
       const base = removal?.unheld(current.cib) ?? current.cib;
       review.prepare();
       const merged = await reconciler.merge(base);
-      if (discardWarnings(merged).length === 0 && isSameConfiguration(base, merged.cib)) return async () => undefined;
+      if (discardWarnings(merged).length === 0 && isSameConfiguration(base, merged.cib)) {
+        await review.skip();
+        return async () => undefined;
+      }
       const revision = merged.cib === edits.cib ? (edits.revision ?? edits.cib) : merged.cib;
       const rebased = { base, cib: merged.cib, renames: merged.renames, revision };
       await review.run(rebased, merged);
@@ -71,6 +79,7 @@ export class Execution {
       const write = (dryRun: boolean) =>
         writeOver(client, latest, merged, { ...settings, call: this.callOptions(dryRun) });
       while (removal && (await removal.stopFor(rebased, () => write(true), isPlan))) {
+        review.hasBegun = true;
         latest = await readCurrent(client);
         if (!isSameConfiguration(base, removal.unheld(latest.cib))) return prepare(latest);
       }

@@ -1,62 +1,45 @@
-import { CibError, type ErrorCode } from '../../../cib/result/error.js';
+/** Makes a plan, by a commit that writes nothing. */
+import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { mayBeOutdated } from '../../clients/cib/retry.js';
 import { pendingTrialContent } from '../../clients/cib/trial.js';
 import type { Verdict } from '../checks/verify.js';
 import type { Impact } from '../impact/impact.js';
+import type { Plan, Refusal } from '../plan/plan.js';
+import { emptyPlan, objectionTo } from '../plan/safeguards.js';
 import type { Edits } from '../workspace/merge.js';
 import type { Change } from './change.js';
 import { Execution } from './execute.js';
-import { NO_FINDINGS, type Reviewer, verificationFailed } from './review.js';
+import { NO_FINDINGS, verificationFailed } from './findings.js';
+import { Forecaster } from './forecast.js';
+import type { Reviewer } from './review.js';
 import type { TransactionSettings } from './settings.js';
 
-/** Why a commit would fail. */
-export interface Refusal {
-  readonly code: ErrorCode;
-  readonly message: string;
-  readonly details: readonly string[];
-  /** Only the findings refuse the change. */
-  readonly isByFindings: boolean;
+/** How far a commit would get. */
+interface Attempt {
+  edits?: Edits;
+  verdict: Verdict;
+  impact?: Impact;
+  refusal?: Refusal;
 }
 
-/** What a commit would do. */
-export interface Plan<Diff> {
-  /** The edits as they apply to the current configuration. Absent if they conflict, or change nothing. */
-  readonly diff?: Diff | undefined;
-  readonly verdict: Verdict;
-  /** What the commit would overwrite, or a pending trial's rollback would take back. */
-  readonly warnings: readonly string[];
-  /** Absent if nothing changes, or the commit would be refused before its impact is known. */
-  readonly impact?: Impact | undefined;
-  readonly refusal?: Refusal | undefined;
-}
-
-/** Puts a diff into the front end's words. */
-export type Describe<Diff> = (edits: Edits) => Promise<Diff> | Diff;
-
-export async function planOf<Diff>(
-  client: CibClient,
-  change: Change,
-  settings: TransactionSettings,
-  describe: Describe<Diff>,
-): Promise<Plan<Diff>> {
+async function attempt(client: CibClient, change: Change, settings: TransactionSettings): Promise<Attempt> {
+  const seen: Attempt = { verdict: NO_FINDINGS };
   const byFindings = verificationFailed();
-  const seen: { edits?: Edits; verdict: Verdict; impact?: Impact | undefined; error?: CibError } = {
-    verdict: NO_FINDINGS,
+  const refuse = (error: CibError): void => {
+    const { code, located, details } = error;
+    seen.refusal = { code, message: located, details, isByFindings: error === byFindings };
   };
   const recorder: Reviewer = {
-    alwaysPlans: true,
-    merged(edits) {
+    merged(_diff, _discarded, edits) {
       seen.edits = edits;
     },
     verified(verdict) {
       seen.verdict = verdict;
       // The scheduler needs a valid configuration, and no CIB manager accepts another.
       if (verdict.violations.length > 0) throw byFindings;
-    },
-    // Go on, to show what a forced commit would do.
-    overrides() {
-      seen.error = byFindings;
+      if (!verdict.accepted && !settings.acceptsErrors) refuse(byFindings);
+      // Go on, to show what a forced commit would do.
       return true;
     },
     planned(impact) {
@@ -64,10 +47,10 @@ export async function planOf<Diff>(
     },
   };
   try {
-    await new Execution(client, settings, recorder, true).run(change);
+    await new Execution(client, change, settings, recorder, true).run();
     if (change.statusRequest || change.edits.erased?.length) {
       seen.edits ??= change.edits;
-      seen.impact ??= await settings.impactOf?.(change.edits);
+      seen.impact ??= await new Forecaster(client, change, settings).impact(change.edits);
     }
     if (change.statusRequest) {
       await client.call({ ...change.statusRequest, options: { dryRun: true } }).catch((error: unknown) => {
@@ -76,20 +59,29 @@ export async function planOf<Diff>(
     }
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    seen.error = error;
+    refuse(error);
   }
-  const { edits, verdict, impact, error } = seen;
+  return seen;
+}
+
+export async function planOf(client: CibClient, change: Change, settings: TransactionSettings): Promise<Plan> {
+  const unattended = { ...settings, chooser: undefined, ifPlan: undefined, noInterrupt: false };
+  const { edits, verdict, impact, refusal } = await attempt(client, change, unattended);
+  const warnings = [...(change.warnings ?? [])];
+  const hasId = settings.rulesAt === undefined;
+  if (!edits) return { ...emptyPlan(settings), ...(!hasId && { id: undefined }), warnings, refusal };
+  const forecaster = new Forecaster(client, change, settings);
+  const forecast = await forecaster.forecast(edits, impact);
+  const { identity, restriction } = forecast;
+  const limits = [restriction, hasId ? identity.problem : undefined].filter((text) => text !== undefined);
   return {
-    diff: edits && (await describe(edits)),
+    diff: forecaster.diff(edits),
     verdict,
-    warnings: [...(change.warnings ?? []), ...(edits ? await trialWarnings(client, edits, settings.now()) : [])],
+    warnings: [...limits, ...warnings, ...(await trialWarnings(client, edits, settings.now()))],
     impact,
-    refusal: error && {
-      code: error.code,
-      message: error.located,
-      details: error.details,
-      isByFindings: error === byFindings,
-    },
+    id: hasId ? identity.id : undefined,
+    refusal,
+    objection: objectionTo(forecast, settings),
   };
 }
 
@@ -100,5 +92,3 @@ async function trialWarnings(client: CibClient, { base, cib }: Edits, now: Date)
   const warning = overlapWarning(trial, { before: base, after: cib }, now.getTime());
   return warning === undefined ? [] : [warning];
 }
-
-export const errorOf = ({ code, message, details }: Refusal): CibError => new CibError(code, message, {}, details);

@@ -1,67 +1,54 @@
 import type { Discarded } from '../../../cib/merge/discarded.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Version } from '../../../cib/operations/request.js';
-import { CibError } from '../../../cib/result/error.js';
-import { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Stops } from '../../clients/cib/client.js';
 import { finding } from '../checks/finding.js';
-import { type Verdict, verifyChange } from '../checks/verify.js';
-import { impactOfEdits, prefetchStatus, type StatusReader, withStatus } from '../impact/edits.js';
+import type { Verdict } from '../checks/verify.js';
+import { prefetchStatus, type StatusReader } from '../impact/edits.js';
 import { type Impact, impactText } from '../impact/impact.js';
+import type { Diff } from '../plan/diff.js';
+import { admit } from '../plan/plan.js';
+import type { Forecast } from '../plan/safeguards.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import { discardWarnings } from './conflicts.js';
+import { verdictOn, verificationFailed } from './findings.js';
+import type { Forecaster } from './forecast.js';
 import type { TransactionSettings } from './settings.js';
 
 /** Sees the parts of the plan as a commit computes them. Each callback may throw a CibError to cancel the commit. */
 export interface Reviewer {
   /** Gets the edits as they apply to the current configuration, before they are verified, and those lost in conflicts. */
-  merged?: ((edits: Edits, discarded: readonly Discarded[]) => Promise<void> | void) | undefined;
-  /** Called if there are findings. */
-  verified?(verdict: Verdict): Promise<void> | void;
-  /** Called if the findings refuse the change. @returns whether the user wants it nevertheless */
-  overrides?(verdict: Verdict): Promise<boolean> | boolean;
-  /** Gets the whole plan, each time that it is calculated. */
-  admits?: ((edits: Edits, impact: Impact) => Promise<void>) | undefined;
-  /** Called if the change has an impact. Without it and `admits`, the impact is not calculated. */
-  planned?: ((impact: Impact) => Promise<void> | void) | undefined;
-  /** Call `planned` even if the change has no impact. */
-  readonly alwaysPlans?: boolean | undefined;
+  merged?: ((diff: Diff, discarded: readonly Discarded[], edits: Edits) => Promise<void> | void) | undefined;
+  /** Called if there are findings. @returns true to commit although they refuse the change */
+  verified?(verdict: Verdict): Promise<unknown> | unknown;
+  /** Gets each new impact that the safeguards have passed. Without it and them, the impact is not calculated. */
+  planned?: ((impact: Impact, edits: Edits) => Promise<void> | void) | undefined;
   /** The review is over, and the first stop or the write comes next. */
-  approved?(edits: Edits, impact: Impact | undefined): Promise<void>;
+  approved?(edits: Edits, impact: Impact | undefined): Promise<void> | void;
   written?(version: Version): void;
-}
-
-export const NO_FINDINGS: Verdict = { violations: [], findings: [], accepted: true };
-
-export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
-
-export const verdictOn = async (client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verdict> =>
-  settings.checks === 'none'
-    ? NO_FINDINGS
-    : verifyChange(withoutStatus(edits), client, settings.checks, settings.now());
-
-/** Some commands edit a CIB with its status. That must not change the findings; a check that needs it asks the client. */
-function withoutStatus(edits: Edits): Edits {
-  const { base, cib, renames } = edits;
-  if ([base, cib].every((root) => !root.child('status')?.children.length)) return edits;
-  const emptied = (root: Element): Element => withStatus(root, new Element('status'));
-  return { ...edits, base: emptied(base), cib: emptied(cib), renames };
 }
 
 const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
   removal ? (removal.leavesNoOrphan ? 'all' : undefined) : 'none';
 
-/** Verifies edits of the current configuration and calculates their impact. A repeat reports only what is new. */
+/** Verifies edits of the current configuration, and holds their plan to the safeguards. A repeat reports only what is new. */
 export class Review {
   private readonly seen = new Set<string>();
+  private readonly isGuarded: boolean;
   private status: StatusReader | undefined;
+  private admitted: Forecast | undefined;
+  /** The commit has stopped resources, and so carried out a part of the admitted plan. */
+  hasBegun = false;
 
   constructor(
     private readonly client: CibClient,
+    private readonly forecaster: Forecaster,
     private readonly settings: TransactionSettings,
     private readonly reviewer: Reviewer,
-  ) {}
+  ) {
+    this.isGuarded = settings.ifPlan !== undefined || settings.noInterrupt === true;
+  }
 
   /** Prefetch the status for the impact calculation, while the caller merges. */
   prepare(): void {
@@ -69,45 +56,45 @@ export class Review {
     if (reviewer.planned && !settings.impactOf && client.backend === 'live') this.status = prefetchStatus(client);
   }
 
+  /** For edits that turn out to change nothing. */
+  async skip(): Promise<void> {
+    if (this.isGuarded && !this.hasBegun) admit((await import('../plan/safeguards.js')).emptyPlan(this.settings));
+  }
+
   /** @param merge its warnings precede the findings */
   async run(merged: Edits, merge?: Merged): Promise<void> {
-    const { client, settings, reviewer } = this;
+    const { client, forecaster, settings, reviewer } = this;
     const edits = { ...merged, stops: stopsOf(settings) };
     if (client.noteStops && removedIds(edits).length > 0) client.noteStops(edits.stops);
-    await reviewer.merged?.(edits, merge?.discarded.mine ?? []);
-    const discarded = merge ? discardWarnings(merge) : [];
-    const found = await verdictOn(client, edits, settings);
-    const verdict = {
-      ...found,
-      findings: [...discarded.map((text) => finding('discarded-edit', text)), ...found.findings],
-    };
-    if (this.isNew([...verdict.violations, ...verdict.findings].map(({ text }) => text))) {
-      await reviewer.verified?.(verdict);
-      if (!verdict.accepted && !settings.acceptsErrors && !(await reviewer.overrides?.(verdict)))
-        throw verificationFailed();
-    }
+    await reviewer.merged?.(forecaster.diff(edits), merge?.discarded.mine ?? [], edits);
+    const verdict = await this.verify(edits, merge ? discardWarnings(merge) : []);
     await settings.test?.(edits.cib, client);
-    const impact = (reviewer.planned ?? reviewer.admits) ? await this.plan(edits) : undefined;
+    const impact = reviewer.planned || this.isGuarded ? await forecaster.impact(edits, this.status) : undefined;
+    if (this.isGuarded) await this.guard(edits, verdict, impact);
+    if (impact && this.isNew([impactText(impact)])) await reviewer.planned?.(impact, edits);
     await reviewer.approved?.(edits, impact);
   }
 
-  private async plan(edits: Edits): Promise<Impact> {
+  private async verify(edits: Edits, discarded: readonly string[]): Promise<Verdict> {
     const { client, settings, reviewer } = this;
-    const impact =
-      (await settings.impactOf?.(edits)) ??
-      (await impactOfEdits(
-        edits,
-        client,
-        settings.rulesAt ?? settings.now().getTime(),
-        this.status,
-        settings.findExposures,
-      ));
-    await reviewer.admits?.(edits, impact);
-    const hasImpact =
-      impact.effects.length > 0 ||
-      (impact.stalled ?? impact.deferred ?? impact.timed ?? impact.exposures) !== undefined;
-    if ((hasImpact || reviewer.alwaysPlans) && this.isNew([impactText(impact)])) await reviewer.planned?.(impact);
-    return impact;
+    const found = await verdictOn(client, edits, settings);
+    const findings = [...discarded.map((text) => finding('discarded-edit', text)), ...found.findings];
+    const verdict = { ...found, findings };
+    if (!this.isNew([...verdict.violations, ...findings].map(({ text }) => text))) return verdict;
+    const isOverridden = (await reviewer.verified?.(verdict)) === true;
+    if (!verdict.accepted && !settings.acceptsErrors && !isOverridden) throw verificationFailed();
+    return verdict;
+  }
+
+  /** @throws PlanRefused */
+  private async guard(edits: Edits, verdict: Verdict, impact: Impact | undefined): Promise<void> {
+    const { forecaster, settings, admitted } = this;
+    const { isRestOf, objectionTo } = await import('../plan/safeguards.js');
+    const forecast = await forecaster.forecast(edits, impact);
+    if (admitted && this.hasBegun && isRestOf(admitted, forecast)) return;
+    const objection = objectionTo(forecast, settings);
+    admit({ diff: forecaster.diff(edits), verdict, warnings: [], impact, id: forecast.identity.id, objection });
+    this.admitted = forecast;
   }
 
   private isNew(texts: readonly string[]): boolean {

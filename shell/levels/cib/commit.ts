@@ -1,7 +1,14 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
-import { Branch, overwrittenBy, rebaseShadow, type Shadow } from '../../../lib/editing/shadow.js';
-import { Transaction, type TransactionSettings } from '../../../lib/editing/transaction.js';
+import {
+  Branch,
+  mergeOf,
+  overwrittenBy,
+  rebaseShadow,
+  replacementBy,
+  type Shadow,
+} from '../../../lib/editing/shadow.js';
+import type { Change } from '../../../lib/editing/transaction.js';
 import type { Edits } from '../../../lib/editing/workspace.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -59,9 +66,9 @@ export const COMMIT = command({
     const committed = await withCluster(session, async (client) => {
       const branch = await branchToMerge(session, shadow, client, words);
       if (branch && !branch.hasEdits) return commitNothing(session, client).then(() => undefined);
-      const transaction = await transactionOn(shadow, branch, client, settings);
-      if (!branch && isInteractive(session, words)) await confirmReplacement(session, shadow, transaction.edits, words);
-      return commitReviewed(session, transaction, { ...words, logsImpact: true, showsDiff: true });
+      const source = await changeOfCopy(shadow, branch, client);
+      if (!branch && isInteractive(session, words)) await confirmReplacement(session, shadow, source.edits, words);
+      return commitReviewed(session, { client, source, settings }, { ...words, logsImpact: true, showsDiff: true });
     });
     if (!committed) {
       const hint = `\`cib commit ${name} replace\` restores the copy as it is`;
@@ -108,13 +115,8 @@ export async function branchToMerge(
   return branch?.isSnapshot && !hasStagedEdits(session, shadow) ? undefined : branch;
 }
 
-export const transactionOn = (
-  shadow: Shadow,
-  branch: Branch | undefined,
-  client: CibClient,
-  settings: TransactionSettings,
-): Promise<Transaction> =>
-  branch ? Transaction.merging(branch, settings) : Transaction.replacing(client, shadow, settings);
+export const changeOfCopy = async (shadow: Shadow, branch: Branch | undefined, client: CibClient): Promise<Change> =>
+  branch ? mergeOf(branch) : replacementBy(shadow, client);
 
 async function confirmReplacement(session: Session, shadow: Shadow, edits: Edits, words: CommitWords): Promise<void> {
   const overwritten = overwrittenBy(edits.cib, shadow.base?.cib, edits.base);

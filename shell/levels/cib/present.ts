@@ -6,9 +6,9 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { type Impact, impactOfEdits } from '../../../lib/editing/impact.js';
 import { revisionIn } from '../../../lib/editing/journal.js';
 import { Branch, type Shadow } from '../../../lib/editing/shadow.js';
+import { exposuresFor } from '../../../lib/editing/transaction.js';
 import { type Edits, readCurrent, replacing } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
-import { exposureFinder } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 import { readShadow, withCluster } from './shadow.js';
 
@@ -53,7 +53,7 @@ export async function impactOfCopy(
     const branch = await Branch.open(shadow, client);
     if (!branch) return undefined;
     const edits = await editsOfCommit(session, client, shadow, branch);
-    return impactOfEdits(edits, client, at, undefined, exposureFinder(session));
+    return impactOfEdits(edits, client, at, undefined, exposuresFor(session.env));
   }).catch(ignoreCibError);
 }
 

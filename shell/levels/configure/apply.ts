@@ -2,10 +2,10 @@ import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
 import { EXIT_CHANGES } from '../../../lib/editing/impact.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
+import { emptyPlan } from '../../../lib/editing/transaction.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command } from '../../level.js';
-import { identified } from '../../plan/identity.js';
 import { impactTextFor } from '../../plan/impact-text.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
@@ -146,7 +146,7 @@ async function applyFiles(session: Session, request: Request): Promise<Result> {
     return {
       value: {
         changes: [],
-        ...(plan && commit.at === undefined && identified({ changes: [] })),
+        ...(plan && commit.at === undefined && { plan_id: (await emptyPlan({})).id }),
         ...listed,
         applied: false,
       },
@@ -185,11 +185,11 @@ async function planChanges(
   options: ReviewOptions,
 ): Promise<Result> {
   const { planOfCommit, planResult } = await import('../plans.js');
-  const plan = await planOfCommit(session, workspace, options, changes);
+  const plan = await planOfCommit(session, workspace, options);
   // A job that looks for drift often runs as a user who may only read.
   const isOnlyDenied = plan.refusal?.code === 'EACCES' && (plan.verdict.accepted || options.force);
   if (isOnlyDenied) session.say('warning', `this user's \`apply\` would be refused: ${plan.refusal?.message}`);
-  const result = await planResult(session, isOnlyDenied ? { ...plan, refusal: undefined } : plan, options.at);
+  const result = await planResult(session, isOnlyDenied ? { ...plan, refusal: undefined } : plan, options.at, changes);
   const value = {
     changes,
     ...(plan.impact && { impact: plan.impact }),
@@ -205,14 +205,14 @@ async function commitChanges(
   changes: PlannedChange[],
   options: ReviewOptions,
 ): Promise<Result> {
-  const { Transaction } = await import('../../../lib/editing/transaction.js');
   const question = isAtPrompt(session) ? '`apply` is not staged. Do you want to commit the file now?' : undefined;
-  const transaction = Transaction.of(await session.cib(), workspace, await transactionSettings(session, options));
+  const settings = await transactionSettings(session, options);
+  const commit = { client: await session.cib(), source: workspace, settings };
   // Before any question.
   session.change.isDiffShown = isInteractive(session, session.options);
   if (session.change.isDiffShown) session.narrate(planText(changes, session.console.paint));
   try {
-    const { version } = await commitReviewed(session, transaction, { ...options, question });
+    const { version } = await commitReviewed(session, commit, { ...options, question });
     if (version) reportDeadline(session, options);
   } catch (error) {
     if (error instanceof Declined) return { failed: true };

@@ -1,5 +1,6 @@
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
+import type { TransactionSettings } from '../../../lib/editing/transaction.js';
 import { sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { report } from '../../report.js';
@@ -26,17 +27,20 @@ export async function commitEdits(session: Session, request: ReviewOptions): Pro
     await commitNothing(session, await session.cib());
     return true;
   }
-  const { Transaction } = await import('../../../lib/editing/transaction.js');
   const { adopt } = await import('../../following.js');
   let version: Version | undefined;
   try {
     const options = { ...request, isShadow: session.env['CIB_shadow'] !== undefined };
-    const transaction = Transaction.of(await session.cib(), workspace, {
+    const settings: TransactionSettings = {
       ...(await transactionSettings(session, options, 'commit')),
       advice: undefined,
       keep: (resolved) => adopt(session, workspace, resolved),
-    });
-    ({ version } = await commitReviewed(session, transaction, options));
+    };
+    ({ version } = await commitReviewed(
+      session,
+      { client: await session.cib(), source: workspace, settings },
+      options,
+    ));
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     await reportFailure(session, error);

@@ -1,7 +1,7 @@
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { findElements } from '../../../lib/clients/cib/find.js';
 import type { Plan } from '../../../lib/editing/transaction.js';
-import { flag, list, maybe, object, type Shape, text } from '../../answer/shape.js';
+import { flag, list, maybe, object, oneOf, type Shape, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { impactTextFor } from '../../plan/impact-text.js';
@@ -11,13 +11,18 @@ import { checkSettings } from '../review.js';
 export const EFFECT_OUTPUT: Shape = object({
   what: text('Start, Stop, Move, Restart, Promote, Fence (reboot) …'),
   subject: text('Resource or node'),
+  service: maybe(text('The top-level resource that it belongs to')),
+  role: maybe(oneOf(['Stopped', 'Started', 'Unpromoted', 'Promoted'], 'That of the instance before the change')),
   from: maybe(text('Node')),
   to: maybe(text('Node')),
   alternatives: maybe(list('node', text(), 'Other nodes on which it may end, depending on timing')),
   reason: maybe(text('As crm_simulate gives it')),
-  cause: maybe(text('What in the change leads to the action')),
+  causes: maybe(list('text', text(), 'What in the change leads to the action')),
+  cause: maybe(text('The same as one text')),
   blocked: flag('The action is required but blocked'),
   interrupts: flag('A running resource is interrupted'),
+  staysDown: maybe(flag('No instance of the resource remains, or no promoted one')),
+  uncertain: maybe(flag('Whether the interruption happens depends on timing')),
 });
 
 /** The actions that a change would cause. */
@@ -34,8 +39,13 @@ export const IMPACT_OUTPUT: Shape = object({
   timed: maybe(
     list(
       'time',
-      object({ at: text('ISO 8601, in UTC'), rules: list('rule', text()), effects: list('effect', EFFECT_OUTPUT) }),
-      'Interruptions that time rules will cause within a day',
+      object({
+        at: text('ISO 8601, in UTC'),
+        rules: list('rule', text()),
+        timers: maybe(list('timer', text(), 'Without rules: the settings whose timer may end then')),
+        effects: list('effect', EFFECT_OUTPUT),
+      }),
+      'Interruptions that time rules and other timers will cause within a day',
     ),
   ),
   exposures: maybe(
@@ -64,12 +74,10 @@ export const IMPACT = command({
       import('../../following.js'),
     ]);
     const staged = await pendingCommit(session);
-    const isMerged = (): boolean => true;
-    let plan = await planOfStaged(session, staged, { force: false }, isMerged);
+    let plan = await planOfStaged(session, staged, { force: false });
     await warnOf(session, plan);
     // If a shadow copy conflicts with the cluster, show the impact with the copy's side.
-    if (plan.refusal && !plan.diff)
-      plan = await planOfStaged(session, staged, { force: false, prefer: 'mine' }, isMerged);
+    if (plan.refusal && !plan.diff) plan = await planOfStaged(session, staged, { force: false, prefer: 'mine' });
     const value = plan.impact ?? {
       effects: [],
       interrupts: false,
@@ -83,7 +91,7 @@ export const IMPACT = command({
 });
 
 /** Unlike `plan`, this command succeeds even if the commit would not. */
-async function warnOf(session: Session, { verdict, warnings, refusal }: Plan<unknown>): Promise<void> {
+async function warnOf(session: Session, { verdict, warnings, refusal }: Plan): Promise<void> {
   const { blocks } = await import('../../../lib/editing/checks.js');
   const settings = await checkSettings(session);
   for (const text of warnings) session.say('warning', text);

@@ -16,7 +16,7 @@ export const VERIFY = command({
     const { Transaction } = await import('../../../lib/editing/transaction.js');
     const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
     const checks = { ...(await checkSettings(session)), notes: { ignored: ignoredAdvice(session.env) } };
-    const transaction = Transaction.of(client, workspace, { checks, now: session.now });
+    const transaction = new Transaction(client, workspace, { checks, now: session.now });
     const { violations, findings, notes = [], accepted } = await transaction.verifyAll();
     // A missing monitor is often intended.
     const advice = notes.map(

@@ -75,7 +75,9 @@ async function verifyConfiguration(session: Session, actions: readonly Action[])
     import('../configure/statements.js'),
     import('../../../lib/editing/edits.js'),
   ]);
-  const transaction = await Transaction.open(await session.cib(), {
+  const { Workspace } = await import('../../../lib/editing/workspace.js');
+  const client = await session.cib();
+  const transaction = new Transaction(client, await Workspace.open(client), {
     now: session.now,
     checks: await checkSettings(session),
   });

@@ -75,7 +75,7 @@ async function byOtherRoutes(cib: string, all: boolean): Promise<Record<string, 
   if (!all) return { 'cib plan': codesOf(findings) };
   const { stderr } = await invoke(crmShadow, ['--commit', 's', '--merge', '--dry-run'], { env, now: NOW });
   const draft = { commands: [], remarks: [], edits: { base: parseXml(BASE), cib: parseXml(cib) } };
-  const { verdict } = await review(documentClient(parseXml(BASE), 0), draft, () => NOW.getTime());
+  const { verdict } = await review(documentClient(parseXml(BASE), 0), draft, { now: () => NOW.getTime() });
   await crm('cib use s');
   await crm(`configure save ${home}/cluster.crm`);
   const codesBy = async (line: string) => codesOf((await crm(line)).findings ?? []);

@@ -57,7 +57,7 @@ t.test('a plan is that of the installed scheduler', async (t) => {
   t.strictSame(await planOf(start), ours, 'where it agrees');
   const other = await planOf(`${start}<rsc_action action="restart" resource="db:0" role="Master" source="node1"/>`);
   t.match(other, {
-    effects: [ours.effects[0], { what: 'Restart', subject: 'db:0' }],
+    effects: [{ what: 'Restart', subject: 'db:0' }, ours.effects[0]],
     interrupts: true,
     byPacemaker: true,
   });

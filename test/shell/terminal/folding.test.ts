@@ -41,7 +41,7 @@ t.test('only the same action shares a line', async (t) => {
 t.test('the prompt folds the actions of a whole group, but no failure', async (t) => {
   const lines: string[] = [];
   const actions = new ActionLines((line) => lines.push(line.trim().replace(/ +/g, ' ')));
-  actions.foldFor(planOf(SHOP.members.map((id) => stop(id))));
+  actions.foldFor(planOf([...SHOP.members, ...'defghijk'].map((id) => stop(id))));
   const add = (action: string, resource: string, failed = false) =>
     actions.add({ action, resource, failed, node: 'n1', interval: 0, took: 1000, result: 'Error' });
   for (const id of ['c', 'b', 'a']) add('stop', id);

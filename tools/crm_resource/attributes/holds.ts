@@ -57,5 +57,5 @@ async function changeAndReleaseHolds(
   });
   const edited = base.cloneShallow();
   edited.children.push(...cib.elements('configuration'));
-  await Transaction.of(job.client, { base, cib: edited }, { now: () => context.now(), checks: 'none' }).commit();
+  await new Transaction(job.client, { base, cib: edited }, { now: () => context.now(), checks: 'none' }).commit();
 }

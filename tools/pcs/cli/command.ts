@@ -25,6 +25,8 @@ export interface PcsCommand {
   readonly help: string;
   /** Supported options, besides --debug and --output-format. */
   readonly options?: readonly OptionName[];
+  /** It takes --dry-run and --if-plan, although it does not take -f. */
+  readonly hasPlan?: boolean;
   /** Supported output formats, besides text. */
   readonly formats?: readonly OutputFormat[];
   /** The pcs version that changed this command's options. The error for an unsupported option mentions it. */

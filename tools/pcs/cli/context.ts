@@ -6,7 +6,13 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import type { Context } from '../../../lib/command/context.js';
 import { NO_DAEMONS } from '../../../lib/command/daemons.js';
-import { type Committed, type RemovalPolicy, Transaction, watchingTrials } from '../../../lib/editing/transaction.js';
+import {
+  type Committed,
+  committingClient,
+  type RemovalPolicy,
+  Transaction,
+  watchingTrials,
+} from '../../../lib/editing/transaction.js';
 import { type ConfigurationEditor, type Edits, Workspace } from '../../../lib/editing/workspace.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { type Report, Reports } from '../output/reports.js';
@@ -21,6 +27,10 @@ type Change = (editor: ConfigurationEditor) => Iterable<string> | undefined;
 /** The context of a pcs command: its options, process environment and CIB. */
 export class PcsContext {
   readonly reports: Reports;
+  /** The number of calls of `write`. */
+  writes = 0;
+  /** The id that the plan of the first of them must have. */
+  firstPlan: string | undefined;
   private client: Promise<CibClient> | undefined;
 
   constructor(
@@ -59,9 +69,9 @@ export class PcsContext {
   }
 
   /** The context for a dry run on a copy of the CIB. */
-  onCopy(copy: CibClient): PcsContext {
+  onCopy(copy: CibClient, report = this.report): PcsContext {
     const given = new Map([...this.given].filter(([name]) => name !== 'wait'));
-    return new PcsContext(given, { ...this.world, ...NO_DAEMONS }, this.report, copy);
+    return new PcsContext(given, { ...this.world, ...NO_DAEMONS }, report, copy);
   }
 
   /** As in pcs, `-f` with a nonexistent file starts from an empty CIB. */
@@ -119,7 +129,7 @@ export class PcsContext {
     try {
       await this.write(workspace, removal, workspace.changed);
     } catch (error) {
-      if (!(error instanceof CibError)) throw error;
+      if (!(error instanceof CibError) || error.code === 'ESTALE') throw error;
       const explained =
         error.code === 'schema_validation'
           ? await (await import('../validation/schema-errors.js')).explainSchemaErrors(workspace)
@@ -130,11 +140,14 @@ export class PcsContext {
   }
 
   /** Like `commit`, for a command that words a failure itself. @throws CibError */
-  readonly write = async (edits: Edits, removal?: RemovalPolicy, changed?: Iterable<string>): Promise<Committed> =>
-    Transaction.of(await this.cib(), edits, settingsFor(this, removal, changed)).commit(reviewerFor(this));
+  readonly write = async (edits: Edits, removal?: RemovalPolicy, changed?: Iterable<string>): Promise<Committed> => {
+    const ifPlan = this.writes++ === 0 ? this.firstPlan : undefined;
+    const settings = { ...settingsFor(this, removal, changed), ifPlan };
+    return new Transaction(await this.cib(), edits, settings).commit(reviewerFor(this));
+  };
 
   /** The CIB for a tool, whose requests are committed as by `write`. */
   async committingCib(removal?: RemovalPolicy): Promise<CibClient> {
-    return Transaction.perRequest(await this.cib(), settingsFor(this, removal), reviewerFor(this));
+    return committingClient(await this.cib(), settingsFor(this, removal), reviewerFor(this));
   }
 }

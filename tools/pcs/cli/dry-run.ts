@@ -1,37 +1,64 @@
+/** --dry-run and --if-plan. Both run the command on a copy of the CIB. */
 import { emptyCib } from '../../../cib/document/empty.js';
-import { describePatchset } from '../../../cib/patch/describe.js';
-import { diff } from '../../../cib/patch/diff.js';
 import { documentClient } from '../../../lib/clients/cib/document.js';
 import { PreviewClient } from '../../../lib/clients/cib/preview.js';
-import { restrictionWarning } from '../../../lib/clients/cib/restricted.js';
-import { configuredSecrets } from '../../../lib/command/crm-conf.js';
 import { argumentMask } from '../../../lib/command/input-secrets.js';
 import { impactText } from '../../../lib/editing/impact.js';
-import { maskedPatch } from '../../../lib/editing/objects.js';
-import { Transaction } from '../../../lib/editing/transaction.js';
-import type { Edits } from '../../../lib/editing/workspace.js';
-import { exposureFinder } from '../../../lib/prediction/exposure.js';
+import { diffLines, type Plan, PlanRefused, planIdText, planOfPreview } from '../../../lib/editing/transaction.js';
+import type { Report } from '../output/reports.js';
 import type { Answer, PcsCommand } from './command.js';
 import type { PcsContext } from './context.js';
 
-function describe({ base, cib }: Edits): string[] {
-  const { changes } = diff(base, cib, { ignoreVersion: true });
-  return describePatchset(maskedPatch({ changes }, configuredSecrets()));
+interface Rehearsal {
+  readonly answer: Answer | undefined;
+  readonly plan: Plan;
+  /** The command does nothing but commit one edit. */
+  readonly isOneCommit: boolean;
 }
 
-/** Run a command on a copy of the CIB, then show what it changed there and what the cluster would do. */
-export async function dryRun(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<Answer> {
+async function rehearse(
+  command: PcsCommand,
+  words: readonly string[],
+  context: PcsContext,
+  report?: (report: Report) => void,
+): Promise<Rehearsal> {
   const now = (): Date => context.world.now();
   const original = context.isFileMissing ? documentClient(emptyCib(), now().getTime()) : await context.cib();
   const copy = await PreviewClient.of(original, now);
-  const answer = (await command.run(words, context.onCopy(copy))) ?? undefined;
-  const settings = { now, findExposures: exposureFinder({ env: context.env, now, cib: async () => original }) };
-  const { diff: lines = [], impact, warnings, refusal } = await Transaction.planPreview(copy, settings, describe);
-  const partial = impact && (await restrictionWarning(original, context.env));
-  for (const text of warnings.concat(partial ?? [])) context.reports.warning(text);
-  if (refusal) context.reports.error(`The change would be refused: ${refusal.message}`);
-  else if (lines.length === 0) return answer ?? { text: () => ['Nothing would be changed.'] };
-  const plan = impact ? ['Planned changes:', ...lines.map((line) => `  ${line}`), impactText(impact).trimEnd()] : [];
+  const onCopy = context.onCopy(copy, report);
+  const answer = (await command.run(words, onCopy)) ?? undefined;
+  const plan = await planOfPreview(copy, { now, env: context.env, ifPlan: context.value('if-plan') });
+  return { answer, plan, isOneCommit: onCopy.writes === 1 && copy.writes === 1 && !plan.diff?.status().length };
+}
+
+function planLines({ diff, impact }: Plan, context: PcsContext): string[] {
+  if (!impact) return [];
+  const lines = ['Planned changes:', ...diffLines(diff).map((line) => `  ${line}`), impactText(impact).trimEnd()];
   // A mistyped command can store a password where no name marks it as one.
-  return { text: () => plan.map(argumentMask(context.world.argv)), exit: refusal ? 1 : 0 };
+  return lines.map(argumentMask(context.world.argv));
+}
+
+/** Shows what a command would change, and what the cluster would do. */
+export async function dryRun(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<Answer> {
+  const { answer, plan } = await rehearse(command, words, context);
+  for (const text of plan.warnings) context.reports.warning(text);
+  const refusal = plan.refusal ?? plan.objection;
+  if (refusal) context.reports.error(`The change would be refused: ${refusal.message}`);
+  else if (!plan.diff) return answer ?? { text: () => ['Nothing would be changed.'] };
+  if (plan.diff && plan.id) context.world.warn(planIdText(plan.id, '--if-plan'));
+  return { text: () => planLines(plan, context), exit: refusal ? 1 : 0 };
+}
+
+/** Precedes a command with --if-plan. @throws PlanRefused after printing the present plan, or the command's own failure */
+export async function admitPlan(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<void> {
+  // The real run repeats all but the errors, which end the command here.
+  const { plan, isOneCommit } = await rehearse(command, words, context, ({ severity, text }) => {
+    if (severity === 'error') context.reports.error(text);
+  });
+  if (plan.objection) {
+    for (const line of planLines(plan, context)) context.world.write(`${line}\n`);
+    throw new PlanRefused(plan.objection, plan);
+  }
+  // No other change can then come between the check and the write.
+  if (isOneCommit) context.firstPlan = plan.id;
 }

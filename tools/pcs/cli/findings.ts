@@ -11,7 +11,7 @@ export function settingsFor(
 ): TransactionSettings {
   const named = changed && new Set([...world.argv, ...reports.mentioned, ...changed]);
   const checks = advisoryChecks(defaultChecks(env), named);
-  return { now: () => world.now(), checks, acceptsErrors: reports.forced || !isAboutCluster, removal };
+  return { now: () => world.now(), env, checks, acceptsErrors: reports.forced || !isAboutCluster, removal };
 }
 
 /** pcs validates these itself. If it has warned, it has done so in its own words. */

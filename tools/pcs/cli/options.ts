@@ -32,6 +32,7 @@ export const OPTIONS = {
   groups: flag('Only groups'),
   help: flag('Show help', { short: 'h' }),
   'hide-inactive': flag('Hide inactive resources'),
+  'if-plan': value('ID', 'Apply the change only if its plan has this id, which --dry-run prints'),
   local: flag('Only on this node'),
   monitor: flag('Also enable or disable monitor operations'),
   name: value('NAME', 'Name of the attribute or instance'),

@@ -8,6 +8,7 @@ export const GLOBAL_OPTIONS: Readonly<Record<string, string>> = {
   '-f FILE': 'Use this CIB file instead of the live CIB',
   '--force': 'Override errors that can be forced',
   '--dry-run': 'Show the changes and their impact without applying them',
+  '--if-plan=ID': 'Apply the change only if its plan has this id, which --dry-run prints',
   '--output-format=FORMAT': 'text, json, or cmd (pcs commands that recreate the configuration)',
   '--request-timeout=N': 'Timeout in seconds for requests to other hosts (60 or more)',
   '--debug': 'Show the commands run and the requests sent',

@@ -38,6 +38,10 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
   await checkBySimulation(context, goal, state, constrained);
 
   await context.write({ base: state.cib, cib: constrained });
+  if (context.copy) {
+    reports.info('The constraint would be removed after the move');
+    return;
+  }
   reports.info(`Location constraint to move resource '${id}' has been created`);
   const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
   await withSignalCleanup(() => waitUntilIdle(context, seconds), warnOfLeftover).catch(async (error: unknown) => {

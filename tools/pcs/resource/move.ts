@@ -157,6 +157,7 @@ export const move: PcsCommand = {
   syntax: '<resource id> [destination node] [--promoted] [--strict] [--wait[=n]]',
   help: 'Move a resource to a node, or off its current node, without leaving a constraint. Changes nothing if a simulation shows that it would not move, or would move back. With --strict, no other resource may be affected.',
   options: ['promoted', 'strict', 'wait'],
+  hasPlan: true,
   changed: '0.12',
   async run([id, node, ...more], context) {
     if (id === undefined) throw new CommandLineError('must specify a resource to move');

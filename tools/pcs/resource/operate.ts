@@ -74,6 +74,7 @@ export const cleanup: PcsCommand = {
     'Clean up the failures of a resource (default: all). Includes its parent group, clone or bundle unless ' +
     '--strict is given.',
   options: ['strict'],
+  hasPlan: true,
   async run(words, context) {
     const { id, args } = parseFilter(words, ['node', 'operation', 'interval']);
     await clearHistory(context, id, ['--cleanup', ...args], 'Unable to forget failed operations');
@@ -87,6 +88,7 @@ export const refresh: PcsCommand = {
   syntax: '[<resource id | stonith id>] [node=<node>] [--strict]',
   help: 'Clear the operation history of a resource (default: all) and probe it again.',
   options: ['force', 'strict'],
+  hasPlan: true,
   async run(words, context) {
     const { id, args } = parseFilter(words, ['node']);
     if (args.length === 0 && !context.has('force')) {

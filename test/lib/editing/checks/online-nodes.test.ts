@@ -30,7 +30,7 @@ for (const [name, sets, state, backend, level] of CASES) {
     const client: CibClient = { ...documentClient(parseXml(text), 0), backend };
     const edits = { base: parseXml(text), cib: parseXml(cibText('', state)) };
     for (const checks of [defaultChecks({}), advisoryChecks(defaultChecks({}), undefined)]) {
-      const { findings, accepted } = await Transaction.of(client, edits, {
+      const { findings, accepted } = await new Transaction(client, edits, {
         checks,
         now: () => new Date('2026-01-01'),
       }).verify();
@@ -55,7 +55,7 @@ t.test('deleting an UNCLEAN node is refused while it may run a resource', async 
     const base = parseXml(lost('<node id="2" uname="n2"/>', lrm));
     const client: CibClient = { ...documentClient(base.clone(), 0), backend: 'live' };
     const settings = { checks: defaultChecks({}), now: () => new Date('2026-01-01') };
-    const { findings } = await Transaction.of(client, { base, cib: parseXml(lost('', lrm)) }, settings).verify();
+    const { findings } = await new Transaction(client, { base, cib: parseXml(lost('', lrm)) }, settings).verify();
     t.equal(
       findings.some(({ text }) => /n2 is UNCLEAN.*--confirm n2/.test(text)),
       lrm !== '',

@@ -46,7 +46,7 @@ async function planFor(configured: string, edits: string): Promise<string[]> {
 const CASES: readonly (readonly [configured: string, edits: string, ...actions: string[]])[] = [
   ['', 'delete a', 'Stop a on n1 (deleted)'],
   ['', B, 'Start b on n2 (created)'],
-  ['', 'rename a z', 'Start z on n1 (renamed from a)', 'Stop a on n1 (renamed to z)'],
+  ['', 'rename a z', 'Stop a on n1 (renamed to z)', 'Start z on n1 (renamed from a)'],
   ['', 'set a.x 2', 'Restart a on n1 (parameter x changed)'],
   ['', 'set a.target-role Stopped', 'Stop a on n1 (target-role is Stopped)'],
   [`${B} meta target-role=Stopped`, 'set b.target-role Started', 'Start b on n2 (target-role is Started)'],

@@ -8,6 +8,7 @@ import { defaultChecks } from '../../../../../lib/editing/checks/verify.js';
 import { Branch } from '../../../../../lib/editing/shadow/branch.js';
 import { ShadowStore } from '../../../../../lib/editing/shadow/store.js';
 import { rebaseShadow } from '../../../../../lib/editing/shadow/transfer.js';
+import { mergeOf } from '../../../../../lib/editing/shadow.js';
 import { Transaction } from '../../../../../lib/editing/transaction.js';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
 import { crmShadow } from '../../../../../tools/crm_shadow.js';
@@ -236,7 +237,7 @@ scenario('changes during the review and just before the write survive, under con
     },
   });
   const checks = { ...defaultChecks(env), frequency: 'never' } as const;
-  const transaction = await Transaction.merging(await branchOn(busy), {
+  const transaction = new Transaction(busy, mergeOf(await branchOn(busy)), {
     checks,
     now: () => new Date(),
     acceptsErrors: true,

@@ -43,7 +43,7 @@ async function dropped(line: string) {
     acceptsErrors: true,
   };
   return (prefer?: 'mine') =>
-    redoChange(node, revision, (edits) => Transaction.of(node, edits, { ...settings, prefer }).commit());
+    redoChange(node, revision, (edits) => new Transaction(node, edits, { ...settings, prefer }).commit());
 }
 
 t.test('a dropped change is redone beside later ones', async (t) => {

@@ -1,6 +1,6 @@
-import { maskedValue } from '../../cib/options/secrets.js';
-import { transientAttributes } from '../../cib/view/view.js';
-import type { Element } from '../../cib/xml/element.js';
+import { maskedValue } from '../../../cib/options/secrets.js';
+import { transientAttributes } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
 
 /** The changes that commands make to the status section, as removed (`-`) and added (`+`) lines. */
 export function statusChanges(before: Element, after: Element, secret?: RegExp): string[] {

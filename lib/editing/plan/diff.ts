@@ -1,0 +1,72 @@
+import { configurationOf, isSameConfiguration } from '../../../cib/merge/configuration.js';
+import type { Renames } from '../../../cib/merge/recorded.js';
+import { diff } from '../../../cib/patch/diff.js';
+import type { Patchset } from '../../../cib/patch/patchset.js';
+import { BOOKKEEPING } from '../../../cib/patch/rebase.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { maskedPatch } from '../secrets/objects.js';
+import { withoutSecrets } from '../secrets/stray.js';
+import type { Edits } from '../workspace/merge.js';
+import { factsOf, type SetSecret } from './facts.js';
+import { statusChanges } from './status.js';
+
+export type SecretChange = Omit<SetSecret, 'values'>;
+
+/** Edits for display. Each of its forms is masked, and is calculated on request. */
+export class Diff {
+  readonly #edits: Edits;
+  readonly #secret: RegExp | undefined;
+  readonly #hasStatus: boolean;
+
+  /**
+   * @param secret the names whose values are masked; undefined masks none
+   * @param hasStatus the edits include the status
+   */
+  constructor(edits: Edits, secret: RegExp | undefined, hasStatus = false) {
+    this.#edits = edits;
+    this.#secret = secret;
+    this.#hasStatus = hasStatus;
+  }
+
+  /** The configurations before and after the edits. */
+  configurations(): { readonly base: Element; readonly cib: Element; readonly renames: Renames | undefined } {
+    const { base, cib, renames } = this.#edits;
+    const masked = (root: Element): Element => withoutSecrets(configurationOf(root), this.#secret);
+    return { base: masked(base), cib: masked(cib), renames };
+  }
+
+  /** The masked values that the edits set. The other forms cannot show that they change. */
+  secrets(): SecretChange[] {
+    if (!this.#secret) return [];
+    return factsOf(this.#edits, this.#secret).secrets.map(({ values: _, ...change }) => change);
+  }
+
+  patch(): Patchset {
+    const comparable = (root: Element): Element => {
+      const copy = configurationOf(root);
+      for (const name of BOOKKEEPING) copy.unset(name);
+      if (this.#hasStatus) copy.children.push(...root.elements('status'));
+      return copy;
+    };
+    const { changes } = diff(comparable(this.#edits.base), comparable(this.#edits.cib));
+    return maskedPatch({ changes }, this.#secret);
+  }
+
+  /** The removed (`-`) and added (`+`) lines of the status. */
+  status(): string[] {
+    return this.#hasStatus ? statusChanges(this.#edits.base, this.#edits.cib, this.#secret) : [];
+  }
+
+  get changesConfiguration(): boolean {
+    return !isSameConfiguration(this.#edits.base, this.#edits.cib);
+  }
+
+  /** The new schema, if the edits change it. */
+  get schema(): string | undefined {
+    const schema = this.#edits.cib.get('validate-with');
+    return schema === this.#edits.base.get('validate-with') ? undefined : schema;
+  }
+}
+
+export const secretChangeText = ({ name, replaces, becomesEmpty }: SecretChange): string | undefined =>
+  becomesEmpty ? `${name} ${replaces ? 'becomes' : 'is'} empty` : replaces ? `${name} has a new value` : undefined;

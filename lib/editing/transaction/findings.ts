@@ -1,0 +1,24 @@
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { type Verdict, verifyChange } from '../checks/verify.js';
+import { withStatus } from '../impact/edits.js';
+import type { Edits } from '../workspace/merge.js';
+import type { TransactionSettings } from './settings.js';
+
+export const NO_FINDINGS: Verdict = { violations: [], findings: [], accepted: true };
+
+export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
+
+export const verdictOn = async (client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verdict> =>
+  settings.checks === 'none'
+    ? NO_FINDINGS
+    : verifyChange(withoutStatus(edits), client, settings.checks, settings.now());
+
+/** Some commands edit a CIB with its status. That must not change the findings; a check that needs it asks the client. */
+function withoutStatus(edits: Edits): Edits {
+  const { base, cib, renames } = edits;
+  if ([base, cib].every((root) => !root.child('status')?.children.length)) return edits;
+  const emptied = (root: Element): Element => withStatus(root, new Element('status'));
+  return { ...edits, base: emptied(base), cib: emptied(cib), renames };
+}
