@@ -3,7 +3,7 @@
 type Row = readonly [line: RegExp, advice: string];
 
 /** A pattern matches a failed line with its level and command in full. `$1` in the advice is its first group. */
-const INSTEAD: readonly Row[] = [
+export const INSTEAD: readonly Row[] = [
   [/^status ([a-z][\w.-]*)$/, 'for one resource or node, use `get resources $1`'],
   [/^(?:resource )?why (\S+)$/, 'for a node, use `describe $1`'],
   [/^(?:configure )?audit (\S+)$/, '`audit nodes` lists the loss of each node; `node standby $1 --dry-run` plans one'],
@@ -34,7 +34,7 @@ const INSTEAD: readonly Row[] = [
     'name a device after $1, or use `configure edit type:fencing_topology`',
   ],
   [/^resource move (\S+) from (.+)$/, 'use `resource ban $1 $2`'],
-  [/^cib export (\S+)$/, 'use `cib export $1 FILE`'],
+  [/^resource move (\S+) from \S+ to (.+)$/, 'use `resource move $1 $2`'],
   [/^configure deactivate (\S+)$/, 'no command suspends a constraint: `configure delete $1` and later `cib undo`'],
   [
     /^cib commit (\S+) (?!force|mine|theirs|merge|replace|confirm|-)(\S+)$/,
