@@ -124,16 +124,22 @@ export const valueExpectation = ({ type, expectation, value = '', choices = [] }
   type?.expectation ?? expectation ?? oneOf(`<${value.toLowerCase()}>`, choices);
 
 /** Read the keywords of a table's rows, with their values, in any order and each at most once. */
-export function readKeywords(reader: Reader, table: OptionTable): void {
+function readKeywords(reader: Reader, table: OptionTable): void {
   const unread = new Map(Object.entries(table).flatMap(([name, { keyword }]) => (keyword ? [[keyword, name]] : [])));
   for (let flag = reader.keyword(...unread.keys()); flag !== undefined; flag = reader.keyword(...unread.keys())) {
     const name = unread.get(flag) as string;
-    const text = keywordValue(reader, table[name] as OptionRow);
+    const row = table[name] as OptionRow;
+    const words = [keywordValue(reader, row)];
     const at = reader.at - 1;
+    while (row.type?.hasSpaces && !reader.done && !isAtKeyword(reader, table))
+      words.push(reader.any(row.type.expectation));
     unread.delete(flag);
-    addValue(reader.options, name, { flag, text, fail: (problem) => reader.fail(problem, at) });
+    addValue(reader.options, name, { flag, text: words.join(' '), fail: (problem) => reader.fail(problem, at) });
   }
 }
+
+const isAtKeyword = ({ next }: Reader, table: OptionTable): boolean =>
+  Object.values(table).some(({ keyword }) => keyword === next?.toLowerCase());
 
 function keywordValue(reader: Reader, row: OptionRow): string {
   if (row.value === undefined) return '';

@@ -2,14 +2,7 @@
 import type { TimeRange } from '../../lib/history/range.js';
 import type { Grammar } from './argument.js';
 import { type Expectation, except } from './expectation.js';
-import {
-  addValue,
-  type OptionRow,
-  type OptionTable,
-  type OptionValues,
-  optionsAnd,
-  valueExpectation,
-} from './options.js';
+import { type OptionTable, type OptionValues, optionsAnd } from './options.js';
 import type { Reader } from './reader.js';
 import { PAST_TIME } from './time.js';
 
@@ -57,7 +50,6 @@ export function withRange<const Table extends OptionTable, Input>(
       const stray = reader.words.slice(0, reader.at + 1).findIndex(({ text }) => TIME_OF_DAY.test(text));
       if (stray >= 0 && (reader.options.has('since') || reader.options.has('until')))
         reader.fail('Put a time of several words in quotes', stray);
-      readKeywordsAndTimes(reader, table);
       return input;
     },
   };
@@ -70,19 +62,6 @@ export function withRange<const Table extends OptionTable, Input>(
       return { range: { since, until }, options: options as OptionValues<Table>, input };
     },
   };
-}
-
-/** After its keyword, a time needs no quotes. @param table whose keywords have values, and are the names of their rows */
-function readKeywordsAndTimes(reader: Reader, table: OptionTable): void {
-  const keywords = Object.values(table).flatMap(({ keyword }) => keyword ?? []);
-  for (let flag = reader.keyword(...keywords); flag !== undefined; flag = reader.keyword(...keywords)) {
-    const { at } = reader;
-    const row = table[flag] as OptionRow;
-    const words = [reader.any({ ...valueExpectation(row), dashes: 'value' })];
-    while (row.type === PAST_TIME && !reader.done && !keywords.includes(reader.next ?? ''))
-      words.push(reader.any(PAST_TIME.expectation));
-    addValue(reader.options, flag, { flag, text: words.join(' '), fail: (problem) => reader.fail(problem, at) });
-  }
 }
 
 /** A final `since` or `until` is a name, since no time follows. */

@@ -15,7 +15,7 @@ const time = (direction: Direction, near: string): ValueType<number> => ({
 });
 
 /** Milliseconds since 1970, as for all times. */
-export const PAST_TIME = time('past', 'yesterday');
+export const PAST_TIME: ValueType<number> = { ...time('past', 'yesterday'), hasSpaces: true };
 export const TIME_AHEAD = time('ahead', 'tomorrow');
 
 /** Milliseconds. @param unit of a bare number */

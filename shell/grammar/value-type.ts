@@ -7,6 +7,8 @@ export interface ValueType<T> {
   readonly expectation: Expectation;
   /** The error for a word that is not such a value, unless `parse` throws a CibError with the reason. */
   readonly problem?: string;
+  /** After a keyword, a value of several words needs no quotes. It ends at the next keyword. */
+  readonly hasSpaces?: true;
   parse(text: string, session: Session): T | undefined;
 }
 
