@@ -28,12 +28,13 @@ export function undoEdits(journal: Journal, revision: string): Edits {
 
 /**
  * The last change that an undo can revert. The stop and the start of a restart are skipped, since they cancel out. A
- * stop that is still in place, as after an interrupted restart, is not.
+ * stop that is still in place, as after an interrupted restart, is not. A change of the schema alone has no undo data.
  * @param journal of the configuration's changes only
  */
 export function lastUndoable({ cib, entries }: Journal): JournalEntry | undefined {
   const active = new Set(holdIds(cib));
   for (const { entry, versions } of pastChanges({ cib: cib.clone(), entries })) {
+    if (entry.undo === undefined) continue;
     if (!versions) return entry;
     const before = holdIds(versions.before);
     const after = holdIds(versions.after);

@@ -23,7 +23,7 @@ import type { Session } from '../../session.js';
 import { REVISION, revisionFor } from './revision.js';
 import { readShadow, SHADOW_OR_LIVE, withCluster } from './shadow.js';
 
-const COPY_PREFIX = 'shadow:';
+export const COPY_PREFIX = 'shadow:';
 
 export const OPERAND: Expectation = { ...SHADOW_OR_LIVE, ...REVISION, title: '<config>', unlisted: /./ };
 
@@ -55,7 +55,7 @@ export const isOperand = (session: Session, text: string): boolean =>
 
 const isInHistory = (text: string, now: Date): boolean => isRevision(text) || isDroppedName(text) || isTime(text, now);
 
-const isCopy = (session: Session, name: string): boolean => shadowNames(session.env).includes(name);
+export const isCopy = (session: Session, name: string): boolean => shadowNames(session.env).includes(name);
 
 /**
  * @param mayBeDropped a plain revision can also name a dropped configuration

@@ -2,7 +2,7 @@ import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import type { PatchChange } from '../../../cib/patch/patchset.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { type ConfiguredObject, maskedPatch, noSuchObject } from '../../../lib/editing/objects.js';
@@ -25,8 +25,10 @@ import { wholeCib } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 import { objectsOf, withMembers } from '../selector.js';
 import {
+  COPY_PREFIX,
   configurationInUse,
   configurationNamed,
+  isCopy,
   isOperand,
   type NamedConfiguration,
   OBJECT,
@@ -105,13 +107,8 @@ export const DIFF = command({
   async run({ xml, first, second, more }, session) {
     if (first === undefined) return { value: linesIn(await copyDiff(session, xml !== undefined)) };
     const from = await configurationNamed(session, first);
-    const current = await configurationInUse(session);
-    const hasObject = ({ cib }: NamedConfiguration): boolean =>
-      objectsOf(new Configuration(cib), second ?? '').length > 0;
-    // A node's id can look like a revision.
-    const isOnlyOne = second === undefined || (/^\D/.test(second) && (hasObject(current) || hasObject(from)));
-    if (isOnlyOne && second !== undefined && isOperand(session, second)) throw ambiguous(first, second);
-    const to = isOnlyOne ? current : await configurationNamed(session, second as string);
+    const isOnlyOne = second === undefined || (await namesObject(session, from, second));
+    const to = await (isOnlyOne ? configurationInUse(session) : configurationNamed(session, second));
     const ids = isOnlyOne && second !== undefined ? [second, ...more] : more;
     const isSelected = selection(ids, from.cib, to.cib);
     const secret = await secretNames(session);
@@ -130,11 +127,25 @@ export const DIFF = command({
   output: list('line', text(), 'Lines that describe the patchset'),
 });
 
-const ambiguous = (first: string, word: string): CibError =>
-  new CibError(
-    'EINVAL',
-    `${word} names both an object and a configuration: for the object write \`${first} live ${word}\`, for a copy shadow:${word}`,
-  );
+/**
+ * Whether the second argument of `diff` selects objects, instead of naming a configuration.
+ * @throws CibError if it could do both
+ */
+async function namesObject(session: Session, from: NamedConfiguration, word: string): Promise<boolean> {
+  // A node's id can look like a revision.
+  if (/^\d/.test(word) || word === 'live') return false;
+  const isConfiguration = isOperand(session, word);
+  // Two shadow copies can be compared without a cluster.
+  const reading = configurationInUse(session);
+  const current = await (isConfiguration ? reading.catch(ignoreCibError) : reading);
+  const isObject = [from, current].some((each) => each && objectsOf(new Configuration(each.cib), word).length > 0);
+  if (!isObject || !isConfiguration) return isObject;
+  const forObject = `for the object, use \`cib diff ${from.name} ${current?.name ?? 'live'} ${word}\``;
+  const [kind, forOther] = isCopy(session, word)
+    ? ['a shadow copy', `for the copy, \`cib diff ${from.name} ${COPY_PREFIX}${word}\``]
+    : ['a time', 'for the time, give a date or a time of day'];
+  throw new CibError('EINVAL', `${word} names both an object and ${kind}: ${forObject}; ${forOther}`);
+}
 
 /** The ids of the element that a change concerns, of its ancestors, and of the elements that it creates. */
 const idsAround = (change: PatchChange): (string | undefined)[] => [

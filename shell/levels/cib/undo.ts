@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { schemaSetBy } from '../../../lib/store/entry.js';
 import { optional, sequence, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -35,8 +36,15 @@ const isUndo = (command = ''): boolean => /\bcib (\w+)/.exec(command)?.[1]?.star
 /** @throws CibError unless the user agrees to undo the last change */
 async function lastRevision(session: Session): Promise<string> {
   const { lastUndoable, readJournal, revisionOf } = await import('../../../lib/editing/journal.js');
-  const journal = await readJournal(await journalOf(session), { configuration: true }, await secretNames(session));
+  const range = { configuration: true, schema: true };
+  const journal = await readJournal(await journalOf(session), range, await secretNames(session));
   const last = lastUndoable(journal);
+  for (const skipped of journal.entries.slice(last ? journal.entries.indexOf(last) + 1 : 0)) {
+    const schema = schemaSetBy(skipped);
+    if (schema === undefined) continue;
+    const advice = 'only `configure schema` can change that';
+    session.say('warning', `skipping ${revisionOf(skipped.to)}, which selected the schema ${schema}: ${advice}`);
+  }
   if (!last) throw new CibError('ENXIO', 'the history has no change to undo');
   const revision = revisionOf(last.to);
   const change = `${revision}, ${changeText(last)}`;
@@ -70,7 +78,7 @@ export const REVERSAL_OPTIONS = ['mine', 'theirs', 'force', 'comment'] as const;
 export const UNDO = command({
   name: 'undo',
   summary: 'Revert one configuration change',
-  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. It skips restarts, and warns if that change is itself an undo. On Pacemaker, or on a node that has missed changes, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
+  help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. It skips restarts and, with a warning, changes of the schema. It also warns if that change is itself an undo. On Pacemaker, or on a node that has missed changes, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
   examples: ['undo 0.12.0'],
   effect: 'edits',
   grammar: withCommitWords(sequence({ revision: optional(word(REVISION)) }), REVERSAL_OPTIONS),

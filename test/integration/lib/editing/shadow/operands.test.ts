@@ -74,7 +74,40 @@ t.test('the log lists a change of the schema, and other commands see past it', a
   const before = await last();
   await crm('configure schema pacemaker-3.9');
   t.match(await crm('cib log 1'), '(schema pacemaker-3.9)');
-  t.match(await refused('cib undo'), `the last change is ${before}`);
+  const skipped = `skipping ${await last()}, which selected the schema pacemaker-3.9`;
+  t.match(await refused('cib undo'), new RegExp(`${skipped}.*the last change is ${before}`, 's'));
+  t.match(await crm('cib undo --dry-run'), skipped);
   await crm('configure set pg.meta.priority 2');
+  t.notMatch(await refused('cib undo'), 'skipping');
   t.match(await crm('cib log 3'), /~www->web.*\(schema.*~pg/s);
+});
+
+t.test('a word for both an object and a configuration is refused, with lines that work', async (t) => {
+  await crm('cib new old');
+  for (const id of ['mon', 'a']) await crm(`configure primitive ${id} lsb:x`);
+  await crm('cib new work');
+  await inCopy('work', 'configure set mon.meta.priority 4');
+  const advised = (text: string): string[] => text.match(/(?<=`)cib diff [^`]+/g) ?? [];
+  const [forObject = '', forCopy = ''] = advised(await refused('cib diff old a'));
+  t.match(await crm(forObject), /^\+ primitive a lsb:x\n$/);
+  t.equal(await crm(forCopy), await crm('cib diff old shadow:a'));
+  const [inUse = '', ...others] = advised(await refused('cib diff old mon', { CIB_shadow: 'work' }));
+  t.match(await inCopy('work', inUse), 'priority=4');
+  t.same(others, [], 'mon is a weekday, and no copy');
+});
+
+t.test('two copies are compared without a cluster', async (t) => {
+  const stopped = { METRONOME_DIR: t.testdir() };
+  t.equal(await crm('cib diff old work', stopped), await crm('cib diff old work'));
+  t.match(await refused('cib diff old pg', stopped), /connect/);
+});
+
+t.test('restoring a tag warns that its resources stay as they are', async (t) => {
+  await crm('configure tag both mon pg');
+  await crm('cib new tagged');
+  await crm('configure set mon.meta.priority 5');
+  t.match(await crm('cib restore tagged both'), 'restores the tag both itself; for its resources, write tag:both');
+  t.match(await show('mon'), 'priority=5');
+  t.notMatch(await crm('cib restore tagged tag:both'), 'itself');
+  t.notMatch(await show('mon'), 'priority=5');
 });
