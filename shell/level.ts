@@ -61,6 +61,8 @@ export interface Command<Input = any, Value = any> {
   readonly grammar: Grammar<Input>;
   /** What it does. It gets only the CIB, daemons and hosts that this allows. */
   readonly effect: Effect | ((input: Input) => Effect);
+  /** Its document has `changed` even if the command only reads, because a release has had that field. */
+  readonly alwaysHasChanged?: true;
   /** Its argument is XML, JSON or a command, in which crm colours nothing and finds no pipe. */
   readonly raw?: boolean;
   /** Split the arguments again, where shell quoting does not fit their syntax. */

@@ -30,6 +30,7 @@ export async function runCommand(
     return {};
   }
   const mayEdit = command.effect === 'edits' || (session.level.edits === true && !isPassive(command));
+  const changedBefore = session.answer?.changed;
   if (session.answer && mayEdit) session.answer.changed ??= false;
   if (command.needsLive && (await session.cib()).backend !== 'live') {
     throw new CibError('ENOTCONN', 'this command needs a running cluster');
@@ -52,6 +53,8 @@ export async function runCommand(
     return { failed: true, ...(command.usageExitStatus !== undefined && { status: command.usageExitStatus }) };
   }
   const effect = effectOf(command, input);
+  // Only the arguments show that a line such as `resource param ID show NAME` is a query.
+  if (session.answer && onlyReports(effect) && !command.alwaysHasChanged) session.answer.changed = changedBefore;
   admit(session, effect);
   await prepare(session, command, effect, typed);
   session.debug(`running ${session.command}`);

@@ -68,6 +68,7 @@ export const APPLY = command({
     'apply web.crm type:location',
   ],
   effect: ({ plan }) => (plan ? 'reads' : 'edits'),
+  alwaysHasChanged: true,
   grammar: APPLY_GRAMMAR,
   skill: 'administrator',
   async run({ snapshot, ...request }, session) {

@@ -61,6 +61,27 @@ t.test('staged edits, shadow copies, dry runs and queries', async (t) => {
     await check(line, true, false);
 });
 
+t.test('a query has no such field, unless a release has had it', async (t) => {
+  const directory = t.testdir(FILES);
+  const shell = bench(directory, { options });
+  const changed = async (line: string) => (await documentOf(shell, line)).changed;
+  for (const line of [
+    'resource param vip show ip',
+    'resource meta vip show priority',
+    'resource failcount vip show alpha',
+    'node attribute alpha show a',
+    'configure xpath show //op',
+  ])
+    t.equal(await changed(line), undefined, line);
+  for (const line of [
+    'configure schema',
+    'configure property',
+    `configure apply --plan ${directory}/a.crm`,
+    'site ticket show t',
+  ])
+    t.equal(await changed(line), false, line);
+});
+
 t.test('a refused edit', async (t) => {
   const document = await documentOf(bench(t.testdir(), { options }), 'configure set stonith-enabled true');
   t.has(document, { changed: false, result: { changed: 0 }, status: { code: 1 } });
