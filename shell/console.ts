@@ -19,6 +19,8 @@ export interface Console {
   askIfTyped?(question: string): Promise<boolean>;
   /** Read a line; undefined at the end of input. Absent without a terminal. */
   prompt?(question: string): Promise<string | undefined>;
+  /** Read a line without showing it; undefined after Ctrl-C or Ctrl-D. Absent without a terminal. */
+  askHidden?(prompt: string): Promise<string | undefined>;
   /** Run a program on the terminal, with `input` as its stdin. Absent without a terminal. @returns its exit status */
   runInTerminal?(program: string, args: readonly string[], input?: string): Promise<number>;
   /** The height of the terminal, if there is one. */

@@ -84,6 +84,7 @@ const embedder = async (
   now: session.now,
   sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
   runner: () => session.runner(),
+  askHidden: session.console.askHidden,
   input,
   cib,
 });

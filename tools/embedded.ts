@@ -11,7 +11,7 @@ import type { Runner } from '../lib/hosts/runner.js';
 import { TOOLS } from './registry.js';
 
 /** The environment and connections that the caller shares with a tool. */
-export interface Embedder extends Daemons, Pick<Context, 'env' | 'now' | 'sleep' | 'cib'> {
+export interface Embedder extends Daemons, Pick<Context, 'env' | 'now' | 'sleep' | 'cib' | 'askHidden'> {
   /** The tool's standard input. */
   readonly input?: string | undefined;
   /** Reaches other nodes with the caller's SSH settings. */

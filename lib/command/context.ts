@@ -1,6 +1,7 @@
 import type { Sleep } from '../clients/cib/changes.js';
 import type { CibClient } from '../clients/cib/client.js';
 import type { requestPcsd } from '../clients/pcsd/request.js';
+import type { AskHidden } from '../os/typed-line.js';
 import type { PcsdHost } from '../pcsd/host.js';
 import type { Daemons } from './daemons.js';
 
@@ -31,6 +32,8 @@ export interface Context extends Daemons {
   caller?(): readonly string[];
   /** All of standard input. */
   stdin(): Promise<string>;
+  /** Absent unless standard input is a terminal. */
+  readonly askHidden?: AskHidden | undefined;
   /** Immediate output that must precede the result: progress, prompts and log lines. */
   write(text: string): void;
   /** Write to standard error at once, or with XML or JSON output add to the document's errors. */

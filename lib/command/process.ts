@@ -6,6 +6,7 @@ import { readIfReadable } from '../os/fs/read.js';
 import { progressLine } from '../os/progress.js';
 import { isTerminal, writeAll } from '../os/stdio.js';
 import { useSystemZone } from '../os/time/zone.js';
+import type { AskHidden } from '../os/typed-line.js';
 import type { Context } from './context.js';
 import { localDaemons } from './daemons.js';
 import { type LogPolicy, logPolicy } from './log.js';
@@ -32,6 +33,8 @@ export const processStreams: Streams = {
   },
 };
 
+const askHidden: AskHidden = async (prompt) => (await import('../os/typed-line.js')).askHidden(prompt);
+
 /** The context of a command that runs as this process. */
 export const processContext: MakeContext = (invocation): Context => {
   let client: Promise<CibClient> | undefined;
@@ -56,6 +59,9 @@ export const processContext: MakeContext = (invocation): Context => {
     caller: () => readIfReadable(`/proc/${process.ppid}/cmdline`)?.split('\0') ?? [],
     // Loaded when needed: most commands read nothing.
     stdin: async () => (await import('../os/fs/text.js')).readText('-'),
+    get askHidden() {
+      return isTerminal(0) ? askHidden : undefined;
+    },
     write: (text) => processStreams.stdout(text),
     warn: (text) => processStreams.stderr(text),
     log,

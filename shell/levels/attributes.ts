@@ -45,6 +45,8 @@ interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | '
   readonly onNodes?: readonly string[];
   /** By action: `set`, `delete`, `show` and any others. */
   readonly lines: Readonly<Record<string, ToolLine>>;
+  /** For `set` without a value on a terminal, if the tool then prompts for it. */
+  readonly promptingLine?: ToolLine;
 }
 
 /** `NAME OWNER set ATTRIBUTE VALUE`, `NAME OWNER show ATTRIBUTE`, and so on, delegated to a CLI tool. */
@@ -55,10 +57,12 @@ export function attributeCommand({
   tool,
   onNodes,
   lines,
+  promptingLine,
   ...about
 }: AttributeCommand): Command {
   const actions = Object.keys(lines);
   const otherActions = actions.filter((action) => action !== 'set').join('|');
+  const valueUsage = promptingLine ? '[<value>]' : '<value>';
   const subjects = owners.grammar((text) => text === 'get' || actions.includes(text));
   const actionWord = oneOf(`{${actions.join('|')}}`, actions);
   const named = sequence({ action: word(actionWord), attribute: word(attribute) });
@@ -70,7 +74,7 @@ export function attributeCommand({
     },
     output: owners.isSingle ? ATTRIBUTE_OUTPUT : ATTRIBUTES_OUTPUT,
     grammar: {
-      usage: `${subjects.usage} set ${attribute.title} <value> | ${subjects.usage} {${otherActions}} ${attribute.title}`,
+      usage: `${subjects.usage} set ${attribute.title} ${valueUsage} | ${subjects.usage} {${otherActions}} ${attribute.title}`,
       read(reader, session) {
         const words = subjects.read(reader, session);
         if (reader.done && words.length > 2) {
@@ -90,9 +94,13 @@ export function attributeCommand({
     },
     async run(given: AttributeArguments, session: Session): Promise<CommandResult | undefined> {
       const { action, name, value } = splitAssignment(given);
-      const line = new Map(Object.entries(lines)).get(action === 'get' ? 'show' : action);
+      const canPrompt = session.console.askHidden !== undefined && !session.options.no;
+      const prompting = action === 'set' && value === undefined && canPrompt ? promptingLine : undefined;
+      const line = prompting ?? new Map(Object.entries(lines)).get(action === 'get' ? 'show' : action);
       const hasTwoValues = name !== given.attribute && given.value !== undefined;
-      const problem = hasTwoValues ? `Too many arguments to ${action}` : usageProblem(action, line, value);
+      const problem = hasTwoValues
+        ? `Too many arguments to ${action}`
+        : usageProblem(action, line, prompting ? '' : value);
       if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
       const ids = await owners.resolve(session, given.words);
       if (value !== undefined && MASK.test(value) && (await isMask(session, ids, name, value))) {

@@ -30,6 +30,7 @@ export function processConsole(env: Environment, display: Display | undefined): 
     ...base,
     ask,
     prompt: (question) => prompt(question, (line) => line.trim() !== ''),
+    askHidden: async (text) => (await import('../../lib/os/typed-line.js')).askHidden(text),
     runInTerminal: run,
     page,
     get rows() {

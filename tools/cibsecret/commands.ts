@@ -57,8 +57,7 @@ async function check(job: Job, resource: string, parameter: string): Promise<und
 
 async function set(job: Job, resource: string, parameter: string, value?: string): Promise<undefined> {
   const { client, store, peers } = job;
-  // Standard input keeps the secret off the command line, which every user can see.
-  const secret = value ?? (await job.context.stdin()).replace(/\r?\n$/, '');
+  const secret = value ?? (await readSecret(job.context, resource, parameter));
   const current = client && (await getParameter(client, resource, parameter, true));
   if (current !== undefined && current !== SECRET && current !== secret) {
     const where = `CIB value <******> different for ${resource} rsc parameter ${parameter}`;
@@ -75,6 +74,14 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   await setParameter(client, resource, parameter, SECRET);
   for (const id of await plainTextIds(client, resource, parameter))
     job.context.warn(`warning: another value of ${parameter} remains in the CIB, in nvpair ${id}\n`);
+}
+
+/** Standard input keeps the secret off the command line, which every user can see. */
+async function readSecret(context: Context, resource: string, parameter: string): Promise<string> {
+  if (!context.askHidden) return (await context.stdin()).replace(/\r?\n$/, '');
+  const secret = await context.askHidden(`Value of ${parameter} for ${resource}: `);
+  if (!secret) throw new CibError('ECANCELED', 'No value was entered; nothing was changed');
+  return secret;
 }
 
 /**

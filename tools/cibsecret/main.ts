@@ -38,7 +38,7 @@ Sub-commands:
   check <resource-id> <resource-parameter>        compare the secret with its checksum
   delete <resource-id> <resource-parameter>       delete the secret and its CIB reference
   get <resource-id> <resource-parameter>          show the secret
-  set <resource-id> <resource-parameter> [value]  set the secret (from standard input if not given)
+  set <resource-id> <resource-parameter> [value]  set the secret (default: prompt, or read a pipe)
   stash <resource-id> <resource-parameter>        move a value from the CIB into a secret
   sync                                            copy all secrets to the other nodes
   unstash <resource-id> <resource-parameter>      put the secret back into the CIB`,

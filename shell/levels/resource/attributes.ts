@@ -58,7 +58,7 @@ const secret =
 export const SECRET: Command = attributeCommand({
   name: 'secret',
   summary: 'Manage secret parameters, which are stored outside the CIB',
-  help: 'A secret is stored in a file on each node, with only a placeholder in the CIB. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies the checksum of the file.',
+  help: 'A secret is stored in a file on each node, with only a placeholder in the CIB. On a terminal, `set` without a value asks for it and does not show it. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies the checksum of the file.',
   examples: ['secret fence1 set passwd s3cret', 'secret fence1 stash passwd'],
   skill: 'administrator',
   owners: oneOwner(RESOURCE, selectedOne),
@@ -73,4 +73,5 @@ export const SECRET: Command = attributeCommand({
     show: secret('get'),
     check: secret('check'),
   },
+  promptingLine: secret('set'),
 });

@@ -1,10 +1,9 @@
-import { createInterface } from 'node:readline/promises';
-import { Writable } from 'node:stream';
 import { changedHosts, type KnownHost } from '../../../lib/clients/pcsd/known-hosts.js';
 import { readKnownHosts, usesPcsdFile } from '../../../lib/clients/pcsd/known-hosts-file.js';
 import { type Destination, errorMessageOf, requestPcsd } from '../../../lib/clients/pcsd/request.js';
 import { readWhole } from '../../../lib/os/fs/read.js';
-import { isTerminal, writeAll } from '../../../lib/os/stdio.js';
+import { isTerminal } from '../../../lib/os/stdio.js';
+import { askHidden, askVisible } from '../../../lib/os/typed-line.js';
 import { PORT } from '../../../lib/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -118,38 +117,10 @@ async function credentials(context: PcsContext): Promise<readonly [string, strin
     user ??= lines.shift() ?? '';
     return [user, password ?? lines.shift() ?? ''];
   }
-  user ??= await question('Username: ', isTerminal(2) ? process.stderr : stderrStream());
-  if (password === undefined) {
-    // The terminal must be in raw mode before the prompt appears, or it echoes the first keys.
-    const typed = question('', new Writable({ write: (_chunk, _encoding, done) => done() }));
-    context.world.warn('Password: ');
-    password = await typed;
-    context.world.warn('\n');
-  }
+  user ??= await askVisible('Username: ');
+  if (user !== undefined) password ??= await askHidden('Password: ');
+  if (user === undefined || password === undefined) throw new Refused('Interrupted');
   return [user, password];
-}
-
-const stderrStream = (): Writable =>
-  new Writable({
-    write(chunk: Uint8Array, _encoding, done) {
-      writeAll(2, chunk);
-      done();
-    },
-  });
-
-/** Prompts for a line. Avoids readline-sync, which on Bun needs Perl and ignores Backspace and Ctrl-C. */
-async function question(text: string, output: NodeJS.WritableStream): Promise<string> {
-  const lines = createInterface({ input: process.stdin, output, terminal: true });
-  try {
-    // After Ctrl-C or Ctrl-D, Node 20 never settles the question.
-    return await new Promise<string>((resolve, reject) =>
-      lines.once('close', reject).question(text).then(resolve, reject),
-    );
-  } catch {
-    throw new Refused('Interrupted');
-  } finally {
-    lines.close();
-  }
 }
 
 /** `pcs cluster auth`: authenticates all nodes, or the named hosts as in older guides. */
