@@ -51,7 +51,7 @@ t.test('a pipe is read whole, without a prompt', { skip }, async (t) => {
 });
 
 t.test('crm asks for a missing value', { skip }, async (t) => {
-  const { crm, env, refused, show } = await startSite(t);
+  const { crm, env, refused } = await startSite(t);
   await crm('configure property stonith-enabled=false');
   await crm('configure primitive db lsb:db');
   const line = 'resource secret db set password';
@@ -63,14 +63,18 @@ t.test('crm asks for a missing value', { skip }, async (t) => {
     terminal.type('-a\\b"\r');
     t.equal(await terminal.ended, 0);
     t.equal(stored(), '-a\\b"');
-    t.match(await show('db'), 'lrm://');
+    t.match(await crm('cib show xml live db'), 'lrm://');
   });
 
   await t.test('at the prompt, whose editor does not get the keys', async (t) => {
     const { terminal, stored } = open(t, CRM, env);
     await terminal.shows(/# $/);
     await terminal.dialogue([`${line}\r`, QUESTION], ['Example1\x03', /No value was entered.*# $/s]);
-    await terminal.dialogue([`${line}\r`, QUESTION], ['Example2\r', /# $/], ['configure show db\r', /lrm:.*# $/s]);
+    await terminal.dialogue(
+      [`${line}\r`, QUESTION],
+      ['Example2\r', /# $/],
+      ['configure show db\r', /primitive db.*# $/s],
+    );
     terminal.type('quit\r');
     t.equal(await terminal.ended, 0);
     t.equal(stored(), 'Example2');
