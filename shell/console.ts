@@ -13,7 +13,7 @@ export interface Console {
   progress?(text: string): void;
   /** Standard input is a terminal, even if the output is not. */
   readonly isTyped?: boolean;
-  /** Ask for yes or no. Absent without a terminal. */
+  /** Ask for yes or no. Absent without a terminal. @throws CibError after Ctrl-C, as `prompt` does */
   ask?(question: string): Promise<boolean>;
   /** With redirected output: ask on stderr, unless a script has run this process. Then the answer is no. */
   askIfTyped?(question: string): Promise<boolean>;

@@ -1,3 +1,4 @@
+import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { replaceControlCharacters } from '../../lib/os/logging/printable.js';
 import { userCommand } from '../../lib/os/processes/user-command.js';
@@ -50,14 +51,19 @@ async function askIfTyped(question: string): Promise<boolean> {
   return yesOrNo(String(await readChunk(0)).trim()) === true;
 }
 
-/** Ask until the answer matches. @returns undefined after Ctrl-C, or if the terminal has gone */
+/**
+ * Ask until the answer matches.
+ * @returns undefined after Ctrl-D, or if the terminal has gone
+ * @throws CibError `ECANCELED` after Ctrl-C, since a command may go on after a no
+ */
 async function prompt(question: string, isAnswer: (line: string) => boolean): Promise<string | undefined> {
   const { Editor } = await import('./editor/editor.js');
   const editor = new Editor(process.stdin, process.stdout, process.env);
   try {
     for (;;) {
       const answer = await editor.read(question);
-      if (typeof answer === 'string') return undefined;
+      if (answer === 'interrupted') throw new CibError('ECANCELED', 'Interrupted');
+      if (answer === 'end') return undefined;
       if (isAnswer(answer.line)) return answer.line;
     }
   } finally {
