@@ -21,6 +21,10 @@ export function entryOf(level: Level, name: string): Entry | undefined {
   return abbreviated(older, name) ?? abbreviated(visible, name);
 }
 
+/** As `entryOf`, or one of the root's commands that are available at every level. */
+export const entryAt = (root: Level, level: Level, name: string): Entry | undefined =>
+  entryOf(level, name) ?? root.entries.find((each) => each.name === name && 'everywhere' in each);
+
 function abbreviated(entries: readonly Entry[], name: string): Entry | undefined {
   const prefixed = entries.filter((entry) => entry.name.startsWith(name.toLowerCase()));
   const found = prefixed.length > 0 ? prefixed : entries.filter((entry) => isShortFor(name, entry.name));

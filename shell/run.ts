@@ -7,7 +7,7 @@ import { checkWords, hasLostBackslash, LOST_BACKSLASH, typographicQuote, type Wo
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
 import { type Line, readLine } from './line.js';
-import { entryOf, namesItself, unknownCommand } from './lookup.js';
+import { entryAt, namesItself, unknownCommand } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { type LineChange, reportingOf, safeguardOf } from './outcome/change.js';
 import { report } from './report.js';
@@ -249,7 +249,7 @@ async function findEntryFor(session: Session, word: Word, words: readonly Word[]
 
 /** @throws CibError that names the levels that have the command */
 async function requireEntry({ level, stack: [root = level] }: Session, name: string): Promise<Entry> {
-  const entry = entryOf(level, name) ?? root.entries.find((each) => each.name === name && 'everywhere' in each);
+  const entry = entryAt(root, level, name);
   if (entry) return entry;
   throw await unknownCommand(root, level, name);
 }

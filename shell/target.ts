@@ -4,7 +4,7 @@ import type { Effect } from './effect.js';
 import { type Arguments, looksLikeOption, OptionScanner, readArguments, takeOptions } from './grammar/take-options.js';
 import { scanWords, type Word } from './grammar/words.js';
 import { type Command, effectOf, isLevel, type Level } from './level.js';
-import { entryOf, namesItself } from './lookup.js';
+import { entryAt, namesItself } from './lookup.js';
 import type { Session } from './session.js';
 
 export interface Target {
@@ -48,8 +48,7 @@ export async function targetOf(from: Level, line: string, root = from): Promise<
     if (!word) return target;
     if (namesItself(level, word.text)) levels.push(level);
     else {
-      const entry =
-        entryOf(level, word.text) ?? root.entries.find((each) => each.name === word.text && 'everywhere' in each);
+      const entry = entryAt(root, level, word.text);
       if (!entry) return target;
       if (!isLevel(entry)) return { ...target, command: entry };
       levels.push(await entry.load());

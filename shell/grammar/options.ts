@@ -1,5 +1,6 @@
 /** The tables of the commands' options. `take-options.ts` reads them from a line. */
 
+import { groupBy } from '../../cib/order/lists.js';
 import type { Session } from '../session.js';
 import type { Grammar } from './argument.js';
 import { type Expectation, except, oneOf } from './expectation.js';
@@ -11,6 +12,8 @@ export interface OptionRow {
   readonly flags: readonly string[];
   /** A word without dashes that means the same, where the grammar calls `readKeywords`. */
   readonly keyword?: string;
+  /** The name of the preceding row, which cannot be given with this one. */
+  readonly excludes?: string;
   readonly summary: string;
   /** The placeholder for its value, if it takes one. */
   readonly value?: string;
@@ -78,6 +81,9 @@ export const optionsAnd = <const Table extends OptionTable, Input>(
   read(reader, session) {
     const input = grammar.read(reader, session);
     readKeywords(reader, table);
+    for (const [name, { excludes = '' }] of Object.entries(table))
+      if (reader.options.has(name) && reader.options.has(excludes))
+        reader.fail(`Expected either ${excludes} or ${name}`);
     return { options: valuesOf(table, reader.options, session), input };
   },
 });
@@ -87,11 +93,15 @@ function usageWith(table: OptionTable, usage: string): string {
   const rowUsage = ({ flags, keyword, value, optionalValue }: OptionRow): string => {
     const placeholder = `<${value?.toLowerCase()}>`;
     const rest = value === undefined ? '' : ` ${optionalValue ? `[${placeholder}]` : placeholder}`;
-    return `[${keyword ?? flags.at(-1)}${rest}]`;
+    return `${keyword ?? flags.at(-1)}${rest}`;
   };
-  const rows = Object.values(table);
-  const before = rows.filter(({ keyword }) => !keyword).map(rowUsage);
-  const after = rows.filter(({ keyword }) => keyword).map(rowUsage);
+  const choices = groupBy(Object.entries(table), ([name, { excludes = name }]) => excludes);
+  const rows = [...choices.values()].map((entries) => ({
+    isKeyword: entries.some(([, { keyword }]) => keyword),
+    text: `[${entries.map(([, row]) => rowUsage(row)).join('|')}]`,
+  }));
+  const before = rows.flatMap(({ isKeyword, text }) => (isKeyword ? [] : text));
+  const after = rows.flatMap(({ isKeyword, text }) => (isKeyword ? text : []));
   return [...before, usage, ...after].filter(Boolean).join(' ');
 }
 

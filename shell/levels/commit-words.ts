@@ -39,9 +39,19 @@ const TIMER: ValueType<number> = {
 
 export const COMMIT_OPTIONS = {
   merge: { flags: ['--merge'], keyword: 'merge', summary: 'merge with the changes that others have made' },
-  replace: { flags: ['--replace'], keyword: 'replace', summary: 'overwrite the changes that others have made' },
+  replace: {
+    flags: ['--replace'],
+    keyword: 'replace',
+    excludes: 'merge',
+    summary: 'overwrite the changes that others have made',
+  },
   mine: { flags: ['--mine'], keyword: 'mine', summary: 'resolve every conflict with your version' },
-  theirs: { flags: ['--theirs'], keyword: 'theirs', summary: "resolve every conflict with the cluster's version" },
+  theirs: {
+    flags: ['--theirs'],
+    keyword: 'theirs',
+    excludes: 'mine',
+    summary: "resolve every conflict with the cluster's version",
+  },
   force: forceOption('accept verification errors, and ask nothing'),
   confirm: {
     flags: ['--confirm'],
@@ -75,12 +85,10 @@ export function withCommitWords<Input extends object>(
   const table: OptionTable = Object.fromEntries(names.map((name) => [name, COMMIT_OPTIONS[name]]));
   const whole = optionsAnd(table, grammar);
   return {
-    usage: whole.usage.replace('[mine] [theirs]', '[mine|theirs]').replace('[merge] [replace]', '[merge|replace]'),
+    usage: whole.usage,
     options: table,
     read(reader, session) {
       const { options, input } = whole.read(reader, session);
-      if (options['mine'] && options['theirs']) reader.fail('Expected either mine or theirs');
-      if (options['merge'] && options['replace']) reader.fail('Expected either merge or replace');
       return { ...input, ...commitWordsOf(options, session) };
     },
   };

@@ -17,6 +17,7 @@ export function Effects({ effects }: { readonly effects: readonly Effect[] }) {
             {effect.alternatives && (
               <span class="soft">{` – may ${/promote/i.test(effect.what) ? 'be promoted' : 'start'} on ${effect.alternatives.join(' or ')}`}</span>
             )}
+            {effect.uncertain && <span class="soft"> – possible</span>}
             {effect.blocked && <b> – blocked</b>}
           </li>
         ))}

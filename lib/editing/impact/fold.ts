@@ -26,18 +26,20 @@ export function withGroups(impact: Impact, before: Element, after: Element): Imp
 
 export function foldedImpactText(impact: Impact, isShadow = false): string {
   const groups = impact[GROUPS];
-  return impactText(impact, isShadow, groups && ((effects) => foldEffects(effects, groups)));
+  if (!groups) return impactText(impact, isShadow);
+  return impactText(impact, isShadow, (effects) => {
+    const lines = foldInstances(foldMembers(effects, groups));
+    return isLongPlan(impact) ? withoutRepeatedCauses(lines) : lines;
+  });
 }
 
-function foldEffects(effects: readonly Effect[], groups: GroupIndex): Effect[] {
-  const lines = foldInstances(foldMembers(effects, groups));
-  return lines.map((line, at) =>
-    line.cause && line.cause === lines[at - 1]?.cause ? { ...line, cause: 'same cause' } : line,
-  );
-}
+const withoutRepeatedCauses = (lines: readonly Effect[]): Effect[] =>
+  lines.map((line, at) => (line.cause && line.cause === lines[at - 1]?.cause ? withCause(line, 'same cause') : line));
 
 const actionOf = (effect: Effect): string =>
-  [effect.what, effect.blocked, effect.interrupts, effect.alternatives, hitsPrimary(effect)].join(' ');
+  [effect.what, effect.blocked, effect.uncertain, effect.interrupts, effect.alternatives, hitsPrimary(effect)].join(
+    ' ',
+  );
 const instanceOf = ({ subject }: Effect): string => subject.slice(withoutInstance(subject).length);
 
 /** @param keyOf undefined for an effect that keeps its own line */

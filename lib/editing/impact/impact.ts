@@ -165,9 +165,10 @@ const OUTCOMES: readonly (readonly [outcome: string, actions: RegExp])[] = [
 function countText(effects: readonly Effect[]): string {
   const counts = OUTCOMES.map(([outcome, actions]) => ({
     outcome,
-    count: effects.filter(({ what, blocked }) => !blocked && actions.test(what)).length,
+    count: effects.filter(({ what, blocked, uncertain }) => !blocked && !uncertain && actions.test(what)).length,
   }));
   counts.push({ outcome: 'blocked', count: effects.filter(({ blocked }) => blocked).length });
+  counts.push({ outcome: 'possible', count: effects.filter(({ uncertain }) => uncertain).length });
   const shown = counts.filter((each, at) => at < 4 || each.count > 0);
   return `Total: ${shown.map((each) => `${each.count} ${each.outcome}`).join(', ')}`;
 }
@@ -181,7 +182,8 @@ export function effectText(effect: Effect): string {
   const place = from && to && from !== to ? ` from ${from} to ${to}` : (to ?? from) ? ` on ${to ?? from}` : '';
   const verb = /promote/i.test(what) ? 'be promoted' : 'start';
   const others = alternatives ? ` - may ${verb} on ${alternatives.join(' or ')}` : '';
-  const notes = `${hitsPrimary(effect) ? ' - the Promoted instance' : ''}${others}${blocked ? ' - blocked' : ''}`;
+  const certainty = blocked ? ' - blocked' : effect.uncertain ? ' - possible' : '';
+  const notes = `${hitsPrimary(effect) ? ' - the Promoted instance' : ''}${others}${certainty}`;
   return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${notes}`;
 }
 

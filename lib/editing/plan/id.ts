@@ -46,8 +46,9 @@ function contentOf(edits: Edits, secret: RegExp, hasStatus: boolean): { lines: s
   return { lines, secrets: secrets.sort() };
 }
 
+/** The node of a start is left out: any new resource can shift it, and no service suffers from that. */
 const keyOf = ({ what, subject, role, from, to }: Effect, when: 'now' | 'later'): string =>
-  [what, withoutInstance(subject), role, from, to, when].join(' ');
+  [what, withoutInstance(subject), role, from, what === 'Start' ? undefined : to, when].join(' ');
 
 export function effectKeys(impact: Impact | undefined, matters = (_: Effect): boolean => true): string[] {
   const { effects = [], deferred = [], timed = [] } = impact ?? {};

@@ -47,6 +47,14 @@ t.test('the id covers starts', async (t) => {
   t.match(await cluster.run(`crm --if-plan ${id} resource start web`), { status: 1, output: /Start +web/ });
 });
 
+t.test('but not the node of a start', async (t) => {
+  const cluster = shop(t);
+  const line = 'configure primitive new ocf:heartbeat:Dummy';
+  const { plan_id: id, impact } = await planOf(cluster, line);
+  await cluster.run(`crm -w node standby ${impact.effects[0].to}`);
+  t.equal((await cluster.run(`crm --if-plan ${id} ${line}`)).status, 0);
+});
+
 t.test('what stays down comes first, and what is not interrupted last', async (t) => {
   const cluster = shop(t);
   await cluster.run('crm -w resource stop db');

@@ -29,9 +29,18 @@ t.test('only the same action shares a line', async (t) => {
       stop('c'),
       stop('d', { cause: 'why' }),
     ),
-    ['Stop group shop on n1 (why)', 'Stop d on n1 (same cause)'],
+    ['Stop group shop on n1 (why)', 'Stop d on n1 (why)'],
   );
-  for (const other of [{ what: 'Restart' }, { from: 'n2' }, { to: 'n2' }, { blocked: true }, { alternatives: ['n3'] }])
+  t.equal(linesOf(...[...'defghijklmn'].map((id) => stop(id, { cause: 'why' })))?.[1], 'Stop e on n1 (same cause)');
+  for (const other of [
+    { what: 'Restart' },
+    { from: 'n2' },
+    { to: 'n2' },
+    { blocked: true },
+    { uncertain: true },
+    { role: 'Promoted' },
+    { alternatives: ['n3'] },
+  ])
     t.match(linesOf(stop('a'), stop('b'), stop('c', other)), [/^Stop a, b on n1$/, /^\w+ c /]);
   t.same(linesOf(...SHOP.members.flatMap((id) => [stop(`${id}:0`), stop(`${id}:1`, { from: 'n2' })])), [
     'Stop 2 instances of group shop on n1, n2',
