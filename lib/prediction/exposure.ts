@@ -26,6 +26,8 @@ export interface ScheduledChange {
   readonly base: Element;
   before(): Cluster;
   readonly after: Cluster;
+  /** The same once its actions have ended, if the caller has played them already. */
+  readonly settled?: Cluster | undefined;
   readonly renames?: Renames | undefined;
 }
 
@@ -33,7 +35,7 @@ export const exposuresOf = async (change: ScheduledChange, env: Environment): Pr
   addedExposures(change, await votesOf({ env }, change.after));
 
 export function addedExposures(
-  { base, before, after, renames }: ScheduledChange,
+  { base, before, after, settled = after, renames }: ScheduledChange,
   votes: QuorumVotes | undefined,
 ): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.
@@ -42,7 +44,7 @@ export function addedExposures(
   const auditNodeLoss = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] => [
     ...audit(startOf(cluster, votes, ids), { nodes, resources: false }),
   ];
-  const harmful = auditNodeLoss(after, true).filter(isHarmful);
+  const harmful = auditNodeLoss(settled, true).filter(isHarmful);
   if (harmful.length === 0) return [];
   const earlier = auditNodeLoss(
     before(),

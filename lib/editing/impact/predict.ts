@@ -22,7 +22,7 @@ import { DOUBTS, type Doubt } from './impact.js';
 import { interruptionsUntilProbed } from './probes.js';
 import { byService } from './services.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
-import { timedImpacts } from './timers.js';
+import { type Outlook, outlookOf } from './timers.js';
 
 /** The CIBs before and after a change, and our scheduler's results for them. */
 interface Runs {
@@ -67,18 +67,18 @@ export async function predict(
     let scheduled = runs.before;
     const before = (): Cluster => (scheduled ??= schedule(base, { now }));
     const hold = stop && { ...stop, cluster: await scheduleConfigured(stop.cib, now) };
-    let { timed, ...impact } = impactUntilIdle(runs, hold, before);
+    let { timed, settled, ...impact } = impactUntilIdle(runs, hold, before);
     if (installed) impact = await reconcileWithInstalled(impact, runs, installed);
     if (installed && stop)
       impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
     if (erased.length > 0) impact = withInterruptions(impact, interruptionsUntilProbed(after, erased));
     const deferred = await deferredEffects(base, after, runs.summary);
-    const exposures = await findExposures?.({ base, before, after, renames });
+    const exposures = await findExposures?.({ base, before, after, settled, renames });
     const whole: Impact = {
       ...impact,
       effects: byService(impact.effects, after, base),
       ...(deferred.length > 0 && { deferred: byService(deferred, after, base) }),
-      ...(timed?.length && { timed }),
+      ...(timed.length > 0 && { timed }),
       ...(exposures?.length && { exposures }),
     };
     return withGroups(whole, base, after.cib);
@@ -126,7 +126,7 @@ async function scheduleBoth(given: Element, changed: Element, now: number, renam
 const hasOrphans = (cluster: Cluster): boolean =>
   wholeTransition(cluster).operations.some(({ primitive }) => primitive.removed);
 
-function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster): Impact {
+function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster): Impact & Outlook {
   const { base, after, summary } = runs;
   const isSingle = hasOrphans(after) && hasOrphans(before());
   const agents = isSingle ? FEWEST_ABORTS : USUAL_AGENTS;
@@ -145,7 +145,7 @@ function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster
     effects = without(without(effects, pending, keyOf), without(pending, effects, keyOf));
   }
   const doubts = effects.length > 0 ? doubtsAbout(effects, course, others, clonesAwaitingScores(after, effects)) : [];
-  return { ...impactOf(effects, runs, doubts), timed: timedImpacts(base, course, unchanged) };
+  return { ...impactOf(effects, runs, doubts), ...outlookOf(base, course, unchanged) };
 }
 
 const MANAGEMENT_OPTIONS: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);

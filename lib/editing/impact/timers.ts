@@ -65,13 +65,19 @@ const expiriesIn = ({ cib }: Cluster): string[] =>
 
 const keyOf = ({ what, subject }: Effect): string => `${what} ${withoutInstance(subject)}`;
 
+export interface Outlook {
+  readonly timed: readonly TimedImpact[];
+  /** The scheduler's result for the idle cluster, if it was calculated and no timer has changed it. */
+  readonly settled?: Cluster | undefined;
+}
+
 /**
  * @param base the CIB before the change
  * @param unchanged the course that the cluster would take without the change
  */
-export function timedImpacts(base: Element, course: Course, unchanged: () => Course): TimedImpact[] {
+export function outlookOf(base: Element, course: Course, unchanged: () => Course): Outlook {
   const { after } = course.commit;
-  if (course.isEndless || !after.nodes.some(({ online }) => online)) return [];
+  if (course.isEndless || !after.nodes.some(({ online }) => online)) return { timed: [] };
   const limit = Math.min(MAX_TIMES, Math.max(MIN_TIMES, TIME_BUDGET / after.resourcesById.size));
   const rules = ruleTimes(base, after);
   const isOpen = isOpenEnded(course);
@@ -81,7 +87,7 @@ export function timedImpacts(base: Element, course: Course, unchanged: () => Cou
   const needed = found.slice(0, found.findLastIndex(({ interruptions }) => interruptions.length > 0) + 1);
   const named = new Set<string>();
   let anyway: Course | undefined;
-  return needed.flatMap(({ time, course: { commit }, interruptions }) => {
+  const timed = needed.flatMap(({ time, course: { commit }, interruptions }) => {
     const other = wakeupAt(time, anyway ?? unchanged());
     anyway = other.course;
     const added = without(interruptions, other.interruptions, keyOf).filter((each) => !named.has(keyOf(each)));
@@ -95,4 +101,6 @@ export function timedImpacts(base: Element, course: Course, unchanged: () => Cou
       effects: byService(added, commit.after, base),
     };
   });
+  const [first] = found;
+  return { timed, settled: first && first.time === recheck ? first.course.commit.after : undefined };
 }

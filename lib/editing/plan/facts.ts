@@ -45,8 +45,7 @@ interface Content {
 class Side {
   readonly objects: ReadonlyMap<string, ConfiguredObject>;
   private readonly elements: ReadonlySet<Element>;
-  private readonly strays: ReadonlySet<Element>;
-  private readonly referenced = new Set<string | undefined>();
+  private referenced: ReadonlySet<string> | undefined;
 
   constructor(
     private readonly cib: Element,
@@ -55,11 +54,11 @@ class Side {
     const objects = objectsOf(cib);
     this.objects = new Map(objects.map((object) => [objectKey(object), object]));
     this.elements = new Set(objects.map(({ element }) => element));
-    this.strays = new Set(strayPairs(cib, secret));
-    for (const element of cib.child('configuration')?.walk() ?? []) {
-      const id = element.get('id-ref') ?? element.get('reference');
-      if (id !== undefined) this.referenced.add(id);
-    }
+  }
+
+  private isReferenced({ id = '' }: Element): boolean {
+    this.referenced ??= referencedIds(this.cib.child('configuration'));
+    return this.referenced.has(id);
   }
 
   contentOf(key: string): Content {
@@ -102,13 +101,14 @@ class Side {
 
   private counts(element: Element, attribute: string): boolean {
     if (element === this.cib) return !BOOKKEEPING.has(attribute);
-    if (attribute === 'id') return REFERENCES.has(element.name) || this.referenced.has(element.id);
+    if (attribute === 'id') return REFERENCES.has(element.name) || this.isReferenced(element);
     // The lifetime of a move or ban begins with its commit.
     return attribute !== 'end' || !/^cli-(?:prefer|ban)-/.test(element.id ?? '');
   }
 
   private masked(element: Element, attribute: string, value: string, content: Content): string {
-    if (attribute === 'name' && this.strays.has(element)) {
+    const mayBeStray = attribute === 'name' && element.name === 'nvpair' && !element.has('value');
+    if (mayBeStray && element.parent && strayPairs(element.parent, this.secret).includes(element)) {
       remember(content, HIDDEN, [value]);
       return HIDDEN;
     }
@@ -127,6 +127,13 @@ class Side {
       );
     return value === '' ? value : masked;
   }
+}
+
+function referencedIds(element: Element | undefined, found = new Set<string>()): Set<string> {
+  const id = element?.get('id-ref') ?? element?.get('reference');
+  if (id !== undefined) found.add(id);
+  for (const child of element?.children ?? []) if (child.kind === 'element') referencedIds(child, found);
+  return found;
 }
 
 /** The siblings among which the position of an element counts, if there are any. */

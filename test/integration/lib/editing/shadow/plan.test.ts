@@ -48,7 +48,7 @@ t.test('the plan of a copy is for the present status, and changes nothing', asyn
   const diff = '+ location away web -inf: n2\n';
   t.same(await shell('cib plan s', { answers: [] }), {
     status: 2,
-    output: `${diff}Nothing will be started, stopped or moved.\nWARNING: new single point of failure: if n1 fails, web would not be recovered\nPlan id: fa6dd57f2671 (for \`crm --if-plan\`)\n`,
+    output: `${diff}Nothing will be started, stopped or moved.\nWARNING: new single point of failure: if n1 fails, web would not be recovered\nPlan id: cbbb9cd4d566 (for \`crm --if-plan\`)\n`,
   });
   t.notMatch(await copy('status'), /WARNING/);
   await runWebOn('n2');
