@@ -39,7 +39,7 @@ def draw_cluster(random: Random, prefix: str) -> str:
 
 
 def draw_commands(random: Random, prefix: str, active: set[str]) -> list[str]:
-    """A change and, if it is temporary, the command that reverts it."""
+    """A change and, if it is temporary, the command that reverts it. `fail` stands for a failed monitor."""
     resource = random.choice(sorted(active) or [f"{prefix}a0"])
     node = random.choice(NODES)
     service = prefix + random.choice([*GROUPS, "dbs", "stores"])
@@ -54,4 +54,7 @@ def draw_commands(random: Random, prefix: str, active: set[str]) -> list[str]:
         [f"configure location {prefix}l{random.randint(1, 9999)} {group} 500: {node}"],
         [f"configure rename {resource} {resource}x"],
         [f"-F configure delete {resource}"],
+        [f"resource refresh {random.choice([service, resource])}"],
+        [f"fail {resource}", f"resource cleanup {resource}"],
+        [f"configure set {resource}.meta.migration-threshold 1", f"fail {resource}", f"resource cleanup {resource}"],
     ])

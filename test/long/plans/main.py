@@ -122,6 +122,14 @@ def scatter_groups(random: Random, prefix: str) -> None:
     wait_for_idle()
 
 
+def fail(directory: Path, random: Random, resource: str) -> None:
+    """Records a failure of one instance, and waits for the recovery."""
+    nodes = sorted(node for name, node in read_roles(directory) if name == resource)
+    if nodes:
+        require(f"crm_resource --fail --resource {resource} --node {random.choice(nodes)}")
+        wait_for_idle()
+
+
 def test_cluster(directory: Path, seed: int) -> None:
     random = Random(seed)
     prefix = f"s{seed % 1000}"
@@ -140,6 +148,9 @@ def test_cluster(directory: Path, seed: int) -> None:
         if seed % 4 != 0:
             scatter_groups(random, prefix)
         for command in draw_commands(random, prefix, {resource for resource, _ in read_roles(directory)}):
+            if command.startswith("fail "):
+                fail(directory, random, command.split()[1])
+                continue
             configuration = run("crm configure show").stdout
             if result := judge(directory, command):
                 verdict, difference = result
