@@ -1,7 +1,7 @@
 /** Resolves the ids that select rows. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { isClone, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -69,6 +69,12 @@ const INDEXES: { readonly [Kind in IdKind]: (cluster: Cluster) => Map<string, Se
   ticket: ({ tickets }) => new Map([...tickets.keys()].map((id) => [id, [id]])),
 };
 
+/** The clone inside a bundle is neither configured nor shown, so no pattern means it. */
+function isImplicitClone({ resourcesById }: Cluster, id: string): boolean {
+  const resource = resourcesById.get(id);
+  return isClone(resource) && resource.parent !== undefined;
+}
+
 /**
  * @param kinds an id of several kinds, such as a remote node's, counts as the first
  * @throws CibError `ENXIO` for an unknown id
@@ -81,7 +87,9 @@ export function selectionOf(cluster: Cluster, kinds: readonly IdKind[], ids: rea
     if (word.startsWith('tag:') && cluster.tags.has(word.slice('tag:'.length))) return [word.slice('tag:'.length)];
     if (!/[*?[]/.test(word)) return [word];
     const pattern = glob(word);
-    const matches = indexes.map(({ index }) => [...index.keys()].filter((id) => pattern.test(id)));
+    const matches = indexes.map(({ index }) =>
+      [...index.keys()].filter((id) => pattern.test(id) && !isImplicitClone(cluster, id)),
+    );
     return matches.find((each) => each.length > 0) ?? [word];
   };
   for (const given of ids.flatMap(expand)) {
