@@ -22,7 +22,8 @@ export interface Owners {
   readonly isSingle?: true;
   /** @param isAction whether a word ends the owners */
   grammar(isAction: (text: string) => boolean): Grammar<string[]>;
-  resolve(session: Session, words: readonly string[]): Promise<readonly string[]>;
+  /** @param assigned the attribute's name, if the command sets it */
+  resolve(session: Session, words: readonly string[], assigned?: string): Promise<readonly string[]>;
 }
 
 /** @param resolve by default, the word is the owner's name */
@@ -102,7 +103,7 @@ export function attributeCommand({
         ? `Too many arguments to ${action}`
         : usageProblem(action, line, prompting ? '' : value);
       if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
-      const ids = await owners.resolve(session, given.words);
+      const ids = await owners.resolve(session, given.words, action === 'set' ? name : undefined);
       if (value !== undefined && MASK.test(value) && (await isMask(session, ids, name, value))) {
         throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
       }

@@ -14,6 +14,7 @@ import { NODE } from './arguments.js';
 import {
   isSelection,
   isSelector,
+  metaTargets,
   onlyResource,
   resourceNotFound,
   type Scope,
@@ -118,6 +119,12 @@ export async function selected(
     if (unknown !== undefined) throw resourceNotFound(unknown);
   }
   return selectResources(configuration, words, scope);
+}
+
+/** As `selected`, for a command that sets a meta-attribute, which members inherit. */
+export async function selectedForMeta(session: Session, words: readonly string[], name: string): Promise<string[]> {
+  const configuration = await configurationFor(session, words);
+  return metaTargets(configuration, await selected(session, words, 'named', configuration), name);
 }
 
 /** For a command that works on one resource. @throws CibError if the word selects several, or none */

@@ -1,7 +1,7 @@
 /** Resolves ids, tags and patterns for all commands that take several objects. */
 import { RESOURCES, RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
 import { CibError } from '../../cib/result/error.js';
-import { resourceView } from '../../cib/view/view.js';
+import { resourceView, settingsOf } from '../../cib/view/view.js';
 import { glob } from '../../lib/command/glob.js';
 import { type ConfiguredObject, NODE, TAG } from '../../lib/editing/objects.js';
 import type { Configuration } from '../../lib/editing/workspace.js';
@@ -19,6 +19,10 @@ const isTag = (configuration: Configuration, word: string): boolean => configura
 export const isSelection = (configuration: Configuration, word: string): boolean =>
   isSelector(word) || isTag(configuration, word);
 
+/** Undefined unless the word is a glob pattern. */
+export const patternOf = (word: string): RegExp | undefined =>
+  isSelector(word) && !/^(tag|type):/.test(word) && word.length <= MAX_PATTERN_LENGTH ? glob(word) : undefined;
+
 /** The objects that an id or a selector names. */
 export function objectsOf(configuration: Configuration, word: string): readonly ConfiguredObject[] {
   if (!isSelector(word)) return configuration.named(word);
@@ -28,8 +32,8 @@ export function objectsOf(configuration: Configuration, word: string): readonly 
     const tag = configuration.named(name).find(({ kind }) => kind === TAG);
     return tag ? membersOf(configuration, tag) : [];
   }
-  if (word.length > MAX_PATTERN_LENGTH) return [];
-  const regex = glob(word);
+  const regex = patternOf(word);
+  if (!regex) return [];
   return configuration.objects.filter(
     ({ kind, id, element }) => regex.test(id) || (kind === NODE && regex.test(element.get('uname') ?? '')),
   );
@@ -104,12 +108,38 @@ export function selectResources(configuration: Configuration, words: readonly st
       ? new CibError('ENXIO', `tag ${tag} has no resources`, { object: tag })
       : resourceNotFound(empty);
   }
-  const isInSelected = (id: string): boolean => {
-    const element = configuration.findResource(id)?.element;
-    const parent = element && resourceView(element).parent;
-    return parent !== undefined && (ids.has(parent.id) || isInSelected(parent.id));
+  return [...ids].filter((id) => scope !== 'outermost' || !isInAny(configuration, id, ids));
+}
+
+function isInAny(configuration: Configuration, id: string, containers: ReadonlySet<string>): boolean {
+  const element = configuration.findResource(id)?.element;
+  const parent = element && resourceView(element).parent;
+  return parent !== undefined && (containers.has(parent.id) || isInAny(configuration, parent.id, containers));
+}
+
+/**
+ * The selected objects that need no meta-attribute of their own: the members of a selected container, and the templates
+ * whose primitives are all selected. A value in one of them would override the next change of the container.
+ */
+export function coveredIn(configuration: Configuration, ids: readonly string[]): Set<string> {
+  const all = new Set(ids);
+  const isCovered = (id: string): boolean => {
+    if (configuration.findResource(id)?.element.name !== 'template') return isInAny(configuration, id, all);
+    const users = configuration.objects.filter(
+      ({ element }) => element.name === 'primitive' && resourceView(element).template?.id === id,
+    );
+    return users.length > 0 && users.every((user) => all.has(user.id) || isInAny(configuration, user.id, all));
   };
-  return [...ids].filter((id) => scope !== 'outermost' || !isInSelected(id));
+  return new Set(ids.filter(isCovered));
+}
+
+/** Where to set a meta-attribute for all these resources. A member is left out unless it has a value of its own. */
+export function metaTargets(configuration: Configuration, ids: readonly string[], name: string): string[] {
+  const covered = coveredIn(configuration, ids);
+  return ids.filter((id) => {
+    const element = covered.has(id) && configuration.findResource(id)?.element;
+    return !element || settingsOf(element, 'meta_attributes').usual(name) !== undefined;
+  });
 }
 
 /** @throws CibError `EINVAL` if a tag or pattern selects several resources, and as `selectResources` does */

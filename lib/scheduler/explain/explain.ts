@@ -12,7 +12,7 @@ import { causesOf } from './cause.js';
 import { chainOf } from './chain.js';
 import { type Correction, crmCommand } from './correction.js';
 import type { Explanation } from './explanation.js';
-import { obstaclesOf } from './obstacles.js';
+import { obstaclesOf, stopOverridesOf } from './obstacles.js';
 import { findRemedy } from './remedy.js';
 import { replicaObstacles } from './replica.js';
 import { isUp, standingOf, subjectNamed } from './subject.js';
@@ -66,7 +66,7 @@ export function explain(
     standings: subject.primitives.map(standingOf),
     nodes: all,
     ...(tie !== undefined && { tie }),
-    obstacles,
+    obstacles: runs ? [...obstacles, ...stopOverridesOf(subject)] : obstacles,
     ...(waits.length > 0 && { waits }),
     chain: chainOf(subject),
     ...(remedy && { remedy }),

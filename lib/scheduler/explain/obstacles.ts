@@ -28,6 +28,19 @@ export function obstaclesOf(subject: Subject): Obstacle[] {
   return found.filter(({ text }) => !seen.has(text) && seen.add(text));
 }
 
+/** The members that may run although their group or clone is stopped. */
+export function stopOverridesOf({ primitives }: Subject): Obstacle[] {
+  const found = new Map<string, Obstacle>();
+  for (const primitive of primitives) {
+    const stopped = [...withAncestors(primitive)].findLast((each) => targetRole(each) === Role.stopped);
+    if (!stopped || targetRole(primitive) === Role.stopped) continue;
+    const role = primitive.meta.get('target-role');
+    const text = `target-role of ${stopped.xml.id} is Stopped, but ${primitive.xml.id} overrides it with ${role}`;
+    found.set(text, { kind: 'target-role', resource: primitive.id, text });
+  }
+  return [...found.values()];
+}
+
 /** The resources that keep a subject from stopping. */
 export const stopBlockersOf = ({ primitives }: Subject): Resource[] =>
   primitives.flatMap((each) => blockedStopOf(each)?.holders ?? []);

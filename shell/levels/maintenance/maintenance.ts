@@ -14,7 +14,7 @@ import { withCluster } from '../cib/shadow.js';
 import { level } from '../define.js';
 import { editNow } from '../edits.js';
 import { nodeName } from '../node/names.js';
-import { selected, selection } from '../resource-selection.js';
+import { selectedForMeta, selection } from '../resource-selection.js';
 import { onlyResource } from '../selector.js';
 import { changeAllByTool } from '../tool-batch.js';
 import type { ActionRun } from './action.js';
@@ -51,7 +51,7 @@ const switchCommand = (name: 'on' | 'off', summary: string): Command<string[]> =
     async run(words: string[], session: Session) {
       const value = name === 'on' ? 'true' : 'false';
       if (words.length === 0) return succeeded(await setMaintenanceMode(session, value));
-      const ids = await selected(session, words);
+      const ids = await selectedForMeta(session, words, 'maintenance');
       const lines = ids.map((id) => ['-r', id, '--meta', '-p', 'maintenance', '-v', value]);
       return succeeded(await changeAllByTool(session, 'crm_resource', lines));
     },

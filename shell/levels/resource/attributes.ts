@@ -2,9 +2,17 @@ import type { Expectation } from '../../grammar/expectation.js';
 import type { Command } from '../../level.js';
 import { RESOURCE } from '../arguments.js';
 import { attributeCommand, type Owners, oneOwner, type ToolLine } from '../attributes.js';
-import { selected, selectedOne, selection } from '../resource-selection.js';
+import { selected, selectedForMeta, selectedOne, selection } from '../resource-selection.js';
 
-const RESOURCES: Owners = { grammar: (until) => selection({ until }), resolve: selected };
+const RESOURCES: Owners = {
+  grammar: (until) => selection({ until }),
+  resolve: (session, words) => selected(session, words),
+};
+const META_OWNERS: Owners = {
+  ...RESOURCES,
+  resolve: (session, words, assigned) =>
+    assigned === undefined ? selected(session, words) : selectedForMeta(session, words, assigned),
+};
 const PARAMETER: Expectation = { title: '<param>', complete: (sources) => sources.attributes('instance_attributes') };
 const META_ATTRIBUTE: Expectation = { title: '<attr>', complete: (sources) => sources.attributes('meta_attributes') };
 
@@ -33,7 +41,7 @@ export const META: Command = attributeCommand({
   help: 'For a cloned resource, applies to the clone unless the resource itself already has the attribute.',
   examples: ['meta vip set priority 10', 'meta vip show target-role'],
   skill: 'administrator',
-  owners: RESOURCES,
+  owners: META_OWNERS,
   attribute: META_ATTRIBUTE,
   set: 'meta_attributes',
   tool: 'crm_resource',

@@ -1,5 +1,13 @@
 import { releaseHolds } from '../../../cib/merge/holds.js';
-import { holderOf, holdsEndedBy, overridesOf, plainPairs } from '../../../cib/view/view.js';
+import {
+  hasSameValue,
+  holderOf,
+  holdsEndedBy,
+  overridesOf,
+  plainPairs,
+  resourceView,
+  settingsOf,
+} from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import {
   clonedIn,
@@ -10,43 +18,62 @@ import {
   setAttribute,
   unshareMeta,
 } from '../../../lib/editing/edits.js';
-import type { ConfiguredObject } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
-import { resourceNotFound, resourcesOf, selectResources } from '../selector.js';
+import { coveredIn, metaTargets, resourceNotFound, resourcesOf, selectResources } from '../selector.js';
+
+interface Assignment {
+  readonly name: string;
+  readonly value: string;
+  /** The selected members and templates, which lose their own value without a question. */
+  readonly covered: ReadonlySet<string>;
+}
+
+const elementOf = (workspace: Workspace, id: string): Element => workspace.findResource(id)?.element as Element;
 
 /**
- * Set a meta-attribute on the selected resources. Conflicting settings of their members are removed if the user agrees.
+ * Set a meta-attribute on the selected resources. Conflicting settings of their other members are removed if the user agrees.
  * @returns false on failure, which has been reported
  */
 export const setMeta = (session: Session, words: readonly string[], name: string, value: string): Promise<boolean> =>
   editNow(session, async (workspace) => {
-    const holders = new Set<string>();
-    const resources = selectResources(workspace, words, 'templates').map((id) => {
-      const [resource] = resourcesOf(workspace, id);
-      if (!resource) throw resourceNotFound(id);
-      return resource;
-    });
-    for (const resource of resources) holders.add(await setOne(session, workspace, resource, name, value));
-    for (const id of holders) {
-      const owner = workspace.findResource(id)?.element as Element;
-      for (const text of overridesOf({ owner, kind: 'meta_attributes', name, value })) session.say('warning', text);
-    }
+    const ids = selectResources(workspace, words, 'templates');
+    const unknown = ids.find((id) => resourcesOf(workspace, id).length === 0);
+    if (unknown !== undefined) throw resourceNotFound(unknown);
+    const covered = coveredIn(workspace, ids);
+    const assignment = { name, value, covered };
+    for (const id of ids) if (!covered.has(id)) await setOne(session, workspace, id, assignment);
+    // A member may still have a value, as from a template that other resources use too.
+    for (const id of metaTargets(workspace, ids, name))
+      if (covered.has(id)) await setOne(session, workspace, id, assignment);
+    const owners = ids.map((id) => holderOf(elementOf(workspace, id)));
+    await warnOfOverrides(session, owners, assignment);
     return true;
   });
 
-/** @returns the id of the resource that got the attribute */
-async function setOne(
+async function warnOfOverrides(
   session: Session,
-  workspace: Workspace,
-  object: ConfiguredObject,
-  name: string,
-  value: string,
-): Promise<string> {
-  const id = holderOf(object.element).id ?? '';
+  owners: readonly Element[],
+  { name, value }: Assignment,
+): Promise<void> {
+  const changeOf = (owner: Element) => ({ owner, kind: 'meta_attributes', name, value });
+  for (const text of new Set(owners.map(changeOf).flatMap(overridesOf))) session.say('warning', text);
+  const hasOtherValue = (member: Element): boolean =>
+    settingsOf(member, 'meta_attributes')
+      .definitions(name)
+      .some((each) => each.isOwn && !each.rule && !hasSameValue(changeOf(member), each));
+  const kept = owners.flatMap((owner) => membersWith(owner, name)).filter(hasOtherValue);
+  if (kept.length === 0 || (await session.preferences()).get('core.manage_children') !== 'ask') return;
+  const members = [...new Set(kept)].map(({ id }) => id).join(', ');
+  session.say('warning', `to remove ${name} from ${members}, repeat the command with --force`);
+}
+
+async function setOne(session: Session, workspace: Workspace, given: string, assignment: Assignment): Promise<void> {
+  const { name, value, covered } = assignment;
+  const id = holderOf(elementOf(workspace, given)).id ?? '';
   const wasHeld = endHolds(workspace, id, name);
-  const holder = workspace.findResource(id)?.element as Element;
+  const holder = elementOf(workspace, id);
   const opposite = oppositeOf(name);
   const policy = (await session.preferences()).get('core.manage_children');
   const confirmRemoval = async (question: string) =>
@@ -56,11 +83,15 @@ async function setOne(
     if (await ok) cleared.push([element.id ?? '', attribute]);
   };
   if (policy !== 'never') {
+    const parts = resourceView(holder)
+      .within()
+      .flatMap((part) => [part.id, part.template?.id ?? '']);
+    for (const part of new Set(parts)) if (part !== id && covered.has(part)) cleared.push([part, name]);
     for (const member of opposite === undefined ? [] : membersWith(holder, opposite)) {
       const question = `'${name}' conflicts with '${opposite}' attribute. Remove '${opposite}' for child resource ${member.id}?`;
       await clear(member, opposite as string, confirmRemoval(question));
     }
-    for (const member of membersWith(holder, name)) {
+    for (const member of membersWith(holder, name).filter((each) => !covered.has(each.id ?? ''))) {
       await clear(member, name, confirmRemoval(`Do you want to override '${name}' for child resource ${member.id}?`));
     }
   }
@@ -79,12 +110,12 @@ async function setOne(
       if (!element) continue;
       for (const remark of unshareMeta(editor, element, attribute)) session.say('info', remark);
       removePairs(element, attribute);
+      if (element.name === 'template') dropEmptySets(editor, element);
     }
     if (!wasHeld) dropEmptySets(editor, target, reused);
     setAttribute(target, 'meta_attributes', [name, value], used);
-    return [id];
+    return [id, ...cleared.map(([owner]) => owner).filter((owner) => covered.has(owner))];
   });
-  return id;
 }
 
 /**

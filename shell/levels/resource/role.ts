@@ -6,7 +6,7 @@ import { rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
 import { selected, selection, selectionOf } from '../resource-selection.js';
-import { selectResources } from '../selector.js';
+import { metaTargets, selectResources } from '../selector.js';
 import { changeAllByTool } from '../tool-batch.js';
 import { setMeta } from './meta.js';
 
@@ -53,7 +53,8 @@ async function setRole(session: Session, words: readonly string[], role: string)
       return rejection(found ? 'invalid' : 'not-found', `${id} is not a promotable resource`);
   }
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
-  const lines = ids.map((id) => [
+  const targets = metaTargets(workspace, selectResources(workspace, words, 'named'), 'target-role');
+  const lines = targets.map((id) => [
     '--meta',
     '--resource',
     id,

@@ -23,6 +23,7 @@ const TAGS: Readonly<Record<string, readonly string[]>> = {
   mixed: ['far', 'web', 'db-clone', 'idle'],
   'only-one': ['vip'],
   primary: ['db-clone'],
+  nested: ['app', 'web'],
 };
 
 const SELECTIONS: readonly (readonly [words: string, members: readonly string[]])[] = [
@@ -116,8 +117,9 @@ async function checkSeveral(t: Test, line: string, words: string, members: reado
   t.same(outcome, await run(line.replace(SLOT, members.join(' ')), cib), about);
   t.ok(epochOf(outcome.cib) <= epochOf(cib) + 1, `${about} is one revision`);
   if (outcome.code !== 0) t.equal(outcome.cib, cib, `${about} fails, and changes nothing`);
-  // An assistant relates the resources to each other.
-  const expected = members.length > 1 && !/assist/.test(line) ? await oneByOne(line, members) : undefined;
+  // An assistant relates the resources to each other, and a group acts for its selected member.
+  const areIndependent = members.length > 1 && !/assist/.test(line) && !words.endsWith('nested');
+  const expected = areIndependent ? await oneByOne(line, members) : undefined;
   if (expected) t.equal(configurationIn(outcome.cib), configurationIn(expected), `${about} changes each member`);
   return outcome.code === 0;
 }
