@@ -14,6 +14,7 @@ import { linesText } from '../../result.js';
 import { NODE } from '../arguments.js';
 import { forceOption } from '../shared-options.js';
 import { explorerIn, explorerOf, hasSource, refreshLive, selectSource, setNodes, sourceOf } from './state.js';
+import { notNodes } from './subjects.js';
 import { logOf } from './transitions.js';
 
 /** Commands that select and filter the history source, and show its logs. */
@@ -145,7 +146,11 @@ export const LOG = command({
   effect: 'inspects',
   grammar: withRange(wordsBeforeRange(orAnyName(NODE)), {}),
   skill: 'administrator',
-  run: async ({ input: nodes, range }, session) => ({ value: (await explorerIn(session, range)).log(nodes) }),
+  async run({ input: nodes, range }, session) {
+    const explorer = await explorerIn(session, range);
+    for (const warning of notNodes(explorer.report, nodes)) session.say('warning', warning);
+    return { value: explorer.log(nodes) };
+  },
   output: LINES,
 });
 

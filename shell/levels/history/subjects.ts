@@ -38,3 +38,15 @@ export function requireResources(report: Report, words: readonly string[]): void
       throw new CibError('EINVAL', `invalid resource '${text}': for a time, write --since ${text} or --until ${text}`);
   }
 }
+
+/** A warning for each name that has no log, because it is not a node. */
+export function notNodes(report: Report, names: readonly string[]): string[] {
+  const nodes = [...new Set([...report.nodes, ...report.logs.map(({ node }) => node)])];
+  return names
+    .filter((name) => !nodes.includes(name))
+    .map((name) =>
+      subjectsIn(report, [name]).unknown.length === 0
+        ? `${name} is not a node: for the events of a resource, use \`history resource ${name}\``
+        : `${name} is not a node of this history, which has ${nodes.join(', ') || 'none'}`,
+    );
+}

@@ -85,6 +85,15 @@ t.test('the summary, events and logs of a report', async (t) => {
     'lines without a stamp stay with the one before',
   );
   t.equal(await said('history log beta'), `${BETA.join('\n')}\n`);
+  t.ok(await run('history log gamma g beta'));
+  t.equal(
+    output(),
+    [
+      'WARNING: gamma is not a node of this history, which has alpha, beta',
+      'WARNING: g is not a node: for the events of a resource, use `history resource g`',
+      `${BETA.join('\n')}\n`,
+    ].join('\n'),
+  );
   t.match(await said('history refresh'), '2 transitions, 5 events.');
 });
 
