@@ -3,7 +3,7 @@ export { type Blamed, blame } from './journal/blame.js';
 export { changedIds } from './journal/changed-ids.js';
 export { dismissNotices, droppedChanges, droppedConfiguration, failedRollbacks } from './journal/dropped.js';
 export { changeCount, gapAt, gapNotes, gapsIn, gapText } from './journal/gaps.js';
-export { type PastChange, pastChanges } from './journal/objects.js';
+export { type ChangeSubject, type PastChange, pastChanges } from './journal/objects.js';
 export {
   changesSince,
   configurationAt,

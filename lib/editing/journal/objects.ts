@@ -1,6 +1,7 @@
 /** Which objects each change in the journal created, changed or deleted. */
 
 import { parseRenames } from '../../../cib/merge/recorded.js';
+import { isRelocation } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
@@ -17,41 +18,62 @@ export interface PastChange {
   readonly versions?: Readonly<Record<'before' | 'after', Element>>;
 }
 
+/** An object's id, a node's name, or a pattern for ids. */
+export type ChangeSubject = string | RegExp;
+
 /**
  * The configuration changes, newest first. Rewinds the journal's CIB in place.
- * @param id only the changes of this object and of its members at the time, also under its earlier ids
+ * @param subjects if any, only the changes of these objects and of their members at the time, also under their earlier
+ * ids, and their moves and bans
  */
-export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<PastChange> {
+export function* pastChanges({ cib, entries }: Journal, ...subjects: readonly ChangeSubject[]): Generator<PastChange> {
+  const isAll = subjects.length === 0;
+  const patterns = subjects.filter((each) => typeof each !== 'string');
+  const present = new Configuration(cib);
   // The changes of a node are recorded under its id. A resource of the same name takes precedence.
-  let name = id && (new Configuration(cib).find(id)?.id ?? id);
+  const ids = new Set(subjects.filter((each) => typeof each === 'string').map((id) => present.find(id)?.id ?? id));
+  const isNamed: IdTest = (id) => ids.has(id) || patterns.some((pattern) => pattern.test(id));
   let isKnown = true;
   const epochOf = ({ adminEpoch, epoch }: JournalEntry['to']): string => `${adminEpoch}.${epoch}`;
   // Changes that were made after the CIB was read are not in it.
   const newest = entries.findLastIndex(({ to }) => epochOf(to) === `${cib.get('admin_epoch')}.${cib.get('epoch')}`);
   for (const entry of entries.slice(0, newest < 0 ? undefined : newest + 1).reverse()) {
     const words = patchsetWords(`${entry.patch} ${entry.undo ?? ''}`);
-    const isMentioned = name === undefined || words.has(name);
-    const after: Element | undefined = isKnown && isMentioned ? excerpt(cib, words) : undefined;
+    const isMentioned = isAll || [...words].some(isNamed);
+    // The patch of a move or ban need not name its resource, and does not name the resource's group.
+    const mayBelong = isMentioned || [...words].some((id) => isRelocation({ id }));
+    const after: Element | undefined = isKnown && mayBelong ? excerpt(cib, words) : undefined;
     isKnown &&= tryRewind(cib, entry);
-    if (!isMentioned) continue;
     if (!isKnown || !after) {
-      yield { entry };
+      if (isMentioned) yield { entry };
       continue;
     }
     const before = excerpt(cib, words);
     const objects = reportedChanges(before, after, parseRenames(entry.renames)).filter(
-      (object) => name === undefined || belongsTo(object, name),
+      (object) => isAll || belongsTo(object, isNamed) || relocates(object, cib, isNamed),
     );
-    if (name === undefined || objects.length > 0) yield { entry, objects, versions: { before, after } };
-    if (name !== undefined) name = objects.find((object) => object.id === name)?.earlier?.id ?? name;
+    if (isAll || objects.length > 0) yield { entry, objects, versions: { before, after } };
+    const followed = objects.filter(({ id }) => isNamed(id));
+    for (const { id } of followed) ids.delete(id);
+    for (const { id, earlier } of followed) ids.add(earlier?.id ?? id);
   }
 }
 
-const isInside = (element: Element | undefined, id: string): boolean =>
-  element?.parent ? element.parent.id === id || isInside(element.parent, id) : false;
+type IdTest = (id: string) => boolean;
 
-const belongsTo = (object: ObjectChange, id: string): boolean =>
-  object.id === id || isInside(object.element, id) || isInside(object.earlier?.element, id);
+function isInside(element: Element | undefined, isNamed: IdTest): boolean {
+  const parent = element?.parent;
+  return parent ? (parent.id !== undefined && isNamed(parent.id)) || isInside(parent, isNamed) : false;
+}
+
+const belongsTo = ({ id, element, earlier }: ObjectChange, isNamed: IdTest): boolean =>
+  isNamed(id) || isInside(element, isNamed) || isInside(earlier?.element, isNamed);
+
+/** Whether an object is a move or ban of a named resource, or of one of its members in this CIB. */
+function relocates({ element }: ObjectChange, cib: Element, isNamed: IdTest): boolean {
+  const id = isRelocation(element) ? element.get('rsc') : undefined;
+  return id !== undefined && (isNamed(id) || isInside(new Configuration(cib).findResource(id)?.element, isNamed));
+}
 
 function tryRewind(cib: Element, entry: JournalEntry): boolean {
   try {

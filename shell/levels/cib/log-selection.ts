@@ -3,7 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { JournalEntry } from '../../../lib/clients/cib/client.js';
 import { isWithin, type TimeRange } from '../../../lib/history/range.js';
 import { type Grammar, mapGrammar } from '../../grammar/argument.js';
-import { free, fromSources, orAnyName } from '../../grammar/expectation.js';
+import { except, free, fromSources, orAnyName } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { withRange } from '../../grammar/time-range.js';
 
@@ -12,7 +12,8 @@ const OBJECT = orAnyName(fromSources('<id>', (sources) => sources.ids()));
 const FILTERS = ['user', 'since', 'until'];
 
 export interface Selection {
-  readonly id: string | undefined;
+  /** Ids, tags, patterns and paths. */
+  readonly words: readonly string[];
   readonly count: number;
   readonly user: string | undefined;
   readonly range: TimeRange;
@@ -20,14 +21,19 @@ export interface Selection {
 
 const isAtFilter = ({ next = '' }: Reader): boolean => FILTERS.includes(next);
 
-const ID_AND_COUNT: Grammar<{ id: string | undefined; count: string | undefined }> = {
-  usage: '[<id>] [<count>]',
+const IDS_AND_COUNT: Grammar<{ words: string[]; count: string | undefined }> = {
+  usage: '[<id> ...] [<count>]',
   read(reader) {
     // `log user` and `log user 5` are about an object of that name.
     const lacksValue = reader.left <= 2 && /^\d*$/.test(reader.words[reader.at + 1]?.text ?? '');
-    const id = isAtFilter(reader) && !lacksValue ? undefined : reader.take(/[^\d.+-].*/, OBJECT)?.[0];
+    const words: string[] = [];
+    while (!isAtFilter(reader) || (lacksValue && words.length === 0)) {
+      const text = reader.take(/[^\d.+-].*/, except(OBJECT, words))?.[0];
+      if (text === undefined) break;
+      words.push(text);
+    }
     reader.expect(free('<count>'));
-    return { id, count: reader.done || isAtFilter(reader) ? undefined : reader.any(free('<count>')) };
+    return { words, count: reader.done || isAtFilter(reader) ? undefined : reader.any(free('<count>')) };
   },
 };
 
@@ -40,10 +46,15 @@ function countOf(given: string): number {
 
 const USER = { flags: ['--user'], keyword: 'user', value: 'NAME', summary: 'only the changes of this user' } as const;
 
-export const SELECTION: Grammar<Selection> = mapGrammar(withRange(ID_AND_COUNT, { user: USER }), (given) => {
+export const SELECTION: Grammar<Selection> = mapGrammar(withRange(IDS_AND_COUNT, { user: USER }), (given) => {
   const { input, options, range } = given;
   const limit = range.since === undefined ? DEFAULT_COUNT : Infinity;
-  return { id: input.id, count: input.count === undefined ? limit : countOf(input.count), user: options.user, range };
+  return {
+    words: input.words,
+    count: input.count === undefined ? limit : countOf(input.count),
+    user: options.user,
+    range,
+  };
 });
 
 export const isSelected = ({ time, user, sudoUser }: JournalEntry, { range, user: name }: Selection): boolean =>

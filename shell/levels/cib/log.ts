@@ -5,14 +5,18 @@ import { CibError } from '../../../cib/result/error.js';
 import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import {
+  type ChangeSubject,
   failedRollbacks,
   gapNotes,
+  type Journal,
   noHistory,
   type PastChange,
   pastChanges,
   readJournal,
   revisionOf,
 } from '../../../lib/editing/journal.js';
+import { TAG } from '../../../lib/editing/objects.js';
+import { Configuration } from '../../../lib/editing/workspace.js';
 import { isBounded } from '../../../lib/history/range.js';
 import { schemaSetBy } from '../../../lib/store/entry.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
@@ -20,6 +24,7 @@ import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { loadTables } from '../../terminal/table.js';
 import { secretNames } from '../secrets.js';
+import { isSelection, objectsOf, patternOf, withMembers } from '../selector.js';
 import { DEFAULT_COUNT, isSelected, SELECTION, type Selection } from './log-selection.js';
 import { logText } from './log-text.js';
 
@@ -48,7 +53,7 @@ export interface LoggedChange {
   /** The schema that the change selected. */
   readonly schema?: string;
   readonly objects?: readonly LoggedObject[];
-  /** In one object's history: the removed and added lines. */
+  /** In the history of selected objects: the removed and added lines. */
   readonly lines?: readonly string[];
   /** Describes the changes next to this one that the node's history lacks. */
   readonly gap?: string;
@@ -118,31 +123,43 @@ async function linesOf({ entry, objects = [], versions }: PastChange, session: S
   return plan.filter(({ id }) => objects.some((each) => each.id === id)).flatMap(({ lines }) => lines);
 }
 
-/** Oldest first. @throws CibError if the object is neither configured nor in the history */
+/** A pattern also selects deleted objects. @throws CibError if the word selects nothing, now or in the history */
+async function subjectsOf(session: Session, journal: Journal, word: string): Promise<ChangeSubject[]> {
+  const { cib, entries } = journal;
+  const configuration = new Configuration(cib);
+  const objects = isSelection(configuration, word) ? objectsOf(configuration, word) : [];
+  const ids = withMembers(configuration, objects, ({ kind }) => kind === TAG).map(({ id }) => id);
+  const subject = patternOf(word) ?? word;
+  const isKnown =
+    ids.length > 0 ||
+    cib.some((element) => element.id === word || element.get('uname') === word) ||
+    !pastChanges({ cib: cib.clone(), entries }, subject).next().done;
+  if (isKnown) return [subject, ...ids];
+  const value = await (await import('../configure/paths/stored.js')).storedAt(session, word);
+  if (value) return [value.id];
+  throw new CibError('ENXIO', `object ${word} is neither configured nor in the history`, { object: word });
+}
+
+/** Oldest first. @throws CibError as `subjectsOf` does */
 async function selectChanges(session: Session, client: CibClient, selection: Selection): Promise<LoggedChange[]> {
-  const { id, count, user } = selection;
-  const isFiltered = id !== undefined || user !== undefined || isBounded(selection.range);
+  const { words, count, user } = selection;
+  const isFiltered = words.length > 0 || user !== undefined || isBounded(selection.range);
   const range = { configuration: true, schema: true, ...(!isFiltered && { last: count }) };
   const journal = await readJournal(client, range, await secretNames(session));
   const gaps = gapNotes(journal.entries);
   for (const note of gaps.values()) session.say('warning', note);
-  let isKnown = journal.cib.some((element) => element.id === id || element.get('uname') === id);
+  const subjects: ChangeSubject[] = [];
+  for (const word of words) subjects.push(...(await subjectsOf(session, journal, word)));
   const changes: LoggedChange[] = [];
-  for (const change of pastChanges(journal, id)) {
-    isKnown = true;
+  for (const change of pastChanges(journal, ...subjects)) {
     if (!isSelected(change.entry, selection)) continue;
     const gap = gaps.get(change.entry);
     changes.unshift({
       ...toLoggedChange(change),
       ...(gap && { gap }),
-      ...(id !== undefined && { lines: await linesOf(change, session) }),
+      ...(words.length > 0 && { lines: await linesOf(change, session) }),
     });
     if (changes.length === count) break;
-  }
-  if (id !== undefined && !isKnown) {
-    const value = await (await import('../configure/paths/stored.js')).storedAt(session, id);
-    if (value && value.id !== id) return selectChanges(session, client, { ...selection, id: value.id });
-    throw new CibError('ENXIO', `object ${id} is neither configured nor in the history`, { object: id });
   }
   return changes;
 }
@@ -150,7 +167,7 @@ async function selectChanges(session: Session, client: CibClient, selection: Sel
 export const LOG = command({
   name: 'log',
   summary: 'List the changes of the configuration, newest last',
-  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), or else its new schema, its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, or the path of one of its values as for \`configure set\`, shows the history of that object, also under its former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members.\n\n--user includes the changes made through sudo. The client reports who called sudo, so that name is marked as unverified. --since lifts the default limit; \`help Times\` has its forms.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
+  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), or else its new schema, its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nIDs, tags, patterns, or the paths of values as for \`configure set\`, select objects. It then shows their history, also under their former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members, and a resource its moves and bans.\n\n--user includes the changes made through sudo. The client reports who called sudo, so that name is marked as unverified. --since lifts the default limit; \`help Times\` has its forms.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
   examples: ['log', 'log 100', 'log website', 'log --user alice --since friday'],
   effect: 'reads',
   grammar: SELECTION,
@@ -189,7 +206,7 @@ export const LOG = command({
           'Absent if the history cannot tell',
         ),
       ),
-      lines: maybe(list('line', text(), "In one object's history: removed (-) and added (+) lines")),
+      lines: maybe(list('line', text(), 'In the history of selected objects: removed (-) and added (+) lines')),
       gap: maybe(text("The changes next to this one that the node's history lacks")),
       deadline: maybe(text('When this unconfirmed commit is rolled back: ISO 8601, UTC')),
       rollbackFailure: maybe(text('Why the rollback of this commit failed')),

@@ -90,10 +90,7 @@ export const UNDO = command({
     const isDiffShown = given === undefined || (await confirmCombined(session, revision, words.force));
     const commit = historyCommit(session, `cib undo ${revision}`, { ...words, showsDiff: !isDiffShown });
     if (!(await undoChange(client, revision, commit, () => beforeRequests(session))) && !words.prefer)
-      throw new CibError(
-        'old_data',
-        `conflict with a concurrent CIB change: later changes have already reverted ${revision}`,
-      );
+      throw new CibError('old_data', `nothing to undo: later changes have already reverted ${revision}`);
     return { messages: [{ level: 'info', text: `change ${revision} undone` }] };
   },
 });

@@ -100,7 +100,7 @@ t.test('the history', async (t) => {
   t.same(blamed('z', journal.entries.slice(1)).at(-1), 'nvpair is-managed true', 'older than the history');
 
   const changes = (id?: string, own = copy()) =>
-    [...pastChanges(own, id)].map(
+    [...pastChanges(own, ...(id ? [id] : []))].map(
       ({ entry, objects }) => `${entry.to.epoch} ${objects?.map((each) => `${each.change} ${each.id}`) ?? 'unknown'}`,
     );
   t.same(changes('z'), ['6 update z', '4 update a', '2 create a']);
@@ -147,7 +147,7 @@ t.test('undo and redo follow a later rename', async (t) => {
   t.ok(await run('cib undo 0.4.0'), output());
   t.match(await show('z'), 'priority=1');
   t.notOk(await run('cib undo 0.4.0'));
-  t.match(output(), 'later changes have already reverted 0.4.0');
+  t.match(output(), /ERROR: (?:cib\.undo: )?nothing to undo: later changes have already reverted 0\.4\.0/);
   t.ok(await run('cib redo 0.4.0'), output());
   t.match(await show('z'), 'priority=2');
   t.notOk(await run('cib redo 0.99.0'));
@@ -252,5 +252,40 @@ t.test('an undo without a revision skips a finished restart, and warns of a redo
   ] as const) {
     client.history = async (range) => (await history(range)).map((entry) => ({ ...entry, command }));
     t.equal(/itself an undo, so this redoes/.test(await offered()), isRedo, command);
+  }
+});
+
+t.test('the log takes selections, and has the moves and bans of a resource', async (t) => {
+  const { run, output } = await after(
+    t.testdir(),
+    ...['configure', ...['g-a', 'g-b', 'g-old', 'h', 'gh'].map((id) => `primitive ${id} lsb:a`)],
+    ...['group g g-a', 'tag both g h', 'commit', 'up'],
+    'configure set g-a.meta.priority 3',
+    'configure set h.meta.priority 4',
+    'configure delete g-old',
+    'resource move g n1 P1D',
+    'resource move g n1 P2D',
+    'resource ban g-a n1',
+    'resource ban gh n1',
+    'resource clear g',
+    'configure rename h k',
+  );
+  for (const [words, epochs] of [
+    ['g', '2 3 6 7 8 10'],
+    ['g-a', '2 3 8'],
+    ['k', '2 4 11'],
+    ['both', '2 3 4 6 7 8 10 11'],
+    ['tag:both 2', '10 11'],
+    ['k g-old', '2 4 5 11'],
+    ["'g-*'", '2 3 5 8'],
+    ["'*-old' k.meta.priority 3 user root", '4 5 11'],
+  ] as const) {
+    output();
+    t.ok(await run(`cib log ${words}`), words);
+    t.equal([...output().matchAll(/^0\.(\d+)\.0/gm)].map(([, epoch]) => epoch).join(' '), epochs, words);
+  }
+  for (const unknown of ['nosuch', 'no*', 'tag:nosuch']) {
+    t.notOk(await run(`cib log g '${unknown}'`));
+    t.match(output(), `object ${unknown} is neither configured nor in the history`);
   }
 });

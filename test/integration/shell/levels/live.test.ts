@@ -83,7 +83,7 @@ t.test('a cluster has a history', async (t) => {
     await run('configure primitive c Dummy', 'configure delete c');
     output();
     const at = (await revisions()).at(-2);
-    t.match(await step(`cib undo ${at}`), [false, /conflict with a concurrent CIB change/]);
+    t.match(await step(`cib undo ${at}`), [false, /nothing to undo: later changes have already reverted/]);
     t.match(await step('cib undo 9.9.9'), [false, /revision 9\.9\.9 not found/]);
   });
 
