@@ -1,43 +1,57 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { overridesIn } from '../../../lib/attributes/overrides.js';
 import { nodeNamed, remoteNodesIn, setAttribute } from '../../../lib/editing/edits.js';
-import { optional } from '../../grammar/argument.js';
+import { many } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { succeeded } from '../../result.js';
+import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
-import { changeByTool, editNow } from '../edits.js';
+import { editNow } from '../edits.js';
 import { clearRedundant, redundantMaintenance } from '../redundant-settings.js';
+import { changeAllByTool } from '../tool-batch.js';
 import { nodeName } from './names.js';
+
+/** Each node once, by default the local one. */
+async function nodeNames(session: Session, given: readonly string[]): Promise<string[]> {
+  const names = new Set<string>();
+  for (const name of given.length > 0 ? given : [undefined]) names.add(await nodeName(session, name));
+  return [...names];
+}
 
 export const MAINTENANCE = command({
   name: 'maintenance',
-  summary: 'Put a node in maintenance mode',
+  summary: 'Put nodes in maintenance mode',
   help:
-    'No resource is started, stopped or monitored on the node. Defaults to the local node. Prompts for resources ' +
+    'No resource is started, stopped or monitored on the nodes. Defaults to the local node. Prompts for resources ' +
     'that have their own maintenance setting.',
   effect: 'edits',
-  grammar: optional(node),
+  grammar: many(node),
   async run(given, session) {
-    const name = await nodeName(session, given);
+    const names = await nodeNames(session, given);
     const ok = await editNow(session, async (workspace) => {
-      const isRemote = remoteNodesIn(workspace.cib).includes(name);
-      if (!workspace.findNode(name) && !isRemote) {
+      const remotes = remoteNodesIn(workspace.cib);
+      const unknown = names.find((name) => !workspace.findNode(name) && !remotes.includes(name));
+      if (unknown !== undefined) {
         session.answer?.failWith('not-found');
-        session.say('error', `Node '${name}' not found in CIB`);
-        session.say('error', `Failed to update node attributes for ${name}`);
+        session.say('error', `Node '${unknown}' not found in CIB`);
+        session.say('error', `Failed to update node attributes for ${names.join(', ')}`);
         return false;
       }
-      const cleared = await redundantMaintenance(session, workspace, [name]);
+      const cleared = await redundantMaintenance(session, workspace, names);
       workspace.edit((editor) => {
         const used = editor.ids;
         const ids = clearRedundant(editor, cleared);
-        const element = editor.findNode(name)?.element ?? (nodeNamed(editor.cib, name) as Element);
-        setAttribute(element, 'instance_attributes', ['maintenance', 'true'], used, `nodes-${element.id}`);
-        return [name, ...ids];
+        for (const name of names) {
+          const element = editor.findNode(name)?.element ?? (nodeNamed(editor.cib, name) as Element);
+          setAttribute(element, 'instance_attributes', ['maintenance', 'true'], used, `nodes-${element.id}`);
+        }
+        return [...names, ...ids];
       });
-      const owner = workspace.findNode(name)?.element as Element;
-      const setting = { owner, kind: 'instance_attributes', name: 'maintenance', value: 'true' };
-      for (const text of await overridesIn(await session.cib(), setting)) session.say('warning', text);
+      for (const name of names) {
+        const owner = workspace.findNode(name)?.element as Element;
+        const setting = { owner, kind: 'instance_attributes', name: 'maintenance', value: 'true' };
+        for (const text of await overridesIn(await session.cib(), setting)) session.say('warning', text);
+      }
       return true;
     });
     return succeeded(ok);
@@ -46,21 +60,13 @@ export const MAINTENANCE = command({
 
 export const READY = command({
   name: 'ready',
-  summary: 'Take a node out of maintenance mode',
+  summary: 'Take nodes out of maintenance mode',
   help: 'Defaults to the local node.',
   effect: 'edits',
-  grammar: optional(node),
-  run: async (name, session) =>
-    succeeded(
-      await changeByTool(session, 'crm_attribute', [
-        '-t',
-        'nodes',
-        '-N',
-        await nodeName(session, name),
-        '-n',
-        'maintenance',
-        '-v',
-        'off',
-      ]),
-    ),
+  grammar: many(node),
+  async run(given, session) {
+    const names = await nodeNames(session, given);
+    const lines = names.map((name) => ['-t', 'nodes', '-N', name, '-n', 'maintenance', '-v', 'off']);
+    return succeeded(await changeAllByTool(session, 'crm_attribute', lines));
+  },
 });

@@ -92,3 +92,22 @@ t.test('invalid node commands are reported', async (t) => {
     t.equal(saved(), before, `${line}: the CIB is untouched`);
   }
 });
+
+t.test('maintenance and ready change several nodes at once, or none', async (t) => {
+  const { run, saved, output } = clusterBench(t.testdir());
+  for (const [verb, value] of [
+    ['maintenance', 'true'],
+    ['ready', 'off'],
+  ]) {
+    const before = saved();
+    t.notOk(await run(`node ${verb} alpha gamma`));
+    t.match(output(), 'gamma');
+    t.equal(saved(), before);
+    t.ok(await run(`node ${verb} alpha BETA alpha`), output());
+    t.same(attribute(saved(), 'maintenance'), [
+      ['1', value],
+      ['2', value],
+    ]);
+  }
+  t.match(saved(), ' epoch="7"');
+});
