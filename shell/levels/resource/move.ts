@@ -1,6 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseSpan } from '../../../cib/time/span.js';
-import { banLines, type Relocated, type Relocation, relocateAll } from '../../../lib/editing/locations.js';
+import {
+  banLines,
+  lifetimeLines,
+  type Relocated,
+  type Relocation,
+  relocateAll,
+} from '../../../lib/editing/locations.js';
 import type { CommitEdits, Configuration } from '../../../lib/editing/workspace.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
@@ -17,6 +23,7 @@ import {
   selectionAndNode,
   splitNode,
 } from '../resource-selection.js';
+import { patternOf } from '../selector.js';
 
 /** Words that are meant as a lifetime, valid or not. */
 const LIFETIME = /^(P\d|P\w*T\d|\d{4}-|reboot$|forever$)/;
@@ -53,30 +60,47 @@ const GRAMMAR: Grammar<string[]> = {
   },
 };
 
-/** After a resource, the last word is the lifetime if it looks like one, or if it can be nothing else after a node. */
-function splitLifetime(configuration: Configuration, words: readonly string[]): { words: string[]; lifetime?: string } {
-  const lifetime = words.at(-1) ?? '';
-  const rest = words.slice(0, -1);
-  const isUnknownAfterNode =
-    rest.length > 1 && configuration.isNode(rest.at(-1) ?? '') && !namesResources(configuration, lifetime);
-  const isLast = rest.length > 0 && !configuration.isNode(lifetime) && (isLifetime(lifetime) || isUnknownAfterNode);
-  return isLast ? { words: rest, lifetime } : { words: [...words] };
+const STARTS_TIME = /^(until|for|\d\d?:\d\d)$/;
+
+/** After a resource, the last words are meant as the lifetime if they look like one, or can be nothing else after a node. */
+function splitLifetime(configuration: Configuration, words: readonly string[]): { words: string[]; timing: string[] } {
+  const known = words.findLastIndex((text) => configuration.isNode(text) || namesResources(configuration, text));
+  const start = words.findIndex((text, at) => {
+    if (at === 0 || configuration.isNode(text)) return false;
+    if (at <= known) return at === words.length - 1 && isLifetime(text);
+    return isLifetime(text) || STARTS_TIME.test(text) || (at > 1 && configuration.isNode(words[at - 1] ?? ''));
+  });
+  return start < 0 ? { words: [...words], timing: [] } : { words: words.slice(0, start), timing: words.slice(start) };
+}
+
+/**
+ * The ISO 8601 period, if the constraint is to end.
+ * @param lineWith the command's line with another lifetime
+ * @throws CibError `EINVAL`
+ */
+function lifetimeOf(timing: readonly string[], lineWith: (lifetime: string) => string): string | undefined {
+  const last = timing.at(-1);
+  if (!last || timing.join(' ') === 'forever') return undefined;
+  const period = isoLifetime(last);
+  if (timing.length === 1 && period.startsWith('P')) return period;
+  const expected = 'a duration such as 30min, 2h or P1D, or forever';
+  const example = lineWith(/^PT?\d/.test(period) ? last : '2h');
+  throw new CibError('EINVAL', `invalid lifetime '${timing.join(' ')}': expected ${expected}, as in \`${example}\``);
 }
 
 /** @throws CibError for an unknown resource or node, or an invalid lifetime */
-async function targetOf(session: Session, given: readonly string[]) {
+async function targetOf(session: Session, action: 'move' | 'ban', given: readonly string[], force: boolean) {
   const workspace = await session.workspace();
-  const timed = splitLifetime(workspace, given);
-  const placed = splitNode(workspace, timed.words);
+  const { words, timing } = splitLifetime(workspace, given);
+  const placed = splitNode(workspace, words);
   const node = placed.node === undefined ? undefined : workspace.nodeName(placed.node);
   if (placed.node !== undefined && node === undefined) throw new CibError('ENXIO', `Not our node: ${placed.node}`);
-  const lifetime = timed.lifetime === 'forever' ? undefined : timed.lifetime && isoLifetime(timed.lifetime);
-  if (lifetime !== undefined && !lifetime.startsWith('P')) {
-    throw new CibError(
-      'EINVAL',
-      `invalid lifetime '${lifetime}': expected a duration such as 30min, 2h or P1D, or forever`,
-    );
-  }
+  const subjects = words.map((text) => (patternOf(text) ? `'${text}'` : text));
+  if (action === 'move' && node === undefined && !force) subjects.push('NODE');
+  const lifetime = lifetimeOf(
+    timing,
+    (text) => `resource ${action} ${subjects.join(' ')} ${text}${force ? ' force' : ''}`,
+  );
   return { ids: await selected(session, placed.words, 'outermost', workspace), node, lifetime };
 }
 
@@ -84,7 +108,7 @@ async function constrain(session: Session, action: 'move' | 'ban', given: readon
   const title = action === 'move' ? 'Move' : 'Ban';
   const words = given.filter((text, at) => at === 0 || text !== 'force');
   const force = words.length < given.length || session.options.force;
-  const { ids, node, lifetime } = await targetOf(session, words);
+  const { ids, node, lifetime } = await targetOf(session, action, words, force);
   if (action === 'move' && node === undefined && !force) {
     throw new CibError('EINVAL', `No target node: ${title} requires either a target node or 'force'`);
   }
@@ -97,6 +121,8 @@ async function constrain(session: Session, action: 'move' | 'ban', given: readon
     return rejection('refused', `${state}: nothing was changed (\`force\` creates the constraint anyway)`);
   }
   if (action === 'ban' && !session.answer) session.narrate(linesText(relocated.flatMap(({ ban }) => banLines(ban))));
+  if (action === 'move' && session.isOnTerminal)
+    session.narrate(linesText(lifetimeLines(relocated[0]?.preference ?? relocated[0]?.ban)));
   const place = node === undefined ? '' : ` to ${node}`;
   const result = remarks(
     ...ids.map((id) => `${title} constraint created for ${id}${place}`),

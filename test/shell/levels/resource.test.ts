@@ -232,3 +232,30 @@ t.test('a member of a promotable group is also traced when it is promoted or dem
   const traced = found(saved(), 'nvpair', { name: 'trace_ra' }).map((pair) => pair.parent?.parent?.get('name'));
   t.same(traced.filter((name) => name !== 'monitor').sort(), ['demote', 'promote', 'start', 'stop']);
 });
+
+t.test('words that are meant as a lifetime get a line that works', async (t) => {
+  for (const [line, works] of [
+    ['ban vip alpha until 18:00', 'ban vip alpha 2h'],
+    ['ban vip until 18:00', 'ban vip 2h'],
+    ['ban vip 18:00', 'ban vip 2h'],
+    ["ban 'v*' g beta 2 hours", "ban 'v*' g beta 2h"],
+    ['move vip beta for 30min', 'move vip beta 30min'],
+    ['move vip until 18:00 force', 'move vip 2h force'],
+  ] as const) {
+    const { run, output, saved } = clusterBench(t.testdir());
+    t.notOk(await run(`resource ${line}`), line);
+    const [error] = output().split('\n');
+    t.match(error, 'invalid lifetime', line);
+    t.match(error, `\`resource ${works}\``, line);
+    t.same(found(saved(), 'rsc_location'), [], line);
+    t.ok(await run(`resource ${works}`), works);
+  }
+});
+
+t.test('a terminal shows when a move ends', async (t) => {
+  for (const rows of [40, undefined]) {
+    const { run, output } = clusterBench(t.testdir(), rows ? { rows } : {});
+    t.ok(await run('resource move vip g beta PT1H'));
+    t.equal(output().match(/until: 1970-01-01/g)?.length, rows && 1);
+  }
+});
