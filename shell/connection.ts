@@ -5,7 +5,7 @@ import { suppliedCib } from './supply.js';
 
 /** The CIB that an environment names. A live connection reconnects, so that the shell survives the loss of its node. */
 export async function connect(session: Session, env: Environment, { warnsOfTrials = true } = {}): Promise<CibClient> {
-  return suppliedCib(session, await openClient(session, env, warnsOfTrials));
+  return suppliedCib(session, session.mask.watching(await openClient(session, env, warnsOfTrials)));
 }
 
 async function openClient(session: Session, env: Environment, warnsOfTrials: boolean): Promise<CibClient> {

@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import type { TextMask } from '../cib/options/secret-text.js';
 import { type Paint, PLAIN } from './syntax/paint.js';
 
 /** The session's input and output. */
@@ -36,6 +37,20 @@ export interface Console {
 }
 
 export const SILENT: Console = { out() {}, err() {}, paint: PLAIN, color: false };
+
+/** A view of a console that masks all text. Its other members are the console's own, also for assignments. */
+export function maskedConsole(console: Console, hideResult: TextMask, hide: TextMask): Console {
+  const masks = { out: hideResult, err: hide, aside: hide, progress: hide, ask: hide, askIfTyped: hide, prompt: hide };
+  return new Proxy(console, {
+    get(target, name) {
+      const member: unknown = Reflect.get(target, name);
+      if (typeof member !== 'function') return member;
+      if (name === 'page') return (pager: string, text: string) => member(pager, hideResult(text));
+      if (!Object.hasOwn(masks, name)) return member;
+      return (text: string, ...rest: unknown[]) => member(masks[name as keyof typeof masks](text), ...rest);
+    },
+  });
+}
 
 const redirection = new AsyncLocalStorage<Console>();
 

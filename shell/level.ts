@@ -87,6 +87,8 @@ export interface Command<Input = any, Value = any> {
   /** The shape of its result; absent if it prints none. */
   readonly output?: Shape;
   readonly render?: Render<Value>;
+  /** Its result is stored text, or is masked by name. It is then not searched for secrets, and stays byte for byte. */
+  readonly printsData?: true | ((input: Input) => boolean);
   /** Corrects the result for JSON and XML if the edit is then rejected, or its commit fails. */
   ifRejected?(value: Value): Value;
   run(input: Input, session: Session): Promise<CommandResult<Value> | undefined> | CommandResult<Value> | undefined;

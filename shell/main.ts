@@ -66,7 +66,10 @@ export async function runShell(args: readonly string[]): Promise<number> {
 async function dryRun(session: Session, line: CommandLine): Promise<number> {
   const status = await run(session, line);
   const { reportDryRun } = await import('./dry-run/report.js');
-  const preview = () => reportDryRun(session, { ok: status === 0, status });
+  const preview = () => {
+    if (session.answer) session.answer.isResultText = true;
+    return reportDryRun(session, { ok: status === 0, status });
+  };
   const isText = session.options.format === 'text';
   return (await (isText ? preview() : answer(session, 'crm --dry-run', preview))).status;
 }

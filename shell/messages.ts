@@ -12,17 +12,16 @@ export class MessageSink {
   answer: Answer | undefined;
   /** The errors reported for the line being run. */
   errors: string[] = [];
+  /** The running command prints data, which is not searched for secrets. */
+  printsData = false;
   private heldWarnings: string[] | undefined;
 
-  constructor(
-    private readonly session: Pick<Session, 'console' | 'isOnTerminal' | 'mask' | 'narrate' | 'isPreviewing'>,
-  ) {}
+  constructor(private readonly session: Pick<Session, 'console' | 'isOnTerminal' | 'narrate' | 'isPreviewing'>) {}
 
   add({ level, text, code, object }: Message): void {
     if (level === 'error') this.errors.push(text);
     // A command reports what it has done, but a dry run does nothing.
     if (level === 'info' && this.session.isPreviewing) return;
-    text = this.session.mask.hide(text);
     if (this.answer) {
       this.answer.messages.push({ level, text, ...(code !== undefined && { code, object }) });
       return;

@@ -63,16 +63,28 @@ export async function runCommand(
   change.effect = effect;
   change.named = resolved.words.slice(1).map(({ text }) => text);
   if (effect === 'edits') change.rerun = (other) => command.run(input, other);
-  const run = ownDryRunOf(command) && session.previews ? withoutPreviews : runIn;
-  const result = (await session.withEffect(effect, () => run(session, command, input))) ?? {};
-  throwIfInterrupted();
-  if (result.failed) session.answer?.failWith(result.reason);
-  await session.withEffect(effect, () => show(session, command, result));
+  const result = await runAndShow(session, command, input, effect);
   const texts = typed.map(({ text }) => text);
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, texts);
   if (!result.failed && effect === 'edits') change.editedLevel = session.level.name;
   change.written = { ...change.written, goals: result.goals };
   return result;
+}
+
+async function runAndShow(session: Session, command: Command, input: unknown, effect: Effect): Promise<CommandResult> {
+  const { messages, answer } = session;
+  messages.printsData = command.printsData === true || command.printsData?.(input) === true;
+  if (answer) answer.isResultText = !messages.printsData;
+  try {
+    const run = ownDryRunOf(command) && session.previews ? withoutPreviews : runIn;
+    const result = (await session.withEffect(effect, () => run(session, command, input))) ?? {};
+    throwIfInterrupted();
+    if (result.failed) session.answer?.failWith(result.reason);
+    await session.withEffect(effect, () => show(session, command, result));
+    return result;
+  } finally {
+    messages.printsData = false;
+  }
 }
 
 /** It only reports, or is one of the commands of every level. */
@@ -141,7 +153,7 @@ async function recordedArguments(session: Session, { name }: Command, words: rea
 async function help(session: Session, command: Command, words: readonly Word[]): Promise<void> {
   const { commandHelp, helpText } = await import('./help.js');
   const value = (await command.helpOn?.(words.map(({ text }) => text))) ?? commandHelp(command);
-  if (!session.answer) session.console.out(helpText(value, session.console.paint, session.isOnTerminal));
+  if (!session.answer) session.unmaskedConsole.out(helpText(value, session.console.paint, session.isOnTerminal));
   else await storeResult(session, session.answer, { output: HELP_OUTPUT }, value);
 }
 

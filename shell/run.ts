@@ -64,7 +64,7 @@ function printing(session: Session, line: Line, printWhen: PrintWhen): Promise<L
   if (session.options.format === 'text') return execute();
   const path = session.stack.slice(1).map(({ name }) => name);
   const print = () => answer(session, ['crm', ...path, line.line].join(' '), execute, printWhen);
-  return line.options?.format ? redirected({ ...session.console, paint: PLAIN, color: false }, print) : print();
+  return line.options?.format ? redirected({ ...session.unmaskedConsole, paint: PLAIN, color: false }, print) : print();
 }
 
 /** In a dry run, a single command shows its preview. A script shows one at its end. */
@@ -85,7 +85,7 @@ export async function answer(
   printWhen: PrintWhen = 'always',
 ): Promise<LineResult> {
   const { Answer } = await import('./answer/answer.js');
-  const answer = new Answer(session.mask.hide(request));
+  const answer = new Answer(request, session.mask.hide);
   session.messages.answer = answer;
   let result: LineResult;
   try {
@@ -102,7 +102,8 @@ export async function answer(
     return result;
   }
   const compact = session.line > 0 || session.prompter !== undefined;
-  session.console.out(session.options.format === 'xml' ? answer.xml(status, ok) : answer.json(status, ok, compact));
+  const document = session.options.format === 'xml' ? answer.xml(status, ok) : answer.json(status, ok, compact);
+  session.unmaskedConsole.out(document);
   return result;
 }
 

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { SECRET_NAMES } from '../cib/options/secrets.js';
+import { secretValues } from '../lib/agents/secret-values.js';
 import type { Sleep } from '../lib/clients/cib/changes.js';
 import type { CibClient } from '../lib/clients/cib/client.js';
 import { forced } from '../lib/clients/cib/forced.js';
@@ -9,7 +10,7 @@ import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import type { Answer } from './answer/answer.js';
 import { connect } from './connection.js';
-import { type Console, redirectedConsole } from './console.js';
+import { type Console, maskedConsole, redirectedConsole } from './console.js';
 import type { Draft } from './drafts/draft.js';
 import { Previews } from './dry-run/previews.js';
 import { allowanceOf, type Effect } from './effect.js';
@@ -101,8 +102,11 @@ export class Session implements SetupContext {
   effect: Effect = 'edits';
   /** Present in a dry run. */
   readonly previews: Previews | undefined;
-  /** Masks the secrets of all input so far. */
-  mask = new InputMask(() => this.secretNames());
+  /** Knows the secrets of all input so far, and of the configuration. A restricted user cannot probe those of `cibsecret`. */
+  mask = new InputMask(
+    () => this.secretNames(),
+    (part) => (this.env['CIB_user'] ? [] : secretValues(part, this.env)),
+  );
   private secretNames = (): RegExp | undefined => SECRET_NAMES;
   private client: Promise<CibClient> | undefined;
   /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
@@ -149,7 +153,14 @@ export class Session implements SetupContext {
     }
   }
 
+  /** Masks all text, except the result of a command that prints data. */
   get console(): Console {
+    const { hide } = this.mask;
+    return maskedConsole(this.unmaskedConsole, (text) => (this.messages.printsData ? text : hide(text)), hide);
+  }
+
+  /** For documents that are already masked, and for crm's messages to its peers. */
+  get unmaskedConsole(): Console {
     return redirectedConsole() ?? this.streams;
   }
 
@@ -417,12 +428,16 @@ export class Session implements SetupContext {
   }
 
   debug(text: string): void {
-    if (this.options.debug) this.console.err(`DEBUG: ${this.mask.hide(text)}\n`);
+    if (this.options.debug) this.console.err(`DEBUG: ${text}\n`);
   }
 
   /** Print text for the user. It stays out of JSON, XML and piped output. */
   narrate(text: string): void {
-    const { out, err, aside = out } = this.console;
+    this.narrateUnmasked(this.mask.hide(text));
+  }
+
+  narrateUnmasked(text: string): void {
+    const { out, err, aside = out } = this.unmaskedConsole;
     (this.options.format === 'text' ? aside : err)(text);
   }
 

@@ -138,9 +138,9 @@ function printRun(session: Session, { status, output: all, errorOutput }: ToolRu
   const isAtPrompt = session.prompter !== undefined && session.isOnTerminal && session.effect === 'edits';
   const output = isAtPrompt ? all.replace(CHATTER, '') : all;
   const errors = withoutShownWarnings(session, errorOutput);
-  if (errors !== '') session.console.err(session.mask.hide(errors));
+  if (errors !== '') session.console.err(errors);
   if (status !== 0) session.messages.errors.push(errors);
-  if (output !== '') session.console.out(session.isPreviewing ? session.mask.hide(output) : output);
+  if (output !== '') session.console.out(output);
 }
 
 /** Run a tool for each command line, also after one has failed. @returns whether all succeeded */

@@ -8,7 +8,7 @@ export function scriptEcho(session: Session, text: string): (until: number) => v
   const lines = text.replace(/\n$/, '').split('\n');
   let echoed = 0;
   return (until) => {
-    while (echoed < Math.min(until, lines.length)) session.narrate(`.INP: ${lines[echoed++]}\n`);
+    while (echoed < Math.min(until, lines.length)) session.narrateUnmasked(`.INP: ${lines[echoed++]}\n`);
   };
 }
 

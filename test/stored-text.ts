@@ -19,7 +19,11 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'cib/cluster/',
     'cib/options/read.ts',
   ],
-  ['masks every stored secret, whether or not it is in effect', 'lib/live-test/mask.ts'],
+  [
+    'masks every stored secret, whether or not it is in effect',
+    'cib/options/secret-text.ts',
+    'lib/agents/secret-values.ts',
+  ],
   [
     'has the element of an unpacked resource, whose template is expanded',
     'lib/scheduler/kinds/primitive/actions.ts',

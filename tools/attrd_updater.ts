@@ -87,6 +87,7 @@ const COMMANDS = ['update', 'update-both', 'update-delay', 'query', 'delete', 'r
 
 export const attrdUpdater = command({
   name: 'attrd_updater',
+  printsData: ['query'],
   actsLive: ['update', 'update-both', 'update-delay', 'delete', 'refresh'],
   ignored: (args) => [...lastWins(args, COMMANDS), ...lastWins(args, ['name']), ...lastWins(args, ['node'])],
   summary: 'query and update node attributes through the attribute manager',

@@ -49,6 +49,7 @@ const COMMANDS = ['get', 'set', 'delete', 'delete-prefix', 'load', 'track', 'tra
 
 export const corosyncCmapctl = command({
   name: 'corosync-cmapctl',
+  printsData: true,
   ignored: (args) => lastWins(args, COMMANDS),
   summary: "show and set Corosync's runtime configuration",
   usage: '[KEY…]',

@@ -130,6 +130,7 @@ const COMMANDS = ['list-options', 'delete', 'query', 'update'] as const;
 
 export const crmAttribute = command({
   name: 'crm_attribute',
+  printsData: ['query'],
   edits: ['update', 'delete'],
   ignored: (args) => [
     ...lastWins(args, COMMANDS),

@@ -111,6 +111,7 @@ async function difference(
 
 export const crmDiff = command({
   name: 'crm_diff',
+  printsData: true,
   ignored: (args) => [
     ...firstListedWins(args, ['original-string', 'original']),
     ...(args.has('new-string') ? firstListedWins(args, ['new-string', 'new']) : lastWins(args, ['new', 'patch'])),

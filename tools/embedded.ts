@@ -36,18 +36,18 @@ export async function capture(
   const warn = (text: string): void => {
     errorOutput += text;
   };
-  const makeContext: MakeContext = (invocation) => ({
+  const makeContext: MakeContext = (invocation, streams) => ({
     ...embedder,
     ...invocation,
     invoked: invocation.program,
     terminal: false,
-    write,
-    warn,
+    write: streams?.stdout ?? write,
+    warn: streams?.stderr ?? warn,
     log: () => {},
     stdin: async () => embedder.input ?? '',
     cib: async () => withoutClose(await embedder.cib()),
   });
-  const status = await run(makeContext, { stdout: write, stderr: warn, redirect: () => {} });
+  const status = await run(makeContext, { stdout: write, stderr: warn, redirect: () => {}, isCaptured: true });
   return { status, output, errorOutput };
 }
 

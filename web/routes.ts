@@ -1,8 +1,9 @@
-import { CibError } from '../cib/result/error.js';
+import { CibError, ignoreCibError } from '../cib/result/error.js';
 import type { LiveClient } from '../lib/clients/cib/client.js';
 import { isSubjectToAcls } from '../lib/clients/cib/guard.js';
 import { confirmTrial } from '../lib/clients/cib/trial.js';
 import { withClient } from '../lib/clients/with-client.js';
+import { maskedData } from '../lib/command/mask.js';
 import { dismissNotices } from '../lib/editing/journal.js';
 import { tryParseJson } from '../lib/os/json.js';
 import type { Clock } from '../lib/os/time/clock.js';
@@ -10,13 +11,13 @@ import type { AccessLevel } from '../lib/pcsd/access.js';
 import type { Exchange, HttpResponse } from '../lib/pcsd/exchange.js';
 import type { PcsdHost, ProgramResult } from '../lib/pcsd/host.js';
 import type { ClusterAccess } from './access.js';
-import { maskedError, maskedPlan } from './change/masked.js';
 import type { Outcomes } from './change/outcomes.js';
 import { type Approval, applyChange, commandsOf, type Planner, plan, textOf } from './change/plan.js';
 import type { Previews } from './change/previews.js';
 import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
 import { streamEvents } from './events.js';
 import type { ClusterFeeds } from './feeds.js';
+import { maskOf } from './mask.js';
 import { agentNames, describeAgent } from './queries/agents.js';
 import { configured } from './queries/configured.js';
 import { healthOf } from './queries/health.js';
@@ -50,28 +51,33 @@ export interface Route {
 /** A route that reads the CIB under the user's ACLs. */
 const queryRoute = (
   find: (client: LiveClient, query: URLSearchParams, context: RouteContext) => Promise<unknown>,
+  { printsData = false } = {},
 ): Route => ({
   method: 'GET',
   run: (context) =>
-    respond(context, 'web page', async (client) => json(await find(client, context.exchange.query, context))),
+    respond(context, 'web page', (client) => find(client, context.exchange.query, context), { printsData }),
 });
 
+/** Masks the answer and its errors. @param printsData the answer is masked by name, and forms send it back */
 async function respond(
   { access, as }: RouteContext,
   command: string,
-  use: (client: LiveClient) => Promise<HttpResponse>,
+  use: (client: LiveClient) => Promise<unknown>,
+  { request, printsData }: { readonly request?: ChangeRequest; readonly printsData?: boolean } = {},
 ): Promise<HttpResponse> {
+  const mask = maskOf(request);
   try {
-    return await withClient(access.cib(as, command), use);
+    const answer = await withClient(access.cib(as, command), (client) => use(mask.watching(client)));
+    return json(printsData ? answer : maskedData(answer, mask.hide));
   } catch (error) {
-    if (error instanceof CibError) return failure(error.code === 'EACCES' ? 403 : 400, textOf(error));
+    if (error instanceof CibError) return failure(error.code === 'EACCES' ? 403 : 400, mask.hide(textOf(error)));
     throw error;
   }
 }
 
 /** A route that takes a change request. */
 const changeRoute = (
-  use: (client: LiveClient, request: ChangeRequest, approval: Approval, context: RouteContext) => Promise<HttpResponse>,
+  use: (client: LiveClient, request: ChangeRequest, approval: Approval, context: RouteContext) => Promise<unknown>,
 ): Route => ({
   method: 'POST',
   async run(context) {
@@ -79,9 +85,9 @@ const changeRoute = (
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
     const approval = { digest: String(digest), force: force === true };
     // The commands are recorded in the history.
-    return respond(context, commandsOf(request).join('; '), (client) =>
-      use(client, request, approval, context).catch((error: unknown) => Promise.reject(maskedError(error, request))),
-    );
+    return respond(context, commandsOf(request).join('; '), (client) => use(client, request, approval, context), {
+      request,
+    });
   },
 });
 
@@ -94,7 +100,7 @@ const revisionRoute = (command: string, use: (client: LiveClient, revision: stri
     return respond(context, command, async (client) => {
       await use(client, revision);
       context.feeds.changed();
-      return json({});
+      return {};
     });
   },
 });
@@ -122,7 +128,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   why: queryRoute((client, query, { clock, as }) =>
     explainPlacement(client, query.get('resource') ?? '', clock.now(), as),
   ),
-  configured: queryRoute((client, query) => configured(client, query.get('id') ?? '')),
+  configured: queryRoute((client, query) => configured(client, query.get('id') ?? ''), { printsData: true }),
   history: queryRoute((client) => historyOf(client)),
   health: queryRoute((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
   /** Logs and scheduler inputs are not filtered by ACLs. */
@@ -135,11 +141,11 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   rehearse: {
     method: 'POST',
     run: (context) =>
-      respond(context, 'health check', async (client) =>
-        (await isSubjectToAcls(client))
-          ? failure(403, 'The full check is not available to users whom ACLs restrict.')
-          : json(await healthOf(context.exchange.host, context.as, 'nodes')),
-      ),
+      respond(context, 'health check', async (client) => {
+        if (await isSubjectToAcls(client))
+          throw new CibError('EACCES', 'The full check is not available to users whom ACLs restrict.');
+        return healthOf(context.exchange.host, context.as, 'nodes');
+      }),
   },
   agents: { method: 'GET', run: () => json(agentNames(process.env)) },
   agent: queryRoute((_, query) => describeAgent(query.get('name') ?? '', process.env)),
@@ -154,16 +160,16 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   },
   confirm: revisionRoute('crm cib confirm', confirmTrial),
   dismiss: revisionRoute('crm cib dismiss', dismissNotices),
-  plan: changeRoute(async (client, request, _, context) =>
-    json(maskedPlan(await plan(client, request, plannerOf(context)), request)),
-  ),
-  outcome: queryRoute((_client, query, { outcomes, as }) =>
-    outcomes.progressOf(query.get('id') ?? '', as, Number(query.get('seen'))),
-  ),
-  apply: changeRoute(async (client, request, approval, context) => {
-    const applied = await applyChange(client, request, approval, plannerOf(context));
-    return json(applied.plan ? { ...applied, plan: maskedPlan(applied.plan, request) } : applied);
+  plan: changeRoute((client, request, _, context) => plan(client, request, plannerOf(context))),
+  outcome: queryRoute(async (client, query, { outcomes, as }) => {
+    const progress = await outcomes.progressOf(query.get('id') ?? '', as, Number(query.get('seen')));
+    // A verdict quotes exit reasons, so the mask must see the resources.
+    if (progress.verdict) await client.call({ operation: 'query', section: 'resources' }).catch(ignoreCibError);
+    return progress;
   }),
+  apply: changeRoute((client, request, approval, context) =>
+    applyChange(client, request, approval, plannerOf(context)),
+  ),
 };
 
 /** The request's JSON body, or an empty object if it is invalid. */

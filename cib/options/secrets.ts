@@ -4,6 +4,9 @@ import type { Element, Node } from '../xml/element.js';
 /** Replaces a secret in any output. */
 export const HIDDEN = '******';
 
+/** The placeholder in the CIB for a value that `cibsecret` stores. */
+export const SECRET = 'lrm://';
+
 const SECRET_WORDS =
   /passw|passphrase|secret|(?:token|cookie|community|hexadecimal_kg)$|(?<![a-z])(?:pass|pwd)$|(?:api|access|auth)[_-]?key$/;
 /** Node attributes whose names contain the ID of a resource, and parameters that only locate a secret. */

@@ -1,6 +1,7 @@
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
+import type { Secret } from '../../cib/options/secret-text.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import { agentName } from '../../cib/view/agent.js';
 import { actionSecrets } from '../../lib/agents/action-secrets.js';
@@ -87,7 +88,7 @@ function startProgramAgent(
   const revealed = revealSecrets(parameters, action.resource, action.action, env, { keepsRemoved });
   const start = (failure?: Execution): RunningOperation => {
     const agent = startWithSecrets(action, parameters, failure, env, onSpawn);
-    const secrets = (): string[] => actionSecrets(action, env);
+    const secrets = (): Secret[] => actionSecrets(action, env);
     return withDiagnostics(action, agent, new AgentMessages(action.resource, agent, env['HA_LOGFILE'], secrets), watch);
   };
   if (!(revealed instanceof Promise)) return start(revealed);

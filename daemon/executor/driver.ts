@@ -1,4 +1,4 @@
-import { textMask } from '../../cib/options/secret-text.js';
+import { outputMask, type Secret } from '../../cib/options/secret-text.js';
 import { CibError } from '../../cib/result/error.js';
 import { alreadyEnded, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
 import type { AgentReference, AlertRun, Executor, ResourceAction } from '../../lib/clients/executor/executor.js';
@@ -25,7 +25,7 @@ export interface SurvivingAgent extends Survivor {
 export interface Agents {
   start(action: ResourceAction): RunningOperation;
   /** The values to mask in an action's output. */
-  secretsOf?(action: ResourceAction): readonly string[];
+  secretsOf?(action: ResourceAction): readonly Secret[];
   /** Run an alert agent. @param sequence later ones have higher numbers */
   alert(alert: AlertRun, sequence: number): Promise<ProgramEnd>;
   /** @throws CibError */
@@ -297,7 +297,7 @@ export class ExecutorDriver implements Service {
     const secrets =
       printed === '' || action.action === 'meta-data' ? [] : (this.options.agents.secretsOf?.(action) ?? []);
     // Masking comes before the final cut, which could leave half of a secret.
-    return (secrets.length > 0 ? textMask(secrets)(printed.slice(-2 * OUTPUT_LIMIT)) : printed).slice(-OUTPUT_LIMIT);
+    return (secrets.length > 0 ? outputMask(secrets)(printed.slice(-2 * OUTPUT_LIMIT)) : printed).slice(-OUTPUT_LIMIT);
   }
 
   private run({ run, call, action }: CoreEffect & { readonly kind: 'run' }): void {
@@ -317,10 +317,10 @@ export class ExecutorDriver implements Service {
       const why = reason === '' ? '' : ` (${reason})`;
       const took = Math.round(clock.monotonic() - began);
       log(level, `${resource} ${name} (call ${call}${pid}) ${how}${why} (execution time ${took}ms)`);
-      for (const line of (stderr ?? '').slice(-OUTPUT_LIMIT).trimEnd().split('\n'))
+      const output = this.outputOf(action, stderr ?? stdout ?? '');
+      for (const line of (stderr === undefined ? '' : output).trimEnd().split('\n'))
         if (line !== '')
           log('info', `${resource}_${name}_${interval}${pid.replace(', PID ', '[')}] error output [ ${line} ]`);
-      const output = this.outputOf(action, stderr ?? stdout ?? '');
       const exitReason = printable(reason, MAX_REASON_LENGTH);
       const outcome = { status, exitStatus: exit, exitReason, output, ...(diagnostics && { diagnostics }) };
       this.checkSurvivors();

@@ -1,6 +1,10 @@
+import { type Secret, SecretSearch } from '../../cib/options/secret-text.js';
 import { SECRET_NAMES, secretsOf } from '../../cib/options/secrets.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
+import { configuredSecrets } from '../command/crm-conf.js';
 import type { Environment } from '../os/environment.js';
+import type { Operation } from './execute.js';
+import { secretValue } from './secret-values.js';
 import { lastRevealed, SECRET } from './secrets.js';
 
 /**
@@ -10,9 +14,28 @@ import { lastRevealed, SECRET } from './secrets.js';
 export const actionSecrets = (
   { resource, parameters }: Pick<ResourceAction, 'resource' | 'parameters'>,
   env: Environment,
-): string[] =>
-  Object.entries(parameters).flatMap(([name, configured]) => {
-    const value = configured === SECRET ? (lastRevealed(resource, name, env) ?? '') : configured;
-    const parts = secretsOf(name, value, SECRET_NAMES).map(({ text }) => text);
-    return configured === SECRET ? [value, ...parts] : parts;
+  names: RegExp = SECRET_NAMES,
+): Secret[] =>
+  Object.entries(parameters).flatMap(([label, configured]) => {
+    if (configured !== SECRET) return secretsOf(label, configured, names);
+    const text = lastRevealed(resource, label, env) ?? secretValue(resource, label, env);
+    return [{ label, text }, ...secretsOf(label, text, names)];
   });
+
+/** Masks the output of an agent that a command has run. It can be XML, so only the known values are replaced. */
+export function maskedRun<
+  Run extends { readonly stdout?: string; readonly stderr?: string; readonly reason?: string | undefined },
+>(
+  run: Run,
+  { instance, action, parameters }: Pick<Operation, 'instance' | 'action' | 'parameters'>,
+  env: Environment,
+): Run {
+  if (action === 'meta-data' || action === 'metadata') return run;
+  const given = { resource: instance, parameters: Object.fromEntries(parameters) };
+  const search = new SecretSearch().addStored(actionSecrets(given, env, configuredSecrets(env)));
+  const texts = (['stdout', 'stderr', 'reason'] as const).flatMap((key) => {
+    const text = run[key];
+    return text === undefined ? [] : [[key, search.everywhere(text)]];
+  });
+  return { ...run, ...Object.fromEntries(texts) };
+}

@@ -1,6 +1,8 @@
 /** Runs an agent on this host without the executor, but with its environment, secrets and timeout. */
+
 import type { AgentReference } from '../clients/executor/executor.js';
 import type { Environment } from '../os/environment.js';
+import { maskedRun } from './action-secrets.js';
 import { resourceEnvironment } from './environment.js';
 import { type Execution, type Operation, startOperation } from './execute.js';
 import { revealSecrets } from './secrets.js';
@@ -13,8 +15,8 @@ export interface AgentCall extends Operation {
 /** @param variables override those of the executor */
 export async function runAgent(call: AgentCall, env: Environment, variables: Environment = {}): Promise<Execution> {
   const parameters = new Map(call.parameters);
-  return (
+  const execution =
     (await revealSecrets(parameters, call.instance, call.action, env)) ??
-    startOperation(call.agent, { ...call, parameters }, { ...resourceEnvironment(env), ...variables }).ended
-  );
+    (await startOperation(call.agent, { ...call, parameters }, { ...resourceEnvironment(env), ...variables }).ended);
+  return maskedRun(execution, call, env);
 }

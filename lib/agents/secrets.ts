@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { SECRET } from '../../cib/options/secrets.js';
 import { CibError, fromSystemError, tryOrUndefined } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { MAX_INPUT_BYTES, readIfReadable } from '../os/fs/read.js';
-import { nodeFile } from '../os/lab.js';
 import { type Clock, systemClock } from '../os/time/clock.js';
 import type { Execution } from './execute.js';
 import {
@@ -15,11 +15,9 @@ import {
   type SecretCommand,
   setCommand,
 } from './secret-changes.js';
+import { SECRETS_DIRECTORY, secretsDirectory } from './secret-values.js';
 
-export const SECRETS_DIRECTORY = '/var/lib/pacemaker/lrm/secrets';
-
-/** The placeholder for a secret in the CIB. */
-export const SECRET = 'lrm://';
+export { SECRET, SECRETS_DIRECTORY };
 
 /** How to store a secret before its resource is in the CIB. */
 export const storeAdvice = (resource: string, parameter: string): string =>
@@ -43,9 +41,8 @@ export interface SecretReading {
 export class SecretStore {
   constructor(readonly directory: string) {}
 
-  /** Uses Pacemaker's directory, unless `PCMK_secrets_dir` is set. */
   static of(env: Environment): SecretStore {
-    return new SecretStore(env['PCMK_secrets_dir'] || nodeFile(env, SECRETS_DIRECTORY));
+    return new SecretStore(secretsDirectory(env));
   }
 
   fileOf(resource: string, parameter: string): string {

@@ -2,10 +2,12 @@
  * Runs an agent through a POSIX shell, so that its host needs no particular version of our tools. The script goes to
  * the shell's standard input, which keeps parameters off every command line, and reads the secrets of that host.
  */
+
 import { join } from 'node:path';
 import type { Environment } from '../os/environment.js';
 import { shellLine } from '../os/processes/shell-line.js';
 import { commandDirectory } from '../os/processes/subdaemon.js';
+import { maskedRun } from './action-secrets.js';
 import { agentLimits, daemonEnvironment } from './environment.js';
 import { type Execution, initAction, lsbExit, ocfExit, ocfVariables, TIMED_OUT } from './execute.js';
 import { FENCER_PARAMETERS, fenceProgram } from './fence.js';
@@ -35,9 +37,10 @@ const READ_SECRET = `read_secret() {
 export async function runThroughShell(call: AgentCall, env: Environment, run: Run): Promise<Execution> {
   const { standard, type } = call.agent;
   const action = initAction(call.action);
-  const { status, ...output } = await (standard === 'systemd'
+  const { status, ...printed } = await (standard === 'systemd'
     ? run(['systemctl', action, unitName(type)])
     : run(['sh'], [...hostSettings(env), ...agentScript(call, env), ''].join('\n')));
+  const output = maskedRun(printed, call, env);
   if (TIMEOUT_STATUSES.includes(status)) return { ...TIMED_OUT, ...output };
   const isInit = standard === 'lsb' || (standard === 'systemd' && status === UNIT_INACTIVE);
   return { status: 'done', exit: isInit ? lsbExit(action, status) : ocfExit(status), ...output };

@@ -53,6 +53,8 @@ export interface Command<Value = unknown, Options extends OptionTable = OptionTa
   readonly edits?: readonly string[];
   /** The options or subcommands with which it changes the live cluster, even if a shadow copy or file is in use. */
   readonly actsLive?: readonly string[];
+  /** Its result is data, always or with these options or subcommands, and so is not searched for secrets. */
+  readonly printsData?: true | readonly string[];
   /** A warning for each given option that another one leaves without effect: see `exclusive.ts`. */
   ignored?(args: Args<keyof Options & string>): readonly string[];
   readonly render: Renderer<Value>;

@@ -42,6 +42,8 @@ export interface Context extends Daemons {
   log(level: LogLevel, source: string, text: string): void;
   /** Open the CIB in use: CIB_file, CIB_shadow or the live one. */
   cib(): Promise<CibClient>;
+  /** Wraps a CIB that the command opens itself, so that the mask of its messages knows the secrets and ids. */
+  watched?(client: CibClient): CibClient;
 }
 
 export const LOG_LEVELS = ['critical', 'error', 'warning', 'notice', 'info', 'debug', 'trace'] as const;

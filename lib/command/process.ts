@@ -36,12 +36,12 @@ export const processStreams: Streams = {
 const askHidden: AskHidden = async (prompt) => (await import('../os/typed-line.js')).askHidden(prompt);
 
 /** The context of a command that runs as this process. */
-export const processContext: MakeContext = (invocation): Context => {
+export const processContext: MakeContext = (invocation, streams = processStreams): Context => {
   let client: Promise<CibClient> | undefined;
   let policy: LogPolicy | undefined;
   const log: Context['log'] = (level, source, text) => {
     policy ??= logPolicy(process.env, invocation.program, invocation.verbosity, invocation.logs);
-    if (policy.shows(level, source)) processStreams.stderr(policy.line(level, source, text));
+    if (policy.shows(level, source)) streams.stderr(policy.line(level, source, text));
   };
   const context: Context = {
     ...invocation,
@@ -62,8 +62,8 @@ export const processContext: MakeContext = (invocation): Context => {
     get askHidden() {
       return isTerminal(0) ? askHidden : undefined;
     },
-    write: (text) => processStreams.stdout(text),
-    warn: (text) => processStreams.stderr(text),
+    write: (text) => streams.stdout(text),
+    warn: (text) => streams.stderr(text),
     log,
     cib: () =>
       (client ??= import('../clients/cib/open.js').then(({ openCib }) =>

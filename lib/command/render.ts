@@ -1,8 +1,10 @@
+import type { TextMask } from '../../cib/options/secret-text.js';
 import type { ExitCode } from '../../cib/result/codes.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { escapeText } from '../../cib/xml/serialize.js';
 import type { Command, CommandResult } from './command.js';
 import type { Context } from './context.js';
+import { maskedData, maskedElement } from './mask.js';
 import { quoteWords } from './quote.js';
 import { API_VERSION } from './version.js';
 
@@ -27,19 +29,23 @@ export function renderXml(
   outcome: CommandResult<unknown>,
   exit: ExitCode,
   context: Context,
+  masks: { readonly request?: TextMask | undefined; readonly result?: TextMask | undefined } = {},
 ): Rendered {
-  const request = quoteWords([context.invoked ?? context.program, ...context.argv]);
+  const line = quoteWords([context.invoked ?? context.program, ...context.argv]);
+  const request = masks.request?.(line) ?? line;
+  const { result: hide } = masks;
   const errors = outcome.errors ?? [];
   if (context.format === 'json') {
     const status = { code: exit.number, message: exit.description, ...(errors.length > 0 ? { errors } : {}) };
-    const value = 'value' in outcome ? { result: outcome.value } : {};
+    const value = 'value' in outcome ? { result: hide ? maskedData(outcome.value, hide) : outcome.value } : {};
     return {
       stderr: '',
       stdout: `${JSON.stringify({ 'api-version': API_VERSION, request, ...value, status }, null, 2)}\n`,
     };
   }
   const root = new Element('pacemaker-result', { 'api-version': API_VERSION, request });
-  if ('value' in outcome) for (const child of command.render.xml(outcome.value, context)) root.append(child);
+  for (const child of 'value' in outcome ? command.render.xml(outcome.value, context) : [])
+    root.append(hide ? maskedElement(child, hide) : child);
   const status = root.append(new Element('status', { code: String(exit.number), message: exit.description }));
   if (errors.length > 0) {
     const list = status.append(new Element('errors'));

@@ -5,9 +5,10 @@ import { type Args, OptionError, parseArgs, UsageError } from '../os/arguments/p
 import type { Command, CommandResult, Format } from './command.js';
 import type { Context, LogLevel } from './context.js';
 import { allOptions, helpText } from './help.js';
-import { renderText, renderXml } from './render.js';
+import { renderText } from './render.js';
 import { reportSuccess } from './success.js';
 import { suggest } from './suggest.js';
+import { ToolOutput } from './tool-output.js';
 import { PRODUCT } from './version.js';
 
 /** The output streams of a command. */
@@ -16,6 +17,8 @@ export interface Streams {
   stderr(text: string): void;
   /** Redirect standard output into a file; throws CibError if it cannot be written. */
   redirect(file: string, format: Format): void;
+  /** The text stays in this process, and the program that prints it masks it. */
+  readonly isCaptured?: true;
 }
 
 /** Receives the result as data in an in-process call, even if the command has no option for that format. */
@@ -29,8 +32,8 @@ export type Invocation = Pick<Context, 'program' | 'argv' | 'format' | 'verbosit
   readonly logs?: LogLevel | undefined;
 };
 
-/** Creates the context after the arguments are parsed. */
-export type MakeContext = (shape: Invocation) => Context;
+/** Creates the context after the arguments are parsed. @param streams replace the context's own */
+export type MakeContext = (shape: Invocation, streams?: Streams) => Context;
 
 /** Run one command line and print its result. Throws only on bugs. @returns the exit status */
 export async function runCommand(
@@ -38,9 +41,11 @@ export async function runCommand(
   program: string,
   argv: readonly string[],
   makeContext: MakeContext,
-  streams: Streams,
+  unmasked: Streams,
   receiver?: ResultReceiver,
 ): Promise<number> {
+  const output = new ToolOutput(argv, unmasked);
+  const { streams } = output;
   let args: Args;
   const deprecations: string[] = [];
   try {
@@ -65,7 +70,8 @@ export async function runCommand(
     streams.stderr(`${program}: Error creating output format ${format}: Unknown output format\n`);
     return EXIT.ERROR.number;
   }
-  const context = makeContext({ program, argv, format, verbosity: args.count('verbose'), logs: command.logs });
+  const invocation = { program, argv, format, verbosity: args.count('verbose'), logs: command.logs };
+  const context = output.contextFor(command, args, makeContext, invocation);
   const to = args.value('output-to') ?? '-';
   // With --output-to, crm_mon may never end, and must be able to report that it cannot write the file.
   const warnings = isStructured(format) && to === '-' && !receiver ? collectWarnings(context) : [];
@@ -83,15 +89,13 @@ export async function runCommand(
     streams.stderr(`${program}: Error creating output format ${format}: ${error.rc.description}\n`);
     return EXIT.ERROR.number;
   }
-  if (args.has('version')) {
-    return print(PRODUCT_COMMAND, { value: undefined }, warnings, context, streams);
-  }
+  if (args.has('version')) return print(PRODUCT_COMMAND, { value: undefined }, warnings, context, output);
   for (const text of command.ignored?.(args) ?? []) context.warn(`${program}: warning: ${text}\n`);
   try {
     const outcome = await outcomeOf(command, args, context);
     const given = args.given.map(({ name }) => name);
     if (exitCode(outcome.exit).number === 0) reportSuccess([command.name], given);
-    if (!receiver) return print(command, outcome, warnings, context, streams);
+    if (!receiver) return print(command, outcome, warnings, context, output);
     receiver.take(outcome, context);
     return exitCode(outcome.exit).number;
   } catch (error) {
@@ -171,13 +175,16 @@ function print(
   result: CommandResult<unknown>,
   warnings: Iterable<string>,
   context: Context,
-  streams: Streams,
+  output: ToolOutput,
 ): number {
   const outcome = { ...result, errors: [...(result.errors ?? []), ...warnings] };
   const exit = exitCode(outcome.exit);
-  const structured = isStructured(context.format) && outcome.printed === undefined;
-  const rendered = structured ? renderXml(command, outcome, exit, context) : renderText(command, outcome, context);
-  if (rendered.stderr !== '') streams.stderr(rendered.stderr);
-  if (rendered.stdout !== '') streams.stdout(rendered.stdout);
+  if (isStructured(context.format) && outcome.printed === undefined) {
+    output.printDocument(command, outcome, exit, context);
+    return exit.number;
+  }
+  const { stdout, stderr } = renderText(command, outcome, context);
+  if (stderr !== '') output.streams.stderr(stderr);
+  if (stdout !== '') output.streams.stdout(stdout);
   return exit.number;
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { textMask } from '../../cib/options/secret-text.js';
+import { outputMask } from '../../cib/options/secret-text.js';
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import { actionSecrets } from '../agents/action-secrets.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
@@ -56,15 +56,17 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       else signal?.addEventListener('abort', program.kill);
       const ended = await program.ended;
       removeRecord?.();
-      const mask = textMask(actionSecrets({ resource: device, parameters }, env));
+      const mask = outputMask(actionSecrets({ resource: device, parameters }, env));
       const printed = (text: string): string => mask(plainOutput(text).slice(-MAX_PRINTED_LENGTH));
       const stderr = printed(ended.stderr);
       for (const line of stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))
         log('warning', `${agent} stderr: [ ${line} ]`);
       const result = { ...outcomeOf(ended, stderr), output: plainOutput(ended.stdout) };
       if (succeeded(result)) return result;
-      const diagnostics = condense(`${printed(ended.stdout)}\n${stderr}`.split('\n'), MAX_DIAGNOSTICS_LENGTH);
-      return diagnostics === '' ? result : { ...result, diagnostics };
+      // Only the output of a success is data, such as a list of targets.
+      const output = printed(ended.stdout);
+      const diagnostics = condense(`${output}\n${stderr}`.split('\n'), MAX_DIAGNOSTICS_LENGTH);
+      return { ...result, output, ...(diagnostics !== '' && { diagnostics }) };
     },
 
     async describe(agent: string): Promise<AgentTraits | undefined> {

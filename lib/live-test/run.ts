@@ -2,7 +2,6 @@
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
-import { SecretStore } from '../agents/secrets.js';
 import { withClient } from '../clients/with-client.js';
 import { revisionIn } from '../editing/journal.js';
 import { runOperation, type Step } from '../hosts/driver.js';
@@ -46,7 +45,7 @@ export async function testLive(live: LiveContext, request: LiveRequest): Promise
     await takeBackLeftovers(live, request, cluster, name);
     const current = await readCluster(setup);
     await lock.take(onlineMembers(current));
-    const mask = maskOf(current.cib, SecretStore.of(setup.context.env), request.secrets, request.probe);
+    const mask = maskOf(current.cib, setup.context.env, request.secrets, request.probe);
     const warnings = await checkCluster(setup, current, request, mask);
     const plans = predictAll(request.tests, {
       ...(await siteOf(setup, current, ownNode)),

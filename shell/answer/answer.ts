@@ -1,7 +1,9 @@
+import type { TextMask } from '../../cib/options/secret-text.js';
 import type { CibError } from '../../cib/result/error.js';
 import { toXmlText } from '../../cib/xml/characters.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { asData } from '../../lib/command/data.js';
+import { maskedData, maskedElement } from '../../lib/command/mask.js';
 import { resultXml } from '../../lib/command/render.js';
 import { exitCode } from '../../lib/command/run.js';
 import { API_VERSION } from '../../lib/command/version.js';
@@ -22,11 +24,16 @@ export class Answer {
   ran = false;
   /** The line has changed the CIB or the staged edits. Undefined if its command cannot. */
   changed: boolean | undefined;
+  /** The result is searched for secrets, like the rest of the document. The library's own results are data. */
+  isResultText = false;
   private cause: Reason = 'failed';
   private readonly attachments: { name: string; value: object; shape: Shape }[] = [];
 
   /** @param request the command line */
-  constructor(readonly request: string) {}
+  constructor(
+    private readonly request: string,
+    private readonly hide: TextMask,
+  ) {}
 
   /** Adds a member that an option of crm, rather than the command, gives rise to. */
   attach(name: 'plan' | 'outcome', value: object, shape: Shape): void {
@@ -49,11 +56,13 @@ export class Answer {
   }
 
   private errors(): string[] {
-    return this.messages.filter(({ level }) => level === 'error').map(({ text }) => text);
+    return this.messages.filter(({ level }) => level === 'error').map(({ text }) => this.hide(text));
   }
 
   private remarks(): Message[] {
-    return this.messages.filter(({ level }) => level !== 'error');
+    return this.messages
+      .filter(({ level }) => level !== 'error')
+      .map((each) => ({ ...each, text: this.hide(each.text) }));
   }
 
   /** @param compact print a single line, as in JSON Lines */
@@ -63,12 +72,12 @@ export class Answer {
     const findings = this.messages.filter(({ code }) => code !== undefined);
     const document = {
       'api-version': API_VERSION,
-      request: this.request,
+      request: this.hide(this.request),
       changed: this.changed,
-      ...(result === undefined ? {} : { result }),
-      ...Object.fromEntries(this.attachments.map(({ name, value }) => [name, value])),
+      ...(result === undefined ? {} : { result: this.isResultText ? maskedData(result, this.hide) : result }),
+      ...Object.fromEntries(this.attachments.map(({ name, value }) => [name, maskedData(value, this.hide)])),
       ...(remarks.length === 0 ? {} : { messages: remarks.map(({ level, text }) => ({ level, text })) }),
-      ...(findings.length === 0 ? {} : { findings }),
+      ...(findings.length === 0 ? {} : { findings: maskedData(findings, this.hide) }),
       status: { code, ...this.statusOf(code, ok), ...(errors.length === 0 ? {} : { errors }) },
     };
     return `${JSON.stringify(document, null, compact ? 0 : 2)}\n`;
@@ -76,10 +85,16 @@ export class Answer {
 
   xml(code: number, ok: boolean): string {
     const [errors, remarks] = [this.errors(), this.remarks()];
-    const root = new Element('pacemaker-result', { 'api-version': API_VERSION, request: toXmlText(this.request) });
+    const root = new Element('pacemaker-result', {
+      'api-version': API_VERSION,
+      request: toXmlText(this.hide(this.request)),
+    });
     if (this.changed !== undefined) root.set('changed', String(this.changed));
-    for (const element of this.elements) root.append(element.parent ? element.clone() : element);
-    for (const { name, value, shape } of this.attachments) root.append(valueXml(name, value, shape));
+    for (const element of this.elements)
+      if (this.isResultText) root.append(maskedElement(element, this.hide));
+      else root.append(element.parent ? element.clone() : element);
+    for (const { name, value, shape } of this.attachments)
+      root.append(valueXml(name, maskedData(value, this.hide), shape));
     if (remarks.length > 0) {
       const messages = remarks.map(({ level, text }) => new Element('message', { level }, [new Text(toXmlText(text))]));
       root.append(new Element('messages', {}, messages));

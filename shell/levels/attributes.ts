@@ -73,6 +73,7 @@ export function attributeCommand({
       if (onNodes) return QUERIES.includes(action) ? 'inspects' : 'operates';
       return QUERIES.includes(action) ? 'reads' : 'edits';
     },
+    printsData: ({ action }: AttributeArguments) => QUERIES.includes(action),
     output: owners.isSingle ? ATTRIBUTE_OUTPUT : ATTRIBUTES_OUTPUT,
     grammar: {
       usage: `${subjects.usage} set ${attribute.title} ${valueUsage} | ${subjects.usage} {${otherActions}} ${attribute.title}`,

@@ -51,7 +51,7 @@ async function follow(session: Session, change: LineChange, log: ResultLog): Pro
   const { answer, console, options } = session;
   const print = (lines: readonly string[]): void => {
     console.progress?.('');
-    if (!answer) session.narrate(lines.map((text) => `${session.mask.hide(text)}\n`).join(''));
+    if (!answer) session.narrate(lines.map((text) => `${text}\n`).join(''));
   };
   const printVerdict = (outcome: Outcome): void => print(paintedLines(session, outcome, verdictLines(outcome)));
   const follower = await Follower.of(log, change.written ?? {}, {

@@ -18,7 +18,7 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
   if (!log || !editor) return;
   // The output of a piped command is not on the screen yet.
   let isInFront = console.aside === undefined;
-  const actions = new ActionLines((line) => isInFront && console.out(`${session.mask.hide(line)}\n`));
+  const actions = new ActionLines((line) => isInFront && console.out(`${line}\n`));
   const follower = await Follower.of(log, written, {
     ...(await followerContext(session, log)),
     ...untilClosed(session, editor),

@@ -59,7 +59,7 @@ export async function inWorld(
   };
   const env = world.env ?? {};
   let client: Promise<CibClient> | undefined;
-  const make = (shape: Invocation): Context => ({
+  const make = (shape: Invocation, streams?: Streams): Context => ({
     ...shape,
     env,
     terminal: world.terminal ?? false,
@@ -69,11 +69,11 @@ export async function inWorld(
     caller: () => world.caller ?? [],
     requestPcsd: world.requestPcsd,
     pcsdHost: world.pcsdHost,
-    write: out,
-    warn: err,
+    write: streams?.stdout ?? out,
+    warn: streams?.stderr ?? err,
     log: (level, source, text) => {
       const policy = logPolicy(env, shape.program, shape.verbosity, shape.logs);
-      if (policy.shows(level, source)) err(policy.line(level, source, text));
+      if (policy.shows(level, source)) (streams?.stderr ?? err)(policy.line(level, source, text));
     },
     cib: () => (client ??= world.cibError ? Promise.reject(world.cibError) : openCib(env, program)),
     attributes: async () => world.attributes ?? absent(),

@@ -56,6 +56,7 @@ async function runOffline(name: CommandName, args: Args<Name>, input: Element | 
 
 export const cibadmin = command<CibadminOutput, typeof OPTIONS>({
   name: 'cibadmin',
+  printsData: true,
   edits: ['upgrade', 'erase', 'create', 'modify', 'patch', 'replace', 'delete', 'delete-all'],
   ignored: (args) => [
     ...lastWins(args, Object.keys(COMMANDS)),

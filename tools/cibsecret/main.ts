@@ -26,6 +26,7 @@ interface Value {
 
 export const cibsecret = command({
   name: 'cibsecret',
+  printsData: ['get'],
   actsLive: ['set', 'delete', 'stash', 'unstash', 'sync'],
   summary: 'manage sensitive information in the CIB',
   usage: '<subcommand> [options]',

@@ -5,6 +5,7 @@ import type { Report } from './report.js';
 
 export const crmResource = command<Report, typeof OPTIONS>({
   name: 'crm_resource',
+  printsData: ['get-parameter', 'query-xml', 'query-xml-raw'],
   actsLive: ['force-start', 'force-stop', 'force-promote', 'force-demote'],
   edits: ['set-parameter', 'delete-parameter', 'move', 'ban', 'clear', 'delete'],
   ignored: ignoredOptions,

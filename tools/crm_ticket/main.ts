@@ -96,6 +96,7 @@ function jsonOf(output: TicketOutput): object {
 
 export const crmTicket = command({
   name: 'crm_ticket',
+  printsData: ['get-attr', 'query-xml'],
   ignored: (args) => [
     ...lastWins(args, QUERIES),
     ...overriddenBy(args.last(...QUERIES), args, [...Object.keys(SWITCHES), 'set-attr', 'delete-attr']),

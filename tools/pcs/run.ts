@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import { argumentMask } from '../../lib/command/input-secrets.js';
 import { liveNotice } from '../../lib/command/live-notice.js';
+import { MaskedProgram } from '../../lib/command/masked-program.js';
 import type { MakeContext, Streams } from '../../lib/command/run.js';
 import { reportSuccess } from '../../lib/command/success.js';
 import { versionText } from '../../lib/pcsd/version.js';
@@ -38,14 +38,16 @@ export async function runLine(
   nouns: NounIndex,
   typed: readonly string[],
   make: MakeContext,
-  streams: Streams,
+  unmasked: Streams,
   reportLine: (report: Report) => string = formatReport,
 ): Promise<number> {
   const translated = translateLegacyLine(typed);
   const argv = translated ?? typed;
-  const hide = argumentMask(typed);
+  const program = new MaskedProgram(typed);
+  // Like upstream's, the results of pcs show the stored values.
+  const streams = program.streams(unmasked, program.mask.hideInput);
   const emit = (report: Report): void => {
-    if (report.severity !== 'debug' || argv.includes('--debug')) streams.stderr(hide(reportLine(report)));
+    if (report.severity !== 'debug' || argv.includes('--debug')) streams.stderr(reportLine(report));
   };
   const fail = (text: string): number => {
     emit({ severity: 'error', text });
@@ -68,7 +70,8 @@ export async function runLine(
     route = await routeOf(nouns, line.words);
     if (!route.command) throw new CommandLineError();
     checkOptions(route.command, line.given);
-    const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), emit);
+    const world = program.contexts(make)({ program: 'pcs', argv, format: 'text', verbosity: 0 }, streams);
+    const context = new PcsContext(line.given, world, emit);
     await noteEditAttempt(route, context);
     // `-f` needs no warning, because the command then fails or skips its live steps.
     const notice = route.actsLive && context.isLive ? await liveNotice(context.env, 'pcs') : undefined;
@@ -85,7 +88,7 @@ export async function runLine(
     if (error instanceof CibError) return fail(errorText(error));
     if (!(error instanceof CommandLineError)) throw error;
     if (error.message !== '') fail(error.message);
-    if (error.more.hint !== undefined) streams.stderr(`Hint: ${hide(error.more.hint)}\n`);
+    if (error.more.hint !== undefined) streams.stderr(`Hint: ${error.more.hint}\n`);
     if (error.message === '' || error.more.usage) streams.stderr(await usageOf(nouns, route.path));
     return 1;
   }

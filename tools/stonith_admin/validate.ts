@@ -1,4 +1,5 @@
 import { Element, Text } from '../../cib/xml/element.js';
+import { maskedRun } from '../../lib/agents/action-secrets.js';
 import { runFenceAgent } from '../../lib/agents/fence.js';
 import { agentFile } from '../../lib/agents/list.js';
 import { parseAgentXml } from '../../lib/agents/metadata-xml.js';
@@ -45,7 +46,8 @@ export async function validate(
     // A missing secret keeps its placeholder, which the agent may reject.
     if (device !== undefined) await revealSecrets(input, device, 'validate-all', env);
   }
-  const { exit, stdout, stderr } = await runFenceAgent(file, 'validate-all', input, timeoutMs);
+  const run = await runFenceAgent(file, 'validate-all', input, timeoutMs);
+  const { exit, stdout, stderr } = maskedRun(run, { instance: device ?? '', action: 'validate-all', parameters }, env);
   return { ...identity, verdict: exit === undefined ? 'timeout' : exit === 0 ? 'valid' : 'invalid', stdout, stderr };
 }
 

@@ -6,6 +6,7 @@ import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
 import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
+import { SecretSearch, secretsIn } from '../../cib/options/secret-text.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { clusterOptions, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -37,7 +38,7 @@ export const viewOf = (
     .map((node) => nodeView(cluster, node, secret))
     .sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),
   resources: rowsOf(cluster),
-  failures: shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL }).flatMap(failureView),
+  failures: failureViews(cluster, secret),
   constraints: constraintViews(cluster.cib),
   fencing: fencing.slice(0, MAX_FENCING_ACTIONS).map((action) => fencingView(action, fencing)),
   tickets: shownTickets(cluster).map(({ id, granted, standby }) => ({
@@ -111,7 +112,15 @@ function stateOf(node: Node): NodeState {
   return node.maintenance ? 'maintenance' : 'online';
 }
 
-function failureView(operation: Element): FailureView[] {
+/** The executor has masked the exit reasons by the built-in names only. */
+function failureViews(cluster: PresentCluster, secret: RegExp): FailureView[] {
+  const failures = shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL });
+  if (failures.length === 0) return [];
+  const search = new SecretSearch().addStored(secretsIn(cluster.cib.child('configuration'), secret));
+  return failures.flatMap((operation) => failureView(operation, search));
+}
+
+function failureView(operation: Element, search: SecretSearch): FailureView[] {
   const key = parseOperationKey(historyKey(operation));
   if (!key) return [];
   const [node, reason] = [operation.get('uname') ?? '', operation.get('exit-reason') ?? ''];
@@ -123,7 +132,7 @@ function failureView(operation: Element): FailureView[] {
       node,
       task: key.task,
       result: exitText(Math.max(0, int(operation.get('rc-code'), 0))),
-      ...(reason !== '' && { reason }),
+      ...(reason !== '' && { reason: search.everywhere(reason) }),
       ...(seconds > 0 && { time: seconds * 1000 }),
     },
   ];

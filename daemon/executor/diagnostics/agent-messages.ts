@@ -1,6 +1,6 @@
 import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { textMask } from '../../../cib/options/secret-text.js';
+import { outputMask, type Secret } from '../../../cib/options/secret-text.js';
 import type { Execution, RunningOperation } from '../../../lib/agents/execute.js';
 import { enqueue } from '../../../lib/os/logging/output.js';
 import type { MessageSource } from './watch.js';
@@ -23,7 +23,7 @@ export class AgentMessages implements MessageSource {
     private readonly resource: string,
     private readonly agent: Pick<RunningOperation, 'pid' | 'printed'>,
     private readonly logFile: string | undefined,
-    private readonly secrets: () => readonly string[],
+    private readonly secrets: () => readonly Secret[],
   ) {}
 
   async refresh(): Promise<void> {
@@ -47,7 +47,7 @@ export class AgentMessages implements MessageSource {
     // Only the last lines are quoted, and the warnings of a retry loop would displace a printed error.
     const warnings = logged.filter((line) => line.startsWith('WARNING'));
     const errors = logged.filter((line) => !line.startsWith('WARNING'));
-    return textMask(this.secrets())([...warnings, printed, ...errors].join('\n')).split('\n');
+    return outputMask(this.secrets())([...warnings, printed, ...errors].join('\n')).split('\n');
   }
 }
 

@@ -1,4 +1,4 @@
-import { textMask } from '../../../cib/options/secret-text.js';
+import { outputMask, type Secret } from '../../../cib/options/secret-text.js';
 import { unitName } from '../../../lib/agents/list.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { Environment } from '../../../lib/os/environment.js';
@@ -64,7 +64,7 @@ export class UnitMessages implements MessageSource {
     private readonly request: Pick<ResourceAction, 'action' | 'agent'>,
     private readonly clock: Clock,
     private readonly systemd: Systemd,
-    private readonly secrets: () => readonly string[],
+    private readonly secrets: () => readonly Secret[],
   ) {
     this.begunAt = clock.now();
   }
@@ -90,7 +90,7 @@ export class UnitMessages implements MessageSource {
     const systemd = this.entries.filter(isOfSystemd).flatMap(linesOf);
     const relevant = systemd.filter((line) => !BOILERPLATE.test(line));
     // The first one says why the unit ended. The rest, such as a line for each killed process, would displace its own.
-    return [...own, ...(own.length > 0 ? relevant.slice(0, 2) : relevant)].map(textMask(this.secrets()));
+    return [...own, ...(own.length > 0 ? relevant.slice(0, 2) : relevant)].map(outputMask(this.secrets()));
   }
 
   private async read(unit: UnitIdentity): Promise<void> {

@@ -41,7 +41,7 @@ export async function withOutputs(
     const found = await Promise.all([
       outputsOfFencing(context, waits, secretNames),
       ...waits.map((wait) => outputSoFar(access, wait, quote)),
-      outputsOfFailures(context, access, cluster, explanation, quote),
+      outputsOfFailures(context, access, cluster, explanation, secretNames),
     ]);
     return mostRelevant(found.flat());
   }).catch(ignoreCibError);
@@ -133,12 +133,13 @@ async function outputsOfFailures(
   access: EventAccess,
   cluster: PresentCluster,
   explanation: Explanation,
-  quote: Quote,
+  secretNames: RegExp | undefined,
 ): Promise<OperationOutput[]> {
+  const quote = quoting(cluster.cib.child('configuration'), secretNames);
   const ids = suspectsOf(cluster, explanation);
   const recorded = failuresInCib(cluster, ids, explanation);
   const [outputs, stops] = await Promise.all([
-    failureOutputs(context, recorded, QUOTED_LINES),
+    failureOutputs(context, recorded, QUOTED_LINES, secretNames),
     failedStops(context, access, cluster, ids),
   ]);
   const erased = stops

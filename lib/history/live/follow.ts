@@ -2,7 +2,7 @@
  * Follows the event logs of all nodes. Each node has at most one open request, which it answers when its log has grown.
  * The positions are kept here, so a slow reader costs the daemons nothing, and their restart loses nothing.
  */
-import { type TextMask, textMask } from '../../../cib/options/secret-text.js';
+import { outputMask, type TextMask } from '../../../cib/options/secret-text.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { EventCursor, EventPage, EventSource } from '../../clients/controller/events.js';
 import { type Clock, systemClock } from '../../os/time/clock.js';
@@ -71,7 +71,7 @@ class Follower {
   private access: EventAccess | undefined;
   private repeats: Repeats | undefined;
   private revision: number | undefined;
-  private mask: TextMask = textMask([]);
+  private mask: TextMask = outputMask([]);
   private isListing = false;
   private isStopped = false;
   private readonly stopping: Wakeup;

@@ -1,5 +1,7 @@
 /** The last lines of failed operations, from whichever node ran them. */
+
 import { withClient } from '../../clients/with-client.js';
+import { configuredSecrets } from '../../command/crm-conf.js';
 import {
   type ActionRecord,
   type FailureRecord,
@@ -34,13 +36,14 @@ export async function failureOutputs(
   context: EventContext,
   failures: readonly FailedOperation[],
   maxLines = 5,
+  secretNames: RegExp = configuredSecrets(context.env),
 ): Promise<FailureOutput[]> {
   if (failures.length === 0) return [];
   try {
     await requireLive(context);
     const found = await withClient(openEventAccess(context), (access) => findEvents(access, failures, maxLines));
     const { output: resources } = await (await context.cib()).call({ operation: 'query', section: 'resources' });
-    const quote = quoting(resources);
+    const quote = quoting(resources, secretNames);
     return found.map((each) =>
       typeof each === 'string' ? { lines: [], unavailable: each } : { lines: quote(each.output, maxLines) },
     );

@@ -1,7 +1,6 @@
 /** Makes an agent's output fit to be shown. */
 import { stripVTControlCharacters } from 'node:util';
-import { type TextMask, textMask } from '../../../cib/options/secret-text.js';
-import { SECRET_NAMES, secretFields, secretsOf } from '../../../cib/options/secrets.js';
+import { outputMask, secretsIn, type TextMask } from '../../../cib/options/secret-text.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { EventRecord } from '../../os/logging/events.js';
 import { abridged, printable } from '../../os/logging/printable.js';
@@ -16,10 +15,8 @@ export type Quote = (output: string | undefined, maxLines: number) => string[];
  * Masks the secrets of the present configuration. The executor knows only the built-in names, and masks nothing in
  * older releases.
  */
-export function configurationMask(configuration: Element | undefined, names: RegExp = SECRET_NAMES): TextMask {
-  const fields = configuration ? secretFields(configuration, names) : [];
-  return textMask(fields.flatMap(({ name, value }) => secretsOf(name, value, names).map(({ text }) => text)));
-}
+export const configurationMask = (configuration: Element | undefined, names?: RegExp): TextMask =>
+  outputMask(secretsIn(configuration, names));
 
 /** Quotes the last non-empty lines, masked. */
 export function quoting(configuration: Element | undefined, names?: RegExp): Quote {

@@ -1,20 +1,25 @@
 /** Masks secrets in the files of a report. */
-import { patternOf } from '../../../cib/options/secret-text.js';
-import { HIDDEN, maskedCopy, secretFields, secretNamesWith, secretsOf } from '../../../cib/options/secrets.js';
+
+import { publicWordsOf, SecretSearch, secretsIn } from '../../../cib/options/secret-text.js';
+import { maskedCopy, SECRET, secretFields, secretNamesWith, secretsOf } from '../../../cib/options/secrets.js';
 import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { openTag, serialize, serializePretty } from '../../../cib/xml/serialize.js';
+import { secretValues } from '../../agents/secret-values.js';
+import type { Environment } from '../../os/environment.js';
 
 export const DEFAULT_RULES: readonly string[] = ['passw.*'];
 
 /** Logs and damaged files have fragments of XML, so each start tag and comment is read by itself. */
 const MARKUP = /(<[\w-]+(?:\s+[\w:.-]+="[^"<]*")+|<!--(?:(?!--).)*-->)/s;
 
-export interface Mask {
+export interface ReportMask {
   /** The CIB has secrets. */
   readonly needed: boolean;
   hide(text: string): string;
+  /** A trace shows secrets without their names. It begins with the agent's environment, which can have former ones. */
+  hideInTrace(trace: string): string;
   /** Also updates the digests, so that a replay does not treat a masked value as a parameter change. */
   hideInCib(text: string, now: number): Promise<string>;
 }
@@ -33,69 +38,43 @@ function maskedMarkup(markup: string, secret: RegExp): string {
 
 /**
  * @param rules regular expressions of further secret names. With `:raw` their values are masked wherever they occur,
- *   otherwise after their name on the same line.
- * @param cib text in which the names and values are found
+ *   even if they are ordinary words.
+ * @param cibs texts in which the names and values are found
+ * @param env locates the values of their placeholders
  */
-export function maskFor(rules: readonly string[], cib: string, isAllRaw = false): Mask {
+export function reportMask(rules: readonly string[], cibs: readonly string[], env: Environment): ReportMask {
   const namesOf = (rule: string): RegExp => new RegExp(`^(?:${rule.replace(/:raw$/, '')})`);
   const secret = secretNamesWith(rules.map(namesOf));
   const rawNames = rules.filter((rule) => rule.endsWith(':raw')).map(namesOf);
-  const found = [...new Set(cib.split(MARKUP).filter((_, at) => at % 2 === 1))]
-    .flatMap((markup) => secretFields(parseMarkup(markup), secret))
-    .flatMap(({ name, value }) => secretsOf(name, value, secret));
-  const textsOf = (predicate: (label: string) => boolean) =>
-    found.filter(({ label }) => predicate(label)).map(({ text }) => text);
-  const raw = textsOf((label) => isAllRaw || rawNames.some((names) => names.test(label)));
-  const everywhere = raw.length > 0 ? patternOf(raw) : undefined;
-  const labelled = [...new Set(found.map(({ label }) => label))].map(
-    (label) => [label, patternOf(textsOf((other) => other === label))] as const,
-  );
-  const hideInLines = (text: string): string => {
-    const present = labelled.filter(([label]) => text.includes(label));
-    if (present.length === 0) return text;
-    return text.replace(/.+/g, (line) => present.reduce((rest, [label, value]) => hideAfter(rest, label, value), line));
-  };
-  const hideRaw = (text: string): string => (everywhere ? text.replace(everywhere, HIDDEN) : text);
-  const hide = (text: string): string =>
-    hideRaw(
-      hideInLines(
-        text
-          .split(MARKUP)
-          .map((part, at) => (at % 2 === 1 ? maskedMarkup(part, secret) : part))
-          .join(''),
-      ),
-    );
+  const tags = [...new Set(cibs.flatMap((cib) => cib.split(MARKUP).filter((_, at) => at % 2 === 1)))].map(parseMarkup);
+  const roots = cibs.flatMap((cib) => (cib.includes(SECRET) && tryOrUndefined(() => parseXml(cib))) || []);
+  const inCib = tags.flatMap((tag) => secretsIn(tag, secret));
+  const found = [...inCib, ...roots.flatMap((root) => secretValues(root, env))];
+  const search = new SecretSearch(publicWordsOf(tags, secret)).addStored(found);
+  const raw = new SecretSearch().addStored(found.filter(({ label }) => rawNames.some((names) => names.test(label))));
+  const withMaskedMarkup = (text: string): string =>
+    text
+      .split(MARKUP)
+      .map((part, at) => (at % 2 === 1 ? maskedMarkup(part, secret) : part))
+      .join('');
+  const hide = (text: string): string => raw.everywhere(search.inLog(withMaskedMarkup(text)));
   return {
-    needed: found.length > 0,
+    needed: inCib.length > 0,
     hide,
+    hideInTrace(trace) {
+      const variables = [...trace.matchAll(/^OCF_RESKEY_(\w+)=(.+)$/gm)];
+      const given = variables.flatMap(([, name = '', value = '']) => secretsOf(name, value, secret));
+      return new SecretSearch().addStored([...found, ...given]).everywhere(withMaskedMarkup(trace));
+    },
     async hideInCib(text, now) {
       const { maskedCib } = await import('../../editing/objects.js');
       try {
         const masked = await maskedCib(parseXml(text), secret, now);
-        return hideRaw(masked.count === 0 ? text : serializePretty(masked.cib));
+        return raw.everywhere(masked.count === 0 ? text : serializePretty(masked.cib));
       } catch (error) {
         if (error instanceof CibError) return hide(text);
         throw error;
       }
     },
   };
-}
-
-/**
- * A trace shows secrets in command lines too, without their names. It begins with the agent's environment, which
- * also has the secrets that are kept out of the CIB.
- */
-export function maskedTrace(rules: readonly string[], cib: string, trace: string): string {
-  const pairs = [...trace.matchAll(/^OCF_RESKEY_(\w+)=(.+)$/gm)].map(([, name = '', value = '']) =>
-    serialize(new Element('nvpair', { name, value })),
-  );
-  return maskFor(rules, [cib, ...pairs].join('\n'), true).hide(trace);
-}
-
-/** Mask a value after its name, but not before or within the name. */
-function hideAfter(line: string, name: string, value: RegExp): string {
-  const at = line.indexOf(name);
-  if (at < 0) return line;
-  const from = at + name.length;
-  return line.slice(0, from) + line.slice(from).replace(value, HIDDEN);
 }

@@ -14,7 +14,7 @@ import { analyse, eventsIn } from './analysis.js';
 import { type Files, tar, untar } from './files.js';
 import { gather } from './gather.js';
 import { MAIN_LOG } from './logs.js';
-import { DEFAULT_RULES, maskedTrace, maskFor } from './mask.js';
+import { DEFAULT_RULES, reportMask } from './mask.js';
 import type { GatherOptions, ReportOptions } from './request.js';
 import { isTrace } from './traces.js';
 
@@ -133,7 +133,7 @@ const isText = (path: string): boolean => !/\.(gz|bz2|xz|zst)$/.test(path);
 
 async function hideSecrets(context: ReportContext, files: Files, { hidden }: ReportOptions): Promise<void> {
   const cibs = [...files].filter(([path]) => path.endsWith('/cib.xml')).map(([, content]) => content.toString('utf8'));
-  const mask = maskFor(hidden ?? DEFAULT_RULES, cibs.join('\n'));
+  const mask = reportMask(hidden ?? DEFAULT_RULES, cibs, context.env);
   if (hidden?.length === 0) return;
   if (!hidden) {
     if (!mask.needed) return;
@@ -147,7 +147,7 @@ async function hideSecrets(context: ReportContext, files: Files, { hidden }: Rep
     if (isText(path)) {
       const text = content.toString('utf8');
       const hide = /^\s*<cib\b/.test(text) ? hideInCib : mask.hide;
-      const masked = isTrace(path) ? maskedTrace(hidden, cibs.join('\n'), text) : await hide(text);
+      const masked = isTrace(path) ? mask.hideInTrace(text) : await hide(text);
       if (masked !== text) files.set(path, Buffer.from(masked));
     } else if (path.endsWith('.bz2')) {
       try {

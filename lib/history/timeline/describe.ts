@@ -49,10 +49,10 @@ interface Filter {
   readonly configuration?: Element | undefined;
 }
 
-/** An agent's exit reason and output may quote a secret. */
+/** An agent's exit reason and output, and a logged problem, may quote a secret. */
 export function maskedEvent<Event extends ClusterEvent>(event: Event, mask: TextMask): Event {
   const texts = Object.entries(event).flatMap(([key, value]) =>
-    ['reason', 'output', 'comment'].includes(key) && typeof value === 'string'
+    ['reason', 'output', 'text', 'comment'].includes(key) && typeof value === 'string'
       ? [[key, key === 'comment' ? withMaskedParts('', value) : mask(value)]]
       : [],
   );

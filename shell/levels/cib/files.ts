@@ -20,6 +20,7 @@ export const EXPORT = command({
   help: 'After `import` on another node, a commit still merges the edits. The file includes passwords, so only you can read it. `-` writes to standard output.',
   examples: ['export test test.draft'],
   effect: 'local',
+  printsData: true,
   grammar: sequence({ name: word(SHADOW), file: word(FILE) }),
   async run({ name, file }, session) {
     const shadow = await readShadow(session, name);

@@ -49,6 +49,7 @@ export const SHOW = command({
   help: `In crm syntax, or in XML after \`xml\`. Defaults to the current configuration. IDs, tags and patterns select objects, with their members.\n\n${OPERAND_HELP}`,
   examples: ['show 0.12.0', 'show xml 0.12.0', 'show test'],
   effect: 'reads',
+  printsData: true,
   grammar: sequence({ xml: XML, name: optional(word(OPERAND)), ids: OBJECTS }),
   async run({ xml, name, ids }, session): Promise<{ value: string | DescribedConfiguration }> {
     const cib = name === undefined ? await wholeCib(session) : (await configurationNamed(session, name)).cib;

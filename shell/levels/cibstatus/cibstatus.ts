@@ -99,6 +99,7 @@ const SHOW = command({
   name: 'show',
   summary: 'Show the status section, or the edits to it',
   effect: 'reads',
+  printsData: true,
   grammar: optional(choice('changed')),
   skill: 'administrator',
   async run(changed, session): Promise<{ value: Elements | readonly StatusChange[] }> {

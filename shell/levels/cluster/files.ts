@@ -28,6 +28,7 @@ export const RUN: Command = command({
   help: 'Defaults to all nodes. The command runs in a shell on each node; quote it if it contains spaces.',
   examples: ['run uptime', "run 'systemctl status corosync' alpha"],
   effect: 'acts',
+  printsData: true,
   grammar: sequence({ line: word(free('<command>')), nodes: many(word(NODE)) }),
   skill: 'expert',
   async run({ line, nodes }, session): Promise<CommandResult<NodeRun[]>> {

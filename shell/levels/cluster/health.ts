@@ -36,7 +36,7 @@ export const HEALTH = command({
     }
     const { healthReport, ownFacts } = await import('../../../lib/health/report.js');
     if (options.facts !== undefined) {
-      session.console.out(`${JSON.stringify(await ownFacts(session, options.facts, options.drill))}\n`);
+      session.unmaskedConsole.out(`${JSON.stringify(await ownFacts(session, options.facts, options.drill))}\n`);
       return {};
     }
     const progress = (node: string): void => {

@@ -28,6 +28,7 @@ export const GET_PROPERTY = command({
     'value). Without a name, lists the properties.',
   examples: ['get_property stonith-enabled', 'get_property -t maintenance-mode'],
   effect: 'reads',
+  printsData: true,
   grammar: optionsAnd(
     OPTIONS,
     many(word({ title: '<property>', complete: (sources) => sources.attributes('property') })),

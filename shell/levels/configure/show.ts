@@ -79,6 +79,7 @@ export const SHOW = command({
     'show obscure:secret*',
   ],
   effect: 'reads',
+  printsData: true,
   grammar: many(word(SHOWN)),
   async run(words, session): Promise<{ value: string | DescribedConfiguration | FlatConfiguration }> {
     const workspace = await session

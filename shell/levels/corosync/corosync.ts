@@ -53,6 +53,7 @@ const GET = command({
   help: 'The path consists of sections and a key, as in totem.transport. All matching values are shown.',
   examples: ['get totem.cluster_name', 'get nodelist.node.ring0_addr'],
   effect: 'inspects',
+  printsData: true,
   grammar: word(PATH),
   skill: 'administrator',
   run: (path, session) => ({ value: valuesAt(readConfiguration(session.env), path) }),
@@ -88,6 +89,7 @@ const SHOW = command({
   name: 'show',
   summary: 'Show the configuration',
   effect: 'inspects',
+  printsData: true,
   grammar: nothing,
   run(_, session): CommandResult<string | Elements> {
     const root = readConfiguration(session.env);

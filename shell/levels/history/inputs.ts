@@ -84,6 +84,7 @@ export const SHOW = command({
   summary: 'Show the configuration of a transition, or the status',
   examples: ['show 49', 'show 49 status'],
   effect: 'inspects',
+  printsData: true,
   grammar: sequence({ which: word(PE), status: STATUS_FLAG }),
   skill: 'administrator',
   async run({ which: inputName, status }, session): Promise<CommandResult<string | DescribedConfiguration | Elements>> {

@@ -141,7 +141,10 @@ export const restoreSession = async (session: Session, name: string): Promise<Ex
 
 /** Whether a source has been selected. */
 export const hasSource = (session: Session): boolean => explorers.has(session) || session.options.history !== undefined;
-export const setExplorer = (session: Session, explorer: Explorer): void => void explorers.set(session, explorer);
+export function setExplorer(session: Session, explorer: Explorer): void {
+  explorers.set(session, explorer);
+  session.mask.addConfiguration('history', () => explorer.report.configuration);
+}
 
 /** Returns to the default source if this saved session is the current one. */
 export function closeSavedSession(session: Session, name: string): void {

@@ -96,6 +96,7 @@ export const SERVER = command({
   summary: 'Show the host names or addresses of nodes',
   help: 'The name of a cluster node; the server parameter of a remote node.',
   effect: 'reads',
+  printsData: true,
   grammar: many(node),
   async run(names, session) {
     const cib = await wholeCib(session);

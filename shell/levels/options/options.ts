@@ -48,6 +48,7 @@ const SHOW = command({
   help: 'Shows the options that are set, every option with `all`, or those that match a name, prefix or suffix.',
   examples: ['show', 'show all', 'show core.pager'],
   effect: 'reads',
+  printsData: true,
   grammar: optional(
     word({
       title: 'all|<option>',

@@ -26,6 +26,7 @@ export const FMT = command({
   help: 'Rewrites files in crm syntax in the layout of `configure show`, and lists those that it changed. A directory stands for its *.crm files; - formats standard input to standard output. It needs no cluster.\n\nOnly white space changes: statements keep their order and spelling, comments stay, and so does a blank line between groups. A file with a syntax error is left untouched.',
   examples: ['fmt cluster.crm', 'fmt --check cluster.crm'],
   effect: ({ options }) => (options.check ? 'reads' : 'local'),
+  printsData: true,
   grammar: withOptions(OPTIONS, { ...FILE, title: '<path>' }),
   async run({ options, words }, session): Promise<CommandResult<Formatted[]>> {
     if (words.length === 0) throw new CibError('EINVAL', 'expected a file or a directory, or - for standard input');

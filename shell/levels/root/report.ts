@@ -42,7 +42,7 @@ export const REPORT = command({
     const context = await reportContext(session);
     if (options.version) return remarks('crm report (metronome), compatible with crmsh 4.4');
     if (words[0] === '__collector') {
-      session.narrate(
+      session.narrateUnmasked(
         await gatherForPeer(context, decodeRequest(words[1], decodeOptions), (text) =>
           session.console.err(`${text}\n`),
         ),

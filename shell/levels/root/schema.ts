@@ -69,6 +69,7 @@ export const SCHEMA = command({
     'result.',
   examples: ['schema', 'schema resource', 'schema configure show'],
   effect: 'reads',
+  printsData: true,
   grammar: { ...many(word(free('<name>'))), usage: '[<level> ...] [<command>]' },
   argumentCompletion: 'commands',
   output: either(

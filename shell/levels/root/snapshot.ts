@@ -11,6 +11,7 @@ export const SNAPSHOT = command({
   help: 'Saves the CIB with its status, the votes, and the metadata of all installed agents; with `configured`, only of those in use. Passwords are masked. - is standard output.\n\nWith CIB_file set to that file, the shell completes, verifies, plans, audits and tests without agents, root or a network. A snapshot is not a backup: never load it into a cluster.',
   examples: ['snapshot cluster.xml', 'snapshot cluster.xml configured'],
   effect: 'local',
+  printsData: true,
   grammar: sequence({ file: word(FILE), given: flags('configured') }),
   output: maybe(text('The snapshot, if the file is -')),
   async run({ file, given }, session) {

@@ -168,6 +168,7 @@ const SHOW = command({
   name: 'show',
   summary: 'Show the crm syntax that a configuration generates',
   effect: 'reads',
+  printsData: true,
   grammar: optional(word(CONFIGURATION)),
   run(given, session): CommandResult<string> {
     const text = generateConfig(session, resolveConfigName(session, given));

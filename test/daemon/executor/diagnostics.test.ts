@@ -80,7 +80,7 @@ Jan 01 10:00:03 apache(web)[42]:    ERROR: Could not start
 `;
   const file = join(t.testdir({ log }), 'log');
   const printed = () => ({ stdout: 'starting', stderr: 'ocf-exit-reason:Could not start' });
-  const messages = new AgentMessages('web', { pid: 42, printed }, file, () => ['hunter2']);
+  const messages = new AgentMessages('web', { pid: 42, printed }, file, () => [{ label: 'password', text: 'hunter2' }]);
   await messages.refresh();
   writeFileSync(file, '');
   await messages.refresh();
@@ -89,7 +89,9 @@ Jan 01 10:00:03 apache(web)[42]:    ERROR: Could not start
 
 function unitMessages(action: string, journalctl: Journalctl): UnitMessages {
   const systemd = { journalctl, identify: async (id: string) => ({ id }) };
-  return new UnitMessages(actionOf(action), new Host(new Timeline()).clock, systemd, () => ['hunter2']);
+  return new UnitMessages(actionOf(action), new Host(new Timeline()).clock, systemd, () => [
+    { label: 'password', text: 'hunter2' },
+  ]);
 }
 
 t.test("a unit's messages are those of this attempt, its own first", async (t) => {

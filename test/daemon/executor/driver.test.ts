@@ -57,7 +57,8 @@ class Node {
         const ended = new Promise<Execution>((resolve) => execution && host.after(250, () => resolve(execution)));
         return { ended, kill() {}, pid: 77 };
       });
-    const agents = { start, alert: () => this.alert(), secretsOf: () => this.secrets } as unknown as Agents;
+    const secretsOf = () => this.secrets.map((text) => ({ label: 'password', text }));
+    const agents = { start, alert: () => this.alert(), secretsOf } as unknown as Agents;
     this.driver = new ExecutorDriver({ agents, clock: host.clock, log, journal });
     this.request({ kind: 'listen' });
     return this.driver;

@@ -6,10 +6,11 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { openCib } from '../../../lib/clients/cib/open.js';
-import { maskedPlan } from '../../../web/change/masked.js';
+import { maskedData } from '../../../lib/command/mask.js';
 import { applyChange, plan } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
 import { type ChangeRequest, isChangeRequest } from '../../../web/change/request.js';
+import { maskOf } from '../../../web/mask.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
 
@@ -300,6 +301,6 @@ t.test('a review shows no password', async (t) => {
     'password=MadeUp1 --wait',
   ]) {
     const request = commands(`resource update a ${rest}`);
-    t.notMatch(JSON.stringify(maskedPlan(await plan(client, request, planner), request)), 'MadeUp1', rest);
+    t.notMatch(JSON.stringify(maskedData(await plan(client, request, planner), maskOf(request).hide)), 'MadeUp1', rest);
   }
 });

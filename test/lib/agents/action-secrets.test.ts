@@ -1,5 +1,5 @@
 import t from 'tap';
-import { textMask } from '../../../cib/options/secret-text.js';
+import { outputMask } from '../../../cib/options/secret-text.js';
 import { actionSecrets } from '../../../lib/agents/action-secrets.js';
 import { revealSecrets, SECRET, SecretStore } from '../../../lib/agents/secrets.js';
 
@@ -9,17 +9,20 @@ t.test('output is masked with the secrets that the agent got', async (t) => {
   SecretStore.of(env).set('db', 'licence', 'first-line\nsecond-line');
   await revealSecrets(new Map(Object.entries(parameters)), 'db', 'start', env);
   SecretStore.of(env).set('db', 'licence', 'changed meanwhile');
-  const mask = textMask(actionSecrets({ resource: 'db', parameters }, env));
+  const mask = outputMask(actionSecrets({ resource: 'db', parameters }, env));
   t.equal(mask('> first-line\n> second-line\nadmin pw pwd s3cret'), '> ******\n> ******\nadmin ****** pwd ******');
 });
 
 t.test('a secret is masked as shells quote it', async (t) => {
   for (const quote of ["'\\''", `'"'"'`, "\\'"])
-    t.equal(textMask(["Hunter'2xyz"])(`+ login 'Hunter${quote}2xyz'`), "+ login '******'");
+    t.equal(
+      outputMask([{ label: 'password', text: "Hunter'2xyz" }])(`+ login 'Hunter${quote}2xyz'`),
+      "+ login '******'",
+    );
 });
 
 t.test('ordinary messages are not masked', async (t) => {
-  const mask = textMask([]);
+  const mask = outputMask([]);
   for (const text of [
     'cannot read /etc/app/secrets.yml: Permission denied',
     "cannot open '/etc/nginx/htpasswd': No such file or directory",

@@ -39,7 +39,7 @@ t.test('secrets are masked wherever an agent or a probe quotes them', async (t) 
   );
   const mask = maskOf(
     cib,
-    { get: (resource, name) => `${resource}-${name}-value` },
+    { PCMK_secrets_dir: t.testdir({ db: { key: 'db-key-value' } }) },
     /^pin$/,
     'PGPASSWORD=hunter22 psql',
   );

@@ -99,7 +99,9 @@ export class PcsContext {
   cib(): Promise<CibClient> {
     this.client ??= this.isLive
       ? this.world.cib().then((client) => watchingTrials(client, this.world.now, (text) => this.reports.warning(text)))
-      : import('../../../lib/clients/cib/open.js').then(({ openCib }) => openCib(this.env, 'pcs', this.world.log));
+      : import('../../../lib/clients/cib/open.js')
+          .then(({ openCib }) => openCib(this.env, 'pcs', this.world.log))
+          .then((client) => this.world.watched?.(client) ?? client);
     return this.has('force') ? this.client.then(forced) : this.client;
   }
 

@@ -2,7 +2,6 @@
 import { emptyCib } from '../../../cib/document/empty.js';
 import { documentClient } from '../../../lib/clients/cib/document.js';
 import { PreviewClient } from '../../../lib/clients/cib/preview.js';
-import { argumentMask } from '../../../lib/command/input-secrets.js';
 import { impactText } from '../../../lib/editing/impact.js';
 import { diffLines, type Plan, PlanRefused, planIdText, planOfPreview } from '../../../lib/editing/transaction.js';
 import type { Report } from '../output/reports.js';
@@ -31,12 +30,8 @@ async function rehearse(
   return { answer, plan, isOneCommit: onCopy.writes === 1 && copy.writes === 1 && !plan.diff?.status().length };
 }
 
-function planLines({ diff, impact }: Plan, context: PcsContext): string[] {
-  if (!impact) return [];
-  const lines = ['Planned changes:', ...diffLines(diff).map((line) => `  ${line}`), impactText(impact).trimEnd()];
-  // A mistyped command can store a password where no name marks it as one.
-  return lines.map(argumentMask(context.world.argv));
-}
+const planLines = ({ diff, impact }: Plan): string[] =>
+  impact ? ['Planned changes:', ...diffLines(diff).map((line) => `  ${line}`), impactText(impact).trimEnd()] : [];
 
 /** Shows what a command would change, and what the cluster would do. */
 export async function dryRun(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<Answer> {
@@ -46,7 +41,7 @@ export async function dryRun(command: PcsCommand, words: readonly string[], cont
   if (refusal) context.reports.error(`The change would be refused: ${refusal.message}`);
   else if (!plan.diff) return answer ?? { text: () => ['Nothing would be changed.'] };
   if (plan.diff && plan.id) context.world.warn(planIdText(plan.id, '--if-plan'));
-  return { text: () => planLines(plan, context), exit: refusal ? 1 : 0 };
+  return { text: () => planLines(plan), exit: refusal ? 1 : 0 };
 }
 
 /** Precedes a command with --if-plan. @throws PlanRefused after printing the present plan, or the command's own failure */
@@ -56,7 +51,7 @@ export async function admitPlan(command: PcsCommand, words: readonly string[], c
     if (severity === 'error') context.reports.error(text);
   });
   if (plan.objection) {
-    for (const line of planLines(plan, context)) context.world.write(`${line}\n`);
+    for (const line of planLines(plan)) context.world.write(`${line}\n`);
     throw new PlanRefused(plan.objection, plan);
   }
   // No other change can then come between the check and the write.

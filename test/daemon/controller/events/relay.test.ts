@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
-import { textMask } from '../../../../cib/options/secret-text.js';
+import { outputMask } from '../../../../cib/options/secret-text.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import type { ControllerClient } from '../../../../lib/clients/controller/controller.js';
@@ -186,7 +186,7 @@ t.test('a follower gets shared events once, catches up, and reports gaps', async
   const { a, b, c, clock, sent, setOnline, contextOf } = startRelays(t);
   b.log({ kind: 'started' }, NOW - 1);
   const ending = new AbortController();
-  const currentMask = async () => textMask(['AB-12']);
+  const currentMask = async () => outputMask([{ label: 'key', text: 'AB-12' }]);
   const events = followEvents(contextOf(), { clock, signal: ending.signal, currentMask });
   const next = async (): Promise<string> => {
     const { value } = await events.next();

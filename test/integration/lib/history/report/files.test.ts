@@ -3,7 +3,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { tar, untar } from '../../../../../lib/history/report/files.js';
-import { maskFor } from '../../../../../lib/history/report/mask.js';
+import { reportMask } from '../../../../../lib/history/report/mask.js';
 
 const LONG = `${'d'.repeat(90)}/${'f'.repeat(90)}`;
 const FILES = new Map([
@@ -32,7 +32,7 @@ t.test('archives are readable by tar and by untar', async (t) => {
 t.test('secrets are hidden, nothing else is', (t) => {
   const cib = `<a><nvpair id="1" name="passwd" value="s3cret&amp;"/><nvpair value="root" id="2" name="user"/>
 <nvpair id="3" name="password" value=""/><nvpair name="token" id="4" value="abc.1"/></a>`;
-  const mask = maskFor(['passw.*', 'token:raw'], cib);
+  const mask = reportMask(['passw.*', 'token:raw'], [cib], {});
   t.ok(mask.needed);
   t.equal(
     mask.hide(cib),
@@ -41,11 +41,11 @@ t.test('secrets are hidden, nothing else is', (t) => {
   );
   for (const [text, hidden] of [
     ['params passwd="s3cret&" user=root', 'params passwd="******" user=root'],
-    ['s3cret& is a value, and passwd=s3cret& is one', 's3cret& is a value, and passwd=****** is one'],
-    ['s3cret& alone', 's3cret& alone'],
+    ['s3cret& is a value, and passwd=s3cret& is one', '****** is a value, and passwd=****** is one'],
+    ['s3cret& alone', '****** alone'],
     ['abc.1 anywhere, abcx1 not', '****** anywhere, abcx1 not'],
   ] as const)
     t.equal(mask.hide(text), hidden, text);
-  t.notOk(maskFor(['passw.*'], '<nvpair id="1" name="user" value="x"/>').needed);
+  t.notOk(reportMask(['passw.*'], ['<nvpair id="1" name="user" value="x"/>'], {}).needed);
   t.end();
 });
