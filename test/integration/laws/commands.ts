@@ -2,11 +2,13 @@
  * Command lines for the laws, drawn from the usage lines in the tables of crm, pcs and the tools. A new command is
  * covered at once. If none of its lines succeeds, `spelling.test.ts` fails until it has a row in `USAGE` or `EXCLUDED`.
  */
+
 import { isLevel } from '../../../shell/level.js';
 import { ROOT } from '../../../shell/levels/root/root.js';
 import { allEntries } from '../../../shell/lookup.js';
 import { isNoun, type Noun, type PcsCommand } from '../../../tools/pcs/cli/command.js';
 import { NOUNS } from '../../../tools/pcs/nouns.js';
+import { routeOf } from '../../../tools/pcs/run.js';
 import { TOOLS } from '../../../tools/registry.js';
 import { Random } from '../../simulator/random.js';
 import { CONTAINERS, NODES, PRIMITIVES } from './cluster.js';
@@ -32,12 +34,12 @@ async function crmRows(): Promise<Row[]> {
 export const crmCommands = async (): Promise<TableCommand[]> =>
   (await crmRows()).map(([name, syntax]) => ({ name, usages: [`${name} (${syntax})`] }));
 
-/** The commands that accept a CIB file. */
-async function pcsRows(): Promise<Row[]> {
+/** By default, the commands that accept a CIB file. */
+async function pcsRows(isAll = false): Promise<Row[]> {
   const rows = new Map<PcsCommand, Row>();
   const visit = (name: string, entry: Noun | PcsCommand): void => {
     if (isNoun(entry)) for (const [word, below] of Object.entries(entry.commands)) visit(`${name} ${word}`, below);
-    else if (entry.options?.includes('f') && !rows.has(entry)) rows.set(entry, [name, entry.syntax ?? '']);
+    else if ((isAll || entry.options?.includes('f')) && !rows.has(entry)) rows.set(entry, [name, entry.syntax ?? '']);
   };
   for (const [name, { load }] of Object.entries(NOUNS)) visit(`pcs ${name}`, await load());
   return [...rows.values()];
@@ -66,6 +68,24 @@ export async function tableCommands(): Promise<TableCommand[]> {
       const syntaxes = USAGE.find(([pattern]) => pattern.test(name))?.slice(1) ?? [syntax];
       return { name, usages: syntaxes.map((each) => `${name} (${each})`) };
     });
+}
+
+/** The names of all other commands. They need hosts, daemons or files. */
+export async function otherCommands(): Promise<string[]> {
+  const drawn = new Set((await tableCommands()).map(({ name }) => name));
+  const rows = [...(await crmRows()), ...(await pcsRows(true)), ...(await toolRows())];
+  return rows.map(([name]) => name).filter((name) => !drawn.has(name));
+}
+
+/** The line once for each output format of a tool, or of pcs. */
+export async function inEachFormat(line: string): Promise<string[]> {
+  const [program = '', ...words] = line.split(' ');
+  if (program === 'pcs') {
+    const formats = (await routeOf(NOUNS, words)).command?.formats ?? [];
+    return [line, ...formats.map((format) => `${line} --output-format=${format}`)];
+  }
+  const formats = (await TOOLS[program]?.())?.formats?.filter((format) => format === 'xml' || format === 'json') ?? [];
+  return [line, ...formats.map((format) => [program, `--output-as=${format}`, ...words].join(' '))];
 }
 
 const RESOURCE = /^(?:rsc|resource|primitive|stonith.id|id$)/;

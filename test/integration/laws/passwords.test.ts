@@ -11,8 +11,8 @@ import { scaled } from '../../harness/scale.js';
 import { type Bench, bench } from '../../shell/harness.js';
 import { Random } from '../../simulator/random.js';
 import { openCluster } from './cluster.js';
-import { linesOf, tableCommands } from './commands.js';
-import { CRM_LINES, damaged, LEAK, PCS_LINES, STATEMENTS, withPasswords, XML_FILE } from './passwords.js';
+import { inEachFormat, linesOf, otherCommands, tableCommands } from './commands.js';
+import { CRM_LINES, damaged, LEAK, PCS_LINES, STATEMENTS, TOOL_LINES, withPasswords, XML_FILE } from './passwords.js';
 
 const { seed = 0 } = fc.readConfigureGlobal();
 const random = new Random(seed);
@@ -62,13 +62,21 @@ const FILE_ROUTES: Readonly<Record<string, Route>> = {
   test: onFile('test FILE'),
 };
 
+/** @returns what a line of pcs or of a tool prints in all its formats */
+async function printedBy(line: string): Promise<string> {
+  let printed = '';
+  for (const each of await inEachFormat(line)) {
+    const { stdout, stderr } = await run(each, cib);
+    printed += stdout + stderr;
+  }
+  return printed;
+}
+
 const PCS_ROUTES: Readonly<Record<string, Route>> = {
   async pcs(line) {
     // The user's shell would not start pcs.
     if (scanWords(line).at(-1)?.open) return '';
-    const { stdout, stderr } = await run(`pcs ${line} --dry-run`, cib);
-    // This query lists the IDs that it was given.
-    return (line.startsWith('constraint ref') ? '' : stdout) + stderr;
+    return printedBy(`pcs ${line} --dry-run`);
   },
 };
 
@@ -105,4 +113,57 @@ t.test(`a password among the arguments of any command (SEED=${seed})`, async (t)
       .map((command) => `${random.pick(linesOf(command, seed)).slice(program.length)} password=Zq1x`);
   t.strictSame(await leaksOf(repeated(linesFor('crm '), 1), LINE_ROUTES), []);
   t.strictSame(await leaksOf(repeated(linesFor('pcs '), 1), PCS_ROUTES), []);
+});
+
+async function leaksIn(lines: readonly string[], route: Route): Promise<string[]> {
+  const leaks: string[] = [];
+  for (const line of lines) {
+    const leak = (await route(line)).split('\n').find((each) => LEAK.test(each));
+    if (leak !== undefined) leaks.push(`${line} => ${leak.trim()}`);
+  }
+  return leaks;
+}
+
+t.test('intact lines, in each format', async (t) => {
+  const lines = CRM_LINES.map((line) => line.replace('NVPAIR', 'name="password" value="Zq1x"'))
+    .map((line) => line.replace('PAIR', 'password=Zq1x').replace('SETTING', 'passwd Zq1x'))
+    .flatMap((line) => [line, `${line} --dry-run`]);
+  for (const format of ['text', 'json', 'xml'] as const)
+    t.strictSame(
+      await leaksIn(
+        lines,
+        crm((shell, line) => shell.run(line), { format, force: true }),
+      ),
+      [],
+      format,
+    );
+  t.strictSame(await leaksIn(TOOL_LINES, printedBy), []);
+  t.notMatch(await printedBy('crm_resource -r ipmi -p password -v q7z'), 'q7z', 'a short password');
+});
+
+t.test(`a password among the arguments of any tool (SEED=${seed})`, async (t) => {
+  const tools = (await tableCommands()).filter(({ name }) => !/^(?:crm|pcs) /.test(name));
+  const lines = tools.map((command) => `${random.pick(linesOf(command, seed))} password=Zq1x`);
+  t.strictSame(await leaksIn(lines, printedBy), []);
+});
+
+t.test('the commands that need hosts, daemons or files refuse a line without showing its password', async (t) => {
+  const lines = (await otherCommands()).map((name) => `${name} --no-such-option=db://me:Zq1x@host password=Zq2x`);
+  const ofCrm = lines.filter((line) => line.startsWith('crm ')).map((line) => line.slice('crm '.length));
+  for (const format of ['text', 'json', 'xml'] as const)
+    t.strictSame(
+      await leaksIn(
+        ofCrm,
+        crm((shell, line) => shell.run(line), { format, dryRun: true }),
+      ),
+      [],
+      format,
+    );
+  t.strictSame(
+    await leaksIn(
+      lines.filter((line) => !line.startsWith('crm ')),
+      printedBy,
+    ),
+    [],
+  );
 });

@@ -1,5 +1,7 @@
 /** Lines that hold a password, as users write them and as they mistype them. */
+
 import type { Random } from '../../simulator/random.js';
+import { AGENTS } from './cluster.js';
 
 /** Each part of each password matches, so that a partial leak counts too. */
 export const LEAK = /zq\dx/i;
@@ -63,6 +65,9 @@ export const CRM_LINES = [
   'node attribute n1 set SETTING',
   'configure set ipmi.params.SETTING',
   'configure set vip.SETTING',
+  'script verify database id=new install=false test_passwd=Zq1x',
+  'script run database id=new install=false test_passwd=Zq1x dry_run=yes',
+  `script json '["verify","database",{"id":"new","install":false,"test_passwd":"Zq1x"}]'`,
 ];
 
 export const PCS_LINES = [
@@ -72,3 +77,37 @@ export const PCS_LINES = [
   'alert update mail options PAIR',
   'node attribute n1 PAIR',
 ];
+
+const PAIR_XML = `'<nvpair id="ipmi-instance_attributes-password" name="password" value="Zq1x"/>'`;
+
+export const TOOL_LINES = [
+  'crm_resource --resource ipmi --set-parameter password --parameter-value Zq1x',
+  'crm_resource -r ipmi -vZq1x -ppassword',
+  'crm_resource -r missing -p password --parameter-value="Zq3x Zq4x"',
+  'crm_attribute --node n1 --name db_password --update Zq1x',
+  'crm_attribute --node missing -n url -v db://me:Zq1x@host/a',
+  'crm_ticket --ticket site --set-attr password --attr-value Zq1x',
+  'attrd_updater --name password --update Zq1x',
+  `cibadmin --modify --xml-text ${PAIR_XML}`,
+  `cibadmin --create --scope resources --xml-text ${PAIR_XML}`,
+  `cibadmin --modify --xml-text ${PAIR_XML.replace('/>', '')}`,
+  `crm_verify -V --xml-text ${PAIR_XML}`,
+  'stonith_admin --register new --agent fence_laws --option password=Zq1x',
+];
+
+/** These agents fail, and print their parameters without their names. */
+export const LOUD_AGENTS = {
+  'ocf/resource.d/laws/Loud': AGENTS['ocf/resource.d/laws/Service'].replace(
+    /^case.*/m,
+    'all="$OCF_RESKEY_password $OCF_RESKEY_key $OCF_RESKEY_pin"\n' +
+      'case "$1" in monitor) exit 7 ;; stop) exit 0 ;; esac\n' +
+      '[ "$1" = meta-data ] || { echo "tried $all"; echo "ocf-exit-reason:tried $all" >&2; exit 1; }',
+  ),
+  'bin/fence_loud': AGENTS['bin/fence_laws']
+    .replace('name="on"', 'name="validate-all"')
+    .replace(
+      /^case.*/m,
+      'while IFS== read -r name value; do all="$all $value"; done\n' +
+        'case "$* $all" in *metadata*) ;; *) echo "tried $all"; echo "tried $all" >&2; exit 1 ;; esac',
+    ),
+};
