@@ -113,6 +113,17 @@ t.test('failing agents print their parameters', async (t) => {
     for (const each of await inEachFormat(line)) check(await other(each, newHome()), each);
 });
 
+t.test("the preview of a shadow copy's commit", async (t) => {
+  const home = newHome();
+  for (const line of ['crm cib new draft', 'crm cib use draft']) await other(line, home);
+  put(home, { 'shadow.draft': cib.replace('value="Zq1x"', 'value="Zq4x"') });
+  for (const line of await inEachFormat('crm_shadow --commit draft --merge --dry-run')) {
+    const printed = await other(line, home);
+    t.match(printed, 'password', line);
+    t.notMatch(printed, LEAK, line);
+  }
+});
+
 t.test('stored values stay as they are, also after a line that has them', async (t) => {
   for (const [line, value] of [
     ['resource param loud show password', 'Zq1x'],
