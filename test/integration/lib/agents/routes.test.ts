@@ -156,7 +156,8 @@ t.test("a fence agent gets its secret on standard input, and none of the fencer'
   const { stdout } = await runThroughShell({ ...call, timeoutMs: 60_000 }, env, (argv, input) =>
     runner.run('alpha', argv, input),
   );
-  t.equal(stdout, "ip=a b\npassword=it's\naction=monitor\n");
+  // Only the exact secret is masked, so the mask shows that the agent got it.
+  t.equal(stdout, 'ip=a b\npassword=******\naction=monitor\n');
 });
 
 t.test('a systemd unit keeps its suffix, and an inactive one is not running', async (t) => {
