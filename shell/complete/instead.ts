@@ -15,7 +15,6 @@ export const INSTEAD: readonly Row[] = [
   [/^(resource|node) (\w+) (\S+) unset (\S+)$/, 'use `$1 $2 $3 delete $4`'],
   [/^resource failcount (\S+)$/, 'use `get failures $1`'],
   [/^resource (move|ban) (\S+ \S+) --lifetime (\S+)$/, 'use `resource $1 $2 $3`'],
-  [/^resource (move|ban) (\S+ \S+) (?:until )?\d\d?:\d\d$/, 'a lifetime is a duration, as in `resource $1 $2 2h`'],
   [/^resource logs (\S+) -f$/, 'to follow failures, use `history events $1 --follow`'],
   [/^((?:resource|node) .*) comment (.+)$/, 'use `$1 --comment $2`'],
   [/^((?:cib|configure) commit.*) -m (.+)$/, 'use `$1 --comment $2`'],

@@ -130,8 +130,8 @@ t.test('crm and pcs give one id to one change, although they name its elements d
     ['crm configure set lone.params.port 1', 'pcs resource update lone port=1'],
   ]) {
     const [crm, pcs] = await Promise.all(lines.map(async (line) => inText(await site().run(`${line} --dry-run`))));
-    t.ok(crm?.id, lines[0]);
-    t.same(pcs, crm, lines[1]);
+    t.ok(crm?.id, lines.join());
+    t.same(pcs, crm, lines.join());
   }
 });
 

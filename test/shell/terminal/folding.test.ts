@@ -37,8 +37,8 @@ t.test('only the same action shares a line', async (t) => {
     { from: 'n2' },
     { to: 'n2' },
     { blocked: true },
-    { uncertain: true },
-    { role: 'Promoted' },
+    { uncertain: true as const },
+    { role: 'Promoted' as const },
     { alternatives: ['n3'] },
   ])
     t.match(linesOf(stop('a'), stop('b'), stop('c', other)), [/^Stop a, b on n1$/, /^\w+ c /]);
