@@ -15,7 +15,7 @@ import type { Edits } from './workspace/merge.js';
 import type { Workspace } from './workspace/workspace.js';
 
 export { Diff, type SecretChange, secretChangeText } from './plan/diff.js';
-export { errorOf, type Plan, PlanRefused } from './plan/plan.js';
+export { EMPTY_PLAN_ID, errorOf, type Plan, PlanRefused } from './plan/plan.js';
 export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';
 export { exposuresFor } from './transaction/forecast.js';
@@ -87,9 +87,15 @@ export const emptyPlan = async (safeguards: Safeguards): Promise<Plan> =>
   (await import('./plan/safeguards.js')).emptyPlan(safeguards);
 
 /** A client that commits each change of the configuration as a transaction, for a command that runs a tool. */
-export function committingClient(client: CibClient, settings: TransactionSettings, reviewer: Reviewer): CibClient {
+export function committingClient(
+  client: CibClient,
+  nextSettings: () => TransactionSettings,
+  reviewer: Reviewer,
+): CibClient {
   const call = async (request: Request): Promise<Reply> => {
-    const change = mayChangeConfiguration(request) && (await changeByRequest(client, request, settings.now()));
+    if (!mayChangeConfiguration(request)) return client.call(request);
+    const settings = nextSettings();
+    const change = await changeByRequest(client, request, settings.now());
     if (!change) return client.call(request);
     const { version } = await new Transaction(client, change, settings).commit(reviewer);
     return version ? { version } : client.call({ operation: 'noop' });

@@ -83,7 +83,7 @@ export async function committingCib(session: Session): Promise<CibClient> {
   const { committingClient } = await import('../../lib/editing/transaction.js');
   await beforeRequests(session);
   const [client, [settings, reviewer]] = [await session.cib(), await immediately(session, {})];
-  return committingClient(client, settings, await observing(session, client, reviewer));
+  return committingClient(client, () => settings, await observing(session, client, reviewer));
 }
 
 /** Call it before a command's first request that changes the cluster. @throws CibError if a safeguard refuses it */

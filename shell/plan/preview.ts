@@ -1,7 +1,7 @@
 /** The output of a preview: the changes, then the actions. */
 
 import type { Impact } from '../../lib/editing/impact.js';
-import { type Diff, type Plan, planIdText } from '../../lib/editing/transaction.js';
+import { type Diff, EMPTY_PLAN_ID, type Plan, planIdText } from '../../lib/editing/transaction.js';
 import { list, maybe, object, text } from '../answer/shape.js';
 import type { Command } from '../level.js';
 import { IMPACT_OUTPUT } from '../levels/configure/impact.js';
@@ -48,8 +48,8 @@ function previewText({ changes, status = [], schema, shadow, impact }: Preview, 
 export const PLAN_ID = maybe(text('For `crm --if-plan`: a digest of the change and its effects'));
 
 /** Piped output has only the plan itself. */
-export const planIdNote = ({ plan_id: id, changes, status, schema }: Preview): string | undefined =>
-  id && (changes.length > 0 || status || schema) && planIdText(id, 'crm --if-plan');
+export const planIdNote = ({ plan_id: id }: Preview): string | undefined =>
+  id === undefined || id === EMPTY_PLAN_ID ? undefined : planIdText(id, 'crm --if-plan');
 
 export const PREVIEW = {
   output: object({

@@ -173,8 +173,11 @@ function countText(effects: readonly Effect[]): string {
   return `Total: ${shown.map((each) => `${each.count} ${each.outcome}`).join(', ')}`;
 }
 
-/** A demotion or promotion says the role itself. */
-export const hitsPrimary = ({ role, what }: Effect): boolean => role === 'Promoted' && !/(?:de|pro)mote$/i.test(what);
+/** What the action does not say of a clone's instance. */
+export function instanceNote({ role, what, subject, staysDown }: Effect): string {
+  if (role === 'Promoted') return /(?:de|pro)mote$/i.test(what) ? '' : ' - the Promoted instance';
+  return staysDown && /:\d+$/.test(subject) ? ' - no instance remains' : '';
+}
 
 export function effectText(effect: Effect): string {
   const { what, subject, from, to, alternatives, reason: given, cause, blocked } = effect;
@@ -183,7 +186,7 @@ export function effectText(effect: Effect): string {
   const verb = /promote/i.test(what) ? 'be promoted' : 'start';
   const others = alternatives ? ` - may ${verb} on ${alternatives.join(' or ')}` : '';
   const certainty = blocked ? ' - blocked' : effect.uncertain ? ' - possible' : '';
-  const notes = `${hitsPrimary(effect) ? ' - the Promoted instance' : ''}${others}${certainty}`;
+  const notes = `${instanceNote(effect)}${others}${certainty}`;
   return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${notes}`;
 }
 

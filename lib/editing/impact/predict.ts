@@ -76,8 +76,8 @@ export async function predict(
     const exposures = await findExposures?.({ base, before, after, settled, renames });
     const whole: Impact = {
       ...impact,
-      effects: byService(impact.effects, after, base),
-      ...(deferred.length > 0 && { deferred: byService(deferred, after, base) }),
+      effects: byService(impact.effects, after, scheduled),
+      ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled) }),
       ...(timed.length > 0 && { timed }),
       ...(exposures?.length && { exposures }),
     };

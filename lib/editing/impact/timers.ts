@@ -98,7 +98,7 @@ export function outlookOf(base: Element, course: Course, unchanged: () => Course
       at: new Date(time * 1000).toISOString(),
       rules: [...new Set(rules.get(time))],
       ...(timers && { timers }),
-      effects: byService(added, commit.after, base),
+      effects: byService(added, commit.after),
     };
   });
   const [first] = found;

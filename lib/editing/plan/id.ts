@@ -1,4 +1,5 @@
 /** The plan id: what a reviewer has approved, without what unrelated changes, the time or the front end would alter. */
+
 import { createHash, createHmac } from 'node:crypto';
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
@@ -9,6 +10,7 @@ import type { Edits } from '../workspace/merge.js';
 import { Diff } from './diff.js';
 import { factsOf } from './facts.js';
 import { KEY_VARIABLE, planKey } from './key.js';
+import { EMPTY_PLAN_ID } from './plan.js';
 import { statusChanges } from './status.js';
 
 const ID_LENGTH = 12;
@@ -26,6 +28,9 @@ export interface Identity {
 /** Times that the cluster records by itself. */
 const isTimestamp = (line: string): boolean => /: last-(?:granted|failure-\S+)=/.test(line);
 
+/** A cleanup is the same change after a further failure. */
+const withoutCount = (line: string): string => line.replace(/^(- .*: fail-count-\S+)=.*/, '$1');
+
 /** @returns the masked changes, and the masked values that they set */
 function contentOf(edits: Edits, secret: RegExp, hasStatus: boolean): { lines: string[]; secrets: string[] } {
   const facts = factsOf(edits, secret);
@@ -39,7 +44,12 @@ function contentOf(edits: Edits, secret: RegExp, hasStatus: boolean): { lines: s
     lines.push(...describePatchset(new Diff(edits, secret).patch()));
   if (hasStatus) {
     const masked = new Set(diff.status());
-    lines.push(...[...masked].filter((line) => !isTimestamp(line)).sort());
+    lines.push(
+      ...[...masked]
+        .filter((line) => !isTimestamp(line))
+        .map(withoutCount)
+        .sort(),
+    );
     secrets.push(...statusChanges(edits.base, edits.cib).filter((line) => line.startsWith('+') && !masked.has(line)));
   }
   lines.push(...(edits.erased ?? []).map(({ resource, node }) => `probe ${resource} ${node}`).sort());
@@ -47,8 +57,10 @@ function contentOf(edits: Edits, secret: RegExp, hasStatus: boolean): { lines: s
 }
 
 /** The node of a start is left out: any new resource can shift it, and no service suffers from that. */
-const keyOf = ({ what, subject, role, from, to }: Effect, when: 'now' | 'later'): string =>
-  [what, withoutInstance(subject), role, from, what === 'Start' ? undefined : to, when].join(' ');
+function keyOf({ what, subject, role, from, to, staysDown, uncertain }: Effect, when: 'now' | 'later'): string {
+  const nodes = what === 'Start' ? [] : [from, to];
+  return [what, withoutInstance(subject), role, ...nodes, staysDown, uncertain, when].join(' ');
+}
 
 export function effectKeys(impact: Impact | undefined, matters = (_: Effect): boolean => true): string[] {
   const { effects = [], deferred = [], timed = [] } = impact ?? {};
@@ -60,9 +72,6 @@ export function effectKeys(impact: Impact | undefined, matters = (_: Effect): bo
 }
 
 const digestOf = (parts: unknown): string => createHash('sha256').update(JSON.stringify(parts)).digest('hex');
-
-/** The id of a plan that changes nothing. */
-export const emptyPlanId = (): string => digestOf([digestOf([]), []]).slice(0, ID_LENGTH);
 
 export interface IdInputs {
   readonly edits: Edits;
@@ -77,7 +86,9 @@ export function identify({ edits, hasStatus, impact, secret, env }: IdInputs): I
   const { lines, secrets } = contentOf(edits, secret, hasStatus);
   const isKeyed = secrets.length > 0;
   const content = digestOf([...lines, ...secrets]);
-  const text = JSON.stringify([content, effectKeys(impact)]);
+  const effects = effectKeys(impact);
+  if (lines.length + secrets.length + effects.length === 0) return { id: EMPTY_PLAN_ID, isKeyed, edits: content };
+  const text = JSON.stringify([content, effects]);
   try {
     const hash = isKeyed ? createHmac('sha256', planKey(env)).update('plan id\0') : createHash('sha256');
     return { id: hash.update(text).digest('hex').slice(0, ID_LENGTH), isKeyed, edits: content };

@@ -3,6 +3,9 @@ import type { Verdict } from '../checks/verify.js';
 import type { Impact } from '../impact/impact.js';
 import type { Diff } from './diff.js';
 
+/** The id of a plan that changes nothing: the digest of an empty text. */
+export const EMPTY_PLAN_ID = 'e3b0c44298fc';
+
 /** Why a safeguard refuses a plan. */
 export interface Objection {
   readonly code: ErrorCode;

@@ -4,9 +4,9 @@ import { firstOf } from '../../../cib/order/lists.js';
 import { doubtOfInterruptions, type Impact, possibleInterruptions } from '../impact/impact.js';
 import { NO_FINDINGS } from '../transaction/findings.js';
 import type { Safeguards } from '../transaction/settings.js';
-import { effectKeys, emptyPlanId, type Identity } from './id.js';
+import { effectKeys, type Identity } from './id.js';
 import { KEY_VARIABLE } from './key.js';
-import type { Objection, Plan } from './plan.js';
+import { EMPTY_PLAN_ID, type Objection, type Plan } from './plan.js';
 
 const MAX_NAMED_RESOURCES = 10;
 
@@ -46,6 +46,6 @@ export function isRestOf(admitted: Forecast, rest: Forecast): boolean {
 
 /** The plan of a command that has nothing to write. */
 export function emptyPlan({ ifPlan }: Safeguards): Plan {
-  const id = emptyPlanId();
+  const id = EMPTY_PLAN_ID;
   return { id, verdict: NO_FINDINGS, warnings: [], objection: toId(ifPlan, { id, isKeyed: false }) };
 }

@@ -17,7 +17,7 @@ import type { TransactionSettings } from './settings.js';
 /** What a transaction writes. */
 export interface Change<Staged extends Edits = Edits> {
   readonly edits: Staged;
-  /** A request that makes the edits. It is sent as it is, without a merge, unless resources have to stop first. */
+  /** A request that makes the edits. It is sent as it is, without a merge, unless resources have to stop first or a safeguard applies. */
   readonly request?: Request;
   /** The edits include the status, and are planned as they are. Only a plan supports that. */
   readonly hasStatus?: boolean;

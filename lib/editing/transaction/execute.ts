@@ -41,8 +41,10 @@ export class Execution {
     const { client, settings } = this;
     if (settings.confirmWithin !== undefined) await admitTrial(client);
     const isUsable = edits.cib.child('configuration') !== undefined;
-    if (!request || (isUsable && settings.removal && (await needsStop(client, edits, settings.removal))))
-      return this.mergeAndWrite(edits);
+    // A request would also overwrite what others write after the review.
+    const mustMerge = async (): Promise<boolean | undefined> =>
+      this.review.isGuarded || (settings.removal && needsStop(client, edits, settings.removal));
+    if (!request || (isUsable && (await mustMerge()))) return this.mergeAndWrite(edits);
     if (isUsable && !isSameConfiguration(edits.base, edits.cib)) await this.review.run(edits);
     else await this.review.skip();
     const version = await this.send(request);

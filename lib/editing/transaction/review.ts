@@ -35,7 +35,7 @@ const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
 /** Verifies edits of the current configuration, and holds their plan to the safeguards. A repeat reports only what is new. */
 export class Review {
   private readonly seen = new Set<string>();
-  private readonly isGuarded: boolean;
+  readonly isGuarded: boolean;
   private status: StatusReader | undefined;
   private admitted: Forecast | undefined;
   /** The commit has stopped resources, and so carried out a part of the admitted plan. */

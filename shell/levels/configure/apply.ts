@@ -2,7 +2,7 @@ import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
 import { EXIT_CHANGES } from '../../../lib/editing/impact.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
-import { emptyPlan } from '../../../lib/editing/transaction.js';
+import { EMPTY_PLAN_ID } from '../../../lib/editing/transaction.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command } from '../../level.js';
@@ -147,7 +147,7 @@ async function applyFiles(session: Session, request: Request): Promise<Result> {
     return {
       value: {
         changes: [],
-        ...(plan && commit.at === undefined && { plan_id: (await emptyPlan({})).id }),
+        ...(plan && commit.at === undefined && { plan_id: EMPTY_PLAN_ID }),
         ...listed,
         applied: false,
       },

@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { pairs, primitive } from '../../harness/cib.js';
@@ -32,6 +32,43 @@ t.test('a plan tells the stop of a primary from that of a replica', async (t) =>
     status: 1,
     output: /Stop +db:\d on n2 .* - the Promoted instance/,
   });
+});
+
+t.test('only the primary of a deleted clone counts as promoted', async (t) => {
+  const { impact } = await planOf(database(t, 'n2'), 'configure delete db');
+  t.same(impact.effects.map(({ from, role, service }: Record<string, string>) => `${service} ${from} ${role}`).sort(), [
+    'dbs n1 Unpromoted',
+    'dbs n2 Promoted',
+  ]);
+});
+
+t.test('a plan tells the stop of the last instance from that of another', async (t) => {
+  const cluster = new SteppedCluster(
+    t.testdir(),
+    onlineCib({ resources: `<clone id="all">${primitive('a')}</clone>` }),
+  );
+  const line = 'resource ban all n2';
+  const { plan_id: id } = await planOf(cluster, line);
+  await cluster.run('crm -w resource ban all n1');
+  t.match(await cluster.run(`crm --if-plan ${id} ${line}`), { status: 1, output: /Stop .* - no instance remains/ });
+});
+
+t.test('pcs keeps a change that arrives after its plan has passed, and writes no file for a wrong id', async (t) => {
+  const cluster = shop(t);
+  const file = join(t.testdirName, 'new.xml');
+  t.match(await cluster.run(`pcs cluster cib ${file} --if-plan 0`), { status: 1 });
+  t.notOk(existsSync(file));
+  await cluster.run(`pcs cluster cib ${file}`);
+  writeFileSync(file, readFileSync(file, 'utf8').replace('score="10"', 'score="11"'));
+  const line = `pcs cluster cib-push ${file} --config`;
+  let requests = 0;
+  const { output } = await cluster.run(`${line} --dry-run`, { step: async () => void requests++ });
+  const [, id] = /Plan id: (\w+)/.exec(output) ?? [];
+  const step = async () => {
+    if (requests-- === 0) await cluster.run('crm configure set other.meta.priority 7');
+  };
+  await cluster.run(`${line} --if-plan ${id}`, { step });
+  t.match(cluster.configuration, 'name="priority" value="7"');
 });
 
 t.test('the id covers starts', async (t) => {

@@ -6,6 +6,7 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import type { Context } from '../../../lib/command/context.js';
 import { NO_DAEMONS } from '../../../lib/command/daemons.js';
+import type { TransactionSettings } from '../../../lib/editing/transaction.js';
 import {
   type Committed,
   committingClient,
@@ -27,7 +28,7 @@ type Change = (editor: ConfigurationEditor) => Iterable<string> | undefined;
 /** The context of a pcs command: its options, process environment and CIB. */
 export class PcsContext {
   readonly reports: Reports;
-  /** The number of calls of `write`. */
+  /** The number of its transactions so far. */
   writes = 0;
   /** The id that the plan of the first of them must have. */
   firstPlan: string | undefined;
@@ -70,7 +71,7 @@ export class PcsContext {
 
   /** The context for a dry run on a copy of the CIB. */
   onCopy(copy: CibClient, report = this.report): PcsContext {
-    const given = new Map([...this.given].filter(([name]) => name !== 'wait'));
+    const given = new Map([...this.given].filter(([name]) => name !== 'wait')).set('dry-run', '');
     return new PcsContext(given, { ...this.world, ...NO_DAEMONS }, report, copy);
   }
 
@@ -142,14 +143,16 @@ export class PcsContext {
   }
 
   /** Like `commit`, for a command that words a failure itself. @throws CibError */
-  readonly write = async (edits: Edits, removal?: RemovalPolicy, changed?: Iterable<string>): Promise<Committed> => {
+  readonly write = async (edits: Edits, removal?: RemovalPolicy, changed?: Iterable<string>): Promise<Committed> =>
+    new Transaction(await this.cib(), edits, this.nextSettings(removal, changed)).commit(reviewerFor(this));
+
+  private nextSettings(removal?: RemovalPolicy, changed?: Iterable<string>): TransactionSettings {
     const ifPlan = this.writes++ === 0 ? this.firstPlan : undefined;
-    const settings = { ...settingsFor(this, removal, changed), ifPlan };
-    return new Transaction(await this.cib(), edits, settings).commit(reviewerFor(this));
-  };
+    return { ...settingsFor(this, removal, changed), ifPlan };
+  }
 
   /** The CIB for a tool, whose requests are committed as by `write`. */
   async committingCib(removal?: RemovalPolicy): Promise<CibClient> {
-    return committingClient(await this.cib(), settingsFor(this, removal), reviewerFor(this));
+    return committingClient(await this.cib(), () => this.nextSettings(removal), reviewerFor(this));
   }
 }

@@ -98,6 +98,7 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
 export async function editCib(words: readonly string[], context: PcsContext): Promise<void> {
   const { file, scope } = parseTarget(words, context, ['scope']);
   if (file !== undefined || words.length > 1) throw new CommandLineError();
+  if (context.has('if-plan')) throw new Refused('An edit has no plan in advance: use --if-plan with cib-push');
   const editor = editorOf(context.world.env);
   if (!editor) throw new Refused('$EDITOR environment variable is not set');
   checkedWait(context, false);
