@@ -37,7 +37,7 @@ const REACHES: readonly Reach[] = ['nowhere', 'in-quotes', 'anywhere'];
 /** As in the output of `set -x`. */
 const ESCAPED_APOSTROPHES = ["'\\''", `'"'"'`, "\\'"];
 /** A stored value such as `Started` or `2024` is also a state, a date or a word of a message. */
-const WORD_OR_NUMBER = /^(?:[A-Za-z][a-z]{0,11}|[\d.]+)$/;
+const WORD_OR_NUMBER = /^(?:[A-Za-z][a-z]{0,11}|\d{1,5}|\d*\.[\d.]*)$/;
 const QUOTES = ['""', "''", '<>'];
 /** What can stand between a label and its value. */
 const GAP = /^["']?(?: value)? ?=? ?(?:\\?["'])?$/;
@@ -217,17 +217,16 @@ export function outputMask(secrets: readonly Secret[]): TextMask {
   return (output) => search.inOutput(output);
 }
 
-/** Tells whether a word is part of an id of a configuration, or equals one of its values that are no secrets. */
+/** Tells whether a word is part of an id of a configuration, or of one of its values that are no secrets. */
 export function publicWordsOf(roots: readonly Element[], names: RegExp): (word: string) => boolean {
-  const ids: string[] = [];
-  const values = new Set<string>();
+  const texts: string[] = [];
   for (const element of roots.flatMap((root) => [...root.walk()])) {
     // The id of a pair or an operation can derive from a mistyped password.
     if (element.name !== 'nvpair' && element.name !== 'op')
-      ids.push(element.id ?? '', element.get('uname') ?? '', element.get('type') ?? '');
+      texts.push(element.id ?? '', element.get('uname') ?? '', element.get('type') ?? '');
     const value = element.get('value');
-    if (value !== undefined && secretsOf(element.get('name') ?? '', value, names).length === 0) values.add(value);
+    if (value !== undefined && secretsOf(element.get('name') ?? '', value, names).length === 0) texts.push(value);
   }
-  const allIds = ids.join('\n');
-  return (word) => values.has(word) || allIds.includes(word);
+  const all = texts.join('\n');
+  return (word) => all.includes(word);
 }

@@ -1,5 +1,5 @@
 import { type Secret, SecretSearch } from '../../cib/options/secret-text.js';
-import { SECRET_NAMES, secretsOf } from '../../cib/options/secrets.js';
+import { secretsOf } from '../../cib/options/secrets.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import { configuredSecrets } from '../command/crm-conf.js';
 import type { Environment } from '../os/environment.js';
@@ -11,18 +11,19 @@ import { lastRevealed, SECRET } from './secrets.js';
  * The values to mask in an action's output. A reader could not do that: by then they may have been changed, and those
  * of `cibsecret` are not in the CIB.
  */
-export const actionSecrets = (
+export function actionSecrets(
   { resource, parameters }: Pick<ResourceAction, 'resource' | 'parameters'>,
   env: Environment,
-  names: RegExp = SECRET_NAMES,
-): Secret[] =>
-  Object.entries(parameters).flatMap(([label, configured]) => {
+): Secret[] {
+  const names = configuredSecrets(env);
+  return Object.entries(parameters).flatMap(([label, configured]) => {
     if (configured !== SECRET) return secretsOf(label, configured, names);
     const text = lastRevealed(resource, label, env) ?? secretValue(resource, label, env);
     return [{ label, text }, ...secretsOf(label, text, names)];
   });
+}
 
-/** Masks the output of an agent that a command has run. It can be XML, so only the known values are replaced. */
+/** Masks the output of an agent that a command has run. In XML, only the known values are replaced. */
 export function maskedRun<
   Run extends { readonly stdout?: string; readonly stderr?: string; readonly reason?: string | undefined },
 >(
@@ -32,10 +33,11 @@ export function maskedRun<
 ): Run {
   if (action === 'meta-data' || action === 'metadata') return run;
   const given = { resource: instance, parameters: Object.fromEntries(parameters) };
-  const search = new SecretSearch().addStored(actionSecrets(given, env, configuredSecrets(env)));
+  const search = new SecretSearch().addStored(actionSecrets(given, env));
   const texts = (['stdout', 'stderr', 'reason'] as const).flatMap((key) => {
     const text = run[key];
-    return text === undefined ? [] : [[key, search.everywhere(text)]];
+    if (text === undefined) return [];
+    return [[key, text.trimStart().startsWith('<') ? search.everywhere(text) : search.inOutput(text)]];
   });
   return { ...run, ...Object.fromEntries(texts) };
 }

@@ -1,24 +1,27 @@
 /** Reads one line from the terminal on standard input. Prompts go to standard error. */
+
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
+import { CibError } from '../../cib/result/error.js';
 import { isTerminal, writeAll } from './stdio.js';
 
 /** Prompts for a line, and does not echo it. Its result is undefined after Ctrl-C or Ctrl-D. */
 export type AskHidden = (prompt: string) => Promise<string | undefined>;
 
-/** The product's only prompt for passwords and secrets. */
+/** The product's only prompt for passwords and secrets. @throws CibError if several lines are pasted */
 export const askHidden: AskHidden = async (prompt) => {
   // The terminal must be in raw mode before the prompt appears, or it echoes the first keys.
   const typed = readLine('', new Writable({ write: (_chunk, _encoding, done) => done() }));
   writeAll(2, prompt);
-  const line = await typed;
+  const [line, ...more] = await typed;
   writeAll(2, '\n');
+  if (more.some(Boolean)) throw new CibError('EINVAL', 'The prompt takes one line; use a pipe for a longer value');
   return line;
 };
 
 /** @returns undefined after Ctrl-C or Ctrl-D */
-export const askVisible = (prompt: string): Promise<string | undefined> =>
-  readLine(prompt, isTerminal(2) ? process.stderr : stderrStream());
+export const askVisible = async (prompt: string): Promise<string | undefined> =>
+  (await readLine(prompt, isTerminal(2) ? process.stderr : stderrStream()))[0];
 
 const stderrStream = (): Writable =>
   new Writable({
@@ -28,19 +31,22 @@ const stderrStream = (): Writable =>
     },
   });
 
-async function readLine(prompt: string, output: NodeJS.WritableStream): Promise<string | undefined> {
+/** @returns the line, and what was pasted with it */
+async function readLine(prompt: string, output: NodeJS.WritableStream): Promise<string[]> {
   const input = process.stdin;
   // crm's line editor would take the keys for its next command, and show them.
   const others = input.listeners('data') as ((chunk: Buffer) => void)[];
   for (const listener of others) input.off('data', listener);
   const lines = createInterface({ input, output, terminal: true, prompt });
   try {
-    return await new Promise<string | undefined>((resolve) => {
-      lines.once('line', resolve).once('close', () => resolve(undefined));
+    const typed: string[] = [];
+    await new Promise<unknown>((resolve) => {
+      lines.on('line', (line) => resolve(typed.push(line))).once('close', () => resolve(undefined));
       // readline pauses its input after Ctrl-Z.
       lines.on('SIGCONT', () => lines.resume());
       lines.prompt();
     });
+    return typed.length > 0 ? [...typed, lines.line] : [];
   } finally {
     lines.close();
     for (const listener of others) input.on('data', listener);

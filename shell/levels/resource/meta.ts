@@ -86,7 +86,13 @@ async function setOne(session: Session, workspace: Workspace, given: string, ass
     const parts = resourceView(holder)
       .within()
       .flatMap((part) => [part.id, part.template?.id ?? '']);
-    for (const part of new Set(parts)) if (part !== id && covered.has(part)) cleared.push([part, name]);
+    // A template's value is meant for its later primitives too.
+    const isKept = (part: string): boolean => {
+      const element = elementOf(workspace, part);
+      return element.name === 'template' && settingsOf(element, 'meta_attributes').usual(name) === value;
+    };
+    for (const part of new Set(parts))
+      if (part !== id && covered.has(part) && !isKept(part)) cleared.push([part, name]);
     for (const member of opposite === undefined ? [] : membersWith(holder, opposite)) {
       const question = `'${name}' conflicts with '${opposite}' attribute. Remove '${opposite}' for child resource ${member.id}?`;
       await clear(member, opposite as string, confirmRemoval(question));

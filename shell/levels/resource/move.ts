@@ -80,7 +80,7 @@ function splitLifetime(configuration: Configuration, words: readonly string[]): 
  */
 function lifetimeOf(timing: readonly string[], lineWith: (lifetime: string) => string): string | undefined {
   const last = timing.at(-1);
-  if (!last || timing.join(' ') === 'forever') return undefined;
+  if (last === undefined || timing.join(' ') === 'forever') return undefined;
   const period = isoLifetime(last);
   if (timing.length === 1 && period.startsWith('P')) return period;
   const expected = 'a duration such as 30min, 2h or P1D, or forever';

@@ -42,6 +42,17 @@ for (const [name, keys] of Object.entries({ 'Ctrl-C': 'part\x03', 'Ctrl-D': '\x0
   });
 }
 
+for (const [runtime, program] of Object.entries(PROGRAMS)) {
+  t.test(`several pasted lines are refused on ${runtime}`, { skip }, async (t) => {
+    const { terminal, stored } = open(t, [...program, ...SET]);
+    await terminal.shows(QUESTION);
+    terminal.type('-----BEGIN KEY-----\rExample');
+    t.not(await terminal.ended, 0);
+    t.match(terminal.raw, 'takes one line');
+    t.equal(stored(), undefined);
+  });
+}
+
 t.test('a pipe is read whole, without a prompt', { skip }, async (t) => {
   const line = `printf 'one\\ntwo\\n' | ${[...built('cibsecret'), ...SET].join(' ')}`;
   const { terminal, stored } = open(t, ['/bin/sh', '-c', line]);

@@ -1,6 +1,8 @@
 import t from 'tap';
-import { outputMask } from '../../../cib/options/secret-text.js';
-import { actionSecrets } from '../../../lib/agents/action-secrets.js';
+import { outputMask, publicWordsOf, SecretSearch, secretsIn } from '../../../cib/options/secret-text.js';
+import { SECRET_NAMES } from '../../../cib/options/secrets.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { actionSecrets, maskedRun } from '../../../lib/agents/action-secrets.js';
 import { revealSecrets, SECRET, SecretStore } from '../../../lib/agents/secrets.js';
 
 t.test('output is masked with the secrets that the agent got', async (t) => {
@@ -11,6 +13,21 @@ t.test('output is masked with the secrets that the agent got', async (t) => {
   SecretStore.of(env).set('db', 'licence', 'changed meanwhile');
   const mask = outputMask(actionSecrets({ resource: 'db', parameters }, env));
   t.equal(mask('> first-line\n> second-line\nadmin pw pwd s3cret'), '> ******\n> ******\nadmin ****** pwd ******');
+});
+
+t.test("the daemons follow the system's pattern, and a command masks labelled values too", async (t) => {
+  const directory = t.testdir({ 'crm.conf': '[core]\nobscure_pattern = pin\n' });
+  const env = { CRM_SYSTEM_CONFIG_FILE: `${directory}/crm.conf`, HOME: directory };
+  t.equal(outputMask(actionSecrets({ resource: 'db', parameters: { pin: '4711' } }, env))('bad 4711'), 'bad ******');
+  const operation = { instance: 'db', action: 'monitor', parameters: new Map() };
+  t.same(maskedRun({ stderr: 'token=Example42' }, operation, env), { stderr: 'token=******' });
+});
+
+t.test('a message keeps a value that contains a password, but not a long number', async (t) => {
+  const pairs = '<nvpair name="password" value="oracle19"/><nvpair name="path" value="/u01/oracle19"/>';
+  const part = parseXml(`<resources>${pairs}<nvpair name="passwd" value="83749201"/></resources>`);
+  const search = new SecretSearch(publicWordsOf([part], SECRET_NAMES)).addStored(secretsIn(part));
+  t.equal(search.inMessage('path=/u01/oracle19, login with 83749201'), 'path=/u01/oracle19, login with ******');
 });
 
 t.test('a secret is masked as shells quote it', async (t) => {
