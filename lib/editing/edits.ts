@@ -1,6 +1,7 @@
 /** The edits that commands make in a workspace, and their side effects. */
 export { sideEffectWarnings } from './effects/warnings.js';
 export { constraintsOn } from './workspace/constraints.js';
+export { create } from './workspace/create.js';
 export type { OnForceable } from './workspace/dangling.js';
 export { mayBeMask, ownerOf, restoreSecrets } from './workspace/hidden.js';
 export * from './workspace/meta.js';

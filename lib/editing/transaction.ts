@@ -16,6 +16,7 @@ import type { Workspace } from './workspace/workspace.js';
 
 export { Diff, type SecretChange, secretChangeText } from './plan/diff.js';
 export { EMPTY_PLAN_ID, errorOf, type Plan, PlanRefused } from './plan/plan.js';
+export { checkPreconditions, type Preconditions, revisionText } from './plan/preconditions.js';
 export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';
 export { exposuresFor } from './transaction/forecast.js';

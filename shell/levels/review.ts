@@ -6,7 +6,7 @@ import { agentCatalog } from '../../lib/agents/catalog.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { CheckSettings, Verdict } from '../../lib/editing/checks.js';
 import { hasImpact, type Impact, isLongPlan } from '../../lib/editing/impact.js';
-import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
+import type { Change, Committed, Preconditions, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { CommitEdits, ConflictPolicy, Edits } from '../../lib/editing/workspace.js';
 import { isObserved, safeguardsOf, trialTime } from '../outcome/change.js';
 import { impactTextFor } from '../plan/impact-text.js';
@@ -48,6 +48,7 @@ export interface ReviewOptions extends CommitWords, Pick<CheckSettings, 'statedC
   readonly isShadow?: boolean;
   /** Asked on a terminal even if no resource is interrupted. */
   readonly question?: string | undefined;
+  readonly preconditions?: Preconditions;
 }
 
 /** @param line as for `conflictPolicy`; without it, conflicts cannot be resolved */
@@ -63,6 +64,7 @@ export async function transactionSettings(
     ...(line === undefined
       ? { secret: await secretNames(session) }
       : await conflictPolicy(session, line, options.prefer)),
+    ...options.preconditions,
     now: session.now,
     env: session.env,
     rulesAt: options.at,

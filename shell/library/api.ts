@@ -64,6 +64,11 @@ export interface CommitOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+export interface TransactionCommitOptions extends CommitOptions {
+  /** Change nothing unless the configuration is still at this revision, such as `transaction.revision`. */
+  readonly ifRevision?: string;
+}
+
 export interface Cluster {
   /** The rows of `crm get`. Ids of resources, tags or nodes select among them. */
   get<Table extends keyof Rows>(table: Table, ...ids: string[]): Promise<Rows[Table][]>;
@@ -83,6 +88,14 @@ export interface Cluster {
 
 /** Staged edits. One that fails stages nothing, and nothing is written before `commit`. */
 export interface Transaction {
+  /** The revision of the configuration when the transaction began, as in `crm cib log`. */
+  readonly revision: string;
+  /** The value at a path of `set`, with the staged edits; undefined if it is not set. A password is masked. */
+  read(path: string): Promise<string | undefined>;
+  /** As `Cluster.xpath`, on the configuration with the staged edits. It has no status. */
+  xpath(expression: string, options?: { readonly vars?: Variables }): Promise<{ path: string; text: string }[]>;
+  /** Adds the objects that these statements define. If one exists now or at the commit, that call fails. */
+  create(statements: string, options?: { readonly vars?: Variables }): Promise<Remarks>;
   /** Adds or replaces the objects that these statements define, as `configure load update` does. */
   update(statements: string, options?: { readonly vars?: Variables }): Promise<Remarks>;
   /** Makes these statements the configuration, and deletes what they lack, as `configure apply` does. */
@@ -106,5 +119,5 @@ export interface Transaction {
   /** The diff and the actions of `commit`. Throws if that would be refused. */
   plan(options?: Pick<CommitOptions, 'force' | 'signal'>): Promise<Plan & Remarks & { readonly plan_id: string }>;
   /** Merges the edits with concurrent changes, verifies the result, and writes it as one change. */
-  commit(options?: CommitOptions): Promise<Answer>;
+  commit(options?: TransactionCommitOptions): Promise<Answer>;
 }

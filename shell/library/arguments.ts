@@ -1,6 +1,7 @@
 /** Checks what JavaScript lets a caller pass: a mistyped option must not drop a safeguard, or select the live cluster. */
 import { toXmlText } from '../../cib/xml/characters.js';
 import { nearest } from '../../lib/command/suggest.js';
+import type { Preconditions } from '../../lib/editing/transaction.js';
 import type { CommitOptions, Variables } from './api.js';
 import { MetronomeError } from './error.js';
 
@@ -64,3 +65,10 @@ export function documentOf(text: unknown): string {
 
 export const variablesOf = (vars: Variables | undefined): ReadonlyMap<string, string> | undefined =>
   vars && new Map(Object.entries(vars).map(([name, value]) => [name, textOf(value, `variable ${name}`)]));
+
+/** The third number of a revision counts changes of the status. */
+export function versionOf(revision: string): Preconditions['ifRevision'] {
+  const [, adminEpoch, epoch] = /^(\d+)\.(\d+)\.\d+$/.exec(revision) ?? [];
+  if (epoch === undefined) throw invalid(`option ifRevision: expected a revision such as 0.12.0, not ${revision}`);
+  return { adminEpoch: Number(adminEpoch), epoch: Number(epoch) };
+}

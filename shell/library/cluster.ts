@@ -78,13 +78,8 @@ const handleOf = (calls: Calls, source: Source): Cluster => ({
     checkOptions(options, { vars: 'record' });
     const [text, variables] = [textOf(expression, 'expression'), variablesOf(options.vars)];
     return query(calls, async (session) => {
-      const { withVariables } = await import('../../cib/xpath/variables.js');
-      const { shownMatches } = await import('../levels/configure/xpath-matches.js');
-      const cib = await queryCib(await session.cib());
-      return shownMatches(session, cib, withVariables(text, variables ?? new Map())).catch((error: unknown) => {
-        if (error instanceof CibError && error.code === 'ENXIO') return [];
-        throw error;
-      });
+      const { matchesIn } = await import('./xpath.js');
+      return matchesIn(session, await queryCib(await session.cib()), text, variables);
     });
   },
   xml: () => query(calls, async (session) => (await session.cib()).queryText({ operation: 'query' })),

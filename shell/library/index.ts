@@ -5,7 +5,7 @@ import { asCommand, Calls } from './calls.js';
 import { openCluster } from './cluster.js';
 import type { Diagnostic } from './results.js';
 
-export type { Answer, Cluster, CommitOptions, Finding, OpenOptions, Transaction } from './api.js';
+export type * from './api.js';
 export { type ErrorCode, MetronomeError } from './error.js';
 export type { ClusterEvent, Diagnostic, Outcome, Plan, Rows } from './results.js';
 

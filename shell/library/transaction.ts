@@ -2,26 +2,34 @@
 
 import { CibError } from '../../cib/result/error.js';
 import { markEditAttempt } from '../../lib/clients/cib/shadow.js';
-import type { Workspace } from '../../lib/editing/workspace.js';
+import { checkPreconditions, type Preconditions, revisionText } from '../../lib/editing/transaction.js';
+import { readCurrent, type Workspace } from '../../lib/editing/workspace.js';
 import { shellLine } from '../../lib/os/processes/shell-line.js';
 import type { Request } from '../levels/configure/paths/stage.js';
 import type { ReviewOptions } from '../levels/review.js';
 import type { Session } from '../session.js';
-import type { Answer, CommitOptions, Remarks, Transaction, Value } from './api.js';
-import { COMMIT_OPTIONS, checkOptions, documentOf, textOf, variablesOf } from './arguments.js';
+import type { Answer, CommitOptions, Remarks, Transaction, TransactionCommitOptions, Value } from './api.js';
+import { COMMIT_OPTIONS, checkOptions, documentOf, textOf, variablesOf, versionOf } from './arguments.js';
 import { asCommand, type Calls } from './calls.js';
 
 export async function beginTransaction(calls: Calls): Promise<Transaction> {
   const session = calls.session();
-  await calls.run(
-    asCommand(async () => void (await session.workspace())),
+  const { result } = await calls.run(
+    asCommand(async () => {
+      // ACLs can hide the version in the CIB. It is read first, so the configuration is at least as new.
+      const { version } = await (await session.cib()).call({ operation: 'query', options: { noChildren: true } });
+      await session.workspace();
+      return { value: revisionText(version) };
+    }),
     {},
     session,
   );
-  return new StagedEdits(calls, session);
+  return new StagedEdits(calls, session, result as string);
 }
 
-type Options<Method extends 'update' | 'apply' | 'delete'> = NonNullable<Parameters<Transaction[Method]>[1]>;
+type Options<Method extends 'xpath' | 'create' | 'update' | 'apply' | 'delete'> = NonNullable<
+  Parameters<Transaction[Method]>[1]
+>;
 
 const FILE_NAME = '<statements>';
 
@@ -31,10 +39,49 @@ class StagedEdits implements Transaction {
   readonly #session: Session;
   #last: Promise<unknown> = Promise.resolve();
   #statedClusterName: string | undefined;
+  #created: NonNullable<Preconditions['ifAbsent']> = [];
 
-  constructor(calls: Calls, session: Session) {
+  constructor(
+    calls: Calls,
+    session: Session,
+    readonly revision: string,
+  ) {
     this.#calls = calls;
     this.#session = session;
+  }
+
+  async read(given: string): Promise<string | undefined> {
+    const path = textOf(given, 'path');
+    const { result } = await this.#call(async (session) => {
+      const { valueAt } = await import('./value.js');
+      return { value: { text: await valueAt(session, await session.workspace(), path) } };
+    });
+    return (result as { text?: string }).text;
+  }
+
+  async xpath(expression: string, options: Options<'xpath'> = {}): ReturnType<Transaction['xpath']> {
+    checkOptions(options, { vars: 'record' });
+    const text = textOf(expression, 'expression');
+    const variables = variablesOf(options.vars);
+    const { result } = await this.#call(async (session) => {
+      const { matchesIn } = await import('./xpath.js');
+      return { value: await matchesIn(session, (await session.workspace()).cib, text, variables) };
+    });
+    return result as Awaited<ReturnType<Transaction['xpath']>>;
+  }
+
+  async create(statements: string, options: Options<'create'> = {}): Promise<Remarks> {
+    checkOptions(options, { vars: 'record' });
+    const text = documentOf(statements);
+    const variables = variablesOf(options.vars);
+    return this.#edit(async (session, workspace) => {
+      const { readStatements } = await import('../levels/configure/statements.js');
+      const { maskAsInSnapshot } = await import('../levels/secrets.js');
+      const { create } = await import('../../lib/editing/edits.js');
+      const drafts = await readStatements(session, workspace, text, { file: FILE_NAME, variables });
+      await maskAsInSnapshot(session, workspace.base, drafts);
+      this.#created = [...this.#created, ...create(workspace, drafts, (remark) => session.say('info', remark))];
+    });
   }
 
   async update(statements: string, options: Options<'update'> = {}): Promise<Remarks> {
@@ -110,22 +157,30 @@ class StagedEdits implements Transaction {
     return { ...(result as Awaited<ReturnType<Transaction['plan']>>), messages, findings };
   }
 
-  async commit(options: CommitOptions = {}): Promise<Answer> {
-    checkOptions(options, COMMIT_OPTIONS);
+  async commit(given: TransactionCommitOptions = {}): Promise<Answer> {
+    checkOptions(given, { ...COMMIT_OPTIONS, ifRevision: 'name' });
+    const { ifRevision, ...options } = given;
+    const version = ifRevision === undefined ? undefined : versionOf(ifRevision);
     return this.#call(async (session) => {
       const { commitEdits } = await import('../levels/configure/commit.js');
-      const { commitNothing } = await import('../levels/review.js');
-      if (!session.openWorkspace?.isChanged) await commitNothing(session, await session.cib());
-      else if (!(await commitEdits(session, this.#review()))) return { failed: true };
+      const review = this.#review(version);
+      if (!session.openWorkspace?.isChanged) await commitUnchanged(session, review.preconditions);
+      else if (!(await commitEdits(session, review))) return { failed: true };
       session.dropWorkspace();
       this.#statedClusterName = undefined;
+      this.#created = [];
       return undefined;
     }, options);
   }
 
-  #review(): ReviewOptions {
+  #review(ifRevision?: Preconditions['ifRevision']): ReviewOptions & { preconditions: Preconditions } {
     const { options, env } = this.#session;
-    return { force: options.force, isShadow: Boolean(env['CIB_shadow']), statedClusterName: this.#statedClusterName };
+    return {
+      force: options.force,
+      isShadow: Boolean(env['CIB_shadow']),
+      statedClusterName: this.#statedClusterName,
+      preconditions: { ifRevision, ifAbsent: this.#created },
+    };
   }
 
   #assign(assignment: Request['assignments'][number]): Promise<Remarks> {
@@ -153,4 +208,13 @@ class StagedEdits implements Transaction {
     this.#last = answer.catch(() => undefined);
     return answer;
   }
+}
+
+/** The decision to change nothing rests on the program's assumptions too. */
+async function commitUnchanged(session: Session, preconditions: Preconditions): Promise<void> {
+  const { commitNothing } = await import('../levels/review.js');
+  const client = await session.cib();
+  if (preconditions.ifRevision || preconditions.ifAbsent?.length)
+    checkPreconditions(preconditions, await readCurrent(client));
+  await commitNothing(session, client);
 }

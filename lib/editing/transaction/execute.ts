@@ -7,6 +7,7 @@ import { whyMissing } from '../../clients/cib/capabilities.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { pendingTrial } from '../../clients/cib/trial.js';
+import { checkPreconditions } from '../plan/preconditions.js';
 import { type Current, readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeOver } from '../workspace/write.js';
@@ -67,6 +68,7 @@ export class Execution {
     const removal = settings.removal && new OrderedRemoval(client, edits, settings.removal);
     const reconciler = new Reconciler(client, removal?.edits ?? edits, settings);
     const prepare = async (current: Current): Promise<Write> => {
+      checkPreconditions(settings, current);
       const base = removal?.unheld(current.cib) ?? current.cib;
       review.prepare();
       const merged = await reconciler.merge(base);

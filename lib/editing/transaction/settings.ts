@@ -4,12 +4,13 @@ import type { CibClient } from '../../clients/cib/client.js';
 import type { Environment } from '../../os/environment.js';
 import type { CheckSettings } from '../checks/verify.js';
 import type { Impact } from '../impact/impact.js';
+import type { Preconditions } from '../plan/preconditions.js';
 import type { Edits } from '../workspace/merge.js';
 import type { ConflictPolicy } from './conflicts.js';
 import type { RemovalPolicy } from './removal.js';
 
 /** What a plan must satisfy to be committed. */
-export interface Safeguards {
+export interface Safeguards extends Preconditions {
   /** The id that it must have. */
   readonly ifPlan?: string | undefined;
   readonly noInterrupt?: boolean | undefined;

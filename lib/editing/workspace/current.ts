@@ -7,6 +7,8 @@ import type { CibClient } from '../../clients/cib/client.js';
 export interface Current {
   readonly cib: Element;
   readonly version: Version;
+  /** That of the configuration section, which can be later than the root's. */
+  readonly sectionVersion: Version;
 }
 
 /**
@@ -17,12 +19,12 @@ export interface Current {
 export async function readCurrent(client: CibClient): Promise<Current> {
   const { readsWholeCib = false } = client;
   const { output: root, version } = await client.call({ operation: 'query', options: { noChildren: !readsWholeCib } });
-  const configuration = readsWholeCib
-    ? root?.child('configuration')
-    : (await client.call({ operation: 'query', section: 'configuration' })).output;
+  const { output: configuration, version: sectionVersion } = readsWholeCib
+    ? { output: root?.child('configuration'), version }
+    : await client.call({ operation: 'query', section: 'configuration' });
   if (root?.name !== 'cib' || !configuration) throw new CibError('ENXIO', 'No CIB!');
   const cib = root.cloneShallow();
   cib.append(configuration);
   cib.append(new Element('status'));
-  return { cib, version };
+  return { cib, version, sectionVersion };
 }

@@ -44,7 +44,7 @@ interface WriteOptions {
  */
 export async function writeOver(
   client: CibClient,
-  { cib, version }: Current,
+  { cib, version }: Pick<Current, 'cib' | 'version'>,
   wanted: Pick<Merged, 'cib' | 'renames'>,
   { confirmWithin, call, note }: WriteOptions,
 ): Promise<Version | undefined> {

@@ -136,6 +136,68 @@ t.test('transactions merge, or conflict', async (t) => {
   );
 });
 
+t.test('create replaces nothing', async (t) => {
+  const { cluster, saved } = await setUp(t);
+  const [before, transaction] = [saved(), await cluster.transaction()];
+  for (const text of [
+    'primitive new ocf:own:App\nprimitive app ocf:own:App',
+    'group app web',
+    'node alpha attributes a=b',
+    'property maintenance-mode=true',
+    'xml <group id="g"><primitive id="app" class="ocf" provider="own" type="App"/></group>',
+  ])
+    await t.rejects(transaction.create(text), { code: 'invalid', message: /existing/ }, text);
+  await transaction.commit();
+  t.equal(saved(), before);
+  await transaction.delete('app');
+  await transaction.create(`primitive app ocf:own:App params text=\${V}\ngroup g app`, { vars: { V: 'new' } });
+  await transaction.commit();
+  t.same(valuesIn(saved(), 'text'), ['new']);
+});
+
+t.test('only one transaction creates an object, even with equal content', async (t) => {
+  const { cluster } = await setUp(t);
+  const [a, b, c] = await Promise.all([cluster.transaction(), cluster.transaction(), cluster.transaction()]);
+  for (const each of [a, b]) await each.create('primitive new ocf:own:App');
+  await c.create('primitive other ocf:own:App');
+  await a.commit();
+  const refusal = { code: 'conflict', message: /primitive new/, changed: false };
+  await t.rejects(b.plan(), refusal);
+  await t.rejects(b.commit({ force: true }), refusal);
+  await b.verify();
+  await t.rejects(b.commit(), refusal, 'also after a rebase has absorbed the edit');
+  t.match(await c.commit(), { changed: true });
+});
+
+t.test('a transaction reads its own edits, and not later commits', async (t) => {
+  const { cluster } = await setUp(t);
+  const transaction = await cluster.transaction();
+  await cluster.run(['configure', 'set', 'app.text', 'later']);
+  t.equal(await transaction.read('app.params.text'), 'old');
+  t.equal(await transaction.read('app.meta.priority'), undefined);
+  await transaction.set('app.text', 'staged');
+  t.equal(await transaction.read('app.text'), 'staged');
+  t.match(await transaction.xpath('//nvpair[@name=$N]/@value', { vars: { N: 'text' } }), [{ text: 'staged' }]);
+  await transaction.update('property own: count=1');
+  for (const path of ['own.count', 'property.count']) t.equal(await transaction.read(path), '1', path);
+  await t.rejects(transaction.read('missing.params.text'), { code: 'not-found' });
+});
+
+t.test('ifRevision refuses after any other change of the configuration', async (t) => {
+  const { cluster, saved } = await setUp(t);
+  const [a, b, idle] = await Promise.all([cluster.transaction(), cluster.transaction(), cluster.transaction()]);
+  await a.set('app.text', 'a');
+  await b.set('app.meta.priority', 5);
+  t.match(await a.commit({ ifRevision: a.revision }), { changed: true });
+  const before = saved();
+  for (const each of [b, idle])
+    await t.rejects(each.commit({ ifRevision: each.revision, force: true }), { code: 'conflict', changed: false });
+  for (const ifRevision of ['7', 'latest', undefined as never])
+    await t.rejects(b.commit({ ifRevision }), { code: 'invalid' });
+  t.equal(saved(), before);
+  t.match(await b.commit({ ifRevision: (await cluster.transaction()).revision }), { changed: true });
+});
+
 t.test('a shadow copy and XML text leave their source alone', async (t) => {
   const { cluster, saved, env, file, directory } = await setUp(t);
   const before = saved();
@@ -222,6 +284,8 @@ t.test('only xml() shows a password', async (t) => {
     await broken.catch((error) => error),
     transaction,
     await transaction.plan(),
+    await transaction.read('app.password'),
+    await transaction.xpath('/cib'),
     await cluster.xpath('/cib'),
   ];
   t.notMatch(inspect(results, { depth: 9 }), /Example4/);

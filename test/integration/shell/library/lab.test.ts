@@ -113,3 +113,32 @@ t.test('many calls share a signal without a warning', async (t) => {
     await Promise.all(Array.from({ length: 12 }, () => cluster.run(['expect', 'quorum'], { signal })));`);
   t.equal(output, '');
 });
+
+t.test('ten workers that each add one to a counter end with ten', async (t) => {
+  const output = await program(`await transaction.create('property counter: count=0');
+    await transaction.commit();
+    async function increment() {
+      const own = await cluster.transaction();
+      await own.set('counter.count', Number(await own.read('counter.count')) + 1);
+      await own.commit({ ifRevision: own.revision }).catch((error) => error.code === 'conflict' ? increment() : console.log(error));
+    }
+    await Promise.all(Array.from({ length: 10 }, increment));
+    console.log(await (await cluster.transaction()).read('counter.count'));`);
+  t.equal(output, '10\n');
+});
+
+t.test('one of ten workers creates an object', async (t) => {
+  const output = await program(`const all = await Promise.all(Array.from({ length: 10 }, () => cluster.transaction()));
+    for (const each of all) await each.create('primitive tenant ocf:own:Server');
+    const ends = await Promise.all(all.map((each) => each.commit().then(() => 'created', (error) => error.code)));
+    console.log(...ends.sort());`);
+  t.equal(output, `${'conflict '.repeat(9)}created\n`);
+});
+
+t.test("ifRevision ignores the status, and a deletion's own stop", async (t) => {
+  const output = await program(`await cluster.run(['expect', 'tenant', 'started']);
+    await cluster.run(['node', 'status-attr', 'node1', 'set', 'load', '1']);
+    await transaction.delete('tenant');
+    console.log((await transaction.commit({ ifRevision: transaction.revision })).changed);`);
+  t.equal(output, 'true\n');
+});
