@@ -8,6 +8,7 @@ import { tryParseJson } from '../os/json.js';
 import { nextSerial } from '../os/serial.js';
 import type { Stream } from './daemon-stream.js';
 import { connectToDaemon } from './listener.js';
+import { awaitReply } from './reply.js';
 
 /** A reply of any size comes as one frame. */
 const MAX_FRAME_BYTES = 0x7fff_ffff;
@@ -54,6 +55,8 @@ class StreamConnection implements Connection {
   private nextId = 1;
   /** The error for all further requests. */
   private closed: CibError | undefined;
+  /** A request was abandoned. */
+  private isHung = false;
 
   constructor(
     private readonly stream: Stream,
@@ -78,7 +81,7 @@ class StreamConnection implements Connection {
   }
 
   request<Reply>(body: object): Promise<Reply> {
-    return new Promise<Reply>((resolve, reject) => {
+    const replied = new Promise<Reply>((resolve, reject) => {
       if (this.closed) {
         reject(this.closed);
         return;
@@ -88,6 +91,9 @@ class StreamConnection implements Connection {
       this.pending.set(id, { done: (reply) => resolve(reply as Reply), failed: reject });
       this.stream.ref();
       this.output.add(encodeFrame(FRAME.request, id, JSON.stringify(body)));
+    });
+    return awaitReply(replied, 'a cluster daemon', () => {
+      this.isHung = true;
     });
   }
 
@@ -115,7 +121,8 @@ class StreamConnection implements Connection {
     this.output.flush();
     this.stream.end();
     // A daemon that hangs never closes its end.
-    if (this.pending.size > 0) this.stream.unref();
+    if (this.isHung) this.stream.destroy();
+    else if (this.pending.size > 0) this.stream.unref();
   }
 
   private receive(kind: number, id: number, body: Buffer): void {

@@ -34,8 +34,17 @@ export interface Answer extends Remarks {
   readonly outcome?: Outcome;
 }
 
+export interface CallOptions {
+  /** Ends the call, even if a daemon hangs. What was written by then stays. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface VariableOptions extends CallOptions {
+  readonly vars?: Variables;
+}
+
 /** Give at most one of `shadow`, `file` and `xml`. Without any, the environment selects the CIB, as for crm. */
-export interface OpenOptions {
+export interface OpenOptions extends CallOptions {
   /** The name of an existing shadow copy. */
   readonly shadow?: string;
   /** The path of a CIB file or a snapshot. */
@@ -47,7 +56,7 @@ export interface OpenOptions {
 }
 
 /** The options of crm that have these names. */
-export interface CommitOptions {
+export interface CommitOptions extends CallOptions {
   /** Change nothing unless the plan still has this id. */
   readonly ifPlan?: string;
   /** Change nothing if a running resource would be interrupted. */
@@ -60,8 +69,6 @@ export interface CommitOptions {
   readonly force?: boolean;
   /** For `crm cib log`. */
   readonly comment?: string | undefined;
-  /** Ends a wait. What was written by then stays. */
-  readonly signal?: AbortSignal | undefined;
 }
 
 export interface TransactionCommitOptions extends CommitOptions {
@@ -71,17 +78,21 @@ export interface TransactionCommitOptions extends CommitOptions {
 
 export interface Cluster {
   /** The rows of `crm get`. Ids of resources, tags or nodes select among them. */
+  get<Table extends keyof Rows>(
+    table: Table,
+    ...rest: [...ids: string[], options: CallOptions]
+  ): Promise<Rows[Table][]>;
   get<Table extends keyof Rows>(table: Table, ...ids: string[]): Promise<Rows[Table][]>;
   /** Searches the whole CIB. `text` is an element's XML, an attribute's value, or the value of the expression. */
-  xpath(expression: string, options?: { readonly vars?: Variables }): Promise<{ path: string; text: string }[]>;
+  xpath(expression: string, options?: VariableOptions): Promise<{ path: string; text: string }[]>;
   /** The whole CIB. Unlike other results, it includes passwords. */
-  xml(): Promise<string>;
+  xml(options?: CallOptions): Promise<string>;
   /** The events of all nodes, from this call on. The signal or `close` ends the iteration without an error. */
-  events(options?: { readonly signal?: AbortSignal | undefined }): AsyncIterable<ClusterEvent>;
+  events(options?: CallOptions): AsyncIterable<ClusterEvent>;
   /** Runs one command of crm, such as `['node', 'standby', name]`. Each item stays one word. */
   run(words: readonly Value[], options?: CommitOptions): Promise<Answer>;
   /** Reads the configuration, to stage edits of it. */
-  transaction(): Promise<Transaction>;
+  transaction(options?: CallOptions): Promise<Transaction>;
   /** Ends all waits and iterations. Staged edits are discarded. */
   close(): Promise<void>;
 }
@@ -91,18 +102,17 @@ export interface Transaction {
   /** The revision of the configuration when the transaction began, as in `crm cib log`. */
   readonly revision: string;
   /** The value at a path of `set`, with the staged edits; undefined if it is not set. A password is masked. */
-  read(path: string): Promise<string | undefined>;
+  read(path: string, options?: CallOptions): Promise<string | undefined>;
   /** As `Cluster.xpath`, on the configuration with the staged edits. It has no status. */
-  xpath(expression: string, options?: { readonly vars?: Variables }): Promise<{ path: string; text: string }[]>;
+  xpath(expression: string, options?: VariableOptions): Promise<{ path: string; text: string }[]>;
   /** Adds the objects that these statements define. If one exists now or at the commit, that call fails. */
-  create(statements: string, options?: { readonly vars?: Variables }): Promise<Remarks>;
+  create(statements: string, options?: VariableOptions): Promise<Remarks>;
   /** Adds or replaces the objects that these statements define, as `configure load update` does. */
-  update(statements: string, options?: { readonly vars?: Variables }): Promise<Remarks>;
+  update(statements: string, options?: VariableOptions): Promise<Remarks>;
   /** Makes these statements the configuration, and deletes what they lack, as `configure apply` does. */
   apply(
     statements: string,
-    options?: {
-      readonly vars?: Variables;
+    options?: VariableOptions & {
       /** Delete only among these: ids, patterns, `tag:NAME` or `type:KIND`. An empty list deletes nothing. */
       readonly selectors?: readonly string[];
       /** Leave stops, moves, standby and maintenance in place. */
@@ -110,12 +120,12 @@ export interface Transaction {
     },
   ): Promise<Remarks>;
   /** @param path as in `configure show flat`, such as `vip.params.ip` */
-  set(path: string, value: Value): Promise<Remarks>;
-  unset(path: string): Promise<Remarks>;
+  set(path: string, value: Value, options?: CallOptions): Promise<Remarks>;
+  unset(path: string, options?: CallOptions): Promise<Remarks>;
   /** Deletes an object, and the constraints on it. `recursive` includes the members of a group or clone. */
-  delete(id: string, options?: { readonly recursive?: boolean }): Promise<Remarks>;
+  delete(id: string, options?: CallOptions & { readonly recursive?: boolean }): Promise<Remarks>;
   /** Checks the whole configuration, with the edits. */
-  verify(): Promise<Remarks & { readonly accepted: boolean }>;
+  verify(options?: CallOptions): Promise<Remarks & { readonly accepted: boolean }>;
   /** The diff and the actions of `commit`. Throws if that would be refused. */
   plan(options?: Pick<CommitOptions, 'force' | 'signal'>): Promise<Plan & Remarks & { readonly plan_id: string }>;
   /** Merges the edits with concurrent changes, verifies the result, and writes it as one change. */

@@ -2,7 +2,7 @@
 import { toXmlText } from '../../cib/xml/characters.js';
 import { nearest } from '../../lib/command/suggest.js';
 import type { Preconditions } from '../../lib/editing/transaction.js';
-import type { CommitOptions, Variables } from './api.js';
+import type { CallOptions, CommitOptions, VariableOptions, Variables } from './api.js';
 import { MetronomeError } from './error.js';
 
 export const invalid = (message: string): MetronomeError => new MetronomeError('invalid', message);
@@ -10,7 +10,7 @@ export const invalid = (message: string): MetronomeError => new MetronomeError('
 const isName = (value: unknown): boolean => typeof value === 'string' && value !== '';
 
 /** Unlike an array, a Map or a promise, it has its contents as properties. */
-const isRecord = (value: unknown): boolean =>
+export const isRecord = (value: unknown): boolean =>
   value === process.env || Object.prototype.toString.call(value) === '[object Object]';
 
 /** A name may not be undefined, since that is what a missing argument or environment variable gives. */
@@ -24,6 +24,10 @@ const KINDS = {
 } satisfies Record<string, [expected: string, accepts: (value: unknown) => boolean]>;
 
 type Kinds<Options> = Readonly<Record<keyof Options, keyof typeof KINDS>>;
+
+export const CALL_OPTIONS: Kinds<CallOptions> = { signal: 'signal' };
+
+export const VARIABLE_OPTIONS: Kinds<VariableOptions> = { ...CALL_OPTIONS, vars: 'record' };
 
 export const COMMIT_OPTIONS: Kinds<CommitOptions> = {
   ifPlan: 'name',

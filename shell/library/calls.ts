@@ -7,6 +7,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { setMaxListeners } from 'node:events';
 import { basename } from 'node:path';
 import { fromFileError } from '../../cib/result/error.js';
+import { withAbort, withCleanupGrace } from '../../lib/clients/abort.js';
 import { realSleep } from '../../lib/clients/cib/changes.js';
 import { onUnstoredChange } from '../../lib/clients/cib/unstored.js';
 import { allowPacemaker } from '../../lib/clients/pacemaker/fallback.js';
@@ -79,6 +80,16 @@ async function sleep(milliseconds: number, signal?: AbortSignal): Promise<void> 
   }
 }
 
+/** Waits for a promise that never rejects. @throws the reason of the signal */
+export async function unlessAborted(waiting: Promise<unknown>, signal: AbortSignal | undefined): Promise<void> {
+  const ending = new AbortController();
+  const aborted = new Promise((resolve) => ending.signal.addEventListener('abort', resolve));
+  const unlink = abortWith(ending, signal);
+  await Promise.race([waiting, aborted]);
+  unlink();
+  signal?.throwIfAborted();
+}
+
 const closed = (): MetronomeError => new MetronomeError('not-connected', 'the handle is closed');
 
 /** The calls on one CIB. */
@@ -145,7 +156,7 @@ export class Calls {
   }
 }
 
-/** An aborted call settles only when its action has ended, so that nothing is written afterwards. */
+/** An aborted call settles only when its action has ended, so that it sends nothing afterwards. */
 async function perform(session: Session, action: Action, options: CommitOptions, { ending }: Call): Promise<Document> {
   const { signal, comment, force = false, ...others } = options;
   await session.applyPreferences();
@@ -156,9 +167,11 @@ async function perform(session: Session, action: Action, options: CommitOptions,
   ending.signal.throwIfAborted();
   let printed = '';
   const console: Console = { ...SILENT, out: (text) => void (printed = text) };
-  const { result, cancel } = redirected(console, () => interruptible(() => action(session)));
+  const limited = () => withAbort(ending.signal, () => action(session));
+  const { result, cancel } = redirected(console, () => interruptible(limited));
+  const cleanUp = () => withAbort(ending.signal, () => withCleanupGrace(cancel));
   let cancelling: Promise<void> | undefined;
-  ending.signal.addEventListener('abort', () => void (cancelling = cancel()));
+  ending.signal.addEventListener('abort', () => void (cancelling = cleanUp()));
   try {
     await result;
   } catch (error) {

@@ -3,6 +3,7 @@
 import { devNull } from 'node:os';
 import { resolve } from 'node:path';
 import { CibError, fromFileError } from '../../cib/result/error.js';
+import { withAbort } from '../../lib/clients/abort.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
 import { localDaemons, NO_DAEMONS } from '../../lib/command/daemons.js';
 import { systemClock } from '../../lib/os/time/clock.js';
@@ -10,15 +11,25 @@ import { COLUMNS } from '../../lib/status/rows/columns.js';
 import { reasonOf } from '../answer/reason.js';
 import type { Environment, Outside, Session } from '../session.js';
 import { checkedDaemons } from '../supply.js';
-import type { Cluster, OpenOptions } from './api.js';
-import { COMMIT_OPTIONS, checkOptions, documentOf, invalid, textOf, variablesOf } from './arguments.js';
+import type { CallOptions, Cluster, OpenOptions } from './api.js';
+import {
+  CALL_OPTIONS,
+  COMMIT_OPTIONS,
+  checkOptions,
+  documentOf,
+  invalid,
+  isRecord,
+  textOf,
+  VARIABLE_OPTIONS,
+  variablesOf,
+} from './arguments.js';
 import { asCommand, Calls } from './calls.js';
 import type { Source } from './command.js';
 import { MetronomeError } from './error.js';
 import type { ClusterEvent, Rows } from './results.js';
 
 export async function openCluster(options: OpenOptions): Promise<Cluster> {
-  checkOptions(options, { shadow: 'name', file: 'name', xml: 'name', env: 'record' });
+  checkOptions(options, { ...CALL_OPTIONS, shadow: 'name', file: 'name', xml: 'name', env: 'record' });
   const { shadow, file, xml } = options;
   if ([shadow, file, xml].filter(Boolean).length > 1) throw invalid('expected only one of shadow, file and xml');
   const env = { ...process.env, ...options.env };
@@ -33,7 +44,7 @@ export async function openCluster(options: OpenOptions): Promise<Cluster> {
     env,
     xml === undefined ? limitsOfUser(env) : await inMemory(documentOf(xml), env['CIB_user']).catch(rethrow),
   );
-  await query(calls, async (session) => {
+  await query(calls, options, async (session) => {
     // The daemon refuses a user only at the first request.
     await (await session.cib()).call({ operation: 'query', options: { noChildren: true } });
   });
@@ -62,29 +73,39 @@ async function inMemory(xml: string, user: string | undefined): Promise<Outside>
   return { cib: async () => client, daemons: NO_DAEMONS };
 }
 
-async function query<Result>(calls: Calls, read: (session: Session) => Promise<Result>): Promise<Result> {
-  return (await calls.run(asCommand(async (session) => ({ value: await read(session) })))).result as Result;
+async function query<Result>(
+  calls: Calls,
+  { signal }: CallOptions,
+  read: (session: Session) => Promise<Result>,
+): Promise<Result> {
+  const action = asCommand(async (session) => ({ value: await read(session) }));
+  return (await calls.run(action, { signal })).result as Result;
 }
 
 const handleOf = (calls: Calls, source: Source): Cluster => ({
-  async get(name, ...given) {
+  async get<Table extends keyof Rows>(name: Table, ...given: (string | CallOptions)[]) {
     if (!Object.hasOwn(COLUMNS, name)) throw invalid(`expected one of ${Object.keys(COLUMNS).join(', ')}`);
+    const options = isRecord(given.at(-1)) ? (given.pop() as CallOptions) : {};
+    checkOptions(options, CALL_OPTIONS);
     const ids = given.map((id) => textOf(id, 'id'));
     const { GET } = await import('../levels/root/get.js');
-    const { result } = await calls.run(asCommand((session) => GET.run({ name, ids, hasHeader: false }, session)));
-    return result as Rows[typeof name][];
+    const action = asCommand((session) => GET.run({ name, ids, hasHeader: false }, session));
+    return (await calls.run(action, options)).result as Rows[Table][];
   },
   async xpath(expression, options = {}) {
-    checkOptions(options, { vars: 'record' });
+    checkOptions(options, VARIABLE_OPTIONS);
     const [text, variables] = [textOf(expression, 'expression'), variablesOf(options.vars)];
-    return query(calls, async (session) => {
+    return query(calls, options, async (session) => {
       const { matchesIn } = await import('./xpath.js');
       return matchesIn(session, await queryCib(await session.cib()), text, variables);
     });
   },
-  xml: () => query(calls, async (session) => (await session.cib()).queryText({ operation: 'query' })),
+  async xml(options = {}) {
+    checkOptions(options, CALL_OPTIONS);
+    return query(calls, options, async (session) => (await session.cib()).queryText({ operation: 'query' }));
+  },
   events(options = {}) {
-    checkOptions(options, { signal: 'signal' });
+    checkOptions(options, CALL_OPTIONS);
     return eventsOf(calls, options.signal, systemClock.monotonic());
   },
   async run(words, options = {}) {
@@ -95,22 +116,30 @@ const handleOf = (calls: Calls, source: Source): Cluster => ({
     const session = calls.session(texts.join(' '));
     return calls.run(await commandOf(session, texts, source), options, session);
   },
-  transaction: async () => (await import('./transaction.js')).beginTransaction(calls),
+  async transaction(options = {}) {
+    checkOptions(options, CALL_OPTIONS);
+    return (await import('./transaction.js')).beginTransaction(calls, options);
+  },
   close: () => calls.close(),
 });
 
 async function* eventsOf(calls: Calls, signal: AbortSignal | undefined, since: number): AsyncGenerator<ClusterEvent> {
   const { ending, release } = calls.scope(signal);
   const session = calls.session();
+  const limited = <T>(action: () => T): T => withAbort(ending.signal, action);
+  let events: AsyncIterator<unknown> | undefined;
   try {
     const { requireLive } = await import('../../lib/history/live/access.js');
-    await requireLive(session).finally(() => session.disconnect());
+    await limited(() => requireLive(session)).finally(() => session.disconnect());
     const { liveEvents } = await import('../levels/history/follow.js');
-    for await (const event of liveEvents(session, { signal: ending.signal, since }))
-      yield JSON.parse(JSON.stringify(event));
+    events = liveEvents(session, { signal: ending.signal, since })[Symbol.asyncIterator]();
+    const next = events.next.bind(events);
+    for (let step = await limited(next); !step.done; step = await limited(next))
+      yield JSON.parse(JSON.stringify(step.value));
   } catch (error) {
-    rethrow(error);
+    if (!ending.signal.aborted) rethrow(error);
   } finally {
+    await events?.return?.();
     release();
   }
 }

@@ -1,6 +1,6 @@
 /** What `import … from 'metronome'` gives. Every name is a released interface. */
-import type { Cluster, OpenOptions, Variables } from './api.js';
-import { checkOptions, documentOf, variablesOf } from './arguments.js';
+import type { Cluster, OpenOptions, VariableOptions } from './api.js';
+import { checkOptions, documentOf, VARIABLE_OPTIONS, variablesOf } from './arguments.js';
 import { asCommand, Calls } from './calls.js';
 import { openCluster } from './cluster.js';
 import type { Diagnostic } from './results.js';
@@ -17,18 +17,17 @@ const FILE_NAME = '<text>';
 /** Checks a configuration in crm syntax without a cluster, as `crm check` does. Faults of the text are its result. */
 export async function check(
   text: string,
-  options: {
-    readonly vars?: Variables;
+  options: VariableOptions & {
     /** The path of a snapshot, which supplies the agents, the nodes and the schema. */
     readonly snapshot?: string;
   } = {},
 ): Promise<Diagnostic[]> {
-  checkOptions(options, { vars: 'record', snapshot: 'name' });
+  checkOptions(options, { ...VARIABLE_OPTIONS, snapshot: 'name' });
   const source = { file: FILE_NAME, text: documentOf(text), variables: variablesOf(options.vars) };
   const { checkSources } = await import('../source/check.js');
   const calls = new Calls({ ...process.env, ...(options.snapshot && { CIB_file: options.snapshot }) });
-  const { result } = await calls.run(asCommand(async (session) => ({ value: await checkSources(session, [source]) })));
-  return result as Diagnostic[];
+  const action = asCommand(async (session) => ({ value: await checkSources(session, [source]) }));
+  return (await calls.run(action, { signal: options.signal })).result as Diagnostic[];
 }
 
 /** Lays out crm syntax as `crm fmt` does. */

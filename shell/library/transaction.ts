@@ -8,11 +8,29 @@ import { shellLine } from '../../lib/os/processes/shell-line.js';
 import type { Request } from '../levels/configure/paths/stage.js';
 import type { ReviewOptions } from '../levels/review.js';
 import type { Session } from '../session.js';
-import type { Answer, CommitOptions, Remarks, Transaction, TransactionCommitOptions, Value } from './api.js';
-import { COMMIT_OPTIONS, checkOptions, documentOf, textOf, variablesOf, versionOf } from './arguments.js';
-import { asCommand, type Calls } from './calls.js';
+import type {
+  Answer,
+  CallOptions,
+  CommitOptions,
+  Remarks,
+  Transaction,
+  TransactionCommitOptions,
+  Value,
+  VariableOptions,
+} from './api.js';
+import {
+  CALL_OPTIONS,
+  COMMIT_OPTIONS,
+  checkOptions,
+  documentOf,
+  textOf,
+  VARIABLE_OPTIONS,
+  variablesOf,
+  versionOf,
+} from './arguments.js';
+import { asCommand, type Calls, unlessAborted } from './calls.js';
 
-export async function beginTransaction(calls: Calls): Promise<Transaction> {
+export async function beginTransaction(calls: Calls, options: CallOptions): Promise<Transaction> {
   const session = calls.session();
   const { result } = await calls.run(
     asCommand(async () => {
@@ -21,15 +39,13 @@ export async function beginTransaction(calls: Calls): Promise<Transaction> {
       await session.workspace();
       return { value: revisionText(version) };
     }),
-    {},
+    options,
     session,
   );
   return new StagedEdits(calls, session, result as string);
 }
 
-type Options<Method extends 'xpath' | 'create' | 'update' | 'apply' | 'delete'> = NonNullable<
-  Parameters<Transaction[Method]>[1]
->;
+type Options<Method extends 'apply' | 'delete'> = NonNullable<Parameters<Transaction[Method]>[1]>;
 
 const FILE_NAME = '<statements>';
 
@@ -50,31 +66,32 @@ class StagedEdits implements Transaction {
     this.#session = session;
   }
 
-  async read(given: string): Promise<string | undefined> {
+  async read(given: string, options: CallOptions = {}): Promise<string | undefined> {
+    checkOptions(options, CALL_OPTIONS);
     const path = textOf(given, 'path');
-    const { result } = await this.#call(async (session) => {
+    const { result } = await this.#call(options, async (session) => {
       const { valueAt } = await import('./value.js');
       return { value: { text: await valueAt(session, await session.workspace(), path) } };
     });
     return (result as { text?: string }).text;
   }
 
-  async xpath(expression: string, options: Options<'xpath'> = {}): ReturnType<Transaction['xpath']> {
-    checkOptions(options, { vars: 'record' });
+  async xpath(expression: string, options: VariableOptions = {}): ReturnType<Transaction['xpath']> {
+    checkOptions(options, VARIABLE_OPTIONS);
     const text = textOf(expression, 'expression');
     const variables = variablesOf(options.vars);
-    const { result } = await this.#call(async (session) => {
+    const { result } = await this.#call({ signal: options.signal }, async (session) => {
       const { matchesIn } = await import('./xpath.js');
       return { value: await matchesIn(session, (await session.workspace()).cib, text, variables) };
     });
     return result as Awaited<ReturnType<Transaction['xpath']>>;
   }
 
-  async create(statements: string, options: Options<'create'> = {}): Promise<Remarks> {
-    checkOptions(options, { vars: 'record' });
+  async create(statements: string, options: VariableOptions = {}): Promise<Remarks> {
+    checkOptions(options, VARIABLE_OPTIONS);
     const text = documentOf(statements);
     const variables = variablesOf(options.vars);
-    return this.#edit(async (session, workspace) => {
+    return this.#edit(options, async (session, workspace) => {
       const { readStatements } = await import('../levels/configure/statements.js');
       const { maskAsInSnapshot } = await import('../levels/secrets.js');
       const { create } = await import('../../lib/editing/edits.js');
@@ -84,20 +101,20 @@ class StagedEdits implements Transaction {
     });
   }
 
-  async update(statements: string, options: Options<'update'> = {}): Promise<Remarks> {
-    checkOptions(options, { vars: 'record' });
+  async update(statements: string, options: VariableOptions = {}): Promise<Remarks> {
+    checkOptions(options, VARIABLE_OPTIONS);
     const [text, variables] = [documentOf(statements), variablesOf(options.vars)];
-    return this.#edit(async (session, workspace) => {
+    return this.#edit(options, async (session, workspace) => {
       const { applyText } = await import('../levels/configure/load.js');
       await applyText(session, workspace, { method: 'update', xml: false, file: FILE_NAME, variables }, text, false);
     });
   }
 
   async apply(statements: string, options: Options<'apply'> = {}): Promise<Remarks> {
-    checkOptions(options, { vars: 'record', selectors: 'names', keepOperations: 'flag' });
+    checkOptions(options, { ...VARIABLE_OPTIONS, selectors: 'names', keepOperations: 'flag' });
     const [text, variables] = [documentOf(statements), variablesOf(options.vars)];
     const { selectors, keepOperations = false } = options;
-    return this.#edit(async (session, workspace) => {
+    return this.#edit(options, async (session, workspace) => {
       const { readDesired, stageDesired } = await import('../levels/configure/desired.js');
       const drafts = await readDesired(session, workspace, [{ file: FILE_NAME, text, variables }], 'the text');
       const { selectExisting } = await import('../levels/configure/selection.js');
@@ -115,18 +132,18 @@ class StagedEdits implements Transaction {
     });
   }
 
-  async set(path: string, value: Value): Promise<Remarks> {
-    return this.#assign([textOf(path, 'path'), textOf(value, `the value of ${path}`)]);
+  async set(path: string, value: Value, options: CallOptions = {}): Promise<Remarks> {
+    return this.#assign([textOf(path, 'path'), textOf(value, `the value of ${path}`)], options);
   }
 
-  async unset(path: string): Promise<Remarks> {
-    return this.#assign([textOf(path, 'path')]);
+  async unset(path: string, options: CallOptions = {}): Promise<Remarks> {
+    return this.#assign([textOf(path, 'path')], options);
   }
 
   async delete(given: string, options: Options<'delete'> = {}): Promise<Remarks> {
-    checkOptions(options, { recursive: 'flag' });
+    checkOptions(options, { ...CALL_OPTIONS, recursive: 'flag' });
     const id = textOf(given, 'id');
-    return this.#edit(async (session, workspace) => {
+    return this.#edit(options, async (session, workspace) => {
       // The command would take a pattern or an option too.
       if (!workspace.find(id)) throw new CibError('ENXIO', `object ${id} does not exist`);
       const { DELETE } = await import('../levels/configure/delete.js');
@@ -138,8 +155,9 @@ class StagedEdits implements Transaction {
     });
   }
 
-  async verify(): ReturnType<Transaction['verify']> {
-    const { result, messages, findings } = await this.#call(async (session) => {
+  async verify(options: CallOptions = {}): ReturnType<Transaction['verify']> {
+    checkOptions(options, CALL_OPTIONS);
+    const { result, messages, findings } = await this.#call(options, async (session) => {
       const { VERIFY } = await import('../levels/configure/verify.js');
       session.mayBeStale = true;
       const verdict = await VERIFY.run(undefined, session);
@@ -150,10 +168,10 @@ class StagedEdits implements Transaction {
 
   async plan(options: Pick<CommitOptions, 'force' | 'signal'> = {}): ReturnType<Transaction['plan']> {
     checkOptions(options, { force: 'flag', signal: 'signal' });
-    const { result, messages, findings } = await this.#call(async (session) => {
+    const { result, messages, findings } = await this.#call(options, async (session) => {
       const { planOfCommit, planResult } = await import('../levels/plans.js');
       return planResult(session, await planOfCommit(session, await session.workspace(), this.#review()));
-    }, options);
+    });
     return { ...(result as Awaited<ReturnType<Transaction['plan']>>), messages, findings };
   }
 
@@ -161,7 +179,7 @@ class StagedEdits implements Transaction {
     checkOptions(given, { ...COMMIT_OPTIONS, ifRevision: 'name' });
     const { ifRevision, ...options } = given;
     const version = ifRevision === undefined ? undefined : versionOf(ifRevision);
-    return this.#call(async (session) => {
+    return this.#call(options, async (session) => {
       const { commitEdits } = await import('../levels/configure/commit.js');
       const review = this.#review(version);
       if (!session.openWorkspace?.isChanged) await commitUnchanged(session, review.preconditions);
@@ -170,7 +188,7 @@ class StagedEdits implements Transaction {
       this.#statedClusterName = undefined;
       this.#created = [];
       return undefined;
-    }, options);
+    });
   }
 
   #review(ifRevision?: Preconditions['ifRevision']): ReviewOptions & { preconditions: Preconditions } {
@@ -183,16 +201,20 @@ class StagedEdits implements Transaction {
     };
   }
 
-  #assign(assignment: Request['assignments'][number]): Promise<Remarks> {
-    return this.#edit(async (session, workspace) => {
+  #assign(assignment: Request['assignments'][number], options: CallOptions): Promise<Remarks> {
+    checkOptions(options, CALL_OPTIONS);
+    return this.#edit(options, async (session, workspace) => {
       const { stage } = await import('../levels/configure/paths/stage.js');
       session.mask.add(shellLine(['set', assignment[0], assignment[1] ?? '']));
       await stage(session, workspace, { selectors: [], assignments: [assignment] });
     });
   }
 
-  async #edit(edit: (session: Session, workspace: Workspace) => Promise<void>): Promise<Remarks> {
-    const { messages, findings } = await this.#call(async (session) => {
+  async #edit(
+    { signal }: CallOptions,
+    edit: (session: Session, workspace: Workspace) => Promise<void>,
+  ): Promise<Remarks> {
+    const { messages, findings } = await this.#call({ signal }, async (session) => {
       if (session.env['CIB_shadow']) markEditAttempt(session.env);
       const workspace = await session.workspace();
       await workspace.atomically(() => edit(session, workspace));
@@ -203,9 +225,12 @@ class StagedEdits implements Transaction {
     return { messages, findings };
   }
 
-  #call(run: Parameters<typeof asCommand>[0], options?: CommitOptions): Promise<Answer> {
-    const answer = this.#last.then(() => this.#calls.run(asCommand(run), options, this.#session));
-    this.#last = answer.catch(() => undefined);
+  #call(options: CommitOptions, run: Parameters<typeof asCommand>[0]): Promise<Answer> {
+    const previous = this.#last;
+    const answer = unlessAborted(previous, options.signal).then(() =>
+      this.#calls.run(asCommand(run), options, this.#session),
+    );
+    this.#last = answer.catch(() => previous);
     return answer;
   }
 }

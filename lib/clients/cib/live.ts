@@ -9,6 +9,7 @@ import { nextSerial } from '../../os/serial.js';
 import type { Stream } from '../daemon-stream.js';
 import { connectToDaemon } from '../listener.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
+import { awaitReply } from '../reply.js';
 import type {
   ClientEnvironment,
   HistoryRange,
@@ -65,6 +66,11 @@ function redactCommand(command: string): string {
 
 const notConnected = (): CibError => new CibError('ENOTCONN');
 
+interface RawReply {
+  readonly body: Buffer;
+  readonly chunks: readonly Buffer[];
+}
+
 /** A request that waits for its reply. */
 interface PendingRequest {
   readonly chunks: Buffer[];
@@ -80,6 +86,8 @@ class Connection implements LiveClient {
   private nextId = 1;
   private readonly closeListeners: (() => void)[] = [];
   private closed = false;
+  /** The daemon has left a request unanswered, and so may never close its end. */
+  private isHung = false;
   /** Why it was closed. */
   private closeReason = notConnected();
 
@@ -141,10 +149,17 @@ class Connection implements LiveClient {
 
   async close(): Promise<void> {
     this.closed = true;
-    this.stream.end();
+    if (this.isHung) this.stream.destroy();
+    else this.stream.end();
   }
 
-  private exchange(kind: FrameKind, body: string): Promise<{ body: Buffer; chunks: readonly Buffer[] }> {
+  private exchange(kind: FrameKind, body: string): Promise<RawReply> {
+    return awaitReply(this.send(kind, body), 'the CIB manager', () => {
+      this.isHung = true;
+    });
+  }
+
+  private send(kind: FrameKind, body: string): Promise<RawReply> {
     return new Promise((resolve, reject) => {
       if (this.closed) {
         reject(this.closeReason);

@@ -1,10 +1,11 @@
 /** Finds a running Pacemaker, and runs its commands. */
-import { execFile } from 'node:child_process';
+import { type ChildProcess, execFile } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { EXIT } from '../../../cib/result/codes.js';
 import { CibError, type ErrorCode } from '../../../cib/result/error.js';
 import type { ClientEnvironment } from '../cib/client.js';
+import { awaitReply } from '../reply.js';
 
 export interface Commands {
   /** The user whom Pacemaker is asked to act as, if not the caller. */
@@ -66,8 +67,9 @@ function run(file: string, args: readonly string[], user: string | undefined, op
   // Not the caller's environment, whose CIB_file or CIB_shadow would redirect the command.
   const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LC_ALL: 'C', CIB_user: user, ...options.env };
   const settings = { env, timeout: options.timeoutMs ?? TIMEOUT_MS, maxBuffer: MAX_OUTPUT_BYTES };
-  return new Promise((resolve, reject) => {
-    const child = execFile(file, args, settings, (error, stdout, stderr) => {
+  let child: ChildProcess | undefined;
+  const output = new Promise<string>((resolve, reject) => {
+    child = execFile(file, args, settings, (error, stdout, stderr) => {
       if (!error || error.code === (options.answerStatus ?? 0)) return resolve(stdout);
       const code = error.killed ? 'ETIME' : (CODES.get(error.code) ?? 'EIO');
       const defaultReason = code === 'EIO' ? `exit status ${error.code ?? error.signal}` : new CibError(code).message;
@@ -76,4 +78,5 @@ function run(file: string, args: readonly string[], user: string | undefined, op
     });
     child.stdin?.on('error', () => {}).end(options.input ?? '');
   });
+  return awaitReply(output, `Pacemaker's ${basename(file)}`, () => child?.kill());
 }

@@ -3,6 +3,7 @@
 import { tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { withCleanupGrace } from '../../clients/abort.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { forced } from '../../clients/cib/forced.js';
 import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
@@ -78,7 +79,9 @@ export class Hold {
         tokens.add(token);
         try {
           const cib = method.add(current.cib, ids, token);
-          const version = await writeOver(client, current, { cib, renames: [] }, { confirmWithin });
+          const version = await withCleanupGrace(() =>
+            writeOver(client, current, { cib, renames: [] }, { confirmWithin }),
+          );
           if (!version) tokens.delete(token);
           else if (confirmWithin !== undefined) this.trial = revisionOf(version);
         } catch (error) {
@@ -109,7 +112,7 @@ export class Hold {
    * @throws CibError naming the resources that are still held
    */
   release(): Promise<void> {
-    this.releasing ??= this.revert()
+    this.releasing ??= withCleanupGrace(() => this.revert())
       .catch((error: unknown) => {
         if (!(error instanceof CibError)) throw error;
         const advice = `run \`${this.method.remedy(this.resources)}\``;

@@ -17,6 +17,8 @@ import { command } from '../../level.js';
 import { readExpectation } from '../../scenarios/expectation.js';
 
 const DEFAULT_TIMEOUT = '60s';
+/** How long `--timeout 0` waits for the daemons' replies. */
+const SINGLE_CHECK_MS = 30_000;
 const OPTIONS = {
   timeout: {
     flags: ['--timeout'],
@@ -121,7 +123,12 @@ export const EXPECT = command<Input, Verdict>({
   render: { text: () => '' },
   async run({ expectation, timeout }, session) {
     const { awaitExpectation } = await import('../../scenarios/await.js');
-    const unmet = await awaitExpectation(session, requirePresent(expectation), parseGivenDuration(timeout, 'seconds'));
+    const { withTimeLimit } = await import('../../../lib/clients/abort.js');
+    const present = requirePresent(expectation);
+    const timeoutMs = parseGivenDuration(timeout, 'seconds');
+    const unmet = await withTimeLimit(timeoutMs || SINGLE_CHECK_MS, () =>
+      awaitExpectation(session, present, timeoutMs),
+    );
     if (!unmet) return { value: { holds: true } };
     const { problem, why, hasWaited } = unmet;
     session.say('error', `expectation not met${hasWaited ? ` within ${timeout}` : ''}: ${problem}`);

@@ -142,3 +142,43 @@ t.test("ifRevision ignores the status, and a deletion's own stop", async (t) => 
     console.log((await transaction.commit({ ifRevision: transaction.revision })).changed);`);
   t.equal(output, 'true\n');
 });
+
+t.test('a signal or a timeout ends every call to daemons that hang', async (t) => {
+  const output = await program(`const { execFile } = await import('node:child_process');
+    const ownLab = 'METRONOME_DIR=' + process.env.METRONOME_DIR;
+    const daemons = [];
+    for (const pid of await fs.readdir('/proc')) {
+      const read = (name) => fs.readFile('/proc/' + pid + '/' + name, 'utf8').catch(() => '');
+      const isOwn = (await read('environ')).split('\\0').includes(ownLab);
+      if (isOwn && /pacemaker(d|-based|-controld|-attrd)/.test(await read('cmdline'))) daemons.push(Number(pid));
+    }
+    const [other, blocked] = [await open(), await cluster.transaction()];
+    await transaction.set('web.meta.priority', 77);
+    for (const pid of daemons) process.kill(pid, 'SIGSTOP');
+    const resume = () => daemons.forEach((pid) => process.kill(pid, 'SIGCONT'));
+    const watchdog = setTimeout(() => { console.log('hangs'); resume(); }, 40_000);
+    const signal = AbortSignal.timeout(500);
+    const unlimited = blocked.verify().catch((error) => error.code);
+    const calls = [
+      open({ signal }),
+      cluster.get('nodes', 'node1', { signal }),
+      cluster.xpath('/cib', { signal }),
+      cluster.xml({ signal }),
+      cluster.transaction({ signal }),
+      cluster.run(['node', 'status-attr', 'node1', 'show', 'load'], { signal }),
+      transaction.commit({ signal }),
+      blocked.set('web.meta.priority', 1, { signal }),
+    ].map((call) => call.then(() => 'returned', (error) => error.name));
+    const others = [
+      (async () => { for await (const event of cluster.events({ signal })); return 'ended'; })(),
+      other.run(['expect', 'quorum', '--timeout', '1s']).catch((error) => error.code),
+      new Promise((resolve) => execFile('crm', ['expect', 'quorum', '--timeout', '1s'], (_, out, err) => resolve(err))),
+    ];
+    console.log(...new Set(await Promise.all(calls)));
+    console.log(...(await Promise.all(others)));
+    await cluster.close();
+    console.log(await unlimited);
+    clearTimeout(watchdog);
+    resume();`);
+  t.equal(output, 'TimeoutError\nended timeout ERROR: expect: the CIB manager does not answer\n\nnot-connected\n');
+});
