@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
+import { requireAddonOfLibrary } from '../os/executable.js';
 import { isLabCopy } from '../os/lab.js';
 import { endText, startProgram } from '../os/processes/program.js';
 import { systemClock } from '../os/time/clock.js';
@@ -83,6 +84,7 @@ export async function readMetadata(agent: AgentName, env: Environment, timeout =
   if (agent.standard === 'lsb' || agent.standard === 'service') return scriptMetadata(agent.type, file);
   const cached = readCached(name, file, env);
   if (cached?.includes(END_TAG)) return cached;
+  await requireAddonOfLibrary();
   const fencing = agent.standard === 'stonith';
   const isPlugin = fencing && !agent.type.startsWith('fence_');
   // Some agents use the resource id in their metadata.

@@ -12,6 +12,7 @@ import { realSleep } from '../../lib/clients/cib/changes.js';
 import { onUnstoredChange } from '../../lib/clients/cib/unstored.js';
 import { allowPacemaker } from '../../lib/clients/pacemaker/fallback.js';
 import { withoutSignalHandlers } from '../../lib/os/before-signal.js';
+import { MissingAddon } from '../../lib/os/executable.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { useSystemZone } from '../../lib/os/time/zone.js';
 import { type Console, redirected, SILENT } from '../console.js';
@@ -175,6 +176,7 @@ async function perform(session: Session, action: Action, options: CommitOptions,
   try {
     await result;
   } catch (error) {
+    if (error instanceof MissingAddon) throw new MetronomeError('failed', error.message);
     throw error instanceof Interrupted ? ending.signal.reason : error;
   } finally {
     await cancelling;

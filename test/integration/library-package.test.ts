@@ -88,6 +88,20 @@ t.test(
   },
 );
 
+t.test('without its addon, the bundle says so, and does not blame the agent', needsBun, async (t) => {
+  const cwd = createProject(t);
+  rmSync(join(cwd, 'node_modules', 'metronome', 'dist', 'koffi'), { recursive: true });
+  mkdirSync(join(cwd, 'resource.d', 'test'), { recursive: true });
+  writeFileSync(join(cwd, 'resource.d', 'test', 'A'), SLOPPY_AGENT, { mode: 0o755 });
+  const program = `const { check } = await import('metronome');
+    for (const _ of [1, 2])
+      await check('primitive a ocf:test:A params typo=1').catch((error) => console.log(error.code, error.message));`;
+  writeFileSync(join(cwd, 'program.mjs'), program);
+  const env = { HOME: cwd, METRONOME_DIR: cwd, OCF_ROOT: cwd };
+  const { stdout } = spawnSync(process.execPath, ['program.mjs'], { cwd, env, encoding: 'utf8' });
+  t.match(stdout, /^(?:failed cannot load .*koffi\.node.*external\n){2}$/);
+});
+
 t.test('the examples run on a lab', needsBun, async (t) => {
   const { env, sh } = await startLab(t, 3);
   t.match(await sh('crm -w configure primitive power stonith:fence_lab'), { status: 0 });
