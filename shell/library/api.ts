@@ -71,6 +71,11 @@ export interface CommitOptions extends CallOptions {
   readonly comment?: string | undefined;
 }
 
+export interface RunOptions extends CommitOptions {
+  /** Change nothing, and return the plan of a command that would. */
+  readonly dryRun?: boolean;
+}
+
 export interface TransactionCommitOptions extends CommitOptions {
   /** Change nothing unless the configuration is still at this revision, such as `transaction.revision`. */
   readonly ifRevision?: string;
@@ -90,7 +95,7 @@ export interface Cluster {
   /** The events of all nodes, from this call on. The signal or `close` ends the iteration without an error. */
   events(options?: CallOptions): AsyncIterable<ClusterEvent>;
   /** Runs one command of crm, such as `['node', 'standby', name]`. Each item stays one word. */
-  run(words: readonly Value[], options?: CommitOptions): Promise<Answer>;
+  run(words: readonly Value[], options?: RunOptions): Promise<Answer>;
   /** Reads the configuration, to stage edits of it. */
   transaction(options?: CallOptions): Promise<Transaction>;
   /** Ends all waits and iterations. Staged edits are discarded. */

@@ -13,12 +13,13 @@ const isName = (value: unknown): boolean => typeof value === 'string' && value !
 export const isRecord = (value: unknown): boolean =>
   value === process.env || Object.prototype.toString.call(value) === '[object Object]';
 
-/** A name may not be undefined, since that is what a missing argument or environment variable gives. */
+/** A name or a safeguard may not be undefined, since that is what a missing argument or environment variable gives. */
 const KINDS = {
   name: ['a string that is not empty', isName],
   names: ['an array of strings', (value) => Array.isArray(value) && value.every(isName)],
   text: ['a string', (value) => value === undefined || typeof value === 'string'],
   flag: ['true or false', (value) => value === undefined || typeof value === 'boolean'],
+  safeguard: ['true or false', (value) => typeof value === 'boolean'],
   record: ['a plain object', (value) => value === undefined || isRecord(value)],
   signal: ['an AbortSignal', (value) => value === undefined || value instanceof AbortSignal],
 } satisfies Record<string, [expected: string, accepts: (value: unknown) => boolean]>;

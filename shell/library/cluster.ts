@@ -108,13 +108,14 @@ const handleOf = (calls: Calls, source: Source): Cluster => ({
     checkOptions(options, CALL_OPTIONS);
     return eventsOf(calls, options.signal, systemClock.monotonic());
   },
-  async run(words, options = {}) {
-    checkOptions(options, COMMIT_OPTIONS);
+  async run(words, given = {}) {
+    checkOptions(given, { ...COMMIT_OPTIONS, dryRun: 'safeguard' });
+    const { dryRun, ...options } = given;
     if (!Array.isArray(words)) throw invalid("expected an array of words, such as ['node', 'standby', name]");
     const texts = words.map((word, at) => textOf(word, `word ${at + 1}`));
     const { commandOf } = await import('./command.js');
     const session = calls.session(texts.join(' '));
-    return calls.run(await commandOf(session, texts, source), options, session);
+    return calls.run(await commandOf(session, texts, source, dryRun), options, session);
   },
   async transaction(options = {}) {
     checkOptions(options, CALL_OPTIONS);

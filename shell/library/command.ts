@@ -27,7 +27,12 @@ const NEEDS_MORE_THAN_TEXT: readonly Effect[] = ['local', 'acknowledges', 'opera
 const LEVELS_OF_MACHINE = ['cib', 'history'];
 
 /** @throws MetronomeError for any other command */
-export async function commandOf(session: Session, words: readonly string[], source: Source): Promise<Action> {
+export async function commandOf(
+  session: Session,
+  words: readonly string[],
+  source: Source,
+  isDryRun = false,
+): Promise<Action> {
   const line = shellLine(words);
   const target = await targetOf(ROOT, line);
   const { levels, command, path, words: rest } = target;
@@ -48,6 +53,6 @@ export async function commandOf(session: Session, words: readonly string[], sour
     throw new MetronomeError('denied', `${name} needs more than the CIB, so CIB_user cannot limit it`);
   return () => {
     session.stack.push(ROOT);
-    return runLine(session, line);
+    return runLine(session, isDryRun ? `--dry-run ${line}` : line);
   };
 }

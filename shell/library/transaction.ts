@@ -115,10 +115,12 @@ class StagedEdits implements Transaction {
     const [text, variables] = [documentOf(statements), variablesOf(options.vars)];
     const { selectors, keepOperations = false } = options;
     return this.#edit(options, async (session, workspace) => {
-      const { readDesired, stageDesired } = await import('../levels/configure/desired.js');
-      const drafts = await readDesired(session, workspace, [{ file: FILE_NAME, text, variables }], 'the text');
-      const { selectExisting } = await import('../levels/configure/selection.js');
-      const selected = selectors?.length === 0 ? [] : selectExisting(workspace, selectors ?? []);
+      const { readDesired, selectDeletable, stageDesired } = await import('../levels/configure/desired.js');
+      const drafts = await readDesired(session, workspace, [{ file: FILE_NAME, text, variables }]);
+      // A generator that fails leaves an empty text.
+      if (drafts.length === 0 && !selectors)
+        throw new CibError('ECANCELED', 'the text has no statements; to delete objects, give selectors');
+      const selected = selectors?.length === 0 ? [] : selectDeletable(session, workspace, selectors ?? []);
       const { operations, statedClusterName } = await stageDesired(
         session,
         workspace,

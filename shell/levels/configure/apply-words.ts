@@ -150,7 +150,7 @@ export function mistakenOptions(words: readonly string[], unknown: readonly stri
 const OPTION_VALUE = /^\d\w*$|^[^/]*\s[^/.]*$|\/.*\.test$/;
 
 const PREFIXED = /^(?:type|tag|related):|^(?:changed|and|or)$/;
-const PATH = /\/|^\.\.?$|\.(?:crm|xml)$/;
+const PATH = /\/|^-$|^\.\.?$|\.(?:crm|xml)$/;
 
 /**
  * A word must mean the same whether or not its object exists, or a second run would delete what the first one made.

@@ -26,11 +26,10 @@ import {
 } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { APPLY_GRAMMAR, type Apply, mistakenOptions, pathsAndSelectors, unknownWord } from './apply-words.js';
-import { readDesired, stageDesired } from './desired.js';
+import { readDesired, selectDeletable, stageDesired } from './desired.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf } from './load.js';
-import { selectExisting } from './selection.js';
-import { unlessForced } from './statements.js';
+import { refuseEmpty, unlessForced } from './statements.js';
 
 interface Applied extends Pick<Preview, 'changes' | 'impact' | 'plan_id'> {
   /** What operators have stopped, moved, or put in standby or maintenance, and the files lack. */
@@ -132,10 +131,11 @@ async function applyFiles(session: Session, request: Request): Promise<Result> {
   if (empty) throw new CibError('EINVAL', `${empty.file} is empty: leave it out, or put a comment into it`);
   for (const { file, line, column, message } of sources.flatMap(unreplacedVariables))
     session.say('warning', `${file}:${line}:${column}: ${message}`);
-  const drafts = await readDesired(session, workspace, sources, paths.join(', '));
+  const drafts = await readDesired(session, workspace, sources);
+  refuseEmpty(session, drafts, paths.join(', '));
   const unknown = unknownIds(workspace, selectors, drafts);
   unlessForced(session)(mistakenOptions(words, unknown));
-  const selected = selectExisting(workspace, selectors);
+  const selected = selectDeletable(session, workspace, selectors);
   const { operations, statedClusterName } = await stageDesired(session, workspace, drafts, selected, keepsOperations);
   const deletes = selected.some(({ kind, id }) => !workspace.findAs(kind, id));
   for (const word of unknown) session.say('warning', unknownWord(paths, word, deletes));

@@ -6,20 +6,29 @@ import { clusterNameIn, unstatedAttributes } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
 import type { SourceText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
-import { readSources, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
+import { selectExisting } from './selection.js';
+import { readSources, unlessForced, warnOfOrder } from './statements.js';
 
-/** @param name of all the sources, for errors */
 export async function readDesired(
   session: Session,
   workspace: Workspace,
   sources: readonly SourceText[],
-  name: string,
 ): Promise<PlacedDraft[]> {
   const replacing = sources.map((source) => ({ ...source, xml: /^\s*</.test(source.text), replaces: true }));
   const drafts = await readSources(session, workspace, replacing);
   await maskAsInSnapshot(session, workspace.base, drafts);
-  refuseEmpty(session, drafts, name);
   return drafts;
+}
+
+/** The objects that may be deleted. A selector that was meant to exclude would hide all drift. */
+export function selectDeletable(
+  session: Session,
+  workspace: Workspace,
+  selectors: readonly string[],
+): readonly ConfiguredObject[] {
+  for (const word of selectors.filter((each) => /^[!^]/.test(each)))
+    session.say('warning', `${word} selects no object: a selector cannot exclude, so name the objects to delete`);
+  return selectExisting(workspace, selectors);
 }
 
 /**

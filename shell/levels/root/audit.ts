@@ -92,7 +92,9 @@ export const AUDIT = command({
     else if (isText) session.console.out(summary + auditDetails(consequences, start.cluster, given.has('full')));
     const failsAudit = (each: Consequence): boolean =>
       isHarmful(each) && !(given.has('allow-pinned') && harmsOnlyPinned(each));
-    const failed = faults.length > 0 || consequences.length === 0 || consequences.some(failsAudit);
+    const findsHarm = consequences.some(failsAudit);
+    if (findsHarm && !isText) session.say('error', summary.trimEnd());
+    const failed = faults.length > 0 || consequences.length === 0 || findsHarm;
     return { failed, ...(isText ? {} : { value: consequences }) };
   },
 });

@@ -244,6 +244,46 @@ t.test('apply deletes only among its selectors, and is idempotent', async (t) =>
   }
 });
 
+t.test('with selectors, apply removes the last object', async (t) => {
+  const { cluster, saved } = await setUp(t);
+  const transaction = await cluster.transaction();
+  await t.rejects(transaction.apply('# none'), { code: 'refused', message: /selectors/ });
+  await transaction.apply('', { selectors: ['a*'] });
+  await transaction.commit();
+  t.same(
+    elements(saved(), 'primitive').map((each) => each.getAttribute('id')),
+    ['vip', 'web'],
+  );
+});
+
+t.test('apply warns that a selector cannot exclude', async (t) => {
+  const { cluster, crm, directory } = await setUp(t);
+  const text = 'primitive new ocf:own:App';
+  writeFileSync(join(directory, 'new.crm'), text);
+  const transaction = await cluster.transaction();
+  for (const selector of ['!a*', '^app'])
+    for (const { messages } of [
+      await transaction.apply(text, { selectors: [selector] }),
+      await crm(`configure apply ${directory}/new.crm --plan '${selector}'`),
+    ])
+      t.match(JSON.stringify(messages), `${selector} selects no object`);
+});
+
+t.test('run previews a command with dryRun', async (t) => {
+  const { cluster, saved } = await setUp(t);
+  const before = saved();
+  for (const words of [
+    ['resource', 'stop', 'app'],
+    ['configure', 'set', 'app.text', 'new'],
+  ]) {
+    const { result, changed } = await cluster.run(words, { dryRun: true });
+    t.strictSame(result, (await cluster.run([...words, '--dry-run'])).result);
+    t.match({ result, changed }, { result: { changes: [{ id: 'app' }] }, changed: false });
+  }
+  await t.rejects(cluster.run(['resource', 'stop', 'app'], { dryRun: undefined as never }), { code: 'invalid' });
+  t.equal(saved(), before);
+});
+
 t.test("keepOperations keeps an operator's stop, unless the transaction has ended it", async (t) => {
   const { cluster, saved, run } = await setUp(t);
   await run('resource stop app', 'resource stop web');
@@ -252,6 +292,17 @@ t.test("keepOperations keeps an operator's stop, unless the transaction has ende
   await transaction.apply('primitive app ocf:own:App', { selectors: [], keepOperations: true });
   await transaction.commit();
   t.same(saved().match(/\w+(?=-meta_attributes-target-role)/g), ['app']);
+});
+
+t.test('an audit that finds an outage throws its summary and its result', async (t) => {
+  const { env } = await setUp(t);
+  const online = '<node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member"/>';
+  const xml = SMALL.replace('<status/>', `<status>${online}</status>`).replace('<cib ', '<cib have-quorum="1" ');
+  await t.rejects((await open({ xml, env })).run(['audit', 'nodes']), {
+    code: 'failed',
+    message: /failures? simulated: .*lasting outage/,
+    result: [{ down: ['vip', 'web'] }],
+  });
 });
 
 t.test('ACLs apply', async (t) => {

@@ -1,6 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { Workspace } from '../../../../lib/editing/workspace.js';
+import { pathsAndSelectors } from '../../../../shell/levels/configure/apply-words.js';
 import { bench, SMALL } from '../../harness.js';
 
 const FILES = {
@@ -20,6 +23,11 @@ t.test('files and directories are one configuration, in any order', async (t) =>
   }
   t.equal(results.size, 1);
   t.match([...results][0], /batch-limit[\s\S]*interval="30s"[\s\S]*web-with-vip/);
+});
+
+t.test('standard input may follow another path', async (t) => {
+  const words = pathsAndSelectors(new Workspace(parseXml(SMALL)), ['a.crm', '-', 'web']);
+  t.strictSame(words, { paths: ['a.crm', '-'], selectors: ['web'] });
 });
 
 for (const [text, words, error] of [
