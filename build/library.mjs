@@ -7,7 +7,7 @@ import { tsc } from './typescript.mjs';
 const SOURCE = at('shell', 'library');
 const OUTPUT = at('dist', 'library');
 /** The files that declare the public interface. Their exported types must refer only to each other. */
-const PUBLIC_FILES = ['index.ts', 'api.ts', 'error.ts', 'results.ts'];
+const PUBLIC_FILES = ['index.ts', 'api.ts', 'error.ts', 'results.ts', 'command-results.ts'];
 
 /** Reads no other source, so it is quick. `isolatedDeclarations` refuses a type that would have to be inferred. */
 function emitDeclarations() {

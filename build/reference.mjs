@@ -8,6 +8,9 @@ import { buildJs } from './typescript.mjs';
 bootstrap();
 buildJs();
 /** @type {typeof import('../completions/main.js')} */
-const { libraryTypes, writeReference } = await import(pathToFileURL(at('dist', 'js', 'completions', 'main.js')).href);
+const { commandResultTypes, libraryTypes, writeReference } = await import(
+  pathToFileURL(at('dist', 'js', 'completions', 'main.js')).href
+);
 await writeReference(at('docs', 'reference'));
 writeFileSync(at('shell', 'library', 'results.ts'), libraryTypes());
+writeFileSync(at('shell', 'library', 'command-results.ts'), await commandResultTypes());

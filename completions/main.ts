@@ -54,4 +54,4 @@ function replaceDirectory(directory: string, files: Readonly<Record<string, stri
   }
 }
 
-export { libraryTypes } from './library-types.js';
+export { commandResultTypes, libraryTypes } from './library-types.js';

@@ -1,4 +1,5 @@
 /** The library's public types. They must import nothing internal. */
+import type { Results } from './command-results.js';
 import type { ClusterEvent, Outcome, Plan, Rows } from './results.js';
 
 export type Value = string | number | boolean;
@@ -25,14 +26,29 @@ export interface Remarks {
 }
 
 /** The members of the document that `crm -o json` prints. */
-export interface Answer extends Remarks {
+export interface Answer<Result = unknown> extends Remarks {
   /** As `crm schema COMMAND` describes it. */
-  readonly result?: unknown;
+  readonly result?: Result;
   /** Something was written. */
   readonly changed: boolean;
   /** With `follow` or `rollbackOnFailure`, on a live cluster. */
   readonly outcome?: Outcome;
 }
+
+/** The result of the command that the first words spell out. It is unknown for abbreviations and variables. */
+export type ResultOf<Words extends readonly Value[]> = [
+  Extract<Words[number], `--dr${string}` | '--help' | '-h'>,
+] extends [never]
+  ? Words extends readonly ['get', infer Table extends keyof Rows, ...Value[]]
+    ? Rows[Table][]
+    : ResultBelow<'', Words>
+  : unknown;
+
+type ResultBelow<Level extends string, Words> = Words extends readonly [infer Word extends string, ...infer Rest]
+  ? `${Level}${Word}` extends infer Name extends keyof Results
+    ? Results[Name]
+    : ResultBelow<`${Level}${Word} `, Rest>
+  : unknown;
 
 export interface CallOptions {
   /** Ends the call, even if a daemon hangs. What was written by then stays. */
@@ -95,6 +111,11 @@ export interface Cluster {
   /** The events of all nodes, from this call on. The signal or `close` ends the iteration without an error. */
   events(options?: CallOptions): AsyncIterable<ClusterEvent>;
   /** Runs one command of crm, such as `['node', 'standby', name]`. Each item stays one word. */
+  run<Words extends readonly Value[]>(
+    words: readonly [...Words],
+    options?: CommitOptions & { readonly dryRun?: false },
+  ): Promise<Answer<ResultOf<Words>>>;
+  run(words: readonly Value[], options: RunOptions & { readonly dryRun: true }): Promise<Answer<Plan>>;
   run(words: readonly Value[], options?: RunOptions): Promise<Answer>;
   /** Reads the configuration, to stage edits of it. */
   transaction(options?: CallOptions): Promise<Transaction>;

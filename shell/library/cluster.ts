@@ -11,7 +11,7 @@ import { COLUMNS } from '../../lib/status/rows/columns.js';
 import { reasonOf } from '../answer/reason.js';
 import type { Environment, Outside, Session } from '../session.js';
 import { checkedDaemons } from '../supply.js';
-import type { CallOptions, Cluster, OpenOptions } from './api.js';
+import type { Answer, CallOptions, Cluster, OpenOptions, RunOptions, Value } from './api.js';
 import {
   CALL_OPTIONS,
   COMMIT_OPTIONS,
@@ -108,14 +108,15 @@ const handleOf = (calls: Calls, source: Source): Cluster => ({
     checkOptions(options, CALL_OPTIONS);
     return eventsOf(calls, options.signal, systemClock.monotonic());
   },
-  async run(words, given = {}) {
+  async run<Result>(words: readonly Value[], given: RunOptions = {}) {
     checkOptions(given, { ...COMMIT_OPTIONS, dryRun: 'safeguard' });
     const { dryRun, ...options } = given;
     if (!Array.isArray(words)) throw invalid("expected an array of words, such as ['node', 'standby', name]");
     const texts = words.map((word, at) => textOf(word, `word ${at + 1}`));
     const { commandOf } = await import('./command.js');
     const session = calls.session(texts.join(' '));
-    return calls.run(await commandOf(session, texts, source, dryRun), options, session);
+    const action = await commandOf(session, texts, source, dryRun);
+    return (await calls.run(action, options, session)) as Answer<Result>;
   },
   async transaction(options = {}) {
     checkOptions(options, CALL_OPTIONS);

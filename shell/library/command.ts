@@ -15,6 +15,10 @@ const QUERIES = ['status', 'get', 'describe', 'expect', 'verify', 'audit'];
 /** Their state would not outlast the call. */
 const SESSION_LEVELS = ['cibstatus', 'template'];
 
+/** @param path a command's levels and name */
+export const isRunnable = (path: readonly string[]): boolean =>
+  [...LEVELS, ...QUERIES].includes(path[0] ?? '') && !SESSION_LEVELS.includes(path.at(-2) ?? '');
+
 /** A `copy` is a file or a shadow copy. */
 export type Source = 'live' | 'copy' | 'text';
 

@@ -6,6 +6,7 @@ import { openCluster } from './cluster.js';
 import type { Diagnostic } from './results.js';
 
 export type * from './api.js';
+export type { Results } from './command-results.js';
 export { type ErrorCode, MetronomeError } from './error.js';
 export type { ClusterEvent, Diagnostic, Outcome, Plan, Rows } from './results.js';
 

@@ -26,13 +26,19 @@ function createProject(t: Test): string {
 t.test('the interface is the committed one, and refers to nothing internal', needsBun, async (t) => {
   const files = readdirSync(LIBRARY).filter((name) => name.endsWith('.d.ts'));
   const read = (name: string): string => readFileSync(join(LIBRARY, name), 'utf8').replace(/^ *\/\*\*.*?\*\/\n/gms, '');
+  // The commands' schemas have tests of their own.
   const declarations = files
+    .filter((name) => name !== 'command-results.d.ts')
     .sort()
     .map((name) => `// ${name}\n${read(name)}`)
     .join('\n');
   const names = Object.keys(await import(join(LIBRARY, 'index.js')));
   matchGolden(t, 'library-interface.txt', `// index.js exports ${names.join(', ')}\n\n${declarations}`);
-  const imported = declarations.match(/(?<=(?:from |import[ (]|<reference \w+=)['"])[^'"]+/g) ?? [];
+  const imported =
+    files
+      .map(read)
+      .join('')
+      .match(/(?<=(?:from |import[ (]|<reference \w+=)['"])[^'"]+/g) ?? [];
   t.same(
     imported.filter((path) => !files.includes(path.replace(/^\.\/(.*)\.js$/, '$1.d.ts'))),
     [],
@@ -43,6 +49,46 @@ t.test("the package's other files resolve, but not the library's chunks", needsB
   const { resolve } = createRequire(join(createProject(t), 'program.js'));
   for (const path of ['package.json', 'dist/build.json']) t.ok(resolve(`metronome/${path}`));
   t.throws(() => resolve('metronome/dist/library/index.js'), { code: 'ERR_PACKAGE_PATH_NOT_EXPORTED' });
+});
+
+const TYPED_PROGRAM = `
+import { type Answer, type Cluster, type CommitOptions, type Message, open, type Remarks } from 'metronome';
+import type { Results, Value, Variables } from 'metronome';
+type Same<A, B> = [A, B] extends [B, A] ? (0 extends 1 & A ? false : true) : false;
+const isA = <Wanted>() => <Given>(_: Answer<Given>, ..._same: Same<Given, Wanted> extends true ? [] : [never]) => {};
+declare const name: string, words: Value[], frozen: readonly string[], options: CommitOptions;
+const cluster: Cluster = await open();
+
+const holds: boolean | undefined = (await cluster.run(['expect', name, 'started'], options)).result?.holds;
+const online: boolean | undefined = (await cluster.run(['get', 'nodes', ...words])).result?.[0]?.online;
+const id: string | undefined = (await cluster.run(['node', 'standby'], { dryRun: true })).result?.plan_id;
+isA<Results['cib log']>()(await cluster.run(['cib', 'log', 5]));
+isA<Results['configure xpath']>()(await cluster.run(['configure', 'xpath', 'show', name] as const));
+isA<unknown>()(await cluster.run(['configure', 'apply', name, '--dry-run']));
+isA<unknown>()(await cluster.run(['cib', name]));
+isA<unknown>()(await cluster.run(['desc', name]));
+isA<unknown>()(await cluster.run(words));
+isA<unknown>()(await cluster.run(frozen));
+// @ts-expect-error
+(await cluster.run(['expect', 'quorum'])).result?.hold;
+
+// As written for 0.6.0
+const answer: Answer = await cluster.run(['status']);
+(await cluster.run(['expect', 'quorum'])).result as { holds: boolean };
+(await cluster.run(['status'])).result as Record<string, unknown>;
+(await cluster.run(['audit'])).result as { down: string[] }[];
+const run: (words: readonly Value[], options?: CommitOptions) => Promise<Answer> = cluster.run;
+const ids: Parameters<Cluster['get']> = ['nodes', name];
+`;
+
+t.test('results have types, and programs for the untyped ones still compile', needsBun, async (t) => {
+  const cwd = createProject(t);
+  writeFileSync(join(cwd, 'program.mts'), TYPED_PROGRAM);
+  const args = '--noEmit --strict --exactOptionalPropertyTypes --module nodenext --target es2022 program.mts'.split(
+    ' ',
+  );
+  const { status, stdout } = spawnSync(join(ROOT, 'node_modules', '.bin', 'tsc'), args, { cwd, encoding: 'utf8' });
+  t.same({ status, stdout }, { status: 0, stdout: '' });
 });
 
 const SLOPPY_AGENT = `#!/bin/sh
