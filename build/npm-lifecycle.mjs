@@ -7,9 +7,7 @@ const { env } = process;
 
 /**
  * To prepare a git dependency, npm runs `npm install` in a temporary clone. That inherits --global, and so replaces the
- * directory that is being installed with a link to the clone, which is deleted afterwards. The dependencies that npm
- * had unpacked there are lost. The executable needs none, but a dependency's install script would fail: that is why
- * koffi is a development dependency.
+ * directory that is being installed with a link to the clone, which is deleted afterwards.
  */
 function undoGlobalLink() {
   const installed = join(env.npm_config_global_prefix ?? '', 'lib', 'node_modules', 'metronome');

@@ -1,7 +1,7 @@
 // @ts-check
 /** The licences of the runtime and the npm packages that the executable and its web page contain. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { at } from '../bootstrap.mjs';
 import { bunStatement, readNotice } from './bun-notices.mjs';
 
@@ -18,8 +18,28 @@ const NESTED_NOTICES = [
   'typescript/NOTICE.txt',
 ];
 
-/** Needed only to build, but their code ships. */
-const BUNDLED_DEV_PACKAGES = ['@dagrejs/dagre', '@dagrejs/graphlib', 'koffi', 'preact'];
+/** The packages that the product imports. The build bundles them, so all are development dependencies. */
+const BUNDLED_PACKAGES = [
+  '@dagrejs/dagre',
+  '@peculiar/x509',
+  '@xmldom/xmldom',
+  'cli-table3',
+  'diff',
+  'dotenv',
+  'get-east-asian-width',
+  'koffi',
+  'ldapts',
+  'libxml2-wasm',
+  'mysql2',
+  'pg',
+  'preact',
+  'reflect-metadata',
+  'saxes',
+  'tar',
+  'vscode-languageserver',
+  'xpath',
+  'yaml',
+];
 const LICENCE_FILE = /^(?:licen[cs]e|copying|notice|copyrightnotice|thirdpartynotices)/i;
 
 /** For packages that name a standard licence but do not include its text: the credit that their projects state. */
@@ -56,12 +76,23 @@ function noticeOf(directory) {
   return section(`${name} ${version} (${license})`, text);
 }
 
+/** The directory in which Node.js finds a package. @param {string} name @param {string} importer @returns {string} */
+function directoryOf(name, importer) {
+  const directory = join(importer, 'node_modules', name);
+  return importer === '.' || existsSync(at(directory)) ? directory : directoryOf(name, dirname(importer));
+}
+
 export function npmLicences() {
-  /** @type {{ packages: Record<string, { dev?: boolean }> }} */
-  const { packages } = JSON.parse(readFileSync(at('package-lock.json'), 'utf8'));
-  const runtime = Object.keys(packages).filter((path) => path !== '' && !packages[path]?.dev && existsSync(at(path)));
-  const bundled = [...runtime, ...BUNDLED_DEV_PACKAGES.map((name) => `node_modules/${name}`)].sort();
-  return bundled.map(noticeOf);
+  const bundled = new Set(BUNDLED_PACKAGES.map((name) => directoryOf(name, '.')));
+  for (const directory of bundled) {
+    const { dependencies, optionalDependencies } = JSON.parse(readText(directory, 'package.json'));
+    for (const name of Object.keys({ ...dependencies, ...optionalDependencies })) {
+      const found = directoryOf(name, directory);
+      // The builds of koffi's addon have koffi's licence.
+      if (existsSync(at(found)) && !name.startsWith('@koromix/')) bundled.add(found);
+    }
+  }
+  return [...bundled].sort().map(noticeOf);
 }
 
 function thirdPartyLicences() {

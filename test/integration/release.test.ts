@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { METRONOME_VERSION } from '../../cib/document/product.js';
@@ -37,8 +38,15 @@ t.test('the licences cover what ships, and no build tool', async (t) => {
       .join('')
       .matchAll(/^={79}\n(\S+)/gm),
   ].map(([, name]) => name);
-  for (const name of [...Object.keys(manifest.dependencies), 'koffi', 'preact', 'xmlchars'])
-    t.ok(names.includes(name), name);
+  const sources = ['cib', 'lib', 'daemon', 'tools', 'shell', 'web'].flatMap((folder) =>
+    readdirSync(join(CHECKOUT, folder), { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\.tsx?$/.test(file))
+      .map((file) => readPage(join(folder, file))),
+  );
+  const specifiers = new Set(sources.join('').match(/(?<=(?:from |import[ (])')(?:@[\w-]+\/)?[\w-]+/g));
+  const imported = Object.keys(manifest.devDependencies).filter((name) => specifiers.has(name));
+  for (const name of [...imported, 'koffi', 'preact', 'xmlchars']) t.ok(names.includes(name), name);
+  t.equal(manifest.dependencies, undefined, 'the package loads only its bundles');
   t.notOk(names.includes('typescript'));
   const notices: string[] = npmLicences();
   t.same(
