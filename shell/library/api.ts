@@ -36,13 +36,15 @@ export interface Answer<Result = unknown> extends Remarks {
 }
 
 /** The result of the command that the first words spell out. It is unknown for abbreviations and variables. */
-export type ResultOf<Words extends readonly Value[]> = [
-  Extract<Words[number], `--dr${string}` | '--help' | '-h'>,
-] extends [never]
-  ? Words extends readonly ['get', infer Table extends keyof Rows, ...Value[]]
+export type ResultOf<Words extends readonly Value[]> = true extends ReplacesResult<Words>[number]
+  ? unknown
+  : Words extends readonly ['get', infer Table extends keyof Rows, ...Value[]]
     ? Rows[Table][]
-    : ResultBelow<'', Words>
-  : unknown;
+    : ResultBelow<'', Words>;
+
+type ReplacesResult<Words extends readonly Value[]> = {
+  [At in keyof Words]: Words[At] extends `--dr${string}` | '--help' | '-h' ? true : false;
+};
 
 type ResultBelow<Level extends string, Words> = Words extends readonly [infer Word extends string, ...infer Rest]
   ? `${Level}${Word}` extends infer Name extends keyof Results

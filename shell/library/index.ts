@@ -5,7 +5,23 @@ import { asCommand, Calls } from './calls.js';
 import { openCluster } from './cluster.js';
 import type { Diagnostic } from './results.js';
 
-export type * from './api.js';
+export type {
+  Answer,
+  CallOptions,
+  Cluster,
+  CommitOptions,
+  Finding,
+  Message,
+  OpenOptions,
+  Remarks,
+  ResultOf,
+  RunOptions,
+  Transaction,
+  TransactionCommitOptions,
+  Value,
+  VariableOptions,
+  Variables,
+} from './api.js';
 export type { Results } from './command-results.js';
 export { type ErrorCode, MetronomeError } from './error.js';
 export type { ClusterEvent, Diagnostic, Outcome, Plan, Rows } from './results.js';

@@ -55,7 +55,7 @@ const TYPED_PROGRAM = `
 import { type Answer, type Cluster, type CommitOptions, type Message, open, type Remarks } from 'metronome';
 import type { Results, Value, Variables } from 'metronome';
 type Same<A, B> = [A, B] extends [B, A] ? (0 extends 1 & A ? false : true) : false;
-const isA = <Wanted>() => <Given>(_: Answer<Given>, ..._same: Same<Given, Wanted> extends true ? [] : [never]) => {};
+const isA = <Wanted,>() => <Given,>(_: Answer<Given>, ..._same: Same<Given, Wanted> extends true ? [] : [never]) => {};
 declare const name: string, words: Value[], frozen: readonly string[], options: CommitOptions;
 const cluster: Cluster = await open();
 
