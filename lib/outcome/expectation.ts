@@ -6,18 +6,17 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf, within } from '../../cib/cluster/model/relations.js';
 import type { Version } from '../../cib/operations/request.js';
 import { repeated } from '../../cib/order/lists.js';
-import { UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
-import { configuredPrimitives, sectionEntries } from '../../cib/view/view.js';
+import { configuredPrimitives } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Impact } from '../editing/impact.js';
 import { predictEdits, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Goal } from '../editing/live.js';
 import { instancesNamed, operationsInFlight, pendingActions } from '../editing/live.js';
 import type { Edits } from '../editing/workspace.js';
-import { isStoppedOnPurpose } from './placement.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
 import type { ResultLog } from './result-log.js';
+import { downAmong, enabledAmong, withoutHeld } from './wanted.js';
 
 /** What a command has done. All is absent for a request to a daemon that cannot be previewed. */
 export interface Written {
@@ -29,6 +28,8 @@ export interface Written {
   /** The plan, if it has been calculated. */
   readonly impact?: Impact | undefined;
   readonly goals?: readonly Goal[] | undefined;
+  /** The primitives that the command's files define, whether or not it has changed them. */
+  readonly declared?: readonly string[] | undefined;
 }
 
 export interface Expectation {
@@ -78,7 +79,7 @@ export async function expectationOf(log: ResultLog, written: Written, now: numbe
   const after = change ? await scheduleConfigured(change.cib, now) : before;
   const impact = written.impact ?? (change && (await predictEdits(change, log.client, now)));
   const planned = new Set(impact?.effects.flatMap(({ subject, blocked }) => (blocked ? [] : withoutInstance(subject))));
-  const unstarted = created(before, after, edits).filter((id) => !planned.has(id) && !isStoppedOnPurpose(after, id));
+  const unstarted = await withoutHeld(after, newlyWanted(before, after, edits ?? change, planned));
   const goals = [...(written.goals ?? []), ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
   const busy = busyIn(before);
@@ -110,13 +111,17 @@ function redefined(before: Cluster, after: Cluster): string[] {
     .map(nameOf);
 }
 
-/** The managed primitives that a change adds, except those of an unfinished copy. */
-function created(before: Cluster, after: Cluster, edits: Edits | undefined): string[] {
-  const renamed = edits?.renames?.flatMap(([from, to]) => (from && to) || []) ?? [];
-  const known = new Set([...configuredPrimitives(before.cib).map(({ id }) => id), ...renamed]);
-  const managed = new Set(primitivesOf(after).flatMap(({ managed, xml }) => (managed && xml.id) || []));
-  const constraints = new Set(sectionEntries(after.cib, 'constraints').map(({ id }) => id));
-  return configuredPrimitives(after.cib).flatMap(({ id, top }) =>
-    managed.has(id) && !known.has(id) && !constraints.has(top.id + UNFINISHED_SUFFIX) ? id : [],
-  );
+/** The primitives that a change adds or enables, but does not start. */
+function newlyWanted(
+  before: Cluster,
+  after: Cluster,
+  edits: Edits | undefined,
+  planned: ReadonlySet<string>,
+): string[] {
+  if (!edits) return [];
+  const unplanned = configuredPrimitives(after.cib).flatMap(({ id }) => (planned.has(id) ? [] : id));
+  const down = downAmong(after, unplanned);
+  const formerId = (id: string): string => edits.renames?.find(([from, to]) => from && to === id)?.[0] ?? id;
+  const wanted = new Set(enabledAmong(before, down.map(formerId)));
+  return down.filter((id) => !wanted.has(formerId(id)));
 }

@@ -9,9 +9,10 @@ import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForId
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
 import { type ActionResult, type Failure, MAX_NAMED, type Outcome } from './outcome.js';
-import { outageLines, unmet } from './placement.js';
+import { type Need, outageLines, placesIn, unmet } from './placement.js';
 import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 import type { ResultLog } from './result-log.js';
+import { downAmong, withoutHeld } from './wanted.js';
 
 /** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */
 export const OUTAGE_GRACE_MS = 60_000;
@@ -67,13 +68,20 @@ export class Follower {
   /** @param isHasty end at the first failure, while the cluster still tries other nodes */
   async follow(timeoutMs = this.context.timeoutMs, isHasty = false): Promise<Outcome> {
     const { expected, log } = this;
+    const declared = new Set(this.written.declared);
     const ending: Ending = {
       givesUp(cluster) {
         const { failures } = attribute(expected, log.results, cluster);
         if (!expected.impact) return repeats(log.results.filter(({ failed }) => failed));
         return isHasty ? failures.length > 0 : repeats(failures);
       },
-      awaits: (cluster) => (expected.impact ? attribute(expected, log.results, cluster).isOwn : () => true),
+      awaits(cluster) {
+        if (!expected.impact) return () => true;
+        const { isOwn } = attribute(expected, log.results, cluster);
+        const places = placesIn(cluster);
+        const isUp = (name: string): boolean => places.get(name)?.some(({ state }) => state === 'active') === true;
+        return (name) => isOwn(name) || (declared.has(name) && !isUp(name));
+      },
       graceMs: (cluster) => graceOf(judge(expected, log.results, cluster)),
     };
     try {
@@ -118,7 +126,9 @@ export class Follower {
     const { failures, unrelated, problems, deviations, disturbances, isOwn } = judge(expected, log.results, cluster);
     const isUnfinished = isTimeout || [...busyIn(cluster)].some(isOwn);
     const hasFailed = failures.length > 0 || (!isTimeout && problems.length > 0);
-    const verdict = hasFailed ? 'failed' : isTimeout ? 'timed-out' : deviations.length > 0 ? 'elsewhere' : 'as-planned';
+    const outages = hasFailed || isTimeout ? [] : await this.declaredOutages(cluster);
+    const success = deviations.length > 0 ? 'elsewhere' : 'as-planned';
+    const verdict = hasFailed || outages.length > 0 ? 'failed' : isTimeout ? 'timed-out' : success;
     // The cluster is still recovering from the failure, so its state would be outdated at once.
     const isCutShort = isUnfinished && !isTimeout && failures.length > 0;
     const earlier = new Set(recordedFailures(expected.before).map(({ key }) => key));
@@ -129,10 +139,11 @@ export class Follower {
     );
     return {
       ...this.summary(verdict),
+      ...(outages.length > 0 && { outages: outages.map(({ name }) => name), undo: undefined }),
       failures: await this.quoted(failures),
       problems: [
         ...(isCutShort ? ['the cluster is still reacting to this failure'] : problems),
-        ...outageLines(stillDown).map((line) => `still ${line}`),
+        ...outageLines([...outages, ...stillDown]).map((line) => `still ${line}`),
         ...(isTimeout ? awaitedLines(cluster) : []),
       ],
       deviations:
@@ -142,6 +153,18 @@ export class Follower {
       earlierFailures,
       unrelatedFailures: unrelated.map(resultOf),
     };
+  }
+
+  /** The resources that the command's files want running, and that are down or have lost their primary. */
+  private async declaredOutages(cluster: Cluster): Promise<Need[]> {
+    const { declared = [] } = this.written;
+    if (declared.length === 0) return [];
+    const down = await withoutHeld(cluster, downAmong(cluster, declared));
+    const unpromoted = recordedFailures(cluster)
+      .filter(({ action, resource }) => action === 'promote' && declared.includes(resource))
+      .map(({ resource }) => resource);
+    const needs = [...new Set([...down, ...unpromoted])].map((name) => ({ name, asPrimary: !down.includes(name) }));
+    return unmet(needs, cluster);
   }
 
   private unknownOutcome({ message }: CibError): Outcome {

@@ -36,6 +36,8 @@ export interface Outcome {
   readonly problems: readonly string[];
   /** The differences from the plan that are no failure, and what else happened meanwhile. */
   readonly deviations: readonly string[];
+  /** Present if the change itself has worked, but the files want these resources running. */
+  readonly outages?: readonly string[] | undefined;
   readonly earlierFailures: readonly ActionResult[];
   readonly unrelatedFailures: readonly ActionResult[];
   /** The command that undoes a change that has failed. */
@@ -60,6 +62,10 @@ export interface TrialEnd {
 
 export const isSuccess = ({ verdict, trial }: Outcome): boolean =>
   (verdict === 'as-planned' || verdict === 'elsewhere') && (trial?.state ?? 'confirmed') === 'confirmed';
+
+/** Whether a trial is to be confirmed. An outage that the change did not cause is no reason for a rollback. */
+export const hasWorked = ({ verdict, outages }: Outcome): boolean =>
+  verdict === 'as-planned' || verdict === 'elsewhere' || outages !== undefined;
 
 export const MAX_NAMED = 8;
 
@@ -106,7 +112,7 @@ const HEADINGS: Readonly<Record<Outcome['verdict'], string>> = {
 
 /** A heading, and indented details. */
 export function verdictLines(outcome: Outcome): string[] {
-  const { verdict, revision, failures, problems, deviations, earlierFailures, unrelatedFailures, undo } = outcome;
+  const { failures, problems, deviations, earlierFailures, unrelatedFailures, undo } = outcome;
   const named = (label: string, results: readonly ActionResult[]): string[] =>
     results.length > 0 ? [`${label} (not counted): ${operationsText(results)}`] : [];
   const details = [
@@ -117,9 +123,15 @@ export function verdictLines(outcome: Outcome): string[] {
     ...named('failed meanwhile', unrelatedFailures),
     ...(undo ? [`to undo the change: ${undo}`] : []),
   ];
-  const isEmpty = verdict === 'as-planned' && !revision && outcome.actions.length === 0;
+  return [headingOf(outcome), ...details.map(indented)];
+}
+
+function headingOf({ verdict, revision, actions, outages }: Outcome): string {
   const subject = revision ? `Change ${revision}` : 'The change';
-  return [isEmpty ? 'Nothing was left to do.' : `${subject} ${HEADINGS[verdict]}.`, ...details.map(indented)];
+  if (outages)
+    return `${revision ? `${subject} has worked` : 'Nothing was changed'}, but not all resources of the files are running.`;
+  const isEmpty = verdict === 'as-planned' && !revision && actions.length === 0;
+  return isEmpty ? 'Nothing was left to do.' : `${subject} ${HEADINGS[verdict]}.`;
 }
 
 const indented = (line: string): string => `  ${line}`;

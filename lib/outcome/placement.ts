@@ -24,6 +24,8 @@ const nodesOf = (places: Places, name: string, asPrimary: boolean): string[] =>
 export interface Need {
   readonly name: string;
   readonly asPrimary: boolean;
+  /** If it is unmet: the nodes on which the resource could not be stopped. */
+  readonly blockedOn?: readonly string[];
 }
 
 const isPromotion = ({ what }: Effect): boolean => what === 'Promote' || what === 'Re-promote';
@@ -47,11 +49,21 @@ export function unmet(needs: readonly Need[], cluster: Cluster): Need[] {
   return needs
     .filter(({ name, asPrimary }) => nodesOf(places, name, asPrimary).length === 0)
     .filter(({ name }) => !isStoppedOnPurpose(cluster, name))
-    .map(({ name }) => ({ name, asPrimary: places.has(name) }));
+    .map(({ name }) => ({ name, asPrimary: places.has(name), blockedOn: blockedNodes(cluster, name) }));
+}
+
+const blockedNodes = (cluster: Cluster, name: string): string[] =>
+  instancesNamed(cluster, name)
+    .flatMap(instancesWithin)
+    .flatMap(({ primitive, place }) => (primitive.blocked ? place.name : []));
+
+function stateText({ asPrimary, blockedOn = [] }: Need): string {
+  if (blockedOn.length > 0) return `blocked on ${blockedOn.join(', ')}, and may still run`;
+  return asPrimary ? 'not promoted' : 'not running';
 }
 
 export const outageLines = (needs: readonly Need[]): string[] =>
-  [...groupBy(needs, ({ asPrimary }) => (asPrimary ? 'not promoted' : 'not running'))].map(([state, same]) => {
+  [...groupBy(needs, stateText)].map(([state, same]) => {
     const names = [...new Set(same.map(({ name }) => name))];
     return `${state}: ${firstOf(names, MAX_NAMED)} (see \`crm resource why ${names[0]}\`)`;
   });

@@ -14,7 +14,7 @@ import { wasRolledBack } from '../editing/shadow.js';
 import { Transaction } from '../editing/transaction.js';
 import type { Edits } from '../editing/workspace.js';
 import type { Follower } from './follower.js';
-import { isSuccess, type Outcome, operationsText, type TrialEnd } from './outcome.js';
+import { hasWorked, type Outcome, operationsText, type TrialEnd } from './outcome.js';
 import { followRecovery } from './recovery.js';
 
 /** The share of a trial's time that is left for the client's rollback, which precedes the cluster's. */
@@ -53,7 +53,7 @@ export async function followTrial(follower: Follower, onVerdict?: (outcome: Outc
   if (!edits || !version) return outcome;
   const end = await endTrial(follower, edits, version, outcome).catch((error: unknown): TrialEnd => {
     if (!(error instanceof CibError)) throw error;
-    const step = isSuccess(outcome) ? 'confirm' : 'roll back';
+    const step = hasWorked(outcome) ? 'confirm' : 'roll back';
     return { state: 'pending', problems: [`cannot ${step}: ${error.message}`, ...error.details] };
   });
   return { ...outcome, ...(undo && end.state !== 'rolled-back' && { undo }), trial: end };
@@ -64,10 +64,10 @@ async function endTrial(follower: Follower, edits: Edits, version: Version, outc
   if ((await pendingTrial(client))?.revision !== revision) {
     if (await wasRolledBack(client, edits.cib, { revision, previous: edits.base }))
       return followRecovery(follower, outcome, []);
-    const remedy = isSuccess(outcome) ? '' : `; to undo it: crm cib undo ${revision}`;
+    const remedy = hasWorked(outcome) ? '' : `; to undo it: crm cib undo ${revision}`;
     return { state: 'confirmed', problems: [`another command has confirmed it${remedy}`] };
   }
-  if (isSuccess(outcome)) {
+  if (hasWorked(outcome)) {
     await confirmTrial(client, revision);
     return { state: 'confirmed', problems: [] };
   }

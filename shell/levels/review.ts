@@ -142,6 +142,7 @@ export async function observing(session: Session, client: CibClient, reviewer: R
 /** A commit that finds nothing to write is still awaited. @throws CibError if --if-plan names a change */
 export async function commitNothing(session: Session, client: CibClient): Promise<void> {
   session.change.hasCommitted ||= client.backend === 'live';
+  if (client.backend === 'live') await (await import('../outcome/other-trial.js')).relyOnCluster(session, client);
   const safeguards = safeguardsOf(session, client.backend === 'shadow');
   if (safeguards.ifPlan === undefined || session.change.isAdmitted) return;
   const { emptyPlan } = await import('../../lib/editing/transaction.js');

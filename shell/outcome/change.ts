@@ -1,5 +1,6 @@
 /** What a line has done to the cluster, and which of crm's options apply to that. */
 
+import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Safeguards } from '../../lib/editing/transaction.js';
 import type { Written } from '../../lib/outcome/expectation.js';
@@ -32,6 +33,13 @@ export interface LineChange {
   /** Open from just before the change, on a connection of its own. */
   log?: ResultLog | undefined;
   written?: Written;
+}
+
+/** The verdict requires the primitives in these objects to run, also those that the line does not change. */
+export function declare({ change }: Session, objects: readonly Element[]): void {
+  const elements = objects.flatMap((object) => [...object.walk()]);
+  const declared = elements.flatMap(({ name, id = '' }) => (name === 'primitive' ? id : []));
+  change.written = { ...change.written, declared };
 }
 
 /** The exit status if a change was written, but did not work. */

@@ -2,7 +2,7 @@
 
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { Follower } from '../../lib/outcome/follower.js';
-import { actionText, isSuccess, type Outcome, trialLines, verdictLines } from '../../lib/outcome/outcome.js';
+import { actionText, hasWorked, isSuccess, type Outcome, trialLines, verdictLines } from '../../lib/outcome/outcome.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
 import { followTrial } from '../../lib/outcome/trial.js';
 import { warnIfRestricted } from '../levels/schedule.js';
@@ -67,7 +67,7 @@ async function follow(session: Session, change: LineChange, log: ResultLog): Pro
     ]);
     outcome = await followTrial(follower, (early) => {
       printVerdict(early);
-      if (!isSuccess(early)) print(['Rolling back:']);
+      if (!hasWorked(early)) print(['Rolling back:']);
     });
     if (outcome.trial) print(paintedLines(session, outcome, trialLines(outcome.trial)));
   } else {

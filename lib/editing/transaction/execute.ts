@@ -4,10 +4,10 @@ import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { CallOptions, Request, Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { whyMissing } from '../../clients/cib/capabilities.js';
-import { type CibClient, liveSource } from '../../clients/cib/client.js';
+import type { CibClient } from '../../clients/cib/client.js';
 import { retrying } from '../../clients/cib/retry.js';
-import { pendingTrial } from '../../clients/cib/trial.js';
 import { checkPreconditions } from '../plan/preconditions.js';
+import { refuseDuringTrial } from '../trial/pending.js';
 import { type Current, readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeOver } from '../workspace/write.js';
@@ -99,8 +99,5 @@ async function admitTrial(client: CibClient): Promise<void> {
   const missing = whyMissing(client, 'rollback');
   const hint = (client.original ?? client).backend === 'shadow' ? '; for a shadow copy, use `cib commit confirm`' : '';
   if (missing) throw new CibError('ENOTSUP', missing + hint);
-  const trial = await pendingTrial(liveSource(client) ?? client);
-  if (!trial) return;
-  const problem = `another change is awaiting confirmation (commit ${trial.revision} by ${trial.user})`;
-  throw new CibError('EBUSY', `${problem}; wait until it is confirmed or rolled back`);
+  await refuseDuringTrial(client);
 }

@@ -1,16 +1,18 @@
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { recordedAround } from '../../../cib/merge/recorded.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
 import { withCall } from '../../clients/cib/forced.js';
-import { pendingTrialContent } from '../../clients/cib/trial.js';
+import { pendingTrial, pendingTrialContent } from '../../clients/cib/trial.js';
 import { changesSince } from '../journal/past.js';
 import { mayChangeConfiguration } from '../transaction/change.js';
 import { readCurrent } from '../workspace/current.js';
+import { relianceWarning } from './pending.js';
 
 /**
  * Wraps a client to warn about writes that overlap a pending `commit confirm`. If no commit is pending,
- * the overhead is one local request per write.
+ * the overhead is one local request per write. A commit that finds nothing to write sends a `noop`.
  */
 export function watchingTrials<Client extends CibClient>(
   client: Client,
@@ -19,11 +21,17 @@ export function watchingTrials<Client extends CibClient>(
 ): Client {
   if (client.backend !== 'live') return client;
   return withCall(client, async (request): Promise<Reply> => {
+    const relied = request.operation === 'noop' ? await pendingTrial(client) : undefined;
+    if (relied) warn(relianceWarning(relied, now().getTime()));
     const trial = mayChangeConfiguration(request) ? await pendingTrialContent(client) : undefined;
     const before = trial && (await configurationOf(client));
     const reply = await client.call(request);
     const after = before && (await configurationOf(client));
     if (!trial || !before || !after) return reply;
+    if (isSameConfiguration(before, after)) {
+      if (!request.options?.dryRun) warn(relianceWarning(trial, now().getTime()));
+      return reply;
+    }
     const { overlapWarning } = await import('./overlap.js');
     const [adminEpoch = 0, epoch = 0] = trial.revision.split('.').map(Number);
     const journal = await changesSince(client, `${adminEpoch}.${epoch - 1}.0`).catch(() => []);

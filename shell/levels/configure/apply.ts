@@ -6,6 +6,8 @@ import { EMPTY_PLAN_ID } from '../../../lib/editing/transaction.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command } from '../../level.js';
+import { declare } from '../../outcome/change.js';
+import { admitDeploy } from '../../outcome/other-trial.js';
 import { impactTextFor } from '../../plan/impact-text.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
@@ -133,6 +135,11 @@ async function applyFiles(session: Session, request: Request): Promise<Result> {
     session.say('warning', `${file}:${line}:${column}: ${message}`);
   const drafts = await readDesired(session, workspace, sources);
   refuseEmpty(session, drafts, paths.join(', '));
+  await admitDeploy(session, plan);
+  declare(
+    session,
+    drafts.map(({ element }) => element),
+  );
   const unknown = unknownIds(workspace, selectors, drafts);
   unlessForced(session)(mistakenOptions(words, unknown));
   const selected = selectDeletable(session, workspace, selectors);

@@ -1,0 +1,2 @@
+/** Another command's pending trial. */
+export { isTrialPending, refuseDuringTrial, relianceWarning } from './trial/pending.js';
