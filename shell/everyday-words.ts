@@ -3,7 +3,13 @@
  * The error for an unknown command names the first.
  */
 export const EVERYDAY_WORDS: Readonly<Record<string, readonly string[]>> = {
-  'rollback, roll back, revert, undo, go back': ['cib undo', 'cib restore', 'configure undo', 'cib confirm'],
+  'rollback, roll back, revert, undo, go back': [
+    'cib undo',
+    'configure rollback',
+    'cib restore',
+    'configure undo',
+    'cib confirm',
+  ],
   'preview, dry run, dryrun, what if, simulate, plan': [
     '--dry-run',
     'cib plan',

@@ -31,7 +31,7 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
       'Change objects': 'unset modgroup rename filter xpath xml assist erase',
       Inspect: 'get_property graph blame history',
       'Review and test': 'diff impact verify validate-all audit test rsctest',
-      'Manage staged edits and commits': 'redo confirm rebase refresh resume cib',
+      'Manage staged edits and commits': 'redo confirm rollback rebase refresh resume cib',
       'Files and schemas': 'apply load save schema upgrade',
     },
     legacy: 'ms user default-timeouts ptest template cibstatus',

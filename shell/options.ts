@@ -1,3 +1,5 @@
+import { CibError } from '../cib/result/error.js';
+import { parseGivenDuration } from '../cib/time/span.js';
 import { optionLine } from '../lib/os/arguments/help.js';
 import { flag, type OptionSpec, value } from '../lib/os/arguments/option.js';
 import { type Args, parseArgs, UsageError } from '../lib/os/arguments/parse.js';
@@ -30,6 +32,9 @@ export const OPTIONS = {
   'no-interrupt': flag('refuse a change that would or might interrupt a running resource'),
   follow: flag('print each action that a change causes, then a verdict; exit with 3 if it failed'),
   'rollback-on-failure': flag('as --follow, but roll the change back if it fails, or if this command dies'),
+  soak: value('DURATION', 'as --follow, and keep judging the change for this long', { later: true }),
+  probe: value('COMMAND', 'as --follow, and require this shell command to pass after the change', { later: true }),
+  queue: flag('if another change is on trial, wait for its end, and then plan this one'),
   comment: value('TEXT', 'record this comment with each change, for `cib log`'),
   display: value('TYPE', 'output style', { short: 'D', values: DISPLAYS }),
   opt: value(
@@ -59,6 +64,9 @@ const ON_LINES = [
   'no-interrupt',
   'follow',
   'rollback-on-failure',
+  'soak',
+  'probe',
+  'queue',
   'comment',
   'opt',
   'help',
@@ -95,6 +103,25 @@ const NO_PLAN_ID = 'Expected a plan id for --if-plan';
 const isPlanId = (text: string): boolean => /^\s*[^\s-]/.test(text);
 const planIdOf = (text: string): string => text.trim().toLowerCase();
 
+/** --soak and --probe, each of which implies --follow. */
+function checksOf(soak: string | undefined, probe: string | undefined, fail: (problem: string) => never): LineOptions {
+  // An unset variable in a script must not make the check pass.
+  if (probe?.trim() === '') fail('Expected a command for --probe');
+  try {
+    return {
+      ...(soak !== undefined && { follow: true, soakMs: parseGivenDuration(soak, 'seconds') }),
+      ...(probe !== undefined && { follow: true, probe }),
+    };
+  } catch (error) {
+    if (error instanceof CibError) fail(`--soak: ${error.message}`);
+    throw error;
+  }
+}
+
+function failUsage(problem: string): never {
+  throw new UsageError(problem);
+}
+
 function interpret(args: Args<OptionName>): CommandLine {
   const [cib, display] = [args.value('cib'), args.value('display')];
   // An unset variable in a script must not select the live cluster.
@@ -126,6 +153,8 @@ function interpret(args: Args<OptionName>): CommandLine {
       noInterrupt: args.has('no-interrupt'),
       follow: args.has('follow'),
       rollbackOnFailure: args.has('rollback-on-failure'),
+      queue: args.has('queue'),
+      ...checksOf(args.value('soak'), args.value('probe'), failUsage),
       format: format as ShellOptions['format'],
       transcript: args.has('regression-tests'),
       scripts: args.value('scriptdir'),
@@ -152,6 +181,7 @@ const FLAG_FIELDS = {
   'no-interrupt': 'noInterrupt',
   follow: 'follow',
   'rollback-on-failure': 'rollbackOnFailure',
+  queue: 'queue',
 } as const;
 
 /**
@@ -175,6 +205,14 @@ export function lineOptionsOf(
       if (!isPlanId(text)) fail(NO_PLAN_ID);
       if (earlier !== planIdOf(text)) fail(`--if-plan already names the plan ${earlier}`);
       options = { ...options, ifPlan: earlier };
+    }
+    for (const { text, fail } of given.get('soak') ?? []) {
+      const { soakMs = 0 } = checksOf(text, undefined, fail);
+      options = { ...options, follow: true, soakMs: Math.max(soakMs, process.soakMs ?? 0) };
+    }
+    for (const { text, fail } of given.get('probe') ?? []) {
+      if (process.probe !== undefined && process.probe !== text) fail('--probe already names another command');
+      options = { ...options, ...checksOf(undefined, text, fail) };
     }
     for (const { text } of given.get('comment') ?? []) options = { ...options, comment: text };
     return { options };

@@ -131,6 +131,13 @@ async function dispatch(session: Session, line: Line): Promise<CommandResult | u
   checkWords(text, words);
   const quote = typographicQuote(text);
   if (quote) session.say('warning', `typographic quote ${quote} is not treated as a quote: use " or '`);
+  const { queue, rollbackOnFailure } = session.options;
+  // Before a level reads the CIB.
+  if (
+    (queue || (rollbackOnFailure && !(command?.isStatement && session.line > 0))) &&
+    effectOfLine(session, line) === 'edits'
+  )
+    await (await import('./outcome/other-trial.js')).awaitTurn(session);
   const [name, ...typed] = words;
   if (!name && leading.length > 0) throw new CibError('EINVAL', `${leading[0]?.text} needs a command`);
   for (const word of [...path, ...(name ? [name] : [])]) {

@@ -40,6 +40,12 @@ export interface ShellOptions {
   /** Print the actions that a change causes, and a verdict. */
   readonly follow?: boolean;
   readonly rollbackOnFailure?: boolean;
+  /** For how long a change that has worked is judged further. */
+  readonly soakMs?: number | undefined;
+  /** The shell command that must pass after a change. */
+  readonly probe?: string | undefined;
+  /** Wait for the end of a pending trial before a change. */
+  readonly queue?: boolean;
   /** The id of the only plan that may be committed. */
   readonly ifPlan?: string | undefined;
   readonly noInterrupt?: boolean;

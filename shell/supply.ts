@@ -6,10 +6,10 @@ import type { CibClient } from '../lib/clients/cib/client.js';
 import { withCall } from '../lib/clients/cib/forced.js';
 import type { Daemons } from '../lib/command/daemons.js';
 import { allowanceOf } from './effect.js';
-import { needsAdmission } from './outcome/change.js';
+import { asTrialOfLine, needsAdmission } from './outcome/change.js';
 import type { Session } from './session.js';
 
-const QUERIES: readonly Request['operation'][] = ['query', 'trial', 'ping', 'noop'];
+const QUERIES: readonly Request['operation'][] = ['query', 'trial', 'follow', 'ping', 'noop'];
 
 /** The methods of the daemons' clients that change nothing. */
 const DAEMON_QUERIES = new Set<unknown>([
@@ -39,7 +39,8 @@ function checkWrite(session: Session, backend: CibClient['backend']): void {
 }
 
 export const suppliedCib = (session: Session, client: CibClient): CibClient =>
-  withCall(client, async (request) => {
+  withCall(client, async (given) => {
+    const request = asTrialOfLine(session, given);
     if (QUERIES.includes(request.operation) || request.options?.dryRun) return client.call(request);
     checkWrite(session, client.backend);
     if (!session.answer) return client.call(request);

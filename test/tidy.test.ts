@@ -124,7 +124,7 @@ const UNVERIFIED: Readonly<Record<string, string>> = {
   'lib/attributes/write.ts': 'agents call crm_attribute',
   'lib/hosts/steps/cib.ts': 'the host driver checks its own steps',
   'lib/live-test/changes.ts': "a scenario's edits are its faults",
-  'lib/outcome/trial.ts': 'a rollback restores the earlier problems too',
+  'lib/outcome/rollback.ts': 'a rollback restores the earlier problems too',
   'lib/setup/bootstrap/remove.ts': 'the host driver checks its own steps',
   'lib/setup/configure.ts': 'the configuration is still incomplete',
   'tools/cibsecret/parameter.ts': 'a low-level tool',

@@ -4,14 +4,18 @@ import { timeLeft } from '../time/left.js';
 import { Element } from '../xml/element.js';
 import { isResolved, noticesNamed, noticeTime, updateNotices } from './notices.js';
 
+export const TRIAL_STAGES = ['followed', 'abandoned', 'reverting'] as const;
+
 export interface Trial {
   readonly revision: string;
   readonly user: string;
   /** Milliseconds since 1970-01-01 UTC. */
   readonly deadline: number;
+  /** Absent for a plain trial. An `abandoned` one has lost its command, and waits for the cluster's rollback. */
+  readonly stage?: (typeof TRIAL_STAGES)[number];
 }
 
-/** A trial that is still in effect, because the CIB refused its rollback. */
+/** A trial that is still in effect, because its rollback was refused. */
 export interface FailedRollback {
   readonly id: string;
   readonly revision: string;
@@ -23,6 +27,14 @@ export interface FailedRollback {
 }
 
 export const FAILED_ROLLBACK = 'failed_rollback';
+
+export const failedRollback = (trial: Trial, reason: string, now: number): FailedRollback => ({
+  id: `rollback-${trial.revision}-${trial.deadline}`,
+  revision: trial.revision,
+  user: trial.user,
+  time: noticeTime(now),
+  reason,
+});
 
 export const failureNotice = (failure: FailedRollback): Element => new Element(FAILED_ROLLBACK, { ...failure });
 
@@ -49,8 +61,18 @@ export const dismissFailuresRequest = (ids: readonly string[]): Request =>
 export const deadlineText = (trial: Trial, now: number): string =>
   `${noticeTime(trial.deadline)} (${timeLeft(trial.deadline, now)})`;
 
-export const trialText = (trial: Trial, now: number): string =>
-  `commit ${trial.revision} by ${trial.user} will be rolled back at ${deadlineText(trial, now)}`;
+export function trialText(trial: Trial, now: number): string {
+  const subject = `commit ${trial.revision} by ${trial.user}`;
+  if (trial.stage === 'reverting') return `${subject} is being rolled back`;
+  const cause = trial.stage === 'abandoned' ? ' has lost its command, and' : '';
+  return `${subject}${cause} will be rolled back at ${deadlineText(trial, now)}`;
+}
+
+function adviceOn({ stage, revision }: Trial): string[] {
+  if (stage === undefined) return ["  Run 'crm cib confirm' to keep it"];
+  if (stage === 'followed') return ['  Its command is still following it, and will confirm it or roll it back'];
+  return stage === 'abandoned' ? [`  Run 'crm cib confirm ${revision}' to keep it`] : [];
+}
 
 export const failureText = ({ revision, user, time, reason }: FailedRollback): string =>
   `commit ${revision} by ${user} is still in effect: its rollback failed at ${time} (${reason})`;
@@ -58,7 +80,7 @@ export const failureText = ({ revision, user, time, reason }: FailedRollback): s
 /** Lines for the status commands. */
 export function trialWarnings(trial: Trial | undefined, failures: readonly FailedRollback[], now: number): string[] {
   const lines: string[] = [];
-  if (trial) lines.push('Unconfirmed commit:', `  * ${trialText(trial, now)}`, "  Run 'crm cib confirm' to keep it");
+  if (trial) lines.push('Unconfirmed commit:', `  * ${trialText(trial, now)}`, ...adviceOn(trial));
   if (failures.length > 0) {
     lines.push(
       'Failed rollbacks:',

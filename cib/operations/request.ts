@@ -19,8 +19,23 @@ export interface Request {
   readonly schema?: string | undefined;
   /** Roll the change back unless it is confirmed within this many milliseconds. Only the daemon supports this. */
   readonly confirmWithin?: number | undefined;
+  /** For a change with `confirmWithin`, `confirm` and `rollback`. Ignored before protocol 4. */
+  readonly trial?: TrialRequest | undefined;
   /** The daemon adds this to the origin. */
   readonly note?: Note | undefined;
+}
+
+/** `abandon` is the CIB manager's report that the owner is gone. */
+export const ROLLBACK_STEPS = ['claim', 'abandon', 'end', 'fail'] as const;
+
+export interface TrialRequest {
+  /** The request applies only to this trial. */
+  readonly revision?: string | undefined;
+  /** The reply to `follow`. If that connection closes, the cluster rolls the trial back. */
+  readonly owner?: string | undefined;
+  readonly step?: (typeof ROLLBACK_STEPS)[number] | undefined;
+  /** Why the rollback has failed. */
+  readonly reason?: string | undefined;
 }
 
 /** A client's annotation of one change, for the journal. */
@@ -50,6 +65,10 @@ export type Operation =
   | 'confirm'
   /** Describe the change that waits for `confirm`; with `noChildren`, without its content. Only the daemon answers. */
   | 'trial'
+  /** Name this connection as the owner of a trial. The reply is empty if the cluster cannot watch it. */
+  | 'follow'
+  /** Record a step of the pending trial's rollback. */
+  | 'rollback'
   | 'noop'
   | 'ping';
 

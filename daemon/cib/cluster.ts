@@ -19,6 +19,7 @@ import {
 import type { ReplicationEffect, ReplicationEvent } from './replication/events.js';
 import type { Presence, ReplicaDocument } from './replication/message.js';
 import { Replication } from './replication/replication.js';
+import { OWNERS_SINCE } from './trial-steps.js';
 import { CIB_PROTOCOL, TIMEOUTS_GROUP, type Update } from './wire.js';
 
 /** From this protocol version on, XPath means what it means in libxml2, and a replacement keeps its position. */
@@ -47,8 +48,9 @@ class ClusterOrdering implements Ordering {
   private readonly replication: Replication<Update>;
   /** Changes from local clients that await delivery, by update number. */
   private readonly localJobs = new Map<number, Job>();
-  /** The delivered changes that were sent with an older protocol version. */
-  private readonly legacyUpdates = new WeakSet<Update>();
+  /** The protocol versions of the delivered changes that were sent with an older one. */
+  private readonly olderVersions = new WeakMap<Update, number>();
+  private members: readonly GroupMember[] = [];
   private lastNumber = 0;
   private shouldRetryNodeCount = false;
   private ticks = 0;
@@ -73,6 +75,15 @@ class ClusterOrdering implements Ordering {
     membership.onView(onView);
     onView(membership.view);
     this.join();
+  }
+
+  get node(): string {
+    return this.membership.self.name;
+  }
+
+  hasReplica(node: string): boolean {
+    const id = this.membership.view.members.find(({ name }) => name === node)?.id;
+    return this.members.some((member) => member.node === id);
   }
 
   get leads(): boolean {
@@ -145,9 +156,12 @@ class ClusterOrdering implements Ordering {
     });
     // The group may deliver events before the join's promise resolves.
     const joining: Promise<void> = this.group.join(membership, this.log, {
-      changed: (members, joined) => void joining.then(() => this.step({ kind: 'changed', members, joined })),
+      changed: (members, joined) => {
+        this.members = members;
+        void joining.then(() => this.step({ kind: 'changed', members, joined }));
+      },
       received: (message, from, version) => {
-        if (message.kind === 'update' && version < CURRENT_SEMANTICS_SINCE) this.legacyUpdates.add(message.update);
+        if (message.kind === 'update' && version < OWNERS_SINCE) this.olderVersions.set(message.update, version);
         void joining.then(() => this.step({ kind: 'received', message, from }));
       },
       agreed: this.agreed,
@@ -208,8 +222,11 @@ class ClusterOrdering implements Ordering {
   private entryOf({ update, from, sequence, quorate, established, isProvisional }: PerformEffect): Entry {
     const isOwn = from.node === this.self.node && from.pid === this.self.pid;
     const job = (isOwn && this.removeLocalJob(update)) || readUpdate(update, this.log);
-    const semantics = this.legacyUpdates.has(update) ? 'legacy' : 'current';
-    return { kind: 'request', job, sequence, quorate, established, isProvisional, semantics };
+    const version = this.olderVersions.get(update) ?? OWNERS_SINCE;
+    const semantics = version < CURRENT_SEMANTICS_SINCE ? 'legacy' : 'current';
+    const entry = { kind: 'request', job, sequence, quorate, established, isProvisional, semantics } as const;
+    if (version >= OWNERS_SINCE) return entry;
+    return { ...entry, job: { ...job, request: { ...job.request, trial: undefined } }, ignoresOwners: true };
   }
 
   private removeLocalJob({ number }: Update): Job | undefined {

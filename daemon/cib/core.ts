@@ -3,11 +3,12 @@ import { isChange } from '../../cib/operations/table.js';
 import { CibError } from '../../cib/result/error.js';
 import { invariant } from '../../lib/os/invariant.js';
 import { overlapNotes, type PendingConfirmation } from '../../lib/store/pending-confirmation.js';
-import { RECORD, termPayload } from '../../lib/store/record.js';
+import { RECORD, termPayload, versionText } from '../../lib/store/record.js';
 import { Acknowledgements, doubtfulReplyTo, replyTo, unstoredReplyTo } from './acknowledgements.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { type Entry, type Job, NO_CLIENT } from './ordering.js';
 import { failureOf, isOutdated } from './rollback.js';
+import { ALREADY_REVERTING, afterStep, continues, whyNotConfirmed, whyNotThis } from './trial-steps.js';
 
 /** A result that a standalone daemon withholds until the journal is synced up to `sequence`. */
 interface WithheldResult {
@@ -22,6 +23,8 @@ const CONFIRMED_LOCALLY =
   'Confirmed only in this partition, which has no quorum: confirm on a node with quorum, or the change may be rolled back';
 
 const NOT_CONFIRMED = 'This partition has no quorum: confirm on a node with quorum, or the change will be rolled back';
+
+const NOT_REVERTED = 'This partition has no quorum: roll back on a node with quorum';
 
 const SLOT_RESERVATION_MS = 60_000;
 
@@ -206,9 +209,11 @@ export class Core {
     const { job } = entry;
     const { operation, confirmWithin } = job.request;
     if (operation === 'confirm') this.confirm(entry, effects);
+    else if (operation === 'rollback') this.recordStep(entry, effects);
     // A confirmation was ordered before this rollback.
     else if (job.rollback && !this.isOverdue(job.now)) this.reverting = false;
-    else if (confirmWithin !== undefined && this.pending) this.rejectSecondTrial(job, this.pending, effects);
+    else if (confirmWithin !== undefined && this.pending && !continues(this.pending, job.request))
+      this.rejectSecondTrial(job, this.pending, effects);
     else if (this.writeError && isChange(operation) && !this.settings.replicated) this.refuse(job, effects);
     else return false;
     return true;
@@ -350,27 +355,57 @@ export class Core {
     const { version, change } = result;
     const deadline = now + request.confirmWithin;
     const user = request.origin?.user ?? 'root';
-    invariant(!this.pending, 'at most one change awaits confirmation');
+    const earlier = this.pending;
+    invariant(!earlier || continues(earlier, request), 'at most one change awaits confirmation');
     if (isPrivileged(user)) this.reservedAt = undefined;
     this.pending = { sequence, version, deadline, inverse: change.inverse as string, after: change.after, user };
+    const owner = request.trial?.owner;
+    if (owner !== undefined)
+      this.pending = { ...this.pending, stage: 'followed', owner, status: earlier?.status ?? change.status };
     effects.push({ kind: 'pending', pending: this.pending });
   }
 
-  private confirm({ job, quorate, semantics }: Extract<Entry, { kind: 'request' }>, effects: Effect[]): void {
+  private confirm(entry: Extract<Entry, { kind: 'request' }>, effects: Effect[]): void {
+    const { job, quorate, semantics, ignoresOwners } = entry;
     const { pending } = this;
     const lacksQuorum = !quorate && !job.request.options?.withoutQuorum;
-    const user = job.request.origin?.user ?? 'root';
+    const refusal =
+      pending &&
+      (whyNotThis(pending, job.request) ?? (ignoresOwners ? undefined : whyNotConfirmed(pending, job.request)));
     if (!pending) fail(job, new CibError('ENXIO', 'no change is awaiting confirmation'), effects);
     // In a cluster only the leader knows that a rollback is in flight, so the message order decides which comes first.
-    else if (this.reverting && !this.settings.replicated)
-      fail(job, new CibError('ETIME', 'Cannot confirm: the change is already being rolled back'), effects);
-    else if (user !== pending.user && !isPrivileged(user)) fail(job, new CibError('EACCES'), effects);
+    else if (this.reverting && !this.settings.replicated) fail(job, new CibError('ETIME', ALREADY_REVERTING), effects);
+    else if (refusal) fail(job, refusal, effects);
     else if (lacksQuorum && semantics !== 'legacy') fail(job, new CibError('no_quorum', NOT_CONFIRMED), effects);
     else {
       this.clearPending(effects);
       // Older releases apply a confirmation without quorum, so this replica must too. Only the reply may differ.
       if (lacksQuorum) fail(job, new CibError('no_quorum', CONFIRMED_LOCALLY), effects);
       else effects.push({ kind: 'reply', client: job.client, id: job.id, version: pending.version, output: undefined });
+    }
+  }
+
+  /** Records a step of a rollback that a client or the leader's child process makes. */
+  private recordStep({ job, quorate, ignoresOwners }: Extract<Entry, { kind: 'request' }>, effects: Effect[]): void {
+    const { pending } = this;
+    const { request, client, id, now } = job;
+    const next = pending && (whyNotThis(pending, request) ?? afterStep(pending, job));
+    if (ignoresOwners) fail(job, new CibError('ENOTSUP', 'a node runs an older release'), effects);
+    else if (!pending) fail(job, new CibError('ENXIO', 'no change is awaiting confirmation'), effects);
+    else if (!quorate && !request.options?.withoutQuorum) fail(job, new CibError('no_quorum', NOT_REVERTED), effects);
+    else if (next instanceof CibError) fail(job, next, effects);
+    else {
+      const { step, reason = '' } = request.trial ?? {};
+      const subject = `unconfirmed change to ${versionText(pending.version)}`;
+      if (step === 'abandon') log(effects, 'notice', `The ${subject} has lost its client, and will be rolled back`);
+      if (step === 'fail') {
+        log(effects, 'error', `Could not roll back the ${subject}: ${reason}`);
+        effects.push({ kind: 'rollback-failed', failure: failureOf(pending, reason, now) });
+      }
+      this.pending = next;
+      this.reverting = false;
+      effects.push({ kind: 'pending', pending: next });
+      effects.push({ kind: 'reply', client, id, version: pending.version, output: undefined });
     }
   }
 
@@ -393,7 +428,7 @@ export class Core {
     if (error) {
       const reason = [error.message, ...error.details].join('; ');
       log(effects, 'error', `Could not roll back the unconfirmed change to ${version}: ${reason}`);
-      effects.push({ kind: 'rollback-failed', failure: failureOf(pending, error, now) });
+      effects.push({ kind: 'rollback-failed', failure: failureOf(pending, new CibError(error.code).message, now) });
     } else {
       log(
         effects,
@@ -459,13 +494,13 @@ export class Core {
     effects.push({ kind: 'stored', sequence: Math.max(this.checkpointSequence, this.durable) });
   }
 
-  private tick({ now, leads, isStalled }: Extract<Event, { kind: 'tick' }>, effects: Effect[]): void {
+  private tick({ now, leads, isStalled, isWatched }: Extract<Event, { kind: 'tick' }>, effects: Effect[]): void {
     if (this.writeError && !this.failing)
       effects.push({ kind: 'probe', after: this.settings.replicated ? this.appended : this.durable });
     this.resumeJournal(effects);
     if (this.settings.replicated && !isStalled) effects.push(...this.acknowledgements.tick(this.appended));
     // While a request is being performed, the document may hold edits that validation will refuse.
-    const canRevert = !this.performing && (!this.writeError || this.settings.replicated);
+    const canRevert = !this.performing && !isWatched && (!this.writeError || this.settings.replicated);
     if (canRevert && this.pending && this.isOverdue(leads ? now : now - LEADER_TIMEOUT_MS) && !this.reverting) {
       this.reverting = true;
       effects.push({ kind: 'revert', pending: this.pending });

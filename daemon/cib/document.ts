@@ -275,7 +275,7 @@ export class LiveDocument {
 
   private buildResult(
     outcome: OperationOutput,
-    { origin, confirmWithin }: Pick<Request, 'origin' | 'confirmWithin'>,
+    { origin, confirmWithin, trial }: Pick<Request, 'origin' | 'confirmWithin' | 'trial'>,
     now: number,
     rank: Rank | undefined,
   ): Performed {
@@ -298,6 +298,8 @@ export class LiveDocument {
       changesTickets: !isFromDaemon && /[/<]tickets\b/.test(patch),
       inverse: undo,
       after: confirmWithin === undefined ? undefined : serialize(configurationOf(this.cib.root)),
+      status:
+        trial?.owner === undefined ? undefined : serialize(this.cib.root.child('status') ?? new Element('status')),
     };
     this.rollbacks.set(change, () => {
       this.rank = before;

@@ -2,12 +2,13 @@ import { needsAcl } from '../../cib/acl/acl.js';
 import { Cib } from '../../cib/document/cib.js';
 import type { FailedRollback } from '../../cib/document/trial.js';
 import type { OperationOutput } from '../../cib/operations/perform.js';
-import type { Request } from '../../cib/operations/request.js';
+import type { Request, TrialRequest } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
 import { CibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
+import { Element } from '../../cib/xml/element.js';
+import { serialize } from '../../cib/xml/serialize.js';
 import type { HistoryRange, Interest, JournalEntry } from '../../lib/clients/cib/client.js';
 import { encodeFrame, FRAME } from '../../lib/ipc/frame.js';
 import { verbOf } from '../../lib/store/entry.js';
@@ -24,6 +25,8 @@ import { type Job, localOrdering, NO_CLIENT, type OpenOrdering, type Ordering, S
 import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
 import { restoreStatusRequest } from './running-status.js';
 import { storageNotices } from './storage-notices.js';
+import { OWNERS_SINCE } from './trial-steps.js';
+import { TrialWatch } from './trial-watch.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 const ORIGIN = { user: 'root', client: 'pacemaker-based' };
@@ -38,6 +41,8 @@ export interface CibHost extends Omit<WriterOptions, 'historyBytes'> {
   readonly settings: Settings & { readonly historyBytes: number };
   /** Absent for a standalone daemon. */
   readonly openOrdering?: OpenOrdering;
+  /** Runs the process that rolls a followed trial back, until it exits. Without it, trials have no owner. */
+  readonly runRollback?: (() => Promise<void>) | undefined;
 }
 
 /** The recipient of replies. Calls after it has disconnected have no effect. */
@@ -56,6 +61,7 @@ export class Driver {
   private readonly core: Core;
   private readonly dropped: Losses;
   private readonly failedRollbacks: NoticeFile<FailedRollback>;
+  private readonly watch: TrialWatch;
   private ordering!: Ordering;
   private writer!: Writer;
   /** The sequence number of the last performed change. */
@@ -83,6 +89,7 @@ export class Driver {
     this.core = new Core(host.settings, sequence, pending);
     this.dropped = new Losses(host);
     this.failedRollbacks = new NoticeFile(FAILED_ROLLBACKS, host);
+    this.watch = new TrialWatch(host.now());
     this.performed = sequence;
   }
 
@@ -132,13 +139,46 @@ export class Driver {
   /** Changes are ordered across the cluster. Queries are answered locally. */
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.host.now() };
+    const endsTrial = request.operation === 'confirm' || request.operation === 'rollback';
     if (this.core.isSlotReserved(job)) {
       this.client(client)?.failed(id, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
       this.flush();
-    } else if (request.operation === 'confirm' && this.document.ignoresQuorum(job.now)) {
+    } else if (request.operation === 'follow') this.nameOwner(client, id);
+    else if (endsTrial && this.document.ignoresQuorum(job.now)) {
       this.ordering.submit({ ...job, request: { ...request, options: { withoutQuorum: true } } });
-    } else if (isChange(request.operation) || request.operation === 'confirm') this.ordering.submit(job);
+    } else if (isChange(request.operation) || endsTrial) this.ordering.submit(job);
     else this.step({ kind: 'entry', entry: { kind: 'request', job, ...STANDALONE } });
+  }
+
+  private nameOwner(client: number, id: number): void {
+    const owner = this.watchesOwners ? this.watch.nameOf(client, this.ordering.node) : undefined;
+    const output = owner === undefined ? undefined : [serialize(new Element('owner', { id: owner }))];
+    this.client(client)?.done(id, this.version, output);
+    this.flush();
+  }
+
+  /** While the members change, their protocol version is not known yet. */
+  private get watchesOwners(): boolean {
+    return this.host.runRollback !== undefined && (this.ordering.protocol >= OWNERS_SINCE || this.isJoining);
+  }
+
+  private get isJoining(): boolean {
+    return this.host.settings.replicated === true && this.ordering.peers === undefined;
+  }
+
+  private submitStep(trial: TrialRequest): void {
+    this.submit(NO_CLIENT, 0, { operation: 'rollback', trial, origin: ORIGIN });
+  }
+
+  private watchTrial(pending: PendingConfirmation): void {
+    const { host, watch } = this;
+    const effect = watch.tick(pending, this.ordering, host.now());
+    if (effect?.kind === 'step') this.submitStep(effect.trial);
+    if (effect?.kind !== 'start') return;
+    void host
+      .runRollback?.()
+      .catch((error: Error) => host.log('error', `Could not start the rollback: ${error.message}`))
+      .then(() => watch.ended());
   }
 
   subscribe(client: number, interest?: Interest): void {
@@ -150,6 +190,10 @@ export class Driver {
     this.clients.delete(client);
     this.interests.forget(client);
     this.step({ kind: 'gone', client });
+    const { trial } = this.core;
+    const loss = this.watch.gone(client) && trial && this.watch.localLoss(trial, this.ordering.node);
+    // A client can be evicted in the middle of a step. The next tick then reports it.
+    if (loss && this.watchesOwners && !this.onIdle && this.events.length === 0) this.submitStep(loss);
   }
 
   tick(): void {
@@ -166,7 +210,10 @@ export class Driver {
       if (refusesChanges) this.client(job.client)?.failed(job.id, new CibError('EROFS', TOO_FEW_DISKS));
       else this.ordering.submit(job);
     }
-    this.step({ kind: 'tick', now: this.host.now(), leads, isStalled });
+    const { trial } = this.core;
+    const isWatched = trial?.stage !== undefined && this.watchesOwners;
+    this.step({ kind: 'tick', now: this.host.now(), leads, isStalled, isWatched });
+    if (trial && isWatched && !this.isJoining) this.watchTrial(trial);
     if (peers && this.rejected) {
       this.dropped.recordRejected(this.rejected, this.document.element, peers.self);
       this.rejected = undefined;

@@ -19,6 +19,8 @@ export interface CommittedUpdate {
   readonly inverse: string | undefined;
   /** The CIB afterwards, without status, if the change has to be confirmed. */
   readonly after?: string | undefined;
+  /** The status section, if that change has an owner. */
+  readonly status?: string | undefined;
 }
 
 export type Performed =
@@ -49,8 +51,15 @@ export type Event =
   | { readonly kind: 'checkpointed'; readonly ok: boolean; readonly now: number; readonly error?: string | undefined }
   | { readonly kind: 'subscribe'; readonly client: number }
   | { readonly kind: 'gone'; readonly client: number }
-  /** `leads`: this node is the leader. */
-  | { readonly kind: 'tick'; readonly now: number; readonly leads: boolean; readonly isStalled?: boolean };
+  | {
+      readonly kind: 'tick';
+      readonly now: number;
+      /** This node is the leader. */
+      readonly leads: boolean;
+      readonly isStalled?: boolean;
+      /** The timer does not apply to the pending trial. */
+      readonly isWatched?: boolean;
+    };
 
 export type Effect =
   /** Entries run one at a time. A request or an installation ends with a `performed` event. */

@@ -18,7 +18,7 @@ import { Driver } from './driver.js';
 import { enforcingAgreements, standDown } from './exclusion.js';
 import { TICK_MS } from './ordering.js';
 import { serve } from './server.js';
-import { LIMITS, NAME, readOptions } from './settings.js';
+import { LIMITS, NAME, ROLLBACK_PROGRAM, readOptions } from './settings.js';
 
 /** Owner of the CIB directory when root runs the daemon, so that Pacemaker can take it over. */
 const FILE_OWNER = 'hacluster';
@@ -43,6 +43,11 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
     if (engine === undefined && error instanceof CibError) return undefined;
     throw error;
   }
+}
+
+async function runRollback(): Promise<void> {
+  const { startDaemon } = await import('../../lib/os/processes/subdaemon.js');
+  await new Promise((resolve) => startDaemon(ROLLBACK_PROGRAM, resolve));
 }
 
 /** Run the CIB daemon until SIGTERM or SIGINT. @returns the exit status */
@@ -80,6 +85,8 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       log,
       now: Date.now,
       pause: yieldToEventLoop,
+      // Without the other daemons, there is no recovery to follow.
+      ...(isLaunched(process.env) && { runRollback }),
       ...(cluster && {
         openOrdering: clusterOrdering(cluster, process.pid, log, lost, enforcingAgreements(cluster, log)),
       }),

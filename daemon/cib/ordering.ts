@@ -40,6 +40,8 @@ export type Entry =
       readonly isDoubtful?: boolean;
       /** Follows from the protocol version that the change was sent with. The default is `current`. */
       readonly semantics?: Semantics;
+      /** It was sent with a protocol version in which trials have no owner. */
+      readonly ignoresOwners?: boolean;
     }
   /** Begin a term. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
@@ -101,6 +103,10 @@ export interface Ordering {
   tick(): void;
   /** This daemon is about to stop. */
   leave(): void;
+  /** Whether the CIB manager of a node is in the cluster. */
+  hasReplica(node: string): boolean;
+  /** This node's name; empty if the daemon is standalone. */
+  readonly node: string;
   /** Whether this node is the leader. */
   readonly leads: boolean;
   /** The protocol version that all replicas support. */
@@ -123,6 +129,8 @@ export const STANDALONE = { quorate: true, established: true } as const;
 export const localOrdering: OpenOrdering = (after, _term, emit) => {
   let sequence = after;
   return {
+    hasReplica: (node) => node === '',
+    node: '',
     leads: true,
     protocol: PROTOCOL_VERSIONS.max,
     submit: (job) => emit({ kind: 'entry', entry: { kind: 'request', job, sequence: ++sequence, ...STANDALONE } }),

@@ -2,8 +2,7 @@
  * The rollback of an unconfirmed change. Only the leader calculates it, and sends the result as a patchset, so the
  * merge algorithm is not part of the protocol and may differ between builds.
  */
-import { noticeTime } from '../../cib/document/notices.js';
-import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
+import { FAILED_ROLLBACK, type FailedRollback, failedRollback, failureNotice } from '../../cib/document/trial.js';
 import { configurationOf } from '../../cib/merge/configuration.js';
 import { mentionsHold } from '../../cib/merge/holds.js';
 import { formatRenames, recordedAround } from '../../cib/merge/recorded.js';
@@ -14,7 +13,7 @@ import { diff } from '../../cib/patch/diff.js';
 import { canBeGuarded, guardedPatch } from '../../cib/patch/guarded.js';
 import { type Patchset, readPatchset, writePatchset } from '../../cib/patch/patchset.js';
 import { isBookkeeping, rebase } from '../../cib/patch/rebase.js';
-import { CibError } from '../../cib/result/error.js';
+import type { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { HistoryRange, JournalEntry } from '../../lib/store/entry.js';
@@ -32,17 +31,11 @@ export const FAILED_ROLLBACKS: NoticeKind<FailedRollback> = {
 };
 
 /** @param now the request's timestamp, which is the same on all nodes */
-export function failureOf(pending: PendingConfirmation, { code }: CibError, now: number): FailedRollback {
-  const revision = versionText(pending.version);
-  const reason = new CibError(code).message;
-  return {
-    id: `rollback-${revision}-${pending.deadline}`,
-    revision,
-    user: pending.user,
-    time: noticeTime(now),
-    reason,
-  };
-}
+export const failureOf = (
+  { version, user, deadline }: PendingConfirmation,
+  reason: string,
+  now: number,
+): FailedRollback => failedRollback({ revision: versionText(version), user, deadline }, reason, now);
 
 /** Whether a rollback failed only because the CIB is no longer the one it was calculated for. */
 export const isOutdated = ({ operation }: Request, { code }: CibError): boolean =>

@@ -91,3 +91,5 @@ function defaultRunDirectory(env: ClientEnvironment, baseDirectory: string | und
   if (baseDirectory === undefined) return SYSTEM_RUN_DIRECTORY;
   return env.METRONOME_DIR || !env.XDG_RUNTIME_DIR ? `${baseDirectory}/run` : baseDirectory;
 }
+
+export const ROLLBACK_PROGRAM = 'metronome-rollback';

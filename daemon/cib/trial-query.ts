@@ -19,11 +19,12 @@ export function describeTrial(
   { origin, options }: Request,
   access: Access | undefined,
 ): string[] | undefined {
-  const { version, user, deadline, after, inverse } = pending;
+  const { version, user, deadline, after, inverse, stage, owner, status = '' } = pending;
   if (access && origin?.user !== user && !access.canRead(cib)) return undefined;
   const trial = new Element('trial', { revision: versionText(version), user, deadline: String(deadline) });
+  if (stage) trial.set('stage', stage === 'followed' && owner === undefined ? 'abandoned' : stage);
   if (options?.noChildren) return [serialize(trial)];
-  if (!access && after !== undefined) return [`${openTag(trial)}>`, after, inverse, '</trial>'];
+  if (!access && after !== undefined) return [`${openTag(trial)}>`, after, inverse, status, '</trial>'];
   for (const element of changedElements(cib, pending)) {
     if (!access || access.canRead(element)) trial.append(new Element('changed', { id: element.id ?? '' }));
   }

@@ -1,2 +1,2 @@
 /** Another command's pending trial. */
-export { isTrialPending, refuseDuringTrial, relianceWarning } from './trial/pending.js';
+export { isTrialPending, refuseDuringTrial, relianceWarning, versionsOfTrial } from './trial/pending.js';

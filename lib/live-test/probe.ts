@@ -15,7 +15,7 @@ export interface Sample {
   readonly problem: string | undefined;
 }
 
-export async function runProbe({ env, now }: SetupContext, command: string): Promise<Sample> {
+export async function runProbe({ env, now }: Pick<SetupContext, 'env' | 'now'>, command: string): Promise<Sample> {
   const start = now().getTime();
   const result = await startProgram('/bin/sh', ['-c', command], { env, timeout: TIMEOUT_MS }).ended;
   const hasSucceeded = result.kind === 'exited' && result.status === 0;

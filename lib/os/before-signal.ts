@@ -20,6 +20,8 @@ const isEmbedded = new AsyncLocalStorage<true>();
 /** For a library, whose process belongs to its caller: within the action, `beforeSignal` does nothing. */
 export const withoutSignalHandlers = <T>(action: () => T): T => isEmbedded.run(true, action);
 
+export const isInLibrary = (): boolean => isEmbedded.getStore() === true;
+
 /**
  * Runs `cleanUp` before a signal terminates the process. A second signal terminates it at once, except a second SIGHUP:
  * when a terminal closes, both the shell and the kernel send one.

@@ -27,6 +27,8 @@ interface FailedOperation extends Pick<OperationRecord, 'resource' | 'node' | 'a
 export interface FollowerContext extends Waiter, Pick<Daemons, 'attributes'> {
   /** The last lines that each operation printed. */
   outputsOf?(failures: FailedOperation[]): Promise<readonly { lines: readonly string[]; unavailable?: string }[]>;
+  /** Whether the user no longer wants to wait for the verdict. */
+  isInterrupted?(): boolean;
   /** Called for each action as it ends. */
   onAction?(action: ActionResult): void;
 }
@@ -67,10 +69,11 @@ export class Follower {
 
   /** @param isHasty end at the first failure, while the cluster still tries other nodes */
   async follow(timeoutMs = this.context.timeoutMs, isHasty = false): Promise<Outcome> {
-    const { expected, log } = this;
+    const { expected, log, context } = this;
     const declared = new Set(this.written.declared);
     const ending: Ending = {
       givesUp(cluster) {
+        if (context.isInterrupted?.()) return true;
         const { failures } = attribute(expected, log.results, cluster);
         if (!expected.impact) return repeats(log.results.filter(({ failed }) => failed));
         return isHasty ? failures.length > 0 : repeats(failures);

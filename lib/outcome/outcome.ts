@@ -45,10 +45,10 @@ export interface Outcome {
   readonly trial?: TrialEnd;
 }
 
-export const TRIAL_STATES = ['confirmed', 'rolled-back', 'pending'] as const;
+export const TRIAL_STATES = ['confirmed', 'rolled-back', 'pending', 'rollback-failed'] as const;
 
 export interface TrialEnd {
-  /** A `pending` trial is left to the cluster's timer. */
+  /** A `pending` trial is left to the cluster. */
   readonly state: (typeof TRIAL_STATES)[number];
   /** After a rollback: all that ran before the change runs again. */
   readonly recovered?: boolean;
@@ -137,10 +137,12 @@ function headingOf({ verdict, revision, actions, outages }: Outcome): string {
 const indented = (line: string): string => `  ${line}`;
 
 export function trialLines({ state, recovered, kept = [], cleaned = [], problems }: TrialEnd): string[] {
+  const recovery = `, ${recovered ? 'and the cluster has' : 'but the cluster has not'} recovered`;
   const heading = {
     confirmed: 'The change is confirmed.',
-    pending: "The change is still in effect; the cluster's timer will roll it back.",
-    'rolled-back': `The change was ${kept.length > 0 ? 'partly ' : ''}rolled back, ${recovered ? 'and the cluster has' : 'but the cluster has not'} recovered.`,
+    pending: 'The change is still in effect; the cluster will roll it back.',
+    'rollback-failed': 'The change is still in effect: its rollback has failed, and will not be repeated.',
+    'rolled-back': `The change was ${kept.length > 0 ? 'partly ' : ''}rolled back${recovered === undefined ? '' : recovery}.`,
   }[state];
   const details = [
     ...kept.map((part) => `kept because of a later change: ${part}`),

@@ -17,8 +17,16 @@ import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 /** After any other failure, the state of the service is for an operator to judge. */
 const CLEANED_ACTIONS: ReadonlySet<string> = new Set(['start', 'monitor', 'probe']);
 
-/** @param kept the parts of the change that are still in place */
-export async function followRecovery(follower: Follower, outcome: Outcome, kept: readonly string[]): Promise<TrialEnd> {
+/**
+ * @param kept the parts of the change that are still in place
+ * @param onCleaned is called once nothing is left to do but to wait
+ */
+export async function followRecovery(
+  follower: Follower,
+  outcome: Outcome,
+  kept: readonly string[],
+  onCleaned?: () => Promise<void>,
+): Promise<TrialEnd> {
   const { log, expected } = follower;
   const own = new Set([...expected.scope, ...outcome.failures.map(({ resource }) => resource)]);
   // A failure also moves the resources that depend on it.
@@ -52,6 +60,7 @@ export async function followRecovery(follower: Follower, outcome: Outcome, kept:
         (error: unknown) => remarks.push(`cannot clean up ${operationsText([failure])}: ${linesOf(error)[0]}`),
       );
     }
+    await onCleaned?.();
     const isCleared = (cluster: Cluster): boolean =>
       cleaned.every(
         (each) => attributeOf(cluster, each, 'fail-count') === attributeOf(expected.before, each, 'fail-count'),

@@ -28,12 +28,16 @@ export class ResultLog {
     this.earlierRequests = new Set(earlier.map(({ request }) => request));
   }
 
-  /** Call it just before the change. @throws CibError `EACCES` if ACLs hide the status */
-  static async open(client: CibClient): Promise<ResultLog> {
+  /**
+   * Call it just before the change.
+   * @param earlier the whole CIB at that time, if the change has been made already
+   * @throws CibError `EACCES` if ACLs hide the status
+   */
+  static async open(client: CibClient, earlier?: Element): Promise<ResultLog> {
     let log: ResultLog | undefined;
     const subscribe = () => (client as LiveClient).subscribe(({ patch }) => log?.addPatch(patch));
     const isPacemaker = (await client.installedScheduler?.()) !== undefined;
-    const before = requireVisibleRoot(await queryCib(client));
+    const before = earlier ?? requireVisibleRoot(await queryCib(client));
     if (!before.child('status')) throw new CibError('EACCES', 'cannot follow the change: ACLs hide the status');
     const unsubscribe = isPacemaker ? undefined : await subscribe().catch(ignoreCode('EACCES'));
     log = new ResultLog(client, before, () => unsubscribe?.());

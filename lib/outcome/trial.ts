@@ -1,21 +1,24 @@
 /** Ends a trial commit by its outcome: confirms it, or rolls it back. */
 
-import { withoutEndedHolds } from '../../cib/merge/holds.js';
-import { invertRenames } from '../../cib/merge/recorded.js';
-import type { Version } from '../../cib/operations/request.js';
 import { booleanValue, isTrue } from '../../cib/options/boolean.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { clusterOptions, configuredPrimitives, nodeAttributes, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
-import { type Impact, withStatus } from '../editing/impact.js';
-import { revisionOf } from '../editing/journal.js';
+import { confirmTrial, pendingTrial } from '../clients/cib/trial.js';
+import type { Impact } from '../editing/impact.js';
+import { failedRollbacks, revisionOf } from '../editing/journal.js';
+import { waitUntil } from '../editing/live.js';
 import { wasRolledBack } from '../editing/shadow.js';
-import { Transaction } from '../editing/transaction.js';
 import type { Edits } from '../editing/workspace.js';
 import type { Follower } from './follower.js';
 import { hasWorked, type Outcome, operationsText, type TrialEnd } from './outcome.js';
 import { followRecovery } from './recovery.js';
+import { type Rollback, rollBack } from './rollback.js';
+import { type Checks, verdictOf } from './verdict.js';
+
+/** The trial has ended, or another process has claimed it. */
+const TAKEN: ReadonlySet<CibError['code']> = new Set(['ENXIO', 'ETIME', 'EALREADY'] as const);
+const MAX_CONFIRMATIONS = 3;
 
 /** The share of a trial's time that is left for the client's rollback, which precedes the cluster's. */
 const ROLLBACK_SHARE = 0.1;
@@ -41,59 +44,73 @@ function suspensionsIn(cib: Element): Map<string, boolean> {
   return suspended;
 }
 
-/** @param onVerdict gets the outcome before the trial ends */
-export async function followTrial(follower: Follower, onVerdict?: (outcome: Outcome) => void): Promise<Outcome> {
-  const { log, context, written } = follower;
+export interface TrialOptions extends Checks {
+  /** The name of the log's connection, if it owns the trial. */
+  readonly owner?: string | undefined;
+  /** Gets the outcome before the trial ends. */
+  onVerdict?(outcome: Outcome): void;
+}
+
+export async function followTrial(follower: Follower, options: TrialOptions): Promise<Outcome> {
+  const { log, context, written, revision } = follower;
   const { edits, version } = written;
   const trial = await pendingTrial(log.client).catch(ignoreCibError);
-  const leftMs = trial && version && (trial.deadline - context.now().getTime()) * (1 - ROLLBACK_SHARE);
-  const timeoutMs = leftMs === undefined ? undefined : Math.max(1, Math.min(leftMs, context.timeoutMs || leftMs));
-  const { undo, ...outcome } = await follower.follow(timeoutMs, true);
-  onVerdict?.(outcome);
+  const now = context.now().getTime();
+  const deadline =
+    trial && trial.revision === revision ? now + (trial.deadline - now) * (1 - ROLLBACK_SHARE) : undefined;
+  const hasEnded = async (): Promise<boolean> => (await pendingTrial(log.client))?.revision !== revision;
+  const { undo, ...outcome } = await verdictOf(follower, options, { deadline, hasEnded });
+  options.onVerdict?.(outcome);
   if (!edits || !version) return outcome;
-  const end = await endTrial(follower, edits, version, outcome).catch((error: unknown): TrialEnd => {
+  const { failures, verdict } = outcome;
+  const cause = context.isInterrupted?.() ? 'interrupted' : verdict;
+  const rollback: Rollback = {
+    client: log.client,
+    owner: options.owner,
+    waiter: context,
+    edits,
+    version,
+    reason: failures.length > 0 ? `${operationsText(failures.slice(0, 1))} failed` : cause,
+    recover: (kept, onCleaned) => followRecovery(follower, outcome, kept, onCleaned),
+  };
+  const end = await endTrial(follower, rollback, outcome).catch((error: unknown): TrialEnd => {
     if (!(error instanceof CibError)) throw error;
     const step = hasWorked(outcome) ? 'confirm' : 'roll back';
     return { state: 'pending', problems: [`cannot ${step}: ${error.message}`, ...error.details] };
   });
-  return { ...outcome, ...(undo && end.state !== 'rolled-back' && { undo }), trial: end };
+  return { ...outcome, ...(undo && end.state === 'confirmed' && { undo }), trial: end };
 }
 
-async function endTrial(follower: Follower, edits: Edits, version: Version, outcome: Outcome): Promise<TrialEnd> {
-  const [{ client }, revision] = [follower.log, revisionOf(version)];
-  if ((await pendingTrial(client))?.revision !== revision) {
-    if (await wasRolledBack(client, edits.cib, { revision, previous: edits.base }))
-      return followRecovery(follower, outcome, []);
-    const remedy = hasWorked(outcome) ? '' : `; to undo it: crm cib undo ${revision}`;
-    return { state: 'confirmed', problems: [`another command has confirmed it${remedy}`] };
+async function endTrial(follower: Follower, rollback: Rollback, outcome: Outcome): Promise<TrialEnd> {
+  const { client, version } = rollback;
+  const revision = revisionOf(version);
+  for (let attempt = 1; (await pendingTrial(client))?.revision === revision; attempt++) {
+    try {
+      if (!hasWorked(outcome)) return await rollBack(rollback);
+      await confirmTrial(client, revision);
+      return { state: 'confirmed', problems: [] };
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      // The members have changed, so the confirmation may or may not have arrived.
+      if (error.code === 'ECOMM' && hasWorked(outcome) && attempt < MAX_CONFIRMATIONS) continue;
+      const trial = TAKEN.has(error.code) ? await pendingTrial(client) : undefined;
+      if (!TAKEN.has(error.code) || (trial?.revision === revision && trial.stage !== 'reverting')) throw error;
+      await waitUntil(client, follower.context, async () => (await pendingTrial(client))?.revision !== revision);
+    }
   }
-  if (hasWorked(outcome)) {
-    await confirmTrial(client, revision);
-    return { state: 'confirmed', problems: [] };
-  }
-  const kept = await revert(follower, edits, version, outcome);
-  // If this fails, the timer finds nothing left to roll back.
-  await confirmTrial(client, revision).catch(ignoreCibError);
-  return followRecovery(follower, outcome, kept);
+  return endedElsewhere(follower, rollback, outcome);
 }
 
-/** Commits the inverse, as `cib undo REVISION theirs` does. @returns what later changes have kept in place */
-async function revert({ log, context }: Follower, edits: Edits, version: Version, outcome: Outcome): Promise<string[]> {
-  // The merge asks the journal for the renames since the version of its base.
-  const base = withStatus(edits.cib, undefined).set('epoch', String(version.epoch)).set('num_updates', '0');
-  const cib = withoutEndedHolds(edits.base, edits.cib);
-  const inverse: Edits = { base, cib, renames: invertRenames(edits.renames ?? []), purpose: 'undo' };
-  const reason =
-    outcome.failures.length > 0 ? `${operationsText(outcome.failures.slice(0, 1))} failed` : outcome.verdict;
-  const note = { comment: `${rollbackComment(revisionOf(version))}${reason}` };
-  const kept = new Set<string>();
-  await new Transaction(log.client, inverse, {
-    ...{ now: context.now, checks: 'none', prefer: 'theirs', note },
-    removal: { waiter: context },
-  }).commit({
-    merged(_, discarded) {
-      for (const { subject } of discarded) kept.add(subject);
-    },
-  });
-  return [...kept];
+async function endedElsewhere(
+  follower: Follower,
+  { client, edits, version }: Rollback,
+  outcome: Outcome,
+): Promise<TrialEnd> {
+  const revision = revisionOf(version);
+  if (await wasRolledBack(client, edits.cib, { revision, previous: edits.base }))
+    return followRecovery(follower, outcome, []);
+  const failure = (await failedRollbacks(client)).find((each) => each.revision === revision);
+  if (failure) return { state: 'rollback-failed', problems: [failure.reason] };
+  const remedy = hasWorked(outcome) ? '' : `; to undo it: crm cib undo ${revision}`;
+  return { state: 'confirmed', problems: [`another command has confirmed it${remedy}`] };
 }

@@ -15,6 +15,12 @@ export interface PendingConfirmation {
   readonly after?: string | undefined;
   /** The author, who may confirm it. */
   readonly user: string;
+  /** Absent if only the timer rolls it back. See docs/design/outcome.md. */
+  readonly stage?: 'followed' | 'reverting' | undefined;
+  /** The connection that follows or reverts it, unless that is lost. */
+  readonly owner?: string | undefined;
+  /** The status section when a followed change was made. */
+  readonly status?: string | undefined;
 }
 
 /** The client name of a rollback in the journal. */

@@ -12,13 +12,15 @@ import type { Answer } from './answer.js';
 
 /** Perform a write, and set `changed` in the document of its line. */
 export function recordedWrite(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
-  const isRecorded = isChange(request.operation) || request.operation === 'confirm';
+  const isRecorded = isChange(request.operation) || endsTrial(request);
   return isRecorded && !answer.changed ? write(answer, client, request) : client.call(request);
 }
 
+const endsTrial = ({ operation }: Request): boolean => operation === 'confirm' || operation === 'rollback';
+
 async function write(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
   // A patch is the difference from the version that it applies to, so a commit needs no further read.
-  const isCertain = request.operation === 'patch' || request.operation === 'confirm';
+  const isCertain = request.operation === 'patch' || endsTrial(request);
   const before = isCertain ? undefined : await client.call({ operation: 'query' }).catch(ignoreCibError);
   const reply = await client.call(request).catch((error: unknown) => {
     // The change is in effect, although it is not on disk.

@@ -204,6 +204,8 @@ export interface Outcome {
   problems: Array<string>;
   /** Other differences from the plan, and what else happened meanwhile */
   deviations: Array<string>;
+  /** If the change itself has worked: what `apply` wants running, and is down */
+  outages?: Array<string>;
   /** Not counted */
   earlierFailures: Array<ActionResult>;
   /** Not counted */
@@ -211,8 +213,8 @@ export interface Outcome {
   /** The command that undoes a change that has failed */
   undo?: string;
   trial?: {
-    /** A pending trial is left to the cluster's timer */
-    state: 'confirmed' | 'rolled-back' | 'pending';
+    /** A pending trial is left to the cluster */
+    state: 'confirmed' | 'rolled-back' | 'pending' | 'rollback-failed';
     /** After a rollback: what ran before the change runs again */
     recovered?: boolean;
     /** Those of the recovery */

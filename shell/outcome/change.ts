@@ -1,5 +1,6 @@
 /** What a line has done to the cluster, and which of crm's options apply to that. */
 
+import type { Request } from '../../cib/operations/request.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Safeguards } from '../../lib/editing/transaction.js';
@@ -32,6 +33,8 @@ export interface LineChange {
   isPlanShown?: boolean;
   /** Open from just before the change, on a connection of its own. */
   log?: ResultLog | undefined;
+  /** The name under which that connection owns the line's trial. */
+  owner?: string | undefined;
   written?: Written;
 }
 
@@ -79,6 +82,14 @@ export const asksFirst = ({ prompter, options, previews }: Session, { backend }:
 /** The timer of a commit that names none. */
 export const trialTime = (session: Session, isShadow: boolean): number | undefined =>
   session.options.rollbackOnFailure && isGuarded(session, isShadow) ? DEFAULT_TRIAL_MS : undefined;
+
+/** Under --rollback-on-failure, a trial belongs to the line's log, and also lasts for the soak. */
+export function asTrialOfLine(session: Session, request: Request): Request {
+  if (request.confirmWithin === undefined || !session.options.rollbackOnFailure) return request;
+  const { owner } = session.change;
+  const confirmWithin = request.confirmWithin + (session.options.soakMs ?? 0);
+  return { ...request, confirmWithin, ...(owner !== undefined && { trial: { owner } }) };
+}
 
 /** How the outcome of a change is reported. */
 export function reportingOf({ options, editor }: Session): 'follow' | 'wait' | 'prompt' | undefined {

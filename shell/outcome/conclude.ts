@@ -1,19 +1,22 @@
 /** The end of a line that has changed the cluster: -w, --follow, --rollback-on-failure, or the prompt's report. */
 
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { isInLibrary, withoutSignalHandlers } from '../../lib/os/before-signal.js';
 import { Follower } from '../../lib/outcome/follower.js';
 import { actionText, hasWorked, isSuccess, type Outcome, trialLines, verdictLines } from '../../lib/outcome/outcome.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
 import { followTrial } from '../../lib/outcome/trial.js';
+import { verdictOf } from '../../lib/outcome/verdict.js';
+import { withOwnInterruption } from '../interruption.js';
 import { warnIfRestricted } from '../levels/schedule.js';
 import { report } from '../report.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
 import { awaitGoals } from '../wait.js';
 import { EXIT_FAILED_CHANGE, type LineChange, reportingOf } from './change.js';
-import { openLog } from './observe.js';
+import { closeLog, openLog } from './observe.js';
 import { followAtPrompt } from './prompt.js';
-import { followerContext, paintedLines, showPlan } from './reporting.js';
+import { checksOf, followerContext, paintedLines, showPlan } from './reporting.js';
 import { OUTCOME_OUTPUT } from './shape.js';
 
 export async function conclude(session: Session, line: LineResult): Promise<LineResult> {
@@ -43,11 +46,42 @@ async function reportOn(session: Session, change: LineChange): Promise<number> {
   if (reporting === 'wait') return (await waitAndWarn(session, change)) ? 0 : 1;
   if (reporting !== 'follow') return 0;
   await openLog(session);
-  if (!isSuccess(await follow(session, change, change.log as ResultLog))) return EXIT_FAILED_CHANGE;
+  if (!isSuccess(await followToEnd(session, change, change.log as ResultLog))) return EXIT_FAILED_CHANGE;
   return !session.options.wait || (await awaitGoals(session, change.written?.goals)) ? 0 : 1;
 }
 
-async function follow(session: Session, change: LineChange, log: ResultLog): Promise<Outcome> {
+/**
+ * Ctrl-C and signals end the wait for a trial's verdict, and then wait for its rollback. An aborted call of the library
+ * ends at once, and leaves the rollback to the cluster.
+ */
+function followToEnd(session: Session, change: LineChange, log: ResultLog): Promise<Outcome> {
+  if (!session.options.rollbackOnFailure || !change.written?.version || isInLibrary())
+    return follow(session, change, log);
+  let isInterrupted = false;
+  let following: Promise<Outcome> | undefined;
+  // The log must outlive the interruption.
+  change.log = undefined;
+  const act = (): Promise<Outcome> => {
+    following = withoutSignalHandlers(() => follow(session, change, log, () => isInterrupted));
+    return following.finally(() => closeLog({ log }));
+  };
+  return withOwnInterruption(act, async () => {
+    isInterrupted = true;
+    await following;
+  });
+}
+
+function trialNotice(revision: string, { owner }: LineChange): string {
+  const olderNode = "only the cluster's timer rolls it back, because a node runs an older release";
+  return `Change ${revision} is on trial: if this command dies, ${owner ? 'the cluster rolls it back' : olderNode}.`;
+}
+
+async function follow(
+  session: Session,
+  change: LineChange,
+  log: ResultLog,
+  isInterrupted = (): boolean => false,
+): Promise<Outcome> {
   const { answer, console, options } = session;
   const print = (lines: readonly string[]): void => {
     console.progress?.('');
@@ -56,22 +90,28 @@ async function follow(session: Session, change: LineChange, log: ResultLog): Pro
   const printVerdict = (outcome: Outcome): void => print(paintedLines(session, outcome, verdictLines(outcome)));
   const follower = await Follower.of(log, change.written ?? {}, {
     ...(await followerContext(session, log)),
+    isInterrupted,
     onAction: (action) => print([actionText(action)]),
   });
   await warnIfRestricted(session, log.client);
   if (!answer) showPlan(session, change, follower);
+  const checks = checksOf(session, print);
   let outcome: Outcome;
   if (options.rollbackOnFailure && follower.revision) {
-    print([
-      `Change ${follower.revision} is on trial: if this command is interrupted, the cluster's timer rolls it back.`,
-    ]);
-    outcome = await followTrial(follower, (early) => {
-      printVerdict(early);
-      if (!hasWorked(early)) print(['Rolling back:']);
+    const notice = trialNotice(follower.revision, change);
+    if (answer && !change.owner) session.say('warning', notice);
+    print([notice]);
+    outcome = await followTrial(follower, {
+      ...checks,
+      owner: change.owner,
+      onVerdict(early) {
+        printVerdict(early);
+        if (!hasWorked(early)) print(['Rolling back:']);
+      },
     });
     if (outcome.trial) print(paintedLines(session, outcome, trialLines(outcome.trial)));
   } else {
-    outcome = await follower.follow();
+    outcome = await verdictOf(follower, checks);
     printVerdict(outcome);
   }
   answer?.attach('outcome', outcome, OUTCOME_OUTPUT);

@@ -3,6 +3,7 @@
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
+import { ownerName } from '../../lib/clients/cib/trial.js';
 import type { Impact } from '../../lib/editing/impact.js';
 import { errorOf, type Reviewer, statusChanges } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
@@ -22,6 +23,8 @@ import { admitPlan } from './safeguards.js';
 export async function openLog(session: Session): Promise<void> {
   const [{ change }, reporting] = [session, reportingOf(session)];
   if (change.log || reporting === undefined) return;
+  if (session.options.probe !== undefined && session.env['CIB_user'])
+    throw new CibError('EACCES', '--probe runs a program, so CIB_user cannot limit it');
   const open = async (): Promise<ResultLog> => {
     const client = await connect(session, { ...session.env, CIB_shadow: undefined }, { warnsOfTrials: false });
     return ResultLog.open(client).catch(async (error: unknown) => {
@@ -31,6 +34,7 @@ export async function openLog(session: Session): Promise<void> {
   };
   change.log = await (reporting === 'follow' ? open() : open().catch(ignoreCibError));
   onCancel(() => closeLog(change));
+  if (change.log && session.options.rollbackOnFailure) change.owner = await ownerName(change.log.client);
   throwIfInterrupted();
 }
 

@@ -1,13 +1,65 @@
 /** What a command does about another command's pending trial. */
 
+import type { Trial } from '../../cib/document/trial.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
-import { refuseDuringTrial, relianceWarning } from '../../lib/editing/trial.js';
+import { isTrialPending, refuseDuringTrial, relianceWarning } from '../../lib/editing/trial.js';
+import { withCluster } from '../levels/cib/shadow.js';
 import type { Session } from '../session.js';
+import { waiterOf } from '../wait.js';
 import { reportingOf } from './change.js';
+
+const POLL_MS = 500;
+const DEFAULT_TIMEOUT_MS = 3_600_000;
+
+/**
+ * Waits for the end of a pending trial. Without --queue, only for one whose rollback is certain, so that a cancelled
+ * job can be repeated at once.
+ * @throws CibError after `core.idle_timeout`
+ */
+export async function awaitTurn(session: Session): Promise<void> {
+  if (session.previews || session.env['CIB_file']) return;
+  const awaited = async (): Promise<Trial | undefined> => {
+    // The command itself reports a cluster that cannot be reached.
+    const trial = await withCluster(session, pendingTrial).catch(ignoreCibError);
+    return session.options.queue || (trial?.stage ?? 'followed') !== 'followed' ? trial : undefined;
+  };
+  const { now, timeoutMs } = await waiterOf(session);
+  const deadline = now().getTime() + (timeoutMs || DEFAULT_TIMEOUT_MS);
+  let named: string | undefined;
+  for (let trial = await awaited(); trial; trial = await awaited()) {
+    const subject = `commit ${trial.revision} by ${trial.user}`;
+    if (now().getTime() >= deadline) throw new CibError('ETIME', `${subject} is still on trial; nothing was changed`);
+    if (named !== subject) session.say('info', `waiting for the end of the trial of ${subject}`);
+    named = subject;
+    await session.sleep(POLL_MS);
+  }
+}
+
+/** Under --queue, plans and commits again if another deploy that had waited too was faster. */
+export async function inTurn<T>(session: Session, deploy: () => Promise<T>): Promise<T> {
+  for (;;) {
+    try {
+      return await deploy();
+    } catch (error) {
+      if (!session.options.queue || session.previews || !isTrialPending(error)) throw error;
+    }
+    const { change } = session;
+    await (await import('./observe.js')).closeLog(change);
+    change.log = undefined;
+    change.admitted = undefined;
+    change.diff = undefined;
+    change.written = {};
+    await session.sleep(POLL_MS);
+    await awaitTurn(session);
+  }
+}
 
 /** For a commit that finds nothing to write. @throws CibError under --rollback-on-failure */
 export async function relyOnCluster(session: Session, client: CibClient): Promise<void> {
+  // The line has committed before it left its level, so the trial is its own.
+  if (session.change.written?.version) return;
   if (session.options.rollbackOnFailure) await refuseDuringTrial(client);
   // The client warns, as for a tool's request.
   else if (await pendingTrial(client)) await client.call({ operation: 'noop' });

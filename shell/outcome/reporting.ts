@@ -3,12 +3,16 @@
 import type { Follower, FollowerContext } from '../../lib/outcome/follower.js';
 import { isSuccess, type Outcome } from '../../lib/outcome/outcome.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
+import type { Checks } from '../../lib/outcome/verdict.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import type { LineChange } from './change.js';
 
-export async function followerContext(session: Session, { client }: ResultLog): Promise<FollowerContext> {
+export async function followerContext(
+  session: Session,
+  { client }: Pick<ResultLog, 'client'>,
+): Promise<FollowerContext> {
   const daemons = session.daemons('crm');
   const env = { ...session.env, CIB_shadow: undefined };
   return {
@@ -18,6 +22,18 @@ export async function followerContext(session: Session, { client }: ResultLog): 
       const { failureOutputs } = await import('../../lib/history/live/outputs.js');
       return failureOutputs({ ...daemons, env, cib: async () => client }, failures);
     },
+  };
+}
+
+/** --soak and --probe. */
+export function checksOf({ options, env, now }: Session, print: (lines: readonly string[]) => void): Checks {
+  const { soakMs = 0, probe: command } = options;
+  const probe = async (text: string): Promise<string | undefined> =>
+    (await (await import('../../lib/live-test/probe.js')).runProbe({ env, now }, text)).problem;
+  return {
+    soakMs,
+    probe: command === undefined ? undefined : () => probe(command),
+    onSoak: () => print([`Soaking for ${soakMs / 1000} s.`]),
   };
 }
 

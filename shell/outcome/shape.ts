@@ -33,7 +33,7 @@ export const OUTCOME_OUTPUT: Shape = object(
     undo: maybe(text('The command that undoes a change that has failed')),
     trial: maybe(
       object({
-        state: oneOf(TRIAL_STATES, "A pending trial is left to the cluster's timer"),
+        state: oneOf(TRIAL_STATES, 'A pending trial is left to the cluster'),
         recovered: maybe(flag('After a rollback: what ran before the change runs again')),
         actions: maybe(actions('Those of the recovery')),
         kept: maybe(list('part', text(), 'What later changes have kept in place')),

@@ -35,6 +35,7 @@ export async function startCib(
   pid: number,
   log: (text: string) => void,
   health: DiskHealth = new DiskHealth(),
+  runRollback?: () => Promise<void>,
 ): Promise<SimulatedCib> {
   const wait = (longest: number) => new Promise<void>((resolve) => host.after(random.between(0, longest), resolve));
   const driver = await Driver.start({
@@ -45,6 +46,7 @@ export async function startCib(
     log: (level, text) => log(`${level}: ${text}`),
     now: host.clock.now,
     pause: () => wait(0),
+    runRollback,
     openOrdering: clusterOrdering(
       membership,
       pid,

@@ -6,6 +6,8 @@ import {
   type Operation,
   type Origin,
   type Request,
+  ROLLBACK_STEPS,
+  type TrialRequest,
   type Version,
 } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -47,7 +49,7 @@ export interface Welcome {
 
 const OPERATIONS: ReadonlySet<string> = new Set<Operation>([
   ...(['query', 'create', 'modify', 'replace', 'delete', 'erase', 'bump', 'upgrade'] as const),
-  ...(['patch', 'sync', 'transaction', 'confirm', 'trial', 'noop', 'ping'] as const),
+  ...(['patch', 'sync', 'transaction', 'confirm', 'trial', 'follow', 'rollback', 'noop', 'ping'] as const),
 ]);
 const OPTIONS: readonly (keyof CallOptions)[] = [
   ...(['multiple', 'canCreate', 'noChildren', 'addressOnly', 'dryRun', 'scoreUpdate', 'noModificationTime'] as const),
@@ -62,12 +64,14 @@ interface Header {
   readonly schema?: string | undefined;
   readonly options?: CallOptions | undefined;
   readonly confirmWithin?: number | undefined;
+  readonly trial?: TrialRequest | undefined;
   readonly note?: Note | undefined;
   /** The parts of a transaction, each with its input as text. */
   readonly requests?: readonly (Header & { readonly input?: string | undefined })[] | undefined;
 }
 
-function headerOf({ operation, section, xpath, schema, options, confirmWithin, note, requests }: Request): Header {
+function headerOf(request: Request): Header {
+  const { operation, section, xpath, schema, options, confirmWithin, trial, note, requests } = request;
   return {
     operation,
     section,
@@ -75,6 +79,7 @@ function headerOf({ operation, section, xpath, schema, options, confirmWithin, n
     schema,
     options,
     confirmWithin,
+    trial,
     note,
     requests: requests?.map((item) => ({ ...headerOf(item), input: item.input && serialize(item.input) })),
   };
@@ -173,6 +178,7 @@ function readHeader(
     if (confirmWithin > MAX_TRIAL_MS) throw new CibError('EINVAL', 'the confirmation timeout must not exceed one day');
     request.confirmWithin = confirmWithin;
   }
+  if (header['trial'] !== undefined) request.trial = readTrial(header['trial']);
   if (input !== undefined) request.input = parse(input);
   if (header['requests'] !== undefined) {
     if (depth > 0 || !Array.isArray(header['requests'])) throw malformed('requests');
@@ -181,6 +187,16 @@ function readHeader(
     );
   }
   return request;
+}
+
+function readTrial(given: unknown): TrialRequest {
+  if (!isJsonObject(given)) throw malformed('trial');
+  return {
+    revision: printableField(given, 'revision', MAX_NAME_LENGTH),
+    owner: printableField(given, 'owner', 2 * MAX_NAME_LENGTH),
+    step: ROLLBACK_STEPS.find((step) => step === given['step']),
+    reason: printableField(given, 'reason', MAX_NAME_LENGTH),
+  };
 }
 
 function readOptions(given: unknown): CallOptions {

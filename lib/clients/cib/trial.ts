@@ -1,12 +1,12 @@
-import type { Trial } from '../../../cib/document/trial.js';
+import { TRIAL_STAGES, type Trial } from '../../../cib/document/trial.js';
 import { CibError, ignoreCode } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, JournalEntry } from './client.js';
 
 /** The changes of a trial: a `commit confirm` that is rolled back unless it is confirmed in time. */
 export type TrialContent =
-  /** The CIB just after the commit, without status, and the patchset that reverts the commit. */
-  | { readonly after: Element; readonly inverse: Element }
+  /** The CIB just after the commit, without status, the patchset that reverts it, and a followed one's status then. */
+  | { readonly after: Element; readonly inverse: Element; readonly status?: Element }
   /** Only the ids of readable changed elements, if ACLs restrict the user or the trial began under protocol 1. */
   | { readonly changedIds: readonly string[] };
 
@@ -23,15 +23,22 @@ export async function pendingTrialContent(client: CibClient): Promise<(Trial & T
   const [after, inverse] = [reply.child('cib'), reply.child('diff')];
   if (!after || !inverse) return { ...parseTrial(reply), changedIds: reply.elements().map(({ id = '' }) => id) };
   after.remove();
-  return { ...parseTrial(reply), after, inverse };
+  const status = reply.child('status');
+  return { ...parseTrial(reply), after, inverse, ...(status && { status }) };
 }
 
-/** Checks the revision first, so that a commit is not confirmed in place of an earlier one. */
-export async function confirmTrial(client: CibClient, revision: string): Promise<void> {
+/** Confirms only this commit. Before protocol 4 the daemon ignores the revision, so it is checked here too. */
+export async function confirmTrial(client: CibClient, revision: string, withoutQuorum = false): Promise<void> {
   if ((await pendingTrial(client))?.revision !== revision) {
     throw new CibError('ENXIO', `Cannot confirm: commit ${revision} is not awaiting confirmation`);
   }
-  await client.call({ operation: 'confirm' });
+  await client.call({ operation: 'confirm', trial: { revision }, options: { withoutQuorum } });
+}
+
+/** @returns the name under which this connection can own a trial; undefined if a node runs an older release */
+export async function ownerName(client: CibClient): Promise<string | undefined> {
+  if (client.backend !== 'live') return undefined;
+  return (await client.call({ operation: 'follow' }).catch(ignoreCode('EPROTO')))?.output?.id;
 }
 
 /** The start of the journal's comment on a client's rollback of a trial. */
@@ -41,11 +48,15 @@ export const rollbackComment = (revision: string): string => `rollback of ${revi
 export const rolledBackBy = ({ client, command, comment }: JournalEntry): string | undefined =>
   (client === 'rollback' ? /(\d+\.\d+\.\d+)/.exec(command ?? '') : /^rollback of ([\d.]+): /.exec(comment ?? ''))?.[1];
 
-const parseTrial = (reply: Element): Trial => ({
-  revision: reply.get('revision') ?? '',
-  user: reply.get('user') ?? '',
-  deadline: Number(reply.get('deadline')),
-});
+function parseTrial(reply: Element): Trial {
+  const stage = TRIAL_STAGES.find((each) => each === reply.get('stage'));
+  return {
+    revision: reply.get('revision') ?? '',
+    user: reply.get('user') ?? '',
+    deadline: Number(reply.get('deadline')),
+    ...(stage && { stage }),
+  };
+}
 
 async function queryTrial(client: CibClient, noChildren: boolean): Promise<Element | undefined> {
   if (client.backend !== 'live') return undefined;

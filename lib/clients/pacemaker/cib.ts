@@ -47,10 +47,12 @@ export class PacemakerCib implements LiveClient {
 
   async call(request: Request): Promise<Reply> {
     const { operation, confirmWithin } = request;
-    if (operation === 'confirm' || confirmWithin !== undefined) throw new CibError('ENOTSUP', MISSING.rollback);
+    if (operation === 'confirm' || operation === 'rollback' || confirmWithin !== undefined)
+      throw new CibError('ENOTSUP', MISSING.rollback);
     if (operation === 'upgrade') throw new CibError('ENOTSUP', MISSING.schemaUpgrade);
     if (isChange(operation)) return this.change(request);
-    if (operation === 'trial') return { version: new Cib(this.last?.root ?? (await this.snapshot())).version };
+    if (operation === 'trial' || operation === 'follow')
+      return { version: new Cib(this.last?.root ?? (await this.snapshot())).version };
     const { output, version } = await perform(new Cib(await this.snapshot()), request, { now: Date.now() });
     return { output: output?.clone(), version };
   }

@@ -7,7 +7,7 @@ import { withCleanupGrace } from '../../clients/abort.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { forced } from '../../clients/cib/forced.js';
 import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
-import { confirmTrial } from '../../clients/cib/trial.js';
+import { confirmTrial, pendingTrial } from '../../clients/cib/trial.js';
 import { beforeSignal } from '../../os/before-signal.js';
 import { revisionOf } from '../journal/past.js';
 import { readCurrent } from '../workspace/current.js';
@@ -95,8 +95,16 @@ export class Hold {
     return applying;
   }
 
-  /** Makes way for the next trial. If the timer has ended this one, the hold is no longer in force. */
+  /**
+   * Makes way for the next trial. If the cluster has ended this one, the hold is no longer in force. One that has an
+   * owner stays until the owner's next trial replaces it, so that the hold never outlives a command that dies.
+   */
   async endTrial(): Promise<void> {
+    if (this.trial !== undefined && !(await pendingTrial(this.client).catch(ignoreCibError))?.stage)
+      await this.confirm();
+  }
+
+  private async confirm(): Promise<void> {
     const { trial } = this;
     this.trial = undefined;
     if (trial !== undefined) await confirmTrial(this.client, trial).catch(ignoreCibError);
@@ -133,7 +141,6 @@ export class Hold {
   private async revert(): Promise<void> {
     // A write that failed may still have taken effect.
     await this.applying?.catch(() => undefined);
-    await this.endTrial();
     if (this.tokens.size === 0) return;
     const client = forced(this.client);
     const write = (keepsSets: boolean): Promise<unknown> =>
@@ -149,5 +156,6 @@ export class Hold {
       if (!(error instanceof CibError) || error.code !== 'EACCES') throw error;
       await write(true);
     }
+    await this.confirm();
   }
 }

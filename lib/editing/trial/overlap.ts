@@ -6,8 +6,6 @@ import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { RecordedAround, Renames } from '../../../cib/merge/recorded.js';
 import { revertChange } from '../../../cib/merge/revert.js';
 import { firstOf } from '../../../cib/order/lists.js';
-import { applyPatch } from '../../../cib/patch/apply.js';
-import { readPatchset } from '../../../cib/patch/patchset.js';
 import { ownId, targetsOf } from '../../../cib/references/names.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { TrialContent } from '../../clients/cib/trial.js';
@@ -20,6 +18,7 @@ import {
   objectName,
   objectsOf,
 } from '../objects/configured.js';
+import { versionsOfTrial } from './pending.js';
 
 /** Two versions of a CIB. */
 export interface Change {
@@ -36,7 +35,7 @@ const MAX_NAMES = 10;
 
 /** @returns undefined if the change neither touches nor refers to an object that the trial touched */
 export function overlapWarning(trial: Trial & TrialContent, change: LaterChange, now: number): string | undefined {
-  const trialChange = 'after' in trial ? versionsOf(trial.after, trial.inverse) : undefined;
+  const trialChange = 'after' in trial ? versionsOfTrial(trial) : undefined;
   const renames = change.recorded?.before?.later ?? [];
   const trialObjects = trialChange
     ? withCurrentIds(touchedBy(trialChange), { before: trialChange.after, after: change.before }, renames)
@@ -45,13 +44,12 @@ export function overlapWarning(trial: Trial & TrialContent, change: LaterChange,
   const involved = new Set([...touched, ...referredTo(touched, change.after)].map(objectKey));
   const shared = trialObjects.filter((object) => involved.has(objectKey(object)));
   if (shared.length === 0) return undefined;
+  const overlap = `this change overlaps the unconfirmed commit ${trial.revision} by ${trial.user} in ${namesOf(shared)}`;
+  if (trial.stage) return `${overlap}; its rollback would keep this change, and the parts that this depends on`;
   const outcome = trialChange
     ? outcomeOf(trialChange, change, touched)
     : 'will remove what cannot exist without that commit, and keep the rest of this change';
-  return (
-    `this change overlaps the unconfirmed commit ${trial.revision} by ${trial.user} in ${namesOf(shared)}; ` +
-    `its rollback at ${deadlineText(trial, now)} ${outcome}`
-  );
+  return `${overlap}; its rollback at ${deadlineText(trial, now)} ${outcome}`;
 }
 
 const currentIds = (ids: readonly string[], renames: Renames): string[] =>
@@ -69,11 +67,6 @@ function withCurrentIds(objects: readonly ConfiguredObject[], since: Change, ren
     const current = alignment.unitOf('base', object.element)?.element('theirs');
     return (current && objectAt(current)) ?? object;
   });
-}
-
-function versionsOf(after: Element, inverse: Element): Change {
-  const changes = readPatchset(inverse).changes.filter(({ path }) => !path.startsWith('/cib/status'));
-  return { before: applyPatch(after.clone(), { changes }), after };
 }
 
 /** Objects that were created, changed, deleted or moved between containers. Renamed objects appear under both ids. */

@@ -1,9 +1,21 @@
-/** What a command says or does about another command's trial. */
+/** Another command's trial: its changes, and what a command says about it. */
 
 import { deadlineText, type Trial } from '../../../cib/document/trial.js';
+import { applyPatch } from '../../../cib/patch/apply.js';
+import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
-import { pendingTrial } from '../../clients/cib/trial.js';
+import { pendingTrial, type TrialContent } from '../../clients/cib/trial.js';
+
+/** The configuration before and after a trial. */
+export function versionsOfTrial({
+  after,
+  inverse,
+}: Extract<TrialContent, { after: Element }>): Record<'before' | 'after', Element> {
+  const changes = readPatchset(inverse).changes.filter(({ path }) => !path.startsWith('/cib/status'));
+  return { before: applyPatch(after.clone(), { changes }), after };
+}
 
 const PENDING = 'another change is awaiting confirmation';
 
@@ -20,6 +32,7 @@ export async function refuseDuringTrial(client: CibClient): Promise<void> {
 }
 
 /** For a command that has found the configuration as it wants it, perhaps only because of the trial. */
-export const relianceWarning = (trial: Trial, now: number): string =>
-  `commit ${trial.revision} by ${trial.user} is unconfirmed: its rollback at ${deadlineText(trial, now)} ` +
-  'reverts its settings, also those that this command has found in place';
+export function relianceWarning(trial: Trial, now: number): string {
+  const rollback = trial.stage ? 'its rollback would revert' : `its rollback at ${deadlineText(trial, now)} reverts`;
+  return `commit ${trial.revision} by ${trial.user} is unconfirmed: ${rollback} its settings, also those that this command has found in place`;
+}

@@ -23,7 +23,9 @@ export function watchingTrials<Client extends CibClient>(
   return withCall(client, async (request): Promise<Reply> => {
     const relied = request.operation === 'noop' ? await pendingTrial(client) : undefined;
     if (relied) warn(relianceWarning(relied, now().getTime()));
-    const trial = mayChangeConfiguration(request) ? await pendingTrialContent(client) : undefined;
+    // A trial is refused beside another, unless it continues that one.
+    const mayOverlap = request.confirmWithin === undefined && mayChangeConfiguration(request);
+    const trial = mayOverlap ? await pendingTrialContent(client) : undefined;
     const before = trial && (await configurationOf(client));
     const reply = await client.call(request);
     const after = before && (await configurationOf(client));

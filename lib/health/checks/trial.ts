@@ -6,7 +6,8 @@ import { crm } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 
 export function* checkTrials({ cib, run }: Cluster, trial: Trial | undefined): Iterable<HealthFinding> {
-  if (trial) yield finding('commit-unconfirmed', trialText(trial, run.now), { fix: crm('cib', 'confirm') });
+  const advice = trial?.stage ? { inspect: crm('cib', 'log') } : { fix: crm('cib', 'confirm') };
+  if (trial) yield finding('commit-unconfirmed', trialText(trial, run.now), advice);
   for (const failure of failedRollbacksIn(cib)) {
     yield finding('rollback-failed', failureText(failure), { inspect: crm('cib', 'log') });
   }

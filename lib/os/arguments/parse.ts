@@ -118,7 +118,8 @@ export function parseArgs<T extends OptionTable>(
     if (word.startsWith('--')) {
       const equals = word.indexOf('=');
       const option = equals < 0 ? word : word.slice(0, equals);
-      const name = names.long.get(option.slice(2)) ?? (abbreviates ? abbreviated(names.long, option) : undefined);
+      const name =
+        names.long.get(option.slice(2)) ?? (abbreviates ? abbreviated(table, names.long, option) : undefined);
       if (name === undefined) throw new OptionError('unknown', option, word);
       const spec = table[name] as OptionSpec;
       if (spec.kind === 'flag' || spec.kind === 'count') {
@@ -158,7 +159,9 @@ export function parseArgs<T extends OptionTable>(
   return new Args(given, positional);
 }
 
-function abbreviated<Name>(long: ReadonlyMap<string, Name>, option: string): Name | undefined {
+function abbreviated(table: OptionTable, long: ReadonlyMap<string, string>, option: string): string | undefined {
   const matches = [...long].filter(([name]) => `--${name}`.startsWith(option));
-  return matches.length === 1 ? matches[0]?.[1] : undefined;
+  const older = matches.filter(([, name]) => !table[name]?.later);
+  const [match, other] = older.length === 1 ? older : matches;
+  return other ? undefined : match?.[1];
 }

@@ -7,7 +7,7 @@ import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { type CommandResult, command } from '../../level.js';
 import { declare } from '../../outcome/change.js';
-import { admitDeploy } from '../../outcome/other-trial.js';
+import { admitDeploy, inTurn } from '../../outcome/other-trial.js';
 import { impactTextFor } from '../../plan/impact-text.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
@@ -75,9 +75,13 @@ export const APPLY = command({
   async run({ snapshot, ...request }, session) {
     if (snapshot !== undefined) return planOnSnapshot(session, snapshot, request);
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
-    session.dropWorkspace();
+    // Standard input can be read only once.
+    const texts = new Map<string, Promise<string>>();
     try {
-      return await applyFiles(session, request);
+      return await inTurn(session, () => {
+        session.dropWorkspace();
+        return applyFiles(session, request, texts);
+      });
     } finally {
       session.dropWorkspace();
     }
@@ -121,13 +125,20 @@ async function planOnSnapshot(session: Session, snapshot: string, request: Reque
   }
 }
 
-async function applyFiles(session: Session, request: Request): Promise<Result> {
+async function applyFiles(
+  session: Session,
+  request: Request,
+  texts = new Map<string, Promise<string>>(),
+): Promise<Result> {
   const { words, plan, test, keepsOperations, variableFiles, ...commit } = request;
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
   const variables = await readVariables(variableFiles);
-  const sources = await Promise.all(files.map(async (file) => ({ file, text: await contentOf(file), variables })));
+  for (const file of files) if (!texts.has(file)) texts.set(file, contentOf(file));
+  const sources = await Promise.all(
+    files.map(async (file) => ({ file, text: (await texts.get(file)) ?? '', variables })),
+  );
   // A generator that fails leaves an empty file.
   const empty = sources.length > 1 ? sources.find(({ text }) => text.trim() === '') : undefined;
   if (empty) throw new CibError('EINVAL', `${empty.file} is empty: leave it out, or put a comment into it`);

@@ -11,7 +11,7 @@ import { APPLY } from './apply.js';
 import { BLAME } from './blame.js';
 import { CHANGES, stagedDiff } from './changes.js';
 import { COMMIT, commitEdits } from './commit.js';
-import { CONFIRM } from './confirm.js';
+import { CONFIRM, ROLLBACK } from './confirm.js';
 import { COPY } from './copy.js';
 import { DEFAULT_TIMEOUTS } from './default_timeouts.js';
 import { DELETE } from './delete.js';
@@ -79,6 +79,7 @@ export const CONFIGURE = level({
     TEST,
     COMMIT,
     CONFIRM,
+    ROLLBACK,
     REBASE,
     REFRESH,
     RESUME,

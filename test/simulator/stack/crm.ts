@@ -1,11 +1,15 @@
 /** The real crm on a simulated node. Time passes only while it waits for the cluster, so that runs are reproducible. */
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
+import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { attributesOver } from '../../../lib/clients/attributes/live.js';
+import type { Sleep } from '../../../lib/clients/cib/changes.js';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import type { Connection } from '../../../lib/clients/connection.js';
 import { controllerOver } from '../../../lib/clients/controller/controller.js';
-import type { Outside, ShellOptions } from '../../../shell/session.js';
+import type { Daemons } from '../../../lib/command/daemons.js';
+import type { ShellOptions } from '../../../shell/session.js';
 import { bench } from '../../shell/harness.js';
 import { EPOCH_MS } from '../host.js';
 import type { Machine } from './machine.js';
@@ -15,61 +19,113 @@ const TIMEOUT_MS = 240_000;
 /** The product's limit on a request to the DC is in real time. */
 const REQUEST_TIMEOUT_MS = 10_000;
 
-/** @returns the JSON document */
-export async function runCrm(site: Site, machine: Machine, home: string, line: string, options: Partial<ShellOptions>) {
-  const { timeline } = site;
-  let waiting = 0;
-  const awaited = <T>(promise: Promise<T>): Promise<T> => {
-    waiting++;
-    return promise.finally(() => waiting--);
+/** A program on a simulated node. */
+export class Program {
+  isDone = false;
+  /** Called when it has sent a request to the CIB manager. */
+  onRequest = (_request: Request): void => {};
+  private waiting = 0;
+
+  constructor(
+    private readonly site: Site,
+    private readonly machine: Machine,
+    readonly process = machine.system,
+  ) {}
+
+  /** Simulated time must not pass meanwhile. */
+  get isComputing(): boolean {
+    return !this.isDone && this.waiting === 0 && !this.process.hasCrashed;
+  }
+
+  readonly now = (): number => EPOCH_MS + this.site.timeline.now;
+
+  readonly cib = async (): Promise<LiveClient> => {
+    const { machine, process } = this;
+    const client = await (process === machine.system
+      ? machine.openCib(process, 'crm')
+      : machine.openClosingCib(process, 'crm'));
+    return {
+      ...client,
+      call: (request) => {
+        const reply = this.awaited(() => client.call(request));
+        this.onRequest(request);
+        return reply;
+      },
+      queryText: (request) => this.awaited(() => client.queryText(request)),
+      history: (...args) => this.awaited(() => client.history(...args)),
+      subscribe: (...args) => this.awaited(() => client.subscribe(...args)),
+    };
   };
-  const connect = async (daemon: 'attributes' | 'controller'): Promise<Connection> => {
-    const connection = await machine.connect(machine.system, daemon, 'crm');
-    const request = <Reply>(body: object) =>
-      new Promise<Reply>((resolve, reject) => {
-        const cancel = timeline.after(REQUEST_TIMEOUT_MS, () => reject(new CibError('ETIME')));
-        connection.request<Reply>(body).then(resolve, reject).finally(cancel);
-      });
-    return { ...connection, request: (body) => awaited(request(body)) };
-  };
-  const outside: Outside = {
-    async cib() {
-      const client = await machine.openCib(machine.system, 'crm');
-      return {
-        ...client,
-        call: (request) => awaited(client.call(request)),
-        queryText: (request) => awaited(client.queryText(request)),
-        history: (...args: Parameters<typeof client.history>) => awaited(client.history(...args)),
-        subscribe: (...args: Parameters<typeof client.subscribe>) => awaited(client.subscribe(...args)),
-      };
-    },
-    sleep: (milliseconds, signal) =>
-      awaited(
+
+  readonly sleep: Sleep = (milliseconds, signal) =>
+    this.awaited(
+      () =>
         new Promise((resolve) => {
-          timeline.after(milliseconds, resolve);
+          this.process.after(milliseconds, resolve);
           signal?.addEventListener('abort', () => resolve());
         }),
-      ),
-    daemons: {
-      attributes: async () => attributesOver(await connect('attributes')),
-      controller: async () => controllerOver(await connect('controller')),
-      fencer: () => Promise.reject(new CibError('ENOTCONN')),
-    },
+    );
+
+  readonly daemons: Daemons = {
+    attributes: async () => attributesOver(await this.connect('attributes')),
+    controller: async () => controllerOver(await this.connect('controller')),
+    fencer: () => Promise.reject(new CibError('ENOTCONN')),
   };
-  const { run, stdout } = bench(home, {
-    ...{ outside, env: { CIB_file: '', METRONOME_DIR: home }, clock: () => EPOCH_MS + timeline.now },
-    options: { ...options, format: 'json', settings: [['core.check_frequency', 'never']] },
-  });
-  let isDone = false;
-  const ended = run(line).finally(() => {
-    isDone = true;
-  });
-  const deadline = timeline.now + TIMEOUT_MS;
-  while (!isDone) {
-    await setImmediate();
-    if (waiting > 0) await timeline.play(1000, () => isDone || waiting === 0);
-    if (timeline.now > deadline) assert.fail(`crm ${line} does not end\n${site.log.slice(-10).join('\n')}`);
+
+  /** @returns the JSON document */
+  async crm(home: string, line: string, options: Partial<ShellOptions>) {
+    const { cib, sleep, daemons } = this;
+    const { run, stdout } = bench(home, {
+      outside: { cib, sleep, daemons },
+      env: { CIB_file: '', METRONOME_DIR: home },
+      clock: this.now,
+      options: { ...options, format: 'json', settings: [['core.check_frequency', 'never']] },
+    });
+    await run(line).finally(() => {
+      this.isDone = true;
+    });
+    return JSON.parse(stdout());
   }
-  await ended;
-  return JSON.parse(stdout());
+
+  /** A process that was killed sends nothing more. */
+  private awaited<T>(begin: () => Promise<T>): Promise<T> {
+    if (this.process.hasCrashed) return new Promise(() => {});
+    this.waiting++;
+    return begin().finally(() => this.waiting--);
+  }
+
+  private async connect(daemon: 'attributes' | 'controller'): Promise<Connection> {
+    const connection = await this.machine.connect(this.process, daemon, 'crm');
+    const request = <Reply>(body: object) =>
+      new Promise<Reply>((resolve, reject) => {
+        const cancel = this.site.timeline.after(REQUEST_TIMEOUT_MS, () => reject(new CibError('ETIME')));
+        connection.request<Reply>(body).then(resolve, reject).finally(cancel);
+      });
+    return { ...connection, request: (body) => this.awaited(() => request(body)) };
+  }
+}
+
+/** Lets time pass whenever all programs wait. @param programs may grow meanwhile */
+export async function playUntil(
+  site: Site,
+  programs: readonly Program[],
+  holds: () => boolean,
+  timeoutMs = TIMEOUT_MS,
+): Promise<void> {
+  const { timeline } = site;
+  const deadline = timeline.now + timeoutMs;
+  const mustPause = (): boolean => holds() || programs.some(({ isComputing }) => isComputing);
+  while (!holds()) {
+    await setImmediate();
+    if (!mustPause()) await timeline.play(1000, mustPause);
+    if (timeline.now > deadline) assert.fail(`timed out\n${site.log.slice(-10).join('\n')}`);
+  }
+}
+
+/** @returns the JSON document */
+export async function runCrm(site: Site, machine: Machine, home: string, line: string, options: Partial<ShellOptions>) {
+  const program = new Program(site, machine);
+  const answer = program.crm(home, line, options);
+  await playUntil(site, [program], () => program.isDone);
+  return answer;
 }

@@ -66,7 +66,10 @@ async function runCib(spawned: Spawned): Promise<Driver> {
   const log = (text: string) => site.note(`${name} cib ${text}`);
   const [membership, health] = [openMembership(spawned), site.diskFaults.of(name)];
   const run = env['METRONOME_RUN'] as string;
-  return (await startCib(process, site.random, machine.disk, run, membership, system.pid, log, health)).driver;
+  const { runRollback } = site;
+  const rollBack = runRollback && (() => runRollback(machine));
+  return (await startCib(process, site.random, machine.disk, run, membership, system.pid, log, health, rollBack))
+    .driver;
 }
 
 async function runFencer(spawned: Spawned): Promise<Service> {

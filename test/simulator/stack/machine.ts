@@ -224,6 +224,17 @@ export class Machine {
     return cibClient(cib, socket, ++this.lastClient, program);
   }
 
+  /** A connection whose end the daemon notices. @throws CibError `ENOTCONN` */
+  async openClosingCib(client: Process, program: string): Promise<LiveClient> {
+    const [driver, id] = [this.services.get('cib') as Driver, this.lastClient + 1];
+    const opening = this.openCib(client, program);
+    const socket = this.cibSockets.get(program);
+    const cib = await opening;
+    const hangUp = (): void => socket?.toServer.send(() => driver.gone(id));
+    client.onExit(hangUp);
+    return { ...cib, close: async () => hangUp() };
+  }
+
   /** The reset is left to sbd, if that runs. */
   private panic(): void {
     this.site.note(`${this.node.name} panics`);

@@ -5,19 +5,12 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { Outcome } from '../../../lib/outcome/outcome.js';
-import { meta, pairs, primitive } from '../../harness/cib.js';
+import { meta, pairs } from '../../harness/cib.js';
 import { Random } from '../random.js';
 import { runCrm } from './crm.js';
-import { PLAIN } from './features.js';
 import type { Machine } from './machine.js';
 import { NODES } from './plan-changes.js';
-import { Site } from './site.js';
-
-const monitored = (id: string): string =>
-  primitive(id, `<operations><op id="${id}-monitor" name="monitor" interval="2s" timeout="20s"/></operations>`);
-
-const RESOURCES = `${monitored('data')}<group id="shop">${monitored('ip')}${monitored('web')}</group>${monitored('other')}`;
-const SERVICES = ['data', 'ip', 'web'];
+import { SERVICES, Shop } from './shop.js';
 
 interface Story {
   readonly line: string;
@@ -29,8 +22,7 @@ interface Story {
   isNew(node: string, action: ResourceAction): boolean;
 }
 
-class OutcomeRun {
-  private readonly site: Site;
+class OutcomeRun extends Shop {
   /** `ACTION RESOURCE NODE` of the agents that have ended. */
   private readonly ran: string[] = [];
   private readonly failed: string[] = [];
@@ -39,47 +31,15 @@ class OutcomeRun {
   private lost: string | undefined;
 
   constructor(
-    private readonly random: Random,
+    random: Random,
     private readonly home: string,
   ) {
-    this.site = new Site(random, { ...PLAIN, resourceDefaults: { 'resource-stickiness': 100 } });
+    super(random);
     this.site.onFenced = (name) => this.site.powerOff(name);
     this.site.reality.onEnd((node, { resource, action }, { exit }) => {
       this.ran.push(`${action} ${resource} ${node}`);
       if (exit === 1) this.failed.push(`${action} ${resource} ${node}`);
     });
-  }
-
-  private async until(holds: () => boolean): Promise<void> {
-    if (!holds()) await this.site.timeline.play(300_000, holds);
-    assert(holds(), 'timed out');
-  }
-
-  private async reply<T>(request: Promise<T>): Promise<T> {
-    let isDone = false;
-    void request.then(() => {
-      isDone = true;
-    });
-    await this.until(() => isDone);
-    return request;
-  }
-
-  private async settle(): Promise<void> {
-    await this.site.timeline.play(3000);
-    await this.until(() => this.site.isIdle);
-  }
-
-  private async setUp(): Promise<void> {
-    const { site } = this;
-    for (const node of site.nodelist) site.boot(node);
-    await this.settle();
-    const input = parseXml((await this.reply(site.query(site.dc))) ?? '').child('configuration');
-    for (const each of input?.child('resources')?.elements() ?? []) if (each.get('class') !== 'stonith') each.remove();
-    for (const each of parseXml(`<r>${RESOURCES}</r>`).elements()) input?.child('resources')?.append(each.clone());
-    input?.child('constraints')?.remove();
-    input?.append(parseXml('<constraints><rsc_order id="data-first" first="data" then="shop"/></constraints>'));
-    assert(await this.reply(site.change(site.dc, { operation: 'replace', section: 'configuration', input })));
-    await this.settle();
   }
 
   private drawStory(): Story {

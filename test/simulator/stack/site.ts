@@ -66,6 +66,8 @@ export class Site {
   /** Ids of the nodes behind a network cut; they still reach each other. */
   cutOff: readonly number[] = [];
   fault: Fault = () => false;
+  /** The child process of a CIB manager that rolls a trial back. Without it, trials have no owner. */
+  runRollback: ((machine: Machine) => Promise<void>) | undefined;
   onFenced = (_name: string): void => {};
   /** A node's watchdog has expired. */
   onReset = (_name: string): void => {};

@@ -90,6 +90,16 @@ t.test('a trial and a failed rollback', async (t) => {
   t.match(await said('cib dismiss 0.2.0'), '1 failed rollback dismissed');
   t.notMatch(await said('status', 'cib log'), 'still in effect');
 
+  await said('configure', 'set other.fake tried', 'commit confirm 30', 'cd /');
+  const revision = json('status').unconfirmed_commit[0].revision;
+  for (const line of ['resource param other set fake tried', 'configure set other.fake tried'])
+    t.match(await said(line), new RegExp(`commit ${revision} by \\S+ is unconfirmed`), line);
+  for (const line of ['configure confirm 0.1.0', 'configure rollback 0.1.0']) t.notOk(await text.run(line), line);
+  t.notOk(await text.run('configure', 'set other.fake staged', 'rollback'));
+  t.match(text.output(), 'edits are staged');
+  t.match(await said('undo', `rollback ${revision}`, 'cd /'), 'was rolled back');
+  t.notMatch(await said('configure show other', 'status'), /tried|Unconfirmed/);
+
   for (const comment of ['short', 'x'.repeat(490)]) {
     await said('cib new draft', 'configure primitive tried Dummy', 'cib use live', 'cib commit draft confirm 30');
     const tried = /^0\.\d+\.0/m.exec(await said('cib log 1'))?.[0];

@@ -19,6 +19,7 @@ case $1/$OCF_RESKEY_config in
   start/slow*) cat ${gate}; touch "$state";;
   start/*) touch "$state";;
   monitor/sick) [ -e "$state" ] && [ $OCF_RESKEY_CRM_meta_on_node = node1 ] || exit 7;;
+  start/stuck | stop/stuck) exit 1;;
   stop/lazy) cat ${gate}; rm -f "$state";;
   stop/*) rm -f "$state";;
   monitor/*) [ -e "$state" ] || exit 7;;
@@ -73,20 +74,47 @@ t.test('a resource that was failing all along does not count against a change', 
   t.match(await sh(script), { status: 0, output: /\(not counted\): monitor of m on node2/ });
 });
 
-t.test('the stop before a deletion is on trial too', async (t) => {
+const ON_TRIAL = 'crm status | grep -q Unconfirmed';
+
+t.test('the cluster ends the stop before a deletion if its client dies', async (t) => {
   const { output } = await sh(`crm -w configure primitive old ocf:own:Server params config=lazy
     crm --rollback-on-failure configure delete old &
     exec 3>${gate}; kill -9 $!; exec 3>&-
-    crm configure confirm; crm -w configure delete old`);
-  t.match(output, /commit \S+ by \w+ confirmed/);
+    while ${ON_TRIAL}; do sleep 1; done
+    crm expect old started --timeout 60s && crm cib log 1
+    crm -w configure delete old & echo >${gate}; wait`);
+  t.match(output, /rollback of \S+ its command has ended/);
 });
 
-t.test('apply takes a timer and a comment, and the trial outlives a client that dies', async (t) => {
+t.test('apply takes a timer and a comment, and only its revision confirms its trial', async (t) => {
   const { output } = await sh(`crm configure show | sed s/config=good/config=slow/ >$T/slow.crm
     crm --rollback-on-failure configure apply $T/slow.crm --confirm 7 --comment 'release 42' &
-    exec 3>${gate}; kill -9 $!; exec 3>&-
-    crm_resource --wait; crm cib log; crm configure confirm`);
-  t.match(output, /release 42.*commit \S+ by \w+ confirmed/s);
+    exec 3>${gate}; crm cib log; crm --follow configure apply $T/slow.crm
+    crm configure confirm $(crm configure confirm 2>&1 | grep -o 'confirm [0-9.]*' | cut -c9-)
+    exec 3>&-; wait`);
+  t.match(output, /release 42.*another change is awaiting.*commit \S+ by \w+ confirmed.*another command has/s);
+});
+
+t.test('a signal rolls back', async (t) => {
+  const { output } = await sh(`crm -w configure primitive tried ocf:own:Server params config=good
+    crm --rollback-on-failure --soak 1h --probe 'touch $T/probed' configure set tried.params.config better &
+    until [ -e $T/probed ]; do sleep 0.1; done; kill $!; wait $!; echo "status $?"; crm configure show tried`);
+  t.match(output, /interrupted.*rolled back, and the cluster has recovered.*status 143.*config=good/s);
+});
+
+t.test('a probe may need several tries, and must then keep passing', async (t) => {
+  const deploy = (probe: string, value: string) =>
+    sh(`: >$T/runs; crm --rollback-on-failure --probe 'echo >>$T/runs; [ $(wc -l <$T/runs) ${probe} ]' \\
+      --soak ${probe === '= 2' ? '1h' : '1s'} configure set tried.params.config ${value}`);
+  t.match(await deploy('-gt 1', 'better'), { status: 0, output: /is confirmed/ });
+  t.match(await deploy('= 2', 'worse'), { status: 3, output: /probe has failed during the soak.*rolled back/s });
+});
+
+t.test('a rollback that would get a node fenced is recorded as failed', async (t) => {
+  const create = 'configure primitive stuck ocf:own:Server params config=stuck op stop on-fail=block';
+  const { output } = await sh(`crm --rollback-on-failure --soak 1h ${create}; crm status; stonith_admin --history '*'`);
+  t.match(output, /its rollback has failed.*Failed rollbacks:.*could not be stopped/s);
+  t.notMatch(output, /Unconfirmed|reboot of/);
 });
 
 t.test('the prompt follows a change until a key is pressed', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {

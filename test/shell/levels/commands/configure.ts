@@ -226,6 +226,13 @@ export const CONFIGURE_ROWS: LevelRows = {
         prints: 'ERROR: configure.confirm: this command needs a running cluster\n',
       },
     ],
+    rollback: [
+      {
+        run: 'configure rollback',
+        fails: true,
+        prints: 'ERROR: configure.rollback: this command needs a running cluster\n',
+      },
+    ],
     resume: [
       {
         run: 'configure resume',

@@ -1,0 +1,27 @@
+/** `metronome-rollback`: the process in which the leading CIB manager has a followed trial rolled back. */
+import { CibError } from '../../cib/result/error.js';
+import { openLive } from '../../lib/clients/cib/live.js';
+import { withClient } from '../../lib/clients/with-client.js';
+import { localDaemons } from '../../lib/command/daemons.js';
+import { openNodeLog } from '../../lib/os/settings.js';
+import { systemClock } from '../../lib/os/time/clock.js';
+import { rollBackOverdue } from '../../lib/outcome/adopt.js';
+import { trialLines } from '../../lib/outcome/outcome.js';
+import { ROLLBACK_PROGRAM } from './settings.js';
+
+/** @returns the exit status */
+export async function runRollback(): Promise<number> {
+  const { env } = process;
+  const { log } = openNodeLog(ROLLBACK_PROGRAM, env, systemClock.now);
+  const context = { ...localDaemons(env, ROLLBACK_PROGRAM), now: () => new Date(systemClock.now()) };
+  try {
+    const opening = openLive(env, ROLLBACK_PROGRAM, { command: ROLLBACK_PROGRAM });
+    const end = await withClient(opening, (client) => rollBackOverdue(client, context));
+    for (const line of end ? trialLines(end) : []) log(end?.recovered ? 'notice' : 'warning', line);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    log('error', `Could not roll back the unconfirmed change: ${error.message}`);
+    return 1;
+  }
+}

@@ -1,0 +1,66 @@
+/** The requests that end or hand over a trial. Every replica decides them alike. See docs/design/outcome.md. */
+import { isPrivileged, type Request } from '../../cib/operations/request.js';
+import { CibError } from '../../cib/result/error.js';
+import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
+import { versionText } from '../../lib/store/record.js';
+import type { Job } from './ordering.js';
+
+/** From this protocol version on, a trial can have an owner. */
+export const OWNERS_SINCE = 4;
+
+/** The time in which an operator can still keep a trial that has lost its owner. */
+const ABANDONED_MS = 10_000;
+/** After this time, the cluster takes over a rollback that has not ended. */
+const CLAIM_MS = 600_000;
+
+export const ALREADY_REVERTING = 'Cannot confirm: the change is already being rolled back';
+
+/** Whether a change replaces the pending trial, as a deletion does the stop that precedes it. */
+export const continues = ({ stage, owner }: PendingConfirmation, { trial }: Request): boolean =>
+  stage === 'followed' && owner !== undefined && owner === trial?.owner;
+
+/** @returns why a request may not act on the pending trial, if so */
+export function whyNotThis({ version, user }: PendingConfirmation, { trial, origin }: Request): CibError | undefined {
+  const revision = trial?.revision;
+  if (revision !== undefined && revision !== versionText(version))
+    return new CibError('ENXIO', `commit ${revision} is not awaiting confirmation`);
+  return origin?.user === user || isPrivileged(origin?.user) ? undefined : new CibError('EACCES');
+}
+
+export function whyNotConfirmed({ stage, version }: PendingConfirmation, { trial }: Request): CibError | undefined {
+  if (stage === 'reverting') return new CibError('ETIME', ALREADY_REVERTING);
+  if (stage === undefined || trial?.revision !== undefined) return undefined;
+  const revision = versionText(version);
+  const remedy = `to keep it whatever its outcome, run \`crm configure confirm ${revision}\``;
+  return new CibError('EBUSY', `commit ${revision} was made with --rollback-on-failure; ${remedy}`);
+}
+
+/**
+ * Each step changes the deadline, because the replicas' digest covers no other part of a trial.
+ * @returns the trial after a `rollback` request, or undefined if that ends it
+ */
+export function afterStep(
+  pending: PendingConfirmation,
+  { request, now }: Job,
+): PendingConfirmation | CibError | undefined {
+  const { step, owner } = request.trial ?? {};
+  const { stage, deadline } = pending;
+  switch (step) {
+    case 'claim': {
+      // An unprivileged user must not prolong a trial again and again.
+      const isFree = (pending.owner === undefined || now >= deadline) && isPrivileged(request.origin?.user);
+      if (stage === 'reverting' && !isFree) return new CibError('EALREADY', 'the change is already being rolled back');
+      const until = owner === undefined ? now : now + CLAIM_MS;
+      return { ...pending, stage: 'reverting', owner, deadline: until === deadline ? until - 1 : until };
+    }
+    case 'abandon':
+      if (owner === undefined || owner !== pending.owner) return new CibError('ENXIO', 'the trial has another owner');
+      return { ...pending, owner: undefined, deadline: Math.min(deadline - 1, now + ABANDONED_MS) };
+    case 'end':
+      return stage === 'reverting' ? undefined : new CibError('EINVAL', 'the change is not being rolled back');
+    case 'fail':
+      return undefined;
+    default:
+      return new CibError('EPROTO', 'unknown step of a rollback');
+  }
+}

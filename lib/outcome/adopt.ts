@@ -1,0 +1,79 @@
+/** Rolls back a trial that another process has made, from what the cluster has kept of it. */
+
+import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Trial } from '../../cib/document/trial.js';
+import { withoutEndedHolds } from '../../cib/merge/holds.js';
+import { parseRenames } from '../../cib/merge/recorded.js';
+import type { Version } from '../../cib/operations/request.js';
+import { CibError, ignoreCode } from '../../cib/result/error.js';
+import type { CibClient } from '../clients/cib/client.js';
+import { queryCib } from '../clients/cib/find.js';
+import { ownerName, pendingTrial, pendingTrialContent, type TrialContent } from '../clients/cib/trial.js';
+import { scheduleConfigured, withStatus } from '../editing/impact.js';
+import { changesSince, entryOf } from '../editing/journal.js';
+import { operationsInFlight, waitUntil } from '../editing/live.js';
+import { versionsOfTrial } from '../editing/trial.js';
+import { Follower, type FollowerContext } from './follower.js';
+import type { TrialEnd } from './outcome.js';
+import { followRecovery } from './recovery.js';
+import { ResultLog } from './result-log.js';
+import { canAct, type Rollback, rollBack } from './rollback.js';
+
+type Adopted = (rollback: Rollback, follower: Follower | undefined) => Promise<TrialEnd | undefined>;
+
+async function adopt(
+  client: CibClient,
+  trial: Trial & TrialContent,
+  context: FollowerContext,
+  reason: string,
+  use: Adopted,
+): Promise<TrialEnd | undefined> {
+  if (!('after' in trial)) throw new CibError('EACCES', `cannot read the changes of commit ${trial.revision}`);
+  const [adminEpoch = 0, epoch = 0, numUpdates = 0] = trial.revision.split('.').map(Number);
+  const version: Version = { adminEpoch, epoch, numUpdates };
+  const { before, after } = versionsOfTrial(trial);
+  const entry = entryOf(await changesSince(client, `${adminEpoch}.${epoch - 1}.0`), trial.revision);
+  const edits = { base: withoutEndedHolds(before, after), cib: after, renames: parseRenames(entry?.renames) };
+  const rollback: Rollback = { client, owner: await ownerName(client), waiter: context, edits, version, reason };
+  // Without the earlier status, no failure can be attributed to the trial.
+  if (!trial.status) return use(rollback, undefined);
+  const log = await ResultLog.open(client, withStatus(edits.base, trial.status));
+  try {
+    const follower = await Follower.of(log, { edits, version }, context);
+    const outcome = await follower.outcomeAt(await scheduleConfigured(await queryCib(client), context.now().getTime()));
+    const recover: Rollback['recover'] = (kept, onCleaned) => followRecovery(follower, outcome, kept, onCleaned);
+    return await use({ ...rollback, recover }, follower);
+  } finally {
+    log.close();
+  }
+}
+
+/** @returns undefined if ACLs hide the trial's changes, so that the cluster was asked to roll it back */
+export async function rollBackNow(
+  client: CibClient,
+  trial: Trial & TrialContent,
+  context: FollowerContext,
+): Promise<TrialEnd | undefined> {
+  if ('after' in trial) return adopt(client, trial, context, 'requested', rollBack);
+  if ((await ownerName(client)) === undefined)
+    throw new CibError('ENOTSUP', `only the timer can roll back commit ${trial.revision} in this cluster`);
+  await client.call({ operation: 'rollback', trial: { step: 'claim', revision: trial.revision } });
+  return undefined;
+}
+
+/** The cluster's rollback. @returns undefined if another process has ended or claimed the trial meanwhile */
+export async function rollBackOverdue(client: CibClient, context: FollowerContext): Promise<TrialEnd | undefined> {
+  const trial = await pendingTrialContent(client);
+  if (!trial?.stage || trial.deadline > context.now().getTime()) return undefined;
+  const reason = trial.stage === 'followed' ? 'not confirmed in time' : 'its command has ended';
+  const isDue = async (): Promise<boolean> => (await pendingTrial(client))?.revision === trial.revision;
+  return adopt(client, trial, context, reason, async (rollback, follower) => {
+    await waitUntil(client, { ...context, timeoutMs: Number.POSITIVE_INFINITY }, async (read) => {
+      const cluster = await read();
+      follower?.log.addStatus(cluster.cib);
+      const busy = operationsInFlight(cluster).map(({ parent }) => withoutInstance(parent?.id ?? ''));
+      return !(await isDue()) || (canAct(cluster) && !busy.some((name) => follower?.expected.scope.has(name)));
+    });
+    return (await isDue()) ? rollBack(rollback).catch(ignoreCode('EALREADY')) : undefined;
+  });
+}

@@ -1,0 +1,168 @@
+/** The one procedure by which a client or the cluster rolls a trial back. See docs/design/outcome.md. */
+
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { updateNotices } from '../../cib/document/notices.js';
+import { failedRollback, failureNotice } from '../../cib/document/trial.js';
+import { withoutEndedHolds } from '../../cib/merge/holds.js';
+import { invertRenames } from '../../cib/merge/recorded.js';
+import type { TrialRequest, Version } from '../../cib/operations/request.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { configuredPrimitives } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../clients/cib/client.js';
+import { queryCib } from '../clients/cib/find.js';
+import { withCall } from '../clients/cib/forced.js';
+import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
+import { scheduleConfigured, withStatus } from '../editing/impact.js';
+import { revisionOf } from '../editing/journal.js';
+import { activeResources, type Waiter } from '../editing/live.js';
+import { Transaction } from '../editing/transaction.js';
+import type { Edits } from '../editing/workspace.js';
+import type { TrialEnd } from './outcome.js';
+
+export interface Rollback {
+  readonly client: CibClient;
+  /** The name of the client's connection. Without one, the cluster cannot finish an interrupted rollback. */
+  readonly owner: string | undefined;
+  readonly waiter: Waiter;
+  /** The trial's edits, and the version that they led to. */
+  readonly edits: Edits;
+  readonly version: Version;
+  /** For the journal. */
+  readonly reason: string;
+  /** Clears the trial's failures, calls `onCleaned`, and waits for the resources. */
+  recover?(kept: readonly string[], onCleaned: () => Promise<void>): Promise<TrialEnd>;
+}
+
+/** Another attempt, or one with full rights, may not meet these. */
+const PASSING_ERRORS: ReadonlySet<CibError['code']> = new Set([
+  'ENOTCONN',
+  'ECOMM',
+  'ETIME',
+  'ECANCELED',
+  'EACCES',
+  'EIO',
+  'EROFS',
+  'cib_save',
+  'no_quorum',
+  'old_data',
+  'diff_failed',
+] as const);
+
+/** Whether the cluster can act, and knows where its resources run. */
+export const canAct = ({ dc, nodes, quorate, options }: Cluster): boolean =>
+  isReachable(dc) &&
+  (quorate || options.noQuorumPolicy === 'ignore') &&
+  !(options.fencingEnabled && nodes.some(({ unclean }) => unclean));
+
+/** @throws CibError if the trial has ended, another process has claimed it, or the error may pass */
+export async function rollBack(rollback: Rollback): Promise<TrialEnd> {
+  const { client, version, recover } = rollback;
+  const isClaimed = await claim(rollback);
+  let kept: string[];
+  try {
+    kept = await revert(rollback);
+  } catch (error) {
+    if (!(error instanceof CibError) || !(await isFinal(rollback, error))) throw error;
+    await recordFailure(rollback, isClaimed, error);
+    return { state: 'rollback-failed', problems: [error.message, ...error.details] };
+  }
+  // If either fails, the cluster finds nothing left to revert.
+  if (!isClaimed) await confirmTrial(client, revisionOf(version)).catch(ignoreCibError);
+  let isOpen = isClaimed;
+  const end = async (): Promise<void> => {
+    if (isOpen) await record(rollback, { step: 'end' }).catch(ignoreCibError);
+    isOpen = false;
+  };
+  const recovery = await recover?.(kept, end);
+  if (!recovery) await end();
+  return recovery ?? { state: 'rolled-back', ...(kept.length > 0 && { kept }), problems: [] };
+}
+
+const record = ({ client, version }: Rollback, trial: TrialRequest): Promise<unknown> =>
+  client.call({ operation: 'rollback', trial: { ...trial, revision: revisionOf(version) } });
+
+/** @returns false if the cluster does not know the request */
+async function claim(rollback: Rollback): Promise<boolean> {
+  const { owner } = rollback;
+  if (owner === undefined) return false;
+  try {
+    await record(rollback, { step: 'claim', owner });
+    return true;
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'ENOTSUP') return false;
+    throw error;
+  }
+}
+
+/** Commits the inverse, as `cib undo REVISION theirs` does. @returns what later changes have kept in place */
+async function revert({ client, waiter, edits, version, reason }: Rollback): Promise<string[]> {
+  // The merge asks the journal for the renames since the version of its base.
+  const base = withStatus(edits.cib, undefined).set('epoch', String(version.epoch)).set('num_updates', '0');
+  const cib = withoutEndedHolds(edits.base, edits.cib);
+  const inverse: Edits = { base, cib, renames: invertRenames(edits.renames ?? []), purpose: 'undo' };
+  const note = { comment: `${rollbackComment(revisionOf(version))}${reason}` };
+  const kept = new Set<string>();
+  let wanted = cib;
+  // Also before the write's dry run, which precedes any stop.
+  const checked = withCall(client, async (request) => {
+    if (request.note?.comment === note.comment) await refuseIfUnsafe(client, wanted, waiter.now().getTime());
+    return client.call(request);
+  });
+  await Transaction.of(checked, inverse, {
+    now: waiter.now,
+    checks: 'none',
+    prefer: 'theirs',
+    note,
+    removal: { waiter },
+  }).commit({
+    merged(merged, discarded) {
+      wanted = merged.cib;
+      for (const { subject } of discarded) kept.add(subject);
+    },
+  });
+  return [...kept];
+}
+
+/**
+ * A blocked resource may still run. Without its `on-fail=block`, its node is fenced, or it starts under another name.
+ * @throws CibError `EBUSY`
+ */
+async function refuseIfUnsafe(client: CibClient, wanted: Element, now: number): Promise<void> {
+  const current = await queryCib(client);
+  const before = await scheduleConfigured(current, now);
+  const active = activeResources(before);
+  const blocked = configuredPrimitives(current).filter(({ id }) => active.get(id)?.isBlocked);
+  if (blocked.length === 0) return;
+  const after = await scheduleConfigured(withStatus(wanted, current.child('status')), now);
+  const staying = new Set(configuredPrimitives(wanted).map(({ id }) => id));
+  const fenced = after.nodes.filter(({ name, unclean }) => unclean && !findNode(before, name)?.unclean);
+  const unsafe = blocked.filter(
+    ({ id }) => !staying.has(id) || fenced.some(({ name }) => active.get(id)?.nodes.has(name)),
+  );
+  const places = unsafe.map(({ id }) => `${id} on ${[...(active.get(id)?.nodes ?? [])].join(', ')}`);
+  if (places.length === 0) return;
+  const remedy = 'stop it by hand, clean it up, and then run `crm cib undo`';
+  throw new CibError('EBUSY', `blocked, and may still run: ${places.join('; ')}; ${remedy}`);
+}
+
+/** A resource that has not stopped (`EBUSY`) may still do so after an election or a fencing. */
+async function isFinal({ client, waiter }: Rollback, { code }: CibError): Promise<boolean> {
+  if (code !== 'EBUSY') return !PASSING_ERRORS.has(code);
+  return canAct(await scheduleConfigured(await queryCib(client), waiter.now().getTime()));
+}
+
+/** Also ends the trial, whose timer would force the rollback. */
+async function recordFailure(rollback: Rollback, isClaimed: boolean, { code }: CibError): Promise<void> {
+  const { client, version, waiter } = rollback;
+  const reason = code === 'EBUSY' ? 'a resource could not be stopped' : new CibError(code).message;
+  if (isClaimed) {
+    await record(rollback, { step: 'fail', reason });
+    return;
+  }
+  const trial = await pendingTrial(client);
+  await confirmTrial(client, revisionOf(version));
+  if (trial) await client.call(updateNotices([failureNotice(failedRollback(trial, reason, waiter.now().getTime()))]));
+}

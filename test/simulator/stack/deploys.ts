@@ -1,0 +1,280 @@
+/** Deploys with --rollback-on-failure whose client is killed or slow, beside a second job and a lost DC. */
+
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ignoreCibError } from '../../../cib/result/error.js';
+import { loadEngine } from '../../../cib/xpath/select.js';
+import { pendingTrial } from '../../../lib/clients/cib/trial.js';
+import { rollBackOverdue } from '../../../lib/outcome/adopt.js';
+import type { ShellOptions } from '../../../shell/session.js';
+import { Random } from '../random.js';
+import { Program, playUntil, runCrm } from './crm.js';
+import type { Machine } from './machine.js';
+import { Process } from './process.js';
+import { SERVICES, Shop } from './shop.js';
+
+/** Well below the timer's ten minutes, and enough for two reboots. */
+const RECOVERY_MS = 300_000;
+/** From the kill of a client to the cluster's rollback, if no node is lost. */
+const TAKEOVER_MS = { least: 10_000, most: 30_000 };
+const REBOOT_MS = 60_000;
+const STALL_MS = 90_000;
+
+interface Story {
+  readonly line: string;
+  /** The primitive whose start fails in a bad deploy. */
+  readonly id: string;
+  isInEffect(configuration: string): boolean;
+  /** The primitives that run with and without the change. */
+  readonly after: readonly string[];
+}
+
+const BEFORE = [...SERVICES, 'other'];
+
+class DeployRun extends Shop {
+  private readonly programs: Program[] = [];
+  private readonly facts = new Set<string>();
+  private readonly lost = new Set<string>();
+  private readonly fenced: string[] = [];
+  /** The exit statuses of the deploys that have ended. */
+  private readonly statuses: number[] = [];
+  private readonly transcript: string[] = [];
+  private timers = 0;
+  private killedAt: number | undefined;
+  private takenOverAt: number | undefined;
+
+  constructor(
+    random: Random,
+    private readonly home: string,
+  ) {
+    super(random);
+    this.site.onFenced = (name) => {
+      this.fenced.push(name);
+      this.reboot(name);
+    };
+    this.site.runRollback = (machine) => this.runRollback(machine);
+  }
+
+  private later(milliseconds: number, act: () => void): void {
+    this.timers++;
+    this.site.timeline.after(milliseconds, () => {
+      this.timers--;
+      act();
+    });
+  }
+
+  private reboot(name: string): void {
+    const { site } = this;
+    const node = site.nodelist.find((each) => each.name === name);
+    site.powerOff(name);
+    this.later(REBOOT_MS, () => node && !site.machines.has(node.id) && site.boot(node));
+  }
+
+  private lose(name: string, fact: string): void {
+    this.facts.add(fact);
+    this.lost.add(name);
+    this.reboot(name);
+  }
+
+  private spawn(machine: Machine): Program {
+    const process = new Process(this.site.timeline);
+    machine.system.onExit(() => process.crash());
+    const program = new Program(this.site, machine, process);
+    this.programs.push(program);
+    return program;
+  }
+
+  private async runRollback(machine: Machine): Promise<void> {
+    const program = this.spawn(machine);
+    const { sleep, daemons, process } = program;
+    const exited = new Promise<void>((resolve) => process.onExit(resolve));
+    this.takenOverAt ??= this.site.timeline.now;
+    this.facts.add('by the cluster');
+    if (this.random.chance(0.3)) this.atRequest(program, 30, () => process.crash());
+    const context = { ...daemons, sleep, now: () => new Date(program.now()) };
+    void program
+      .cib()
+      .then((client) => rollBackOverdue(client, context))
+      .catch(ignoreCibError)
+      .then((end) => {
+        this.transcript.push(`the cluster: ${JSON.stringify(end)}`);
+        process.exit(0);
+      });
+    return exited;
+  }
+
+  private atRequest(program: Program, most: number, act: () => void): void {
+    let left = Math.floor(this.random.between(1, most));
+    program.onRequest = () => --left === 0 && act();
+  }
+
+  private run(machine: Machine, line: string, options: Partial<ShellOptions>): Program {
+    const program = this.spawn(machine);
+    void program.crm(this.home, line, options).then((answer) => {
+      this.transcript.push(JSON.stringify(answer));
+      if (options.rollbackOnFailure) this.statuses.push(answer.status.code);
+      program.process.exit(0);
+    });
+    return program;
+  }
+
+  private drawStory(): Story {
+    const id = this.random.pick(SERVICES);
+    const apply = (name: string): string => {
+      const file = join(this.home, `${name}.crm`);
+      writeFileSync(file, `primitive ${name} ocf:heartbeat:Dummy params state=edited op monitor interval=2s\n`);
+      return `configure apply ${file} type:alert`;
+    };
+    const isEdited = (text: string): boolean => text.includes('"edited"');
+    return this.random.pick<Story>([
+      { id, line: apply(id), isInEffect: isEdited, after: BEFORE },
+      { id, line: apply(id), isInEffect: isEdited, after: BEFORE },
+      { id: 'extra', line: apply('extra'), isInEffect: isEdited, after: [...BEFORE, 'extra'] },
+      {
+        id: 'named',
+        line: `configure rename ${id} named`,
+        isInEffect: (text) => text.includes('"named"'),
+        after: BEFORE.map((each) => (each === id ? 'named' : each)),
+      },
+    ]);
+  }
+
+  private disturb(client: Program, { node }: Machine): void {
+    const { random, site } = this;
+    const { process } = client;
+    const kill = (): void => {
+      this.facts.add('killed');
+      this.killedAt = site.timeline.now;
+      process.crash();
+    };
+    const stall = (): void => {
+      this.facts.add('slow');
+      process.freeze();
+      this.later(STALL_MS, () => process.thaw());
+    };
+    this.atRequest(
+      client,
+      random.pick([25, 60]),
+      random.pick([kill, kill, stall, () => this.lose(node.name, 'lost node'), () => {}]),
+    );
+    const loseDc = (): void => site.dc && this.lose(site.dc.node.name, 'lost DC');
+    if (random.chance(0.3)) this.later(random.between(0, random.pick([3000, 20_000])), loseDc);
+  }
+
+  private startSecondJob({ line }: Story): void {
+    const { random, site } = this;
+    const machine = random.pick([...site.machines.values()]);
+    this.facts.add('second job');
+    if (random.chance(0.3)) this.run(machine, 'configure confirm', {});
+    else this.run(machine, line, { rollbackOnFailure: true, queue: random.chance(0.5) });
+  }
+
+  /** @returns the CIB, once all has ended */
+  private async finish(): Promise<string> {
+    const { site, programs } = this;
+    const deadline = site.timeline.now + RECOVERY_MS;
+    const isQuiet = (): boolean =>
+      this.timers === 0 && programs.every(({ process }) => process.hasCrashed) && site.isIdle;
+    for (;;) {
+      let hasPaused = false;
+      site.timeline.after(5000, () => {
+        hasPaused = true;
+      });
+      await playUntil(site, programs, () => hasPaused && isQuiet(), deadline - site.timeline.now);
+      const dc = site.dc as Machine;
+      const asking = dc.openCib(dc.system, 'test').then(pendingTrial);
+      if (!(await this.reply(asking)) && isQuiet()) return (await this.reply(site.query(dc))) ?? '';
+    }
+  }
+
+  private check(cib: string, story: Story, isBad: boolean): void {
+    const { facts, statuses, killedAt, takenOverAt } = this;
+    const isInEffect = story.isInEffect(cib.slice(0, cib.indexOf('<status')));
+    assert.deepEqual(
+      this.fenced.filter((name) => !this.lost.has(name)),
+      [],
+      'a healthy node was fenced',
+    );
+    assert(!statuses.includes(0) || isInEffect, 'a deploy has succeeded, but its change is gone');
+    assert(!isBad || !isInEffect, 'a bad deploy has stayed');
+    for (const id of new Set([...BEFORE, ...story.after])) {
+      const isWanted = (isInEffect ? story.after : BEFORE).includes(id);
+      assert.equal(this.site.reality.places(id).length, isWanted ? 1 : 0, `instances of ${id}`);
+    }
+    assert.doesNotMatch(cib, /failed_rollback|"Stopped"/);
+    if (this.lost.size > 0 || facts.has('second job')) return;
+    if (killedAt === undefined) {
+      assert.deepEqual(statuses, [isBad ? 3 : 0]);
+      assert.equal(takenOverAt, undefined, 'the cluster has taken the trial of a living client');
+    } else if (takenOverAt !== undefined) {
+      const delay = takenOverAt - killedAt;
+      assert(delay >= TAKEOVER_MS.least && delay <= TAKEOVER_MS.most, `the rollback began after ${delay} ms`);
+    }
+  }
+
+  /** @returns what has happened */
+  async play(): Promise<string[]> {
+    const { site, random } = this;
+    await this.setUp();
+    const [story, isBad] = [this.drawStory(), random.chance(0.5)];
+    const task = random.pick(['start', 'start', 'monitor']);
+    site.fault = (_, { resource, action, interval, parameters }) => {
+      const isChanged = resource === story.id && (resource === 'named' || parameters['state'] === 'edited');
+      return isBad && isChanged && action === task && (task === 'start' || interval > 0);
+    };
+    const machine = random.pick([...site.machines.values()]);
+    const soakMs = random.pick([0, 0, 5000]);
+    this.disturb(this.run(machine, story.line, { rollbackOnFailure: true, soakMs }), machine);
+    if (random.chance(0.4)) this.later(random.between(0, random.pick([500, 15_000])), () => this.startSecondJob(story));
+    try {
+      this.check(await this.finish(), story, isBad);
+    } catch (error) {
+      const setting = `${story.line}; ${isBad ? task : 'nothing'} fails; ${[...this.facts].join(', ')}`;
+      throw new Error([(error as Error).message.slice(0, 1500), setting, ...this.transcript].join('\n'));
+    }
+    return [...this.facts, ...this.statuses.map((status) => `status ${status}`)];
+  }
+}
+
+/** Beside an older node, the client rolls a bad deploy back. If it is killed, the timer does. */
+class MixedRun extends Shop {
+  /** @returns the answer of the first deploy, and whether each has left its change behind */
+  async play(home: string) {
+    const { site } = this;
+    let children = 0;
+    site.oldNodes.add('node3');
+    site.runRollback = async () => void children++;
+    await this.setUp();
+    site.fault = (_, { action, parameters }) => action === 'start' && parameters['state'] === 'edited';
+    const machine = site.machineOf('node1') as Machine;
+    const line = 'configure set data.params.state edited';
+    const isEdited = async (): Promise<boolean> => /value="edited"/.test((await this.reply(site.query(machine))) ?? '');
+    const answer = await runCrm(site, machine, home, line, { rollbackOnFailure: true });
+    const stays = [await isEdited()];
+    const client = new Program(site, machine, new Process(site.timeline));
+    let hasWritten = false;
+    client.onRequest = ({ operation, confirmWithin }) => {
+      if (hasWritten && operation === 'trial') client.process.crash();
+      hasWritten ||= confirmWithin !== undefined;
+    };
+    void client.crm(home, line, { rollbackOnFailure: true });
+    await playUntil(site, [client], () => client.process.hasCrashed);
+    for (const minutes of [9, 2]) {
+      await site.timeline.play(minutes * 60_000);
+      stays.push(await isEdited());
+    }
+    return { answer, stays, children };
+  }
+}
+
+export async function playBesideOlderNode(home: string): ReturnType<MixedRun['play']> {
+  await loadEngine();
+  return new MixedRun(new Random(1)).play(home);
+}
+
+/** @param home a directory for crm's files @throws if a promise of --rollback-on-failure is broken */
+export async function playDeploy(seed: number, home: string): Promise<string[]> {
+  await loadEngine();
+  return new DeployRun(new Random(seed), home).play();
+}
