@@ -127,11 +127,14 @@ async function askToCommit(session: Session): Promise<boolean> {
   return session.ask('There are changes pending. Do you want to commit them?');
 }
 
-/** A single edit that changes nothing reaches no commit, but --if-plan and --follow still have to answer for it. */
-function isIdleEdit(session: Session): boolean {
+/** A single edit that changes nothing reaches no commit, but --if-plan, --follow and a pending trial still concern it. */
+async function concludeIdleEdit(session: Session): Promise<void> {
   const { options, change, wasConfiguring, line } = session;
-  if (options.ifPlan === undefined && reportingOf(session) !== 'follow') return false;
-  return change.editedLevel === 'configure' && !wasConfiguring && line === 0;
+  if (change.editedLevel !== 'configure' || wasConfiguring || line > 0) return;
+  const client = await session.cib();
+  if (options.ifPlan !== undefined || reportingOf(session) === 'follow') await commitNothing(session, client);
+  else if (client.backend === 'live' && !change.hasCommitted)
+    await (await import('../../outcome/other-trial.js')).relyOnCluster(session, client);
 }
 
 async function leave(session: Session, isSingleCommand: boolean, acceptsInterruption = false): Promise<boolean> {
@@ -153,7 +156,7 @@ async function leave(session: Session, isSingleCommand: boolean, acceptsInterrup
       const { saveEdits } = await import('../../drafts/offer.js');
       await saveEdits(session);
     }
-  } else if (isIdleEdit(session)) await commitNothing(session, await session.cib());
+  } else await concludeIdleEdit(session);
   session.dropWorkspace();
   return ok;
 }

@@ -89,7 +89,7 @@ t.test('the cluster ends the stop before a deletion if its client dies', async (
 t.test('apply takes a timer and a comment, and only its revision confirms its trial', async (t) => {
   const { output } = await sh(`crm configure show | sed s/config=good/config=slow/ >$T/slow.crm
     crm --rollback-on-failure configure apply $T/slow.crm --confirm 7 --comment 'release 42' &
-    exec 3>${gate}; crm cib log; crm --follow configure apply $T/slow.crm
+    exec 3>${gate}; crm cib log; crm --follow configure apply $T/slow.crm || :
     crm configure confirm $(crm configure confirm 2>&1 | grep -o 'confirm [0-9.]*' | cut -c9-)
     exec 3>&-; wait`);
   t.match(output, /release 42.*another change is awaiting.*commit \S+ by \w+ confirmed.*another command has/s);
@@ -98,7 +98,7 @@ t.test('apply takes a timer and a comment, and only its revision confirms its tr
 t.test('a signal rolls back', async (t) => {
   const { output } = await sh(`crm -w configure primitive tried ocf:own:Server params config=good
     crm --rollback-on-failure --soak 1h --probe 'touch $T/probed' configure set tried.params.config better &
-    until [ -e $T/probed ]; do sleep 0.1; done; kill $!; wait $!; echo "status $?"; crm configure show tried`);
+    until [ -e $T/probed ]; do sleep 0.1; done; kill $!; wait $! || echo "status $?"; crm configure show tried`);
   t.match(output, /interrupted.*rolled back, and the cluster has recovered.*status 143.*config=good/s);
 });
 
@@ -112,7 +112,9 @@ t.test('a probe may need several tries, and must then keep passing', async (t) =
 
 t.test('a rollback that would get a node fenced is recorded as failed', async (t) => {
   const create = 'configure primitive stuck ocf:own:Server params config=stuck op stop on-fail=block';
-  const { output } = await sh(`crm --rollback-on-failure --soak 1h ${create}; crm status; stonith_admin --history '*'`);
+  const { output } = await sh(
+    `crm --rollback-on-failure --soak 1h ${create} || crm status; stonith_admin --history '*'`,
+  );
   t.match(output, /its rollback has failed.*Failed rollbacks:.*could not be stopped/s);
   t.notMatch(output, /Unconfirmed|reboot of/);
 });
