@@ -3,8 +3,8 @@
 import type { Trial } from '../../cib/document/trial.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { isTrialPending, refuseDuringTrial, relianceWarning } from '../../lib/clients/cib/other-trial.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
-import { isTrialPending, refuseDuringTrial, relianceWarning } from '../../lib/editing/trial.js';
 import { withCluster } from '../levels/cib/shadow.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';

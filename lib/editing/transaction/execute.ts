@@ -5,9 +5,9 @@ import type { CallOptions, Request, Version } from '../../../cib/operations/requ
 import { CibError } from '../../../cib/result/error.js';
 import { whyMissing } from '../../clients/cib/capabilities.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { refuseDuringTrial } from '../../clients/cib/other-trial.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { checkPreconditions } from '../plan/preconditions.js';
-import { refuseDuringTrial } from '../trial/pending.js';
 import { type Current, readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeOver } from '../workspace/write.js';

@@ -8,6 +8,7 @@ import { revertChange } from '../../../cib/merge/revert.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { ownId, targetsOf } from '../../../cib/references/names.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { versionsOfTrial } from '../../clients/cib/other-trial.js';
 import type { TrialContent } from '../../clients/cib/trial.js';
 import { changedObjects } from '../objects/changes.js';
 import {
@@ -18,7 +19,6 @@ import {
   objectName,
   objectsOf,
 } from '../objects/configured.js';
-import { versionsOfTrial } from './pending.js';
 
 /** Two versions of a CIB. */
 export interface Change {

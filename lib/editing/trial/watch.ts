@@ -4,11 +4,11 @@ import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
 import { withCall } from '../../clients/cib/forced.js';
+import { relianceWarning } from '../../clients/cib/other-trial.js';
 import { pendingTrial, pendingTrialContent } from '../../clients/cib/trial.js';
 import { changesSince } from '../journal/past.js';
 import { mayChangeConfiguration } from '../transaction/change.js';
 import { readCurrent } from '../workspace/current.js';
-import { relianceWarning } from './pending.js';
 
 /**
  * Wraps a client to warn about writes that overlap a pending `commit confirm`. If no commit is pending,

@@ -9,6 +9,7 @@ import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import type { Connection } from '../../../lib/clients/connection.js';
 import { controllerOver } from '../../../lib/clients/controller/controller.js';
 import type { Daemons } from '../../../lib/command/daemons.js';
+import { withoutSignalHandlers } from '../../../lib/os/before-signal.js';
 import type { ShellOptions } from '../../../shell/session.js';
 import { bench } from '../../shell/harness.js';
 import { EPOCH_MS } from '../host.js';
@@ -81,7 +82,8 @@ export class Program {
       clock: this.now,
       options: { ...options, format: 'json', settings: [['core.check_frequency', 'never']] },
     });
-    await run(line).finally(() => {
+    // A killed program would leave its handlers behind.
+    await withoutSignalHandlers(() => run(line)).finally(() => {
       this.isDone = true;
     });
     return JSON.parse(stdout());

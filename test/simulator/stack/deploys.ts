@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
+import { withoutSignalHandlers } from '../../../lib/os/before-signal.js';
 import { rollBackOverdue } from '../../../lib/outcome/adopt.js';
 import type { ShellOptions } from '../../../shell/session.js';
 import { Random } from '../random.js';
@@ -95,7 +96,7 @@ class DeployRun extends Shop {
     const context = { ...daemons, sleep, now: () => new Date(program.now()) };
     void program
       .cib()
-      .then((client) => rollBackOverdue(client, context))
+      .then((client) => withoutSignalHandlers(() => rollBackOverdue(client, context)))
       .catch(ignoreCibError)
       .then((end) => {
         this.transcript.push(`the cluster: ${JSON.stringify(end)}`);

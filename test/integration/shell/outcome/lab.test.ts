@@ -13,13 +13,13 @@ writeFileSync(
   `#!/bin/sh
 state=${directory}/$OCF_RESOURCE_INSTANCE.$OCF_RESKEY_CRM_meta_on_node
 case $1/$OCF_RESKEY_config in
-  meta-data/*) echo '<resource-agent name="Server"><version>1.0</version><parameters><parameter name="config"><content type="string"/></parameter></parameters><actions/></resource-agent>';;
+  meta-data/*) echo '<resource-agent name="Server"><version>1.0</version><parameters><parameter name="config"><content type="string"/></parameter></parameters><actions><action name="stop" timeout="20s"/></actions></resource-agent>';;
   monitor/absent) echo 'ocf-exit-reason:no such program' >&2; exit 5;;
   start/bad) echo 'line 12: unknown directive' >&2; exit 1;;
+  start/stuck | stop/stuck) exit 1;;
   start/slow*) cat ${gate}; touch "$state";;
   start/*) touch "$state";;
   monitor/sick) [ -e "$state" ] && [ $OCF_RESKEY_CRM_meta_on_node = node1 ] || exit 7;;
-  start/stuck | stop/stuck) exit 1;;
   stop/lazy) cat ${gate}; rm -f "$state";;
   stop/*) rm -f "$state";;
   monitor/*) [ -e "$state" ] || exit 7;;
@@ -110,13 +110,12 @@ t.test('a probe may need several tries, and must then keep passing', async (t) =
   t.match(await deploy('= 2', 'worse'), { status: 3, output: /probe has failed during the soak.*rolled back/s });
 });
 
-t.test('a rollback that would get a node fenced is recorded as failed', async (t) => {
-  const create = 'configure primitive stuck ocf:own:Server params config=stuck op stop on-fail=block';
-  const { output } = await sh(
-    `crm --rollback-on-failure --soak 1h ${create} || crm status; stonith_admin --history '*'`,
-  );
-  t.match(output, /its rollback has failed.*Failed rollbacks:.*could not be stopped/s);
-  t.notMatch(output, /Unconfirmed|reboot of/);
+t.test('a queued deploy is planned after the rollback of the trial that it has waited for', async (t) => {
+  const { output } = await sh(`echo 'primitive tried ocf:own:Server params config=next' >$T/next.crm
+    crm configure apply $T/next.crm type:alert --confirm
+    crm --queue --rollback-on-failure configure apply - type:alert <$T/next.crm >$T/queued 2>&1 &
+    until grep -q waiting $T/queued; do sleep 0.1; done; crm configure rollback; wait $!; cat $T/queued`);
+  t.match(output, /was rolled back.*waiting for the end of the trial of commit.*config=next.*is confirmed/s);
 });
 
 t.test('the prompt follows a change until a key is pressed', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {
@@ -134,4 +133,20 @@ t.test('the prompt follows a change until a key is pressed', { skip: !haveTermin
   t.match(await terminal.dialogue(['y\r', /cib undo[\s\S]*# $/]), /unknown directive/);
   terminal.type('quit\r');
   await terminal.ended;
+});
+
+// These two leave failures behind.
+t.test('an outage that predates a deploy fails it, but causes no rollback', async (t) => {
+  const { status, output } = await sh(`crm -w configure primitive down ocf:own:Server params config=bad 2>/dev/null
+    crm configure show down tried | sed s/config=next/config=last/ >$T/last.crm
+    crm --rollback-on-failure configure apply $T/last.crm type:alert`);
+  t.equal(status, 3);
+  t.match(output, /has worked, but.*still not running: down.*The change is confirmed/s);
+});
+
+t.test('a rollback that would get a node fenced is recorded as failed', async (t) => {
+  const create = 'configure primitive stuck ocf:own:Server params config=stuck op stop on-fail=block';
+  const { output } = await sh(`crm --rollback-on-failure ${create} || crm status; stonith_admin --history '*'`);
+  t.match(output, /its rollback has failed.*Failed rollbacks:.*could not be stopped/s);
+  t.notMatch(output, /Unconfirmed|reboot of/);
 });

@@ -5,8 +5,8 @@ import { applyPatch } from '../../../cib/patch/apply.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type CibClient, liveSource } from '../../clients/cib/client.js';
-import { pendingTrial, type TrialContent } from '../../clients/cib/trial.js';
+import { type CibClient, liveSource } from './client.js';
+import { pendingTrial, type TrialContent } from './trial.js';
 
 /** The configuration before and after a trial. */
 export function versionsOfTrial({

@@ -1,2 +1,0 @@
-/** Another command's pending trial. */
-export { isTrialPending, refuseDuringTrial, relianceWarning, versionsOfTrial } from './trial/pending.js';
