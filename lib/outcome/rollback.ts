@@ -111,14 +111,14 @@ async function revert({ client, waiter, edits, version, reason }: Rollback): Pro
     if (request.note?.comment === note.comment) await refuseIfUnsafe(client, wanted, waiter.now().getTime());
     return client.call(request);
   });
-  await Transaction.of(checked, inverse, {
+  await new Transaction(checked, inverse, {
     now: waiter.now,
     checks: 'none',
     prefer: 'theirs',
     note,
     removal: { waiter },
   }).commit({
-    merged(merged, discarded) {
+    merged({ edits: merged, discarded }) {
       wanted = merged.cib;
       for (const { subject } of discarded) kept.add(subject);
     },

@@ -192,7 +192,7 @@ export function isOnlyRunning({ violations, findings }: Verdict): boolean {
 /** Prints the diff again only if a concurrent change has altered it. */
 function diffPrinter(session: Session): Reviewer['merged'] {
   let shown: string | undefined;
-  return async (diff) => {
+  return async ({ diff }) => {
     const { PREVIEW, previewOfDiff } = await import('../plan/preview.js');
     const text = PREVIEW.render.text(await previewOfDiff(diff), session);
     if (text !== shown) session.narrate(text);

@@ -1181,7 +1181,7 @@ export interface Results {
       /** Former ID */
       renamedFrom?: string;
     }>;
-    /** In one object's history: removed (-) and added (+) lines */
+    /** In the history of selected objects: removed (-) and added (+) lines */
     lines?: Array<string>;
     /** The changes next to this one that the node's history lacks */
     gap?: string;

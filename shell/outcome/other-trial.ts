@@ -48,8 +48,7 @@ export async function inTurn<T>(session: Session, deploy: () => Promise<T>): Pro
     const { change } = session;
     await (await import('./observe.js')).closeLog(change);
     change.log = undefined;
-    change.admitted = undefined;
-    change.diff = undefined;
+    change.isAdmitted = false;
     change.written = {};
     await session.sleep(POLL_MS);
     await awaitTurn(session);

@@ -31,7 +31,7 @@ async function attempt(client: CibClient, change: Change, settings: TransactionS
     seen.refusal = { code, message: located, details, isByFindings: error === byFindings };
   };
   const recorder: Reviewer = {
-    merged(_diff, _discarded, edits) {
+    merged({ edits }) {
       seen.edits = edits;
     },
     verified(verdict) {

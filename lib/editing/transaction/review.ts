@@ -16,10 +16,18 @@ import { verdictOn, verificationFailed } from './findings.js';
 import type { Forecaster } from './forecast.js';
 import type { TransactionSettings } from './settings.js';
 
+/** The edits as they apply to the current configuration. */
+interface MergedEdits {
+  readonly edits: Edits;
+  readonly diff: Diff;
+  /** Those that were lost in conflicts. */
+  readonly discarded: readonly Discarded[];
+}
+
 /** Sees the parts of the plan as a commit computes them. Each callback may throw a CibError to cancel the commit. */
 export interface Reviewer {
-  /** Gets the edits as they apply to the current configuration, before they are verified, and those lost in conflicts. */
-  merged?: ((diff: Diff, discarded: readonly Discarded[], edits: Edits) => Promise<void> | void) | undefined;
+  /** Precedes the verification. */
+  merged?: ((merged: MergedEdits) => Promise<void> | void) | undefined;
   /** Called if there are findings. @returns true to commit although they refuse the change */
   verified?(verdict: Verdict): Promise<unknown> | unknown;
   /** Gets each new impact that the safeguards have passed. Without it and them, the impact is not calculated. */
@@ -66,7 +74,7 @@ export class Review {
     const { client, forecaster, settings, reviewer } = this;
     const edits = { ...merged, stops: stopsOf(settings) };
     if (client.noteStops && removedIds(edits).length > 0) client.noteStops(edits.stops);
-    await reviewer.merged?.(forecaster.diff(edits), merge?.discarded.mine ?? [], edits);
+    await reviewer.merged?.({ edits, diff: forecaster.diff(edits), discarded: merge?.discarded.mine ?? [] });
     const verdict = await this.verify(edits, merge ? discardWarnings(merge) : []);
     await settings.test?.(edits.cib, client);
     const impact = reviewer.planned || this.isGuarded ? await forecaster.impact(edits, this.status) : undefined;
