@@ -78,8 +78,10 @@ async function set(job: Job, resource: string, parameter: string, value?: string
 
 /** Standard input keeps the secret off the command line, which every user can see. */
 async function readSecret(context: Context, resource: string, parameter: string): Promise<string> {
-  if (!context.askHidden) return (await context.stdin()).replace(/\r?\n$/, '');
-  const secret = await context.askHidden(`Value of ${parameter} for ${resource}: `);
+  const secret = context.askHidden
+    ? await context.askHidden(`Value of ${parameter} for ${resource}: `)
+    : (await context.stdin()).replace(/\r?\n$/, '');
+  // A failed lookup in a vault gives an empty pipe.
   if (!secret) throw new CibError('ECANCELED', 'No value was entered; nothing was changed');
   return secret;
 }

@@ -175,7 +175,10 @@ function countText(effects: readonly Effect[]): string {
 
 /** What the action does not say of a clone's instance. */
 export function instanceNote({ role, what, subject, staysDown }: Effect): string {
-  if (role === 'Promoted') return /(?:de|pro)mote$/i.test(what) ? '' : ' - the Promoted instance';
+  if (role === 'Promoted') {
+    const which = /(?:de|pro)mote$/i.test(what) ? '' : ' - the Promoted instance';
+    return staysDown ? `${which} - no primary remains` : which;
+  }
   return staysDown && /:\d+$/.test(subject) ? ' - no instance remains' : '';
 }
 

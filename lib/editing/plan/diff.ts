@@ -10,7 +10,10 @@ import type { Edits } from '../workspace/merge.js';
 import { factsOf, type SetSecret } from './facts.js';
 import { statusChanges } from './status.js';
 
-export type SecretChange = Omit<SetSecret, 'values'>;
+export interface SecretChange extends Omit<SetSecret, 'values' | 'earlier'> {
+  /** The object had another value under that name. */
+  readonly replaces: boolean;
+}
 
 /** Edits for display. Each of its forms is masked, and is calculated on request. */
 export class Diff {
@@ -38,7 +41,12 @@ export class Diff {
   /** The masked values that the edits set. The other forms cannot show that they change. */
   secrets(): SecretChange[] {
     if (!this.#secret) return [];
-    return factsOf(this.#edits, this.#secret).secrets.map(({ values: _, ...change }) => change);
+    return factsOf(this.#edits, this.#secret).secrets.map(({ object, name, becomesEmpty, earlier }) => ({
+      object,
+      name,
+      becomesEmpty,
+      replaces: earlier !== undefined,
+    }));
   }
 
   patch(): Patchset {

@@ -1,6 +1,6 @@
 /** An edit as lists of values. They leave out what front ends choose differently: generated ids, and an order without meaning. */
 import { ATTRIBUTE_SETS, CONTAINERS } from '../../../cib/document/elements.js';
-import { HIDDEN, maskedValue, secretsOf } from '../../../cib/options/secrets.js';
+import { HIDDEN, maskedValue, SECRET, secretsOf } from '../../../cib/options/secrets.js';
 import { withoutEach } from '../../../cib/order/lists.js';
 import { BOOKKEEPING } from '../../../cib/patch/rebase.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
@@ -16,8 +16,8 @@ export interface SetSecret {
   readonly name: string;
   /** Several sets of an object can have the name. */
   readonly values: readonly string[];
-  /** The object had another value under that name. */
-  readonly replaces: boolean;
+  /** Those that it overwrites. */
+  readonly earlier: readonly string[] | undefined;
   readonly becomesEmpty: boolean;
 }
 
@@ -34,6 +34,9 @@ const SETS: ReadonlySet<string> = new Set([...ATTRIBUTE_SETS, 'cluster_property_
 const ORDERED: ReadonlySet<string> = new Set(['resource_ref', 'acl_permission', 'port-mapping', 'storage-mapping']);
 /** Stands for all that is outside of objects. */
 const ROOT = 'cib';
+
+/** These values of a secret reveal nothing. */
+export const isPlain = (value: string): boolean => value === '' || value === SECRET;
 
 /** What one object contains, without its members. */
 interface Content {
@@ -125,7 +128,7 @@ class Side {
         label,
         secretsOf(name, value, this.secret).map(({ text }) => text),
       );
-    return value === '' ? value : masked;
+    return isPlain(value) ? value : masked;
   }
 }
 
@@ -153,7 +156,7 @@ function secretsSet(object: string, before: Content, after: Content): SetSecret[
     const earlier = before.secrets.get(name);
     if (earlier?.join('\0') === values.join('\0')) return [];
     const becomesEmpty = countEmpty(values) > countEmpty(earlier);
-    return { object, name, values, replaces: earlier !== undefined, becomesEmpty };
+    return { object, name, values, earlier, becomesEmpty };
   });
 }
 

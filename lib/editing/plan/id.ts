@@ -8,7 +8,7 @@ import type { Environment } from '../../os/environment.js';
 import type { Effect, Impact } from '../impact/impact.js';
 import type { Edits } from '../workspace/merge.js';
 import { Diff } from './diff.js';
-import { factsOf } from './facts.js';
+import { factsOf, isPlain } from './facts.js';
 import { KEY_VARIABLE, planKey } from './key.js';
 import { EMPTY_PLAN_ID } from './plan.js';
 import { statusChanges } from './status.js';
@@ -36,8 +36,8 @@ function contentOf(edits: Edits, secret: RegExp, hasStatus: boolean): { lines: s
   const facts = factsOf(edits, secret);
   const lines = [...facts.lines];
   const secrets = facts.secrets
-    .filter(({ values }) => values.some((value) => value !== ''))
-    .map(({ object, name, values }) => JSON.stringify([object, name, values]));
+    .filter(({ values }) => !values.every(isPlain))
+    .map(({ object, name, earlier, values }) => JSON.stringify([object, name, earlier, values]));
   const diff = new Diff(edits, secret, hasStatus);
   // Only ids or positions have changed.
   if (lines.length + secrets.length === 0 && diff.changesConfiguration)

@@ -20,7 +20,9 @@ export interface Forecast {
 function toId(ifPlan: string | undefined, { id, problem, isKeyed }: Omit<Identity, 'edits'>): Objection | undefined {
   const wanted = ifPlan?.trim().toLowerCase();
   if (wanted === undefined || wanted === id) return undefined;
-  const hint = isKeyed ? ` (it sets a masked value, so both ids need the same key: see ${KEY_VARIABLE})` : '';
+  const hint = isKeyed
+    ? ` (it sets a masked value, which needs the same ${KEY_VARIABLE} or key file, and which a snapshot may hide)`
+    : '';
   return { code: 'ESTALE', message: `--if-plan: ${problem ?? `the plan is now ${id}, not ${wanted}${hint}`}` };
 }
 

@@ -12,8 +12,9 @@ import type { PatchChange, Patchset } from '../../../cib/patch/patchset.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
 
-/** A name can also follow a short option without a space, or end a path or an ID. */
+/** A name can also follow a short option without a space, or end a path or an ID. A file's name is none. */
 function isSecretName(word: string, secret: RegExp): boolean {
+  if (/\.(?:env|crm|xml)$/.test(word)) return false;
   const tails = [...word.matchAll(/[.-]/g)].map(({ index = 0 }) => word.slice(index + 1));
   return [word, word.replace(/^-[a-z]/i, ''), ...tails].some((name) => secret.test(name));
 }

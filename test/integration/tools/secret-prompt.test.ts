@@ -61,6 +61,12 @@ t.test('a pipe is read whole, without a prompt', { skip }, async (t) => {
   t.equal(stored(), 'one\ntwo');
 });
 
+t.test('an empty pipe stores nothing', { skip }, async (t) => {
+  const { terminal, stored } = open(t, ['/bin/sh', '-c', `true | ${[...built('cibsecret'), ...SET].join(' ')}`]);
+  t.equal(await terminal.ended, 1);
+  t.equal(stored(), undefined);
+});
+
 t.test('crm asks for a missing value', { skip }, async (t) => {
   const { crm, env, refused } = await startSite(t);
   await crm('configure property stonith-enabled=false');

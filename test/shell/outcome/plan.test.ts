@@ -30,7 +30,7 @@ t.test('a plan tells the stop of a primary from that of a replica', async (t) =>
   t.match(primary.impact.effects, [{ what: 'Stop', service: 'dbs', role: 'Promoted', staysDown: true }]);
   t.match(await cluster.run(`crm --if-plan ${replica.plan_id} ${line}`), {
     status: 1,
-    output: /Stop +db:\d on n2 .* - the Promoted instance/,
+    output: /Stop +db:\d on n2 .* - the Promoted instance - no primary remains/,
   });
 });
 
@@ -112,8 +112,16 @@ t.test('only an id that stands for a masked value needs a key', async (t) => {
   t.equal(await idOf(set('one'), 'a'), await idOf(set('one'), 'a'));
   t.not(await idOf(set('one'), 'a'), await idOf(set('two'), 'a'));
   t.not(await idOf(set('one'), 'a'), await idOf(set('one'), 'b'));
+  await cluster.run(`crm -w ${set('zero')}`);
+  const rotation = await idOf(set('two'), 'a');
   await cluster.run(`crm -w ${set('one')}`);
-  for (const line of ['configure set db.params.fake 1', 'configure rename db data', 'configure delete db'])
+  t.not(await idOf(set('two'), 'a'), rotation, "a colleague's rotation is not overwritten unseen");
+  for (const line of [
+    'configure set db.params.fake 1',
+    `${set('lrm://')} --force`,
+    'configure rename db data',
+    'configure delete db',
+  ])
     t.equal(await idOf(line, 'a'), await idOf(line, 'b'), line);
   t.match(await planOf(cluster, set('""')), { changes: [{ lines: ['+ # passwd becomes empty'] }] });
 });
