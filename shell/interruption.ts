@@ -13,14 +13,18 @@ interface Run {
 
 const current = new AsyncLocalStorage<Run>();
 
-/** Run a cancellable command. Only the first call of `cancel` waits for its cleanups. */
-export function interruptible<T>(action: () => Promise<T>): { readonly result: Promise<T>; cancel(): Promise<void> } {
+/** Run a cancellable command. Only the first call of `cancel` waits for its cleanups, and returns their errors. */
+export function interruptible<T>(action: () => Promise<T>): {
+  readonly result: Promise<T>;
+  cancel(): Promise<unknown[]>;
+} {
   const run: Run = { isCancelled: false, cleanups: [] };
   return {
     result: current.run(run, action),
     async cancel() {
       run.isCancelled = true;
-      await Promise.allSettled(run.cleanups.splice(0).map((cleanUp) => cleanUp()));
+      const results = await Promise.allSettled(run.cleanups.splice(0).map((cleanUp) => cleanUp()));
+      return results.flatMap((each) => (each.status === 'rejected' ? [each.reason] : []));
     },
   };
 }

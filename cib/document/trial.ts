@@ -71,7 +71,9 @@ export function trialText(trial: Trial, now: number): string {
 function adviceOn({ stage, revision }: Trial): string[] {
   if (stage === undefined) return ["  Run 'crm cib confirm' to keep it"];
   if (stage === 'followed') return ['  Its command is still following it, and will confirm it or roll it back'];
-  return stage === 'abandoned' ? [`  Run 'crm cib confirm ${revision}' to keep it`] : [];
+  return stage === 'abandoned'
+    ? [`  Run 'crm cib confirm ${revision}' to keep it, or 'crm configure rollback' to end it now`]
+    : [];
 }
 
 export const failureText = ({ revision, user, time, reason }: FailedRollback): string =>

@@ -16,8 +16,8 @@ const CLAIM_MS = 600_000;
 export const ALREADY_REVERTING = 'Cannot confirm: the change is already being rolled back';
 
 /** Whether a change replaces the pending trial, as a deletion does the stop that precedes it. */
-export const continues = ({ stage, owner }: PendingConfirmation, { trial }: Request): boolean =>
-  stage === 'followed' && owner !== undefined && owner === trial?.owner;
+export const continues = ({ stage, owner, user }: PendingConfirmation, { trial, origin }: Request): boolean =>
+  stage === 'followed' && owner !== undefined && owner === trial?.owner && user === (origin?.user ?? 'root');
 
 /** @returns why a request may not act on the pending trial, if so */
 export function whyNotThis({ version, user }: PendingConfirmation, { trial, origin }: Request): CibError | undefined {

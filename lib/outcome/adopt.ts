@@ -12,12 +12,12 @@ import { versionsOfTrial } from '../clients/cib/other-trial.js';
 import { ownerName, pendingTrial, pendingTrialContent, type TrialContent } from '../clients/cib/trial.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { changesSince, entryOf } from '../editing/journal.js';
-import { operationsInFlight, waitUntil } from '../editing/live.js';
+import { operationsInFlight, Stopwatch, waitUntil } from '../editing/live.js';
 import { Follower, type FollowerContext } from './follower.js';
 import type { TrialEnd } from './outcome.js';
 import { followRecovery } from './recovery.js';
 import { ResultLog } from './result-log.js';
-import { canAct, type Rollback, rollBack } from './rollback.js';
+import { canAct, canDecide, type Rollback, rollBack } from './rollback.js';
 
 type Adopted = (rollback: Rollback, follower: Follower | undefined) => Promise<TrialEnd | undefined>;
 
@@ -68,11 +68,17 @@ export async function rollBackOverdue(client: CibClient, context: FollowerContex
   const reason = trial.stage === 'followed' ? 'not confirmed in time' : 'its command has ended';
   const isDue = async (): Promise<boolean> => (await pendingTrial(client))?.revision === trial.revision;
   return adopt(client, trial, context, reason, async (rollback, follower) => {
+    const fencing = new Stopwatch(context);
     await waitUntil(client, { ...context, timeoutMs: Number.POSITIVE_INFINITY }, async (read) => {
       const cluster = await read();
       follower?.log.addStatus(cluster.cib);
+      if (!(await isDue())) return true;
+      const awaitsFencing = canDecide(cluster) && !canAct(cluster);
+      // The trial itself may have broken the fencing.
+      const waitedMs = fencing.since(awaitsFencing ? 'unclean' : undefined);
+      if (awaitsFencing) return waitedMs >= cluster.options.fencingTimeoutMs || 'poll';
       const busy = operationsInFlight(cluster).map(({ parent }) => withoutInstance(parent?.id ?? ''));
-      return !(await isDue()) || (canAct(cluster) && !busy.some((name) => follower?.expected.scope.has(name)));
+      return canAct(cluster) && !busy.some((name) => follower?.expected.scope.has(name));
     });
     return (await isDue()) ? rollBack(rollback).catch(ignoreCode('EALREADY')) : undefined;
   });

@@ -17,9 +17,10 @@ import { withCall } from '../clients/cib/forced.js';
 import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { revisionOf } from '../editing/journal.js';
-import { activeResources, type Waiter } from '../editing/live.js';
+import { activeResources, type Waiter, waitUntil } from '../editing/live.js';
 import { Transaction } from '../editing/transaction.js';
 import type { Edits } from '../editing/workspace.js';
+import { busyIn } from './expectation.js';
 import type { TrialEnd } from './outcome.js';
 
 export interface Rollback {
@@ -51,11 +52,12 @@ const PASSING_ERRORS: ReadonlySet<CibError['code']> = new Set([
   'diff_failed',
 ] as const);
 
+export const canDecide = ({ dc, quorate, options }: Cluster): boolean =>
+  isReachable(dc) && (quorate || options.noQuorumPolicy === 'ignore');
+
 /** Whether the cluster can act, and knows where its resources run. */
-export const canAct = ({ dc, nodes, quorate, options }: Cluster): boolean =>
-  isReachable(dc) &&
-  (quorate || options.noQuorumPolicy === 'ignore') &&
-  !(options.fencingEnabled && nodes.some(({ unclean }) => unclean));
+export const canAct = (cluster: Cluster): boolean =>
+  canDecide(cluster) && !(cluster.options.fencingEnabled && cluster.nodes.some(({ unclean }) => unclean));
 
 /** @throws CibError if the trial has ended, another process has claimed it, or the error may pass */
 export async function rollBack(rollback: Rollback): Promise<TrialEnd> {
@@ -63,6 +65,7 @@ export async function rollBack(rollback: Rollback): Promise<TrialEnd> {
   const isClaimed = await claim(rollback);
   let kept: string[];
   try {
+    await awaitBlockingStops(rollback);
     kept = await revert(rollback);
   } catch (error) {
     if (!(error instanceof CibError) || !(await isFinal(rollback, error))) throw error;
@@ -95,6 +98,23 @@ async function claim(rollback: Rollback): Promise<boolean> {
     if (error instanceof CibError && error.code === 'ENOTSUP') return false;
     throw error;
   }
+}
+
+const blockingIn = (cib: Element): string[] =>
+  configuredPrimitives(cib).flatMap((each) =>
+    each.operationMeta('stop', 0).usual('on-fail') === 'block' ? each.id : [],
+  );
+
+/** A stop that fails after the rollback has taken its `on-fail=block` away gets the node fenced. */
+async function awaitBlockingStops({ client, waiter, edits }: Rollback): Promise<void> {
+  const remaining = new Set(blockingIn(edits.base));
+  const ids = blockingIn(edits.cib).filter((id) => !remaining.has(id));
+  if (ids.length === 0) return;
+  await waitUntil(client, waiter, async (read) => {
+    const cluster = await read();
+    const busy = busyIn(cluster);
+    return !canAct(cluster) || !ids.some((id) => busy.has(id));
+  });
 }
 
 /** Commits the inverse, as `cib undo REVISION theirs` does. @returns what later changes have kept in place */

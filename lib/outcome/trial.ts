@@ -56,8 +56,8 @@ export async function followTrial(follower: Follower, options: TrialOptions): Pr
   const { edits, version } = written;
   const trial = await pendingTrial(log.client).catch(ignoreCibError);
   const now = context.now().getTime();
-  const deadline =
-    trial && trial.revision === revision ? now + (trial.deadline - now) * (1 - ROLLBACK_SHARE) : undefined;
+  const reservedMs = trial && Math.max(0, trial.deadline - now - (options.soakMs ?? 0)) * ROLLBACK_SHARE;
+  const deadline = trial && trial.revision === revision ? trial.deadline - (reservedMs ?? 0) : undefined;
   const hasEnded = async (): Promise<boolean> => (await pendingTrial(log.client))?.revision !== revision;
   const { undo, ...outcome } = await verdictOf(follower, options, { deadline, hasEnded });
   options.onVerdict?.(outcome);

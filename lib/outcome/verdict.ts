@@ -4,7 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { waitUntil } from '../editing/live.js';
 import type { Follower } from './follower.js';
 import { attribute } from './judge.js';
-import { hasWorked, type Outcome } from './outcome.js';
+import { hasWorked, type Outcome, operationsText } from './outcome.js';
 
 /** How long the probe may fail before it first passes. */
 export const PROBE_GRACE_MS = 30_000;
@@ -32,12 +32,13 @@ export async function verdictOf(follower: Follower, checks: Checks, trial?: Tria
     const leftMs = trial?.deadline && Math.max(1, trial.deadline - context.now().getTime() - reservedMs);
     return follower.follow(leftMs && Math.min(leftMs, context.timeoutMs || leftMs), trial !== undefined);
   };
-  let outcome = await follow(soakMs * 0.9);
+  let outcome = await follow(soakMs);
   if (hasWorked(outcome) && (soakMs > 0 || probe) && !context.isInterrupted?.()) {
     try {
       const problem = await soak(follower, checks, trial);
       outcome = await follow(0);
       if (problem) outcome = overruled(outcome, 'failed', problem);
+      else if (soakMs > 0 && hasWorked(outcome)) outcome = withRelapses(outcome, follower.written.declared);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       outcome = overruled(outcome, 'unknown', `cannot read the cluster's state: ${error.message}`);
@@ -50,6 +51,15 @@ export async function verdictOf(follower: Follower, checks: Checks, trial?: Tria
 function overruled({ outages: _, ...outcome }: Outcome, verdict: Outcome['verdict'], problem: string): Outcome {
   const undo = outcome.revision && `crm cib undo ${outcome.revision}`;
   return { ...outcome, verdict, problems: [problem, ...outcome.problems], undo };
+}
+
+/** A resource of the command's files that fails during the soak has an outage, although the change did not cause it. */
+function withRelapses(outcome: Outcome, declared: readonly string[] = []): Outcome {
+  const failures = outcome.unrelatedFailures.filter(({ resource }) => declared.includes(resource));
+  if (failures.length === 0) return outcome;
+  const outages = [...new Set([...(outcome.outages ?? []), ...failures.map(({ resource }) => resource)])];
+  const problems = [...outcome.problems, `failed during the soak: ${operationsText(failures)}`];
+  return { ...outcome, verdict: 'failed', outages, problems, undo: undefined };
 }
 
 /** Waits until the probe passes, and then for the soak. A failed action ends it early. @returns the probe's failure */
@@ -69,7 +79,11 @@ async function soak(
     const cluster = await read();
     log.addStatus(cluster.cib);
     const hasFailed = attribute(expected, log.results, cluster).failures.length > 0;
-    if (hasFailed || context.isInterrupted?.() || (await trial?.hasEnded())) return true;
+    if (hasFailed || context.isInterrupted?.()) return true;
+    if (await trial?.hasEnded()) {
+      if (probe && passedAt === undefined) problem = 'the trial has ended before the probe passed';
+      return true;
+    }
     if (now() - probedAt < PROBE_INTERVAL_MS) return 'poll';
     probedAt = now();
     const end = await probe?.();

@@ -6,7 +6,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setMaxListeners } from 'node:events';
 import { basename } from 'node:path';
-import { fromFileError } from '../../cib/result/error.js';
+import { CibError, fromFileError } from '../../cib/result/error.js';
 import { withAbort, withCleanupGrace } from '../../lib/clients/abort.js';
 import { realSleep } from '../../lib/clients/cib/changes.js';
 import { onUnstoredChange } from '../../lib/clients/cib/unstored.js';
@@ -171,20 +171,28 @@ async function perform(session: Session, action: Action, options: CommitOptions,
   const limited = () => withAbort(ending.signal, () => action(session));
   const { result, cancel } = redirected(console, () => interruptible(limited));
   const cleanUp = () => withAbort(ending.signal, () => withCleanupGrace(cancel));
-  let cancelling: Promise<void> | undefined;
+  let cancelling: Promise<unknown[]> | undefined;
   ending.signal.addEventListener('abort', () => void (cancelling = cleanUp()));
   try {
     await result;
   } catch (error) {
     if (error instanceof MissingAddon) throw new MetronomeError('failed', error.message);
+    await refuseUnclean(cancelling, ending.signal);
     throw error instanceof Interrupted ? ending.signal.reason : error;
   } finally {
     await cancelling;
     await session.close();
   }
+  await refuseUnclean(cancelling, ending.signal);
   const document: Document = JSON.parse(printed);
   if (document.status.reason) ending.signal.throwIfAborted();
   return document;
+}
+
+/** @throws MetronomeError if an aborted call has left something behind, such as a stopped resource */
+async function refuseUnclean(cancelling: Promise<unknown[]> | undefined, { reason }: AbortSignal): Promise<void> {
+  const error = (await cancelling)?.find((each) => each instanceof CibError);
+  if (error) throw Object.assign(new MetronomeError('failed', error.message), { changed: true, cause: reason });
 }
 
 function answerOf(document: Document, { unstored }: Call): Answer {

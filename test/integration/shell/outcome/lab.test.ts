@@ -16,7 +16,8 @@ case $1/$OCF_RESKEY_config in
   meta-data/*) echo '<resource-agent name="Server"><version>1.0</version><parameters><parameter name="config"><content type="string"/></parameter></parameters><actions><action name="stop" timeout="20s"/></actions></resource-agent>';;
   monitor/absent) echo 'ocf-exit-reason:no such program' >&2; exit 5;;
   start/bad) echo 'line 12: unknown directive' >&2; exit 1;;
-  start/stuck | stop/stuck) exit 1;;
+  start/stuck | stop/stuck | start/jammed) exit 1;;
+  stop/jammed) cat ${gate}; exit 1;;
   start/slow*) cat ${gate}; touch "$state";;
   start/*) touch "$state";;
   monitor/sick) [ -e "$state" ] && [ $OCF_RESKEY_CRM_meta_on_node = node1 ] || exit 7;;
@@ -135,7 +136,23 @@ t.test('the prompt follows a change until a key is pressed', { skip: !haveTermin
   await terminal.ended;
 });
 
-// These two leave failures behind.
+t.test('a probe that has never passed is no success, even if another command confirms', async (t) => {
+  const { output } =
+    await sh(`crm --rollback-on-failure --probe 'touch $T/tried; false' configure set tried.meta.priority 1 &
+    until [ -e $T/tried ]; do sleep 0.1; done
+    crm configure confirm $(crm configure confirm 2>&1 | grep -o 'confirm [0-9.]*' | cut -c9-)
+    wait $! || echo "status $?"`);
+  t.match(output, /before the probe passed.*status 3/s);
+});
+
+// These leave failures behind.
+t.test('a repeated apply fails if a resource of its files crashes during the soak', async (t) => {
+  const { output } = await sh(`crm configure show tried >$T/tried.crm
+    crash='[ -e $T/crashed ] || { touch $T/crashed; crm_resource --fail -r tried -N $(crm_resource -QW -r tried); crm_resource --wait; }'
+    crm --follow --soak 1s --probe "$crash" configure apply $T/tried.crm type:alert || echo "status $?"`);
+  t.match(output, /failed during the soak: .* of tried.*status 3/s);
+});
+
 t.test('an outage that predates a deploy fails it, but causes no rollback', async (t) => {
   const { status, output } = await sh(`crm -w configure primitive down ocf:own:Server params config=bad 2>/dev/null
     crm configure show down tried | sed s/config=next/config=last/ >$T/last.crm
@@ -149,4 +166,15 @@ t.test('a rollback that would get a node fenced is recorded as failed', async (t
   const { output } = await sh(`crm --rollback-on-failure ${create} || crm status; stonith_admin --history '*'`);
   t.match(output, /its rollback has failed.*Failed rollbacks:.*could not be stopped/s);
   t.notMatch(output, /Unconfirmed|reboot of/);
+});
+
+t.test('so is one whose blocking stop has not failed yet', async (t) => {
+  const { output } =
+    await sh(`crm -w configure primitive jam ocf:own:Server params config=jammed meta target-role=Stopped
+    echo 'primitive jam ocf:own:Server params config=jammed op stop on-fail=block' >$T/jam.crm
+    crm --rollback-on-failure configure apply $T/jam.crm type:alert >$T/jam.out 2>&1 &
+    until grep -q 'but failed' $T/jam.out; do sleep 0.1; done
+    crm configure confirm || :; echo >${gate}; wait $! || cat $T/jam.out; stonith_admin --history '*'`);
+  t.match(output, /its rollback has failed.*blocked, and may still run: jam/s);
+  t.notMatch(output, /reboot of/);
 });
