@@ -6,6 +6,11 @@
 set -eu
 : "${NODE:?the login on a node, such as deploy@node1}" "${SOAK:=1min}"
 
+# The resources of an empty or unreadable file would be deleted.
+for file in conf/*.crm; do
+    grep -q '[^[:space:]]' "$file" || { echo "$0: $file is empty or unreadable" >&2; exit 1; }
+done
+
 # The node's shell reads the arguments again, so give this no free text.
 apply() {
     awk 1 conf/*.crm | ssh "$NODE" crm configure apply - --keep-operations "$@"

@@ -26,9 +26,15 @@ interface Spelling {
   isInput: boolean;
 }
 
-interface Match {
+interface Place {
   readonly text: string;
   readonly start: number;
+}
+
+/** @param place where a message has the word */
+export type IsPublic = (word: string, place?: Place) => boolean;
+
+interface Match extends Place {
   readonly end: number;
   readonly spelling: Spelling;
 }
@@ -83,7 +89,7 @@ export class SecretSearch {
   private readonly inputLabels = new Set<string>();
 
   /** @param isPublic true for an id or a command. Masking such a word would garble the text, and reveal the password. */
-  constructor(private readonly isPublic: (secret: string) => boolean = () => false) {}
+  constructor(private readonly isPublic: IsPublic = () => false) {}
 
   /** Adds secrets of the configuration, or of `cibsecret`. */
   addStored(secrets: readonly Secret[]): this {
@@ -115,12 +121,14 @@ export class SecretSearch {
 
   /** Our own text. It also has ids and ordinary words, so a secret that looks like one is masked only after its label. */
   inMessage(message: string): string {
-    return this.withoutAssigned(this.replace(message, (match) => this.isRevealing(match)));
+    return this.withoutAssigned(this.replace(message, (match) => this.isRevealing(match, match)));
   }
 
   /** As `inMessage`, for text that is meant to show stored values. */
   inputIn(message: string): string {
-    return this.withoutAssigned(this.replace(message, (match) => match.spelling.isInput && this.isRevealing(match)));
+    return this.withoutAssigned(
+      this.replace(message, (match) => match.spelling.isInput && this.isRevealing(match, match)),
+    );
   }
 
   /** A log mixes messages with agents' lines, so any secret is masked once its line has named it. */
@@ -164,13 +172,13 @@ export class SecretSearch {
     return spelling;
   }
 
-  private isRevealing(match: Match): boolean {
+  private isRevealing(match: Match, place?: Place): boolean {
     if (!isWholeWord(match)) return false;
     if (followsLabel(match)) return true;
     const { text, start, end, spelling } = match;
     const isQuoted = QUOTES.includes(text.charAt(start - 1) + text.charAt(end));
     const isReached = spelling.reach === 'anywhere' || (spelling.reach === 'in-quotes' && isQuoted);
-    return isReached && !this.isPublic(spelling.secret);
+    return isReached && !this.isPublic(spelling.secret, place);
   }
 
   /** A parser may have cut a value of the input short, or changed its case. */
@@ -217,16 +225,22 @@ export function outputMask(secrets: readonly Secret[]): TextMask {
   return (output) => search.inOutput(output);
 }
 
-/** Tells whether a word is part of an id of a configuration, or of one of its values that are no secrets. */
-export function publicWordsOf(roots: readonly Element[], names: RegExp): (word: string) => boolean {
-  const texts: string[] = [];
+/**
+ * Tells whether a word is part of an id of a configuration, or equals one of its values that are no secrets. In a
+ * message, it may also stand inside such a value.
+ */
+export function publicWordsOf(roots: readonly Element[], names: RegExp): IsPublic {
+  const ids: string[] = [];
+  const values = new Set<string>();
   for (const element of roots.flatMap((root) => [...root.walk()])) {
     // The id of a pair or an operation can derive from a mistyped password.
     if (element.name !== 'nvpair' && element.name !== 'op')
-      texts.push(element.id ?? '', element.get('uname') ?? '', element.get('type') ?? '');
+      ids.push(element.id ?? '', element.get('uname') ?? '', element.get('type') ?? '');
     const value = element.get('value');
-    if (value !== undefined && secretsOf(element.get('name') ?? '', value, names).length === 0) texts.push(value);
+    if (value !== undefined && secretsOf(element.get('name') ?? '', value, names).length === 0) values.add(value);
   }
-  const all = texts.join('\n');
-  return (word) => all.includes(word);
+  const allIds = ids.join('\n');
+  const isInValue = (word: string, { text, start }: Place): boolean =>
+    [...values].some((value) => value.includes(word) && text.startsWith(value, start - value.indexOf(word)));
+  return (word, place) => values.has(word) || allIds.includes(word) || (place !== undefined && isInValue(word, place));
 }

@@ -1,6 +1,13 @@
 /** Masks the text that leaves a command's process. Secrets are collected only when there is text to print. */
 
-import { publicWordsOf, type Secret, SecretSearch, secretsIn, type TextMask } from '../../cib/options/secret-text.js';
+import {
+  type IsPublic,
+  publicWordsOf,
+  type Secret,
+  SecretSearch,
+  secretsIn,
+  type TextMask,
+} from '../../cib/options/secret-text.js';
 import { tryOrUndefined } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
@@ -24,7 +31,7 @@ export class Mask {
   /** The latest part of a configuration from each source. */
   private readonly parts = new Map<string, Element>();
   private collection: Collection | undefined;
-  private isInConfiguration: ((word: string) => boolean) | undefined;
+  private isInConfiguration: IsPublic | undefined;
 
   /**
    * @param names of the secret parameters; undefined turns masking off
@@ -92,10 +99,10 @@ export class Mask {
 
   private emptyCollection(names: RegExp): Collection {
     this.isInConfiguration = undefined;
-    const search = new SecretSearch((word) => {
+    const search = new SecretSearch((word, place) => {
       if (scanner.isHeadWord(word)) return true;
       this.isInConfiguration ??= publicWordsOf([...this.parts.values()], names);
-      return this.isInConfiguration(word);
+      return this.isInConfiguration(word, place);
     });
     const scanner: InputScanner = new InputScanner(names, search);
     return { names, search, scanner, scanned: new WeakSet(), scannedInputs: 0 };

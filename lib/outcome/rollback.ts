@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { findNode } from '../../cib/cluster/nodes.js';
-import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
 import { updateNotices } from '../../cib/document/notices.js';
 import { failedRollback, failureNotice } from '../../cib/document/trial.js';
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
@@ -17,10 +17,9 @@ import { withCall } from '../clients/cib/forced.js';
 import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { revisionOf } from '../editing/journal.js';
-import { activeResources, type Waiter, waitUntil } from '../editing/live.js';
+import { activeResources, busyAmong, type Waiter, waitUntil } from '../editing/live.js';
 import { Transaction } from '../editing/transaction.js';
 import type { Edits } from '../editing/workspace.js';
-import { busyIn } from './expectation.js';
 import type { TrialEnd } from './outcome.js';
 
 export interface Rollback {
@@ -107,13 +106,20 @@ const blockingIn = (cib: Element): string[] =>
 
 /** A stop that fails after the rollback has taken its `on-fail=block` away gets the node fenced. */
 async function awaitBlockingStops({ client, waiter, edits }: Rollback): Promise<void> {
-  const remaining = new Set(blockingIn(edits.base));
-  const ids = blockingIn(edits.cib).filter((id) => !remaining.has(id));
+  const blocking = new Set(blockingIn(edits.base));
+  // The revert itself stops a resource that it removes, with the trial's settings.
+  const staying = new Set(configuredPrimitives(edits.base).map(({ id }) => id));
+  const ids = blockingIn(edits.cib).filter((id) => staying.has(id) && !blocking.has(id));
   if (ids.length === 0) return;
+  const isStopping = ({ state, primitive }: Instance): boolean =>
+    (state === 'stopping' || state === 'failed') &&
+    primitive.pendingAction !== undefined &&
+    ids.includes(primitive.xml.id ?? '');
   await waitUntil(client, waiter, async (read) => {
     const cluster = await read();
-    const busy = busyIn(cluster);
-    return !canAct(cluster) || !ids.some((id) => busy.has(id));
+    // Otherwise no further action begins, and those on a lost node never end.
+    if (canAct(cluster)) return busyAmong(cluster, ids).length === 0;
+    return !cluster.resources.flatMap(instancesWithin).some((each) => isReachable(each.place) && isStopping(each));
   });
 }
 

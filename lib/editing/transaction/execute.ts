@@ -44,7 +44,8 @@ export class Execution {
     const isUsable = edits.cib.child('configuration') !== undefined;
     // A request would also overwrite what others write after the review.
     const mustMerge = async (): Promise<boolean | undefined> =>
-      this.review.isGuarded || (settings.removal && needsStop(client, edits, settings.removal));
+      (this.review.isGuarded && !raisesVersion(edits)) ||
+      (settings.removal && needsStop(client, edits, settings.removal));
     if (!request || (isUsable && (await mustMerge()))) return this.mergeAndWrite(edits);
     if (isUsable && !isSameConfiguration(edits.base, edits.cib)) await this.review.run(edits);
     else await this.review.skip();
@@ -93,6 +94,10 @@ export class Execution {
     return removal ? removal.during(attempt) : attempt();
   }
 }
+
+/** A merge leaves the version to the CIB manager. */
+const raisesVersion = ({ base, cib }: Edits): boolean =>
+  cib.get('admin_epoch') !== base.get('admin_epoch') || Number(cib.get('epoch')) > Number(base.get('epoch')) + 1;
 
 /** @throws CibError unless the cluster can begin a change that needs confirmation */
 async function admitTrial(client: CibClient): Promise<void> {

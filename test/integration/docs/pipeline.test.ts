@@ -41,6 +41,8 @@ t.test('the pipeline of the git guide', { skip }, async (t) => {
   const delayOf = async () => (await sh('crm expect wiki started; crm resource param wiki show delay')).output.trim();
   writeFileSync(join(cwd, 'conf/cluster.crm'), 'primitive power stonith:fence_lab\nlocation home wiki inf: node1');
 
+  writeFileSync(join(cwd, 'conf/wiki.crm'), '\n');
+  t.match(await job('plan'), { status: 1, output: /wiki.crm is empty/ });
   const first = await plan('delay=0');
   t.match(await job(`deploy ${first}`), { status: 0, output: /is confirmed/ });
   t.match((await sh('crm cib log')).output, git('rev-parse --short HEAD').trim());

@@ -65,8 +65,10 @@ async function violations(line: string, situation: Situation): Promise<string[]>
   const { Cluster, user, xml } = SITUATIONS[situation];
   const cluster = new Cluster(top, xml);
   const [before, facts] = [cluster.configuration, factsOf(cluster.root)];
+  const schema = cluster.root.get('validate-with');
+  const isUnchanged = () => cluster.configuration === before && cluster.root.get('validate-with') === schema;
   const preview = await cluster.run(`${line} --dry-run`, { user, env });
-  if (cluster.configuration !== before) return ['the preview changed the configuration'];
+  if (!isUnchanged()) return ['the preview changed the configuration'];
   const real = await cluster.run(line, { user, env });
   cluster.finish();
   if (preview.status !== real.status)
@@ -87,9 +89,7 @@ async function violations(line: string, situation: Situation): Promise<string[]>
   if (interrupted !== '') counts.interrupted++;
   return [
     ...unshown.map(([fact]) => `the diff lacks ${fact}`),
-    ...(cluster.configuration === before && /^(?:[-+~] (?!transient)|Planned changes)/m.test(preview.output)
-      ? ['a diff of nothing']
-      : []),
+    ...(isUnchanged() && /^(?:[-+~] (?!transient)|Planned changes)/m.test(preview.output) ? ['a diff of nothing'] : []),
     ...(planned === interrupted ? [] : [`planned to interrupt '${planned}', but did '${interrupted}'`]),
   ];
 }

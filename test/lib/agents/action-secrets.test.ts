@@ -28,6 +28,8 @@ t.test('a message keeps a value that contains a password, but not a long number'
   const part = parseXml(`<resources>${pairs}<nvpair name="passwd" value="83749201"/></resources>`);
   const search = new SecretSearch(publicWordsOf([part], SECRET_NAMES)).addStored(secretsIn(part));
   t.equal(search.inMessage('path=/u01/oracle19, login with 83749201'), 'path=/u01/oracle19, login with ******');
+  t.equal(search.inMessage('login with oracle19'), 'login with ******');
+  t.equal(search.inLog('cd /u01/oracle19'), 'cd /u01/******');
 });
 
 t.test('a secret is masked as shells quote it', async (t) => {

@@ -71,6 +71,17 @@ t.test('pcs keeps a change that arrives after its plan has passed, and writes no
   t.match(cluster.configuration, 'name="priority" value="7"');
 });
 
+t.test('a push with --if-plan keeps a raised version', async (t) => {
+  const cluster = shop(t);
+  const file = join(t.testdirName, 'new.xml');
+  await cluster.run(`pcs cluster cib ${file}`);
+  const text = readFileSync(file, 'utf8').replace('score="10"', 'score="11"');
+  writeFileSync(file, text.replace(/admin_epoch="\d+"/, 'admin_epoch="5"'));
+  const [, id] = /Plan id: (\w+)/.exec((await cluster.run(`pcs cluster cib-push ${file} --dry-run`)).output) ?? [];
+  t.match(await cluster.run(`pcs cluster cib-push ${file} --if-plan ${id}`), { status: 0 });
+  t.equal(cluster.root.get('admin_epoch'), '5');
+});
+
 t.test('the id covers starts', async (t) => {
   const cluster = shop(t);
   await cluster.run('crm -w resource stop db');
