@@ -71,7 +71,11 @@ export async function followRecovery(
       const isExplained = recordedFailures(now).some(({ resource }) => own.has(resource));
       return outagesIn(now).length === 0 ? 0 : isExplained ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
     });
-    problems.push(...outageLines(outagesIn(cluster)));
+    // A resource that was down before the change has not recovered either.
+    const failing = failures(false).map(({ resource }) => ({ name: resource, asPrimary: false }));
+    const outages = outagesIn(cluster);
+    const others = unmet(failing, cluster).filter(({ name }) => !outages.some((each) => each.name === name));
+    problems.push(...outageLines([...outages, ...new Map(others.map((each) => [each.name, each])).values()]));
     remarks.push(...remainsOf(expected.before, cluster, failures(true), affected()));
   } catch (error) {
     problems.push(...linesOf(error));

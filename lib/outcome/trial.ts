@@ -107,8 +107,10 @@ async function endedElsewhere(
   outcome: Outcome,
 ): Promise<TrialEnd> {
   const revision = revisionOf(version);
-  if (await wasRolledBack(client, edits.cib, { revision, previous: edits.base }))
-    return followRecovery(follower, outcome, []);
+  if (await wasRolledBack(client, edits.cib, { revision, previous: edits.base })) {
+    const end = await followRecovery(follower, outcome, []);
+    return { ...end, problems: ['another command or the cluster has rolled it back', ...end.problems] };
+  }
   const failure = (await failedRollbacks(client)).find((each) => each.revision === revision);
   if (failure) return { state: 'rollback-failed', problems: [failure.reason] };
   const remedy = hasWorked(outcome) ? '' : `; to undo it: crm cib undo ${revision}`;

@@ -1,6 +1,7 @@
 /** A session's staged edits, and the steps of `configure` on them. Each call waits for the one before it. */
 
 import { CibError } from '../../cib/result/error.js';
+import { refuseDuringTrial } from '../../lib/clients/cib/other-trial.js';
 import { markEditAttempt } from '../../lib/clients/cib/shadow.js';
 import { checkPreconditions, type Preconditions, revisionText } from '../../lib/editing/transaction.js';
 import { readCurrent, type Workspace } from '../../lib/editing/workspace.js';
@@ -97,7 +98,13 @@ class StagedEdits implements Transaction {
       const { create } = await import('../../lib/editing/edits.js');
       const drafts = await readStatements(session, workspace, text, { file: FILE_NAME, variables });
       await maskAsInSnapshot(session, workspace.base, drafts);
-      this.#created = [...this.#created, ...create(workspace, drafts, (remark) => session.say('info', remark))];
+      try {
+        this.#created = [...this.#created, ...create(workspace, drafts, (remark) => session.say('info', remark))];
+      } catch (error) {
+        // The existing object may be one that the trial's rollback removes.
+        if (error instanceof CibError && error.code === 'EEXIST') await refuseDuringTrial(await session.cib());
+        throw error;
+      }
     });
   }
 

@@ -11,19 +11,24 @@ import { waiterOf } from '../wait.js';
 import { reportingOf } from './change.js';
 
 const POLL_MS = 500;
+/** For a command that was just cancelled to begin its rollback. */
+const CLAIM_GRACE_MS = 3000;
 const DEFAULT_TIMEOUT_MS = 3_600_000;
 
 /**
- * Waits for the end of a pending trial. Without --queue, only for one whose rollback is certain, so that a cancelled
- * job can be repeated at once.
+ * Waits for the end of a pending trial. Without --queue, only for one whose rollback is certain or may be about to
+ * begin, so that a cancelled job can be repeated at once.
  * @throws CibError after `core.idle_timeout`
  */
 export async function awaitTurn(session: Session): Promise<void> {
   if (session.previews || session.env['CIB_file']) return;
+  const start = session.now().getTime();
   const awaited = async (): Promise<Trial | undefined> => {
     // The command itself reports a cluster that cannot be reached.
     const trial = await withCluster(session, pendingTrial).catch(ignoreCibError);
-    return session.options.queue || (trial?.stage ?? 'followed') !== 'followed' ? trial : undefined;
+    if (session.options.queue || !trial) return trial;
+    const isEarly = session.now().getTime() - start < CLAIM_GRACE_MS;
+    return trial.stage !== undefined && (trial.stage !== 'followed' || isEarly) ? trial : undefined;
   };
   const { now, timeoutMs } = await waiterOf(session);
   const deadline = now().getTime() + (timeoutMs || DEFAULT_TIMEOUT_MS);
