@@ -79,7 +79,15 @@ export async function expectationOf(log: ResultLog, written: Written, now: numbe
   const after = change ? await scheduleConfigured(change.cib, now) : before;
   const impact = written.impact ?? (change && (await predictEdits(change, log.client, now)));
   const planned = new Set(impact?.effects.flatMap(({ subject, blocked }) => (blocked ? [] : withoutInstance(subject))));
-  const unstarted = await withoutHeld(after, newlyWanted(before, after, edits ?? change, planned));
+  // The command's own goals speak for their members.
+  const requested = (written.goals ?? []).flatMap((goal) =>
+    goal.kind === 'start' ? instancesNamed(after, goal.id) : [],
+  );
+  const covered = new Set([
+    ...planned,
+    ...requested.flatMap((each) => [...within(each)].map(({ id }) => withoutInstance(id))),
+  ]);
+  const unstarted = await withoutHeld(after, newlyWanted(before, after, edits ?? change, covered));
   const goals = [...(written.goals ?? []), ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
   const busy = busyIn(before);

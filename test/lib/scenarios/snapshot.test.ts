@@ -14,6 +14,9 @@ const STATEMENTS = [
   service('b', 'params db_password=hunter2 x=1'),
 ].join('\n');
 
+const unchanged = (ids: string): string =>
+  `WARNING: this assumes that the secrets of ${ids} are unchanged: the snapshot masks them, and a new value can restart a resource\nNothing to change.\n`;
+
 t.test('masking hides the secrets and their digests, and changes no decision', async (t) => {
   const directory = t.testdir();
   mkdirSync(join(directory, 'resource.d/test'), { recursive: true });
@@ -37,7 +40,7 @@ t.test('masking hides the secrets and their digests, and changes no decision', a
     ok: true,
   });
   const wanted = laptop.write('wanted.crm', STATEMENTS.replace('x=1', 'x=2'));
-  t.same(await laptop.step(`configure apply ${wanted} --plan`), { ok: true, said: 'Nothing to change.\n' });
+  t.same(await laptop.step(`configure apply ${wanted} --plan`), { ok: true, said: unchanged('power, a, b') });
   t.match(await laptop.step(`configure ${service('c', 'params urll=1')}`), { ok: false, said: 'urll' });
 });
 
@@ -59,10 +62,10 @@ t.test('a mask hides no change beside the secret', async (t) => {
     const laptop = await clusterOf(directory, '', { cib: snapshot });
     return (await laptop.step(`configure apply ${laptop.write('wanted.crm', text)} --plan`)).said;
   };
-  t.equal(await plan(cib, EMBEDDED), 'Nothing to change.\n');
+  t.equal(await plan(cib, EMBEDDED), unchanged('a, box, chat'));
   t.match(await plan(cib, EMBEDDED.replace('3.0', '2.1')), 'password=******,vers=2.1');
   const older = cib.replace('password=******,vers=3.0', '******').replace('PASSWORD=******', 'PASSWORD=hunter3');
-  t.equal(await plan(older, EMBEDDED), 'Nothing to change.\n', 'older snapshots mask whole values, and no bundles');
+  t.equal(await plan(older, EMBEDDED), unchanged('a, chat'), 'older snapshots mask whole values, and no bundles');
 });
 
 t.test('masked text that is edited and loaded keeps the stored secrets', async (t) => {
