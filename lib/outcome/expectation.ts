@@ -28,6 +28,8 @@ export interface Written {
   /** The plan, if it has been calculated. */
   readonly impact?: Impact | undefined;
   readonly goals?: readonly Goal[] | undefined;
+  /** Instead of `goals`, if the caller checks them itself. */
+  readonly reportedGoals?: readonly Goal[] | undefined;
   /** The primitives that the command's files define, whether or not it has changed them. */
   readonly declared?: readonly string[] | undefined;
 }
@@ -80,7 +82,7 @@ export async function expectationOf(log: ResultLog, written: Written, now: numbe
   const impact = written.impact ?? (change && (await predictEdits(change, log.client, now)));
   const planned = new Set(impact?.effects.flatMap(({ subject, blocked }) => (blocked ? [] : withoutInstance(subject))));
   // The command's own goals speak for their members.
-  const requested = (written.goals ?? []).flatMap((goal) =>
+  const requested = (written.goals ?? written.reportedGoals ?? []).flatMap((goal) =>
     goal.kind === 'start' ? instancesNamed(after, goal.id) : [],
   );
   const covered = new Set([
