@@ -168,7 +168,8 @@ t.test(`a password that equals a resource's id changes no output (SEED=${seed})`
     await compare(line, async (each, text) => {
       if (each.startsWith('crm ')) return crm(each.slice('crm '.length), text, format);
       const { stdout, stderr } = await run(each, text);
-      return stdout + stderr;
+      // The id covers the password's value.
+      return stdout + stderr.replace(/(?<=^Plan id: )\w{12}/m, 'ID');
     });
   }
   t.strictSame(differing, []);

@@ -15,7 +15,7 @@ export const EXCLUDED: readonly (readonly [command: RegExp, reason: string])[] =
   [/^crm_resource --(?:cleanup|refresh|fail|restart|wait)|^crm_failcount|^crm_master/, 'needs the daemons'],
   [/^(?:attrd_updater|crm_node|crmadmin|stonith_admin|cts-exec-helper|pacemakerd|crm_exporter)\b/, 'needs the daemons'],
   [/^crm (?:history|configure blame|cib (?!new))|^pcs config checkpoint|^crm_shadow/, 'needs earlier changes'],
-  [/^crm configure (?:undo|redo|diff|commit|rebase|refresh|resume|impact|plan)$/, 'needs earlier changes'],
+  [/^crm configure (?:undo|redo|diff|commit|rebase|refresh|resume|rollback|impact|plan)$/, 'needs earlier changes'],
   [
     /^crm (?:watch|web|lsp|configure (?:edit|filter|template|graph))|^pcs cluster edit|^crm configure xpath/,
     'starts another program',
