@@ -80,12 +80,13 @@ async function byFrontEnd(cib: string): Promise<Record<string, Seen>> {
   const transaction = await cluster.transaction();
   await transaction.apply(cib);
   const library = await transaction.plan({ force: true }).finally(() => cluster.close());
+  // `apply` leaves out an edit that only spells a default, and by the real clock a lifetime has ended.
+  const isSameForLibrary = library.changes.length > 0 && !/<date_expression id="cli-/.test(cib);
   return {
     crm: inText(await run('crm cib plan s force')),
     crm_shadow: inText(await run('crm_shadow --commit s --merge --force --dry-run')),
     pcs: inText(await run(`pcs cluster cib-push ${HOME}/new.xml --config --dry-run`)),
-    // `apply` leaves out an edit that only spells a default.
-    ...(library.changes.length > 0 && { library: inData(library.plan_id, library.impact) }),
+    ...(isSameForLibrary && { library: inData(library.plan_id, library.impact) }),
     web: inData(web.plan_id, web),
   };
 }
