@@ -48,7 +48,7 @@ export class Execution {
       (settings.removal && needsStop(client, edits, settings.removal));
     if (!request || (isUsable && (await mustMerge()))) return this.mergeAndWrite(edits);
     if (isUsable && !isSameConfiguration(edits.base, edits.cib)) await this.review.run(edits);
-    else await this.review.skip();
+    else await this.review.admitUnchanged();
     const version = await this.send(request);
     return String(version.epoch) === edits.base.get('epoch') ? undefined : version;
   }
@@ -74,7 +74,7 @@ export class Execution {
       review.prepare();
       const merged = await reconciler.merge(base);
       if (discardWarnings(merged).length === 0 && isSameConfiguration(base, merged.cib)) {
-        await review.skip();
+        await review.admitUnchanged();
         return async () => undefined;
       }
       const revision = merged.cib === edits.cib ? (edits.revision ?? edits.cib) : merged.cib;

@@ -65,7 +65,7 @@ export class Review {
   }
 
   /** For edits that turn out to change nothing. */
-  async skip(): Promise<void> {
+  async admitUnchanged(): Promise<void> {
     if (this.isGuarded && !this.hasBegun) admit((await import('../plan/safeguards.js')).emptyPlan(this.settings));
   }
 
