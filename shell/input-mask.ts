@@ -1,8 +1,5 @@
-/** Finds the secrets in crm's lines and files. */
-import { secretNamesWith } from '../cib/options/secrets.js';
 import { tryOrUndefined } from '../cib/result/error.js';
 import { escapeAttribute } from '../cib/xml/serialize.js';
-import { glob } from '../lib/command/glob.js';
 import type { InputScanner, InputWord } from '../lib/command/input-scanner.js';
 import { Mask } from '../lib/command/mask.js';
 import { expanded, mayUseVariables, usesIn, type Variables } from './grammar/variables.js';
@@ -14,18 +11,6 @@ const SECRET_COMMAND = /^se?c?r?e?t?$/i;
 /** Of other lines, such as a long group, only the command and the ID matter. */
 const MAY_HAVE_SECRET = /[=:"'<>\\]|set|pass/i;
 const HEAD_LENGTH = 200;
-
-/** A mask asks for the names once for each text of a result. */
-const NAMES_BY_OPTION = new Map<string, RegExp | undefined>();
-
-/** The built-in names and those of `core.obscure_pattern`. Undefined if that option is empty. */
-export function obscuredNames(option: string): RegExp | undefined {
-  if (!NAMES_BY_OPTION.has(option)) {
-    const patterns = option.split(/[\s|]+/).filter(Boolean);
-    NAMES_BY_OPTION.set(option, patterns.length > 0 ? secretNamesWith(patterns.map(glob)) : undefined);
-  }
-  return NAMES_BY_OPTION.get(option);
-}
 
 /** A mask that also reads crm's lines and files. */
 export class InputMask extends Mask {

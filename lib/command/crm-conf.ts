@@ -2,12 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { secretNamesWith } from '../../cib/options/secrets.js';
+import { SECRET_NAMES, secretNamesWith } from '../../cib/options/secrets.js';
 import { tryOrUndefined } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { rootHomeUnderSudo } from '../os/sudo.js';
 import { glob } from './glob.js';
-import { readValues, type Values, writeValues } from './ini-file.js';
+import { currentValues, readValues, type Values, writeValues } from './ini-file.js';
 
 /** crmsh used the second name before 2.2. */
 const SYSTEM_FILES = ['/etc/crm/crm.conf', '/etc/crm/crmsh.conf'];
@@ -59,18 +59,26 @@ export function configuredLogins(env: Environment): string[] {
 
 /** Matches secret attribute names: the defaults, the patterns in the system and user files, and `extra`. */
 export function configuredSecrets(env: Environment = process.env, extra = ''): RegExp {
-  const patterns = [systemFile(env), userFile(env)].flatMap((file) =>
-    splitPatterns(valueIn(file, 'core.obscure_pattern')),
-  );
-  return secretNamesWith([...patterns, ...splitPatterns(extra)].map(glob));
+  const options = [systemFile(env), userFile(env)].map((file) => valueIn(file, 'core.obscure_pattern') ?? '');
+  return obscuredNames([...options, extra].join(' ')) ?? SECRET_NAMES;
+}
+
+/** A mask asks for the names once for each text of a result. */
+const NAMES_BY_OPTION = new Map<string, RegExp | undefined>();
+
+/** The built-in names and those of a value of `core.obscure_pattern`. Undefined if that value is empty. */
+export function obscuredNames(option: string): RegExp | undefined {
+  if (!NAMES_BY_OPTION.has(option)) {
+    const patterns = option.split(/[\s|]+/).filter(Boolean);
+    NAMES_BY_OPTION.set(option, patterns.length > 0 ? secretNamesWith(patterns.map(glob)) : undefined);
+  }
+  return NAMES_BY_OPTION.get(option);
 }
 
 /** The entries of core.ignore_advice in the system's and the user's file. */
 export const ignoredAdvice = (env: Environment): string[] =>
   [systemFile(env), userFile(env)].flatMap((file) => valueIn(file, 'core.ignore_advice')?.split(/[\s,]+/) ?? []);
 
-const splitPatterns = (value = ''): string[] => value.split(/[\s|]+/).filter(Boolean);
-
 /** Undefined if the file is malformed: crm reports that error, and ignores the file too. */
 const valueIn = (file: string | undefined, name: string): string | undefined =>
-  file && tryOrUndefined(() => readValues(file).get(name));
+  file && tryOrUndefined(() => currentValues(file).get(name));

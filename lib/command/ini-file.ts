@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import { readIfReadable } from '../os/fs/read.js';
@@ -37,6 +37,29 @@ export function readValues(file: string): Values {
   return values;
 }
 
+const LAST_READ = new Map<string, { readonly version: string; readonly values: ReadonlyMap<string, string> }>();
+
+/** Like `readValues`, but reads a file again only if it has changed. */
+export function currentValues(file: string): ReadonlyMap<string, string> {
+  const version = versionOf(file);
+  if (version === undefined) return new Map();
+  const last = LAST_READ.get(file);
+  if (last?.version === version) return last.values;
+  const values = readValues(file);
+  // A read that has failed gives no values, and must be repeated.
+  if (values.size > 0) LAST_READ.set(file, { version, values });
+  return values;
+}
+
+function versionOf(file: string): string | undefined {
+  try {
+    const stats = statSync(file, { throwIfNoEntry: false });
+    return stats && [stats.dev, stats.ino, stats.size, stats.ctimeMs].join();
+  } catch {
+    return undefined;
+  }
+}
+
 /** @throws CibError if it cannot be written */
 export function writeValues(file: string, values: Values): void {
   const sections = new Map<string, string[]>();
@@ -47,6 +70,7 @@ export function writeValues(file: string, values: Values): void {
     sections.get(section)?.push(`${key.slice(at + 1)} = ${value.replaceAll('\n', '\n\t')}\n`);
   }
   const text = [...sections].map(([section, lines]) => `[${section}]\n${lines.join('')}\n`).join('');
+  LAST_READ.delete(file);
   try {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text);

@@ -1,9 +1,9 @@
 import { firstOf } from '../../cib/order/lists.js';
 import type { Element } from '../../cib/xml/element.js';
 import { snapshotAgents } from '../../lib/agents/snapshot.js';
+import { obscuredNames } from '../../lib/command/crm-conf.js';
 import { glob } from '../../lib/command/glob.js';
 import { keepMasks, type PlacedDraft } from '../../lib/editing/objects.js';
-import { obscuredNames } from '../input-mask.js';
 import type { Session } from '../session.js';
 
 const MAX_NAMED_OBJECTS = 5;

@@ -1,5 +1,6 @@
 import t from 'tap';
-import { InputMask, obscuredNames } from '../../shell/input-mask.js';
+import { obscuredNames } from '../../lib/command/crm-conf.js';
+import { InputMask } from '../../shell/input-mask.js';
 
 function hidden(input: string, message = input, option = 'passw* pin'): string {
   const mask = new InputMask(() => obscuredNames(option));
