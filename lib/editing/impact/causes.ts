@@ -32,14 +32,10 @@ const MIN_REPLAYS = 4;
 const MAX_REPLAYS = 300;
 const MAX_NAMED_EDITS = 3;
 
-const RENAMED = 'renamed to ';
-
-/** Whether the resource goes on under another id. */
-export const isByRename = ({ cause }: Effect): boolean => cause?.startsWith(RENAMED) === true;
-
 export class Causes {
   private search: CauseSearch | undefined;
   private renames: ReadonlyMap<string, string> | undefined;
+  private formerIds: ReadonlyMap<string, string> | undefined;
 
   constructor(private readonly evidence: Evidence) {}
 
@@ -70,15 +66,29 @@ export class Causes {
     return search;
   }
 
+  /** The primitives that go on under another id. */
+  async renamed(): Promise<ReadonlySet<string>> {
+    const { before, after } = this.evidence.primitives;
+    const isAnyGone = [...before].some((id) => !after.has(id));
+    const ids = isAnyGone ? [...(await this.newIds()).keys()] : [];
+    return new Set(ids.filter((id) => before.has(id) && !after.has(id)));
+  }
+
+  private async newIds(): Promise<ReadonlyMap<string, string>> {
+    const { cibs, renames } = this.evidence;
+    this.renames ??= (await import('../objects/changes.js')).renamesBetween(cibs.before, cibs.after, renames);
+    return this.renames;
+  }
+
   /** The start of a new resource, and the stop of a deleted one, need no replay. */
   private async lifecycleCause(id: string): Promise<string | undefined> {
-    const { primitives, cibs, renames } = this.evidence;
+    const { primitives } = this.evidence;
     const existed = primitives.before.has(id);
     if (existed === primitives.after.has(id)) return undefined;
-    this.renames ??= (await import('../objects/changes.js')).renamesBetween(cibs.before, cibs.after, renames);
-    if (existed) return this.renames.has(id) ? `${RENAMED}${this.renames.get(id)}` : 'deleted';
-    const former = [...this.renames].find(([, to]) => to === id)?.[0];
-    return former === undefined ? 'created' : `renamed from ${former}`;
+    const newIds = await this.newIds();
+    if (existed) return newIds.has(id) ? `renamed to ${newIds.get(id)}` : 'deleted';
+    this.formerIds ??= new Map([...newIds].map(([from, to]) => [to, from]));
+    return this.formerIds.has(id) ? `renamed from ${this.formerIds.get(id)}` : 'created';
   }
 }
 

@@ -81,7 +81,7 @@ export interface Effect {
   readonly reason?: string;
   /** The edits that cause it. */
   readonly causes?: readonly string[];
-  /** The same as one text. */
+  /** The same as one text. Only `withCause` sets the two. */
   readonly cause?: string;
   /** The action is required, but cannot run. */
   readonly blocked: boolean;

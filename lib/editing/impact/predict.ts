@@ -36,6 +36,7 @@ interface Runs {
   /** The summary of `after`, and the part of it that is not pending already. Only that part is traced to edits. */
   readonly summary: readonly Effect[];
   readonly effects: readonly Effect[];
+  readonly causes: Causes;
 }
 
 /** The resources that stop before a change, and the CIB that stops them. */
@@ -74,10 +75,11 @@ export async function predict(
     if (erased.length > 0) impact = withInterruptions(impact, interruptionsUntilProbed(after, erased));
     const deferred = await deferredEffects(base, after, runs.summary);
     const exposures = await findExposures?.({ base, before, after, settled, renames });
+    const renamed = await runs.causes.renamed();
     const whole: Impact = {
       ...impact,
-      effects: byService(impact.effects, after, scheduled),
-      ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled) }),
+      effects: byService(impact.effects, after, scheduled, renamed),
+      ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled, renamed) }),
       ...(timed.length > 0 && { timed }),
       ...(exposures?.length && { exposures }),
     };
@@ -119,7 +121,7 @@ async function scheduleBoth(given: Element, changed: Element, now: number, renam
   const causes = new Causes({ cibs, primitives, cluster: after, earlier: before, renames, effectsOf });
   const summary: Effect[] = [];
   for (const effect of wanted) summary.push(isNew(effect) ? withCause(effect, await causes.of(effect)) : effect);
-  return { given, changed, base: cibs.before, before, after, summary, effects: summary.filter(isNew) };
+  return { given, changed, base: cibs.before, before, after, summary, effects: summary.filter(isNew), causes };
 }
 
 /** An idle cluster has no orphans to clean up, but resources that ACLs hide from the user look like them. */

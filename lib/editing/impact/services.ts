@@ -7,34 +7,47 @@ import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { serviceOf } from '../../../cib/cluster/placement/services.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { isByRename } from './causes.js';
 import type { Effect } from './impact.js';
 
+type Role = NonNullable<Effect['role']>;
+type Ids = ReadonlySet<string>;
+
+const byName = (cluster: Cluster): Map<string, Primitive[]> =>
+  groupBy(primitivesOf(cluster), ({ id }) => withoutInstance(id));
+const unitOf = (primitive: Primitive): string => serviceOf(primitive) ?? primitive.id;
 const isOnNode = ({ what }: Effect): boolean => /^(?:Fence|Shutdown)/.test(what);
 
-/** The effects on all instances of one primitive, or on the replicas of a bundle. */
-function described(effects: readonly Effect[], primitives: readonly Primitive[]): Effect[] {
-  const instances = primitives.flatMap(instancesWithin);
-  const primaries = instances.filter(({ isPromoted }) => isPromoted);
-  const isPromotable = primaries.length > 0 || primitives.some((each) => cloneOf(each)?.promotable);
-  const roleOn = (node: string | undefined): NonNullable<Effect['role']> => {
-    const isThere = ({ place }: Instance): boolean => place.name === node;
-    if (!instances.some(isThere)) return 'Stopped';
-    return primaries.some(isThere) ? 'Promoted' : isPromotable ? 'Unpromoted' : 'Started';
-  };
-  const all = effects.map((effect): Effect => ({ ...effect, role: roleOn(effect.from) }));
-  if (primitives.some((each) => serviceOf(each) === undefined)) return all;
-  const happening = all.filter(({ blocked, uncertain }) => !blocked && !uncertain);
+function roleOn(node: string | undefined, primitives: readonly Primitive[], instances: readonly Instance[]): Role {
+  const there = instances.filter(({ place }) => place.name === node);
+  if (there.length === 0) return 'Stopped';
+  if (there.some(({ isPromoted }) => isPromoted)) return 'Promoted';
+  const isPromotable =
+    instances.some(({ isPromoted }) => isPromoted) || primitives.some((each) => cloneOf(each)?.promotable);
+  return isPromotable ? 'Unpromoted' : 'Started';
+}
+
+/** The stops after which no instance remains, and the demotions after which no promoted one does. */
+function finalAmong(effects: readonly Effect[], instances: readonly Instance[]): Set<Effect> {
+  const happening = effects.filter(({ blocked, uncertain }) => !blocked && !uncertain);
   const having = (verb: RegExp): Effect[] => happening.filter(({ what }) => verb.test(what));
   const stops = having(/^Stop/);
   const demotions = happening.filter(
     ({ role, what, from, to }) => role === 'Promoted' && (what === 'Demote' || from !== to),
   );
-  const down = new Set([
-    ...(stops.length >= instances.length + having(/^Start/).length ? stops : []),
-    ...(demotions.length >= primaries.length && having(/promote/i).length === 0 ? demotions : []),
-  ]);
-  return all.map((effect) => (down.has(effect) && !isByRename(effect) ? { ...effect, staysDown: true } : effect));
+  const primaries = instances.filter(({ isPromoted }) => isPromoted);
+  const leavesNone = stops.length >= instances.length + having(/^Start/).length;
+  const leavesNoPrimary = demotions.length >= primaries.length && having(/promote/i).length === 0;
+  return new Set([...(leavesNone ? stops : []), ...(leavesNoPrimary ? demotions : [])]);
+}
+
+/** Adds `role` and `staysDown` to the effects on the primitives of one unit. */
+function described(effects: readonly Effect[], primitives: readonly Primitive[], renamed: Ids): Effect[] {
+  const instances = primitives.flatMap(instancesWithin);
+  const all = effects.map((effect): Effect => ({ ...effect, role: roleOn(effect.from, primitives, instances) }));
+  if (primitives.some((each) => serviceOf(each) === undefined)) return all;
+  const final = finalAmong(all, instances);
+  const staysDown = (effect: Effect): boolean => final.has(effect) && !renamed.has(withoutInstance(effect.subject));
+  return all.map((effect) => (staysDown(effect) ? { ...effect, staysDown: true } : effect));
 }
 
 /** What stays down, what is interrupted, what is not, and what only may be. */
@@ -44,38 +57,71 @@ function rankOf(effect: Effect): number {
   return effect.interrupts ? 1 : 2;
 }
 
+/** Keeps the effects of a service together, and in their order. */
+function worstFirst(effects: readonly Effect[]): Effect[] {
+  return [...groupBy(effects, ({ service }) => service).values()]
+    .map((own) => ({ own, rank: own.reduce((worst, effect) => Math.min(worst, rankOf(effect)), Infinity) }))
+    .sort((a, b) => a.rank - b.rank)
+    .flatMap(({ own }) => own);
+}
+
+/** Finds the primitives that effects name. A unit has all instances of one primitive, or the replicas of a bundle. */
+class Subjects {
+  private readonly configured: ReadonlyMap<string, readonly Primitive[]>;
+  private readonly existing: ReadonlyMap<string, readonly Primitive[]>;
+  /** The primitives before the effects. */
+  readonly byUnit: ReadonlyMap<string, readonly Primitive[]>;
+
+  constructor(cluster: Cluster, present: Cluster) {
+    this.configured = byName(cluster);
+    this.existing = present === cluster ? this.configured : byName(present);
+    this.byUnit = groupBy(primitivesOf(present), unitOf);
+  }
+
+  unit({ subject }: Effect): string {
+    const name = withoutInstance(subject);
+    const primitive = this.before(name) ?? this.after(name);
+    return primitive ? unitOf(primitive) : subject;
+  }
+
+  service({ subject }: Effect): string {
+    const name = withoutInstance(subject);
+    const primitive = this.after(name) ?? this.before(name);
+    return primitive ? outermost(primitive).id : name;
+  }
+
+  private before(name: string): Primitive | undefined {
+    return this.existing.get(name)?.[0];
+  }
+
+  private after(name: string): Primitive | undefined {
+    return this.configured.get(name)?.find(({ removed }) => !removed);
+  }
+}
+
 /**
  * @param cluster has the services after the change
  * @param present has the instances before the effects, and the services of deleted resources
+ * @param renamed the primitives that go on under another id
  */
-export function byService(effects: readonly Effect[], cluster: Cluster, present = cluster): Effect[] {
+export function byService(
+  effects: readonly Effect[],
+  cluster: Cluster,
+  present = cluster,
+  renamed: Ids = new Set(),
+): Effect[] {
   if (effects.length === 0) return [];
-  const byName = (each: Cluster) => groupBy(primitivesOf(each), ({ id }) => withoutInstance(id));
-  const configured = byName(cluster);
-  const existing = present === cluster ? configured : byName(present);
-  const primitiveOf = ({ subject }: Effect): Primitive | undefined => {
-    const name = withoutInstance(subject);
-    return configured.get(name)?.find(({ removed }) => !removed) ?? existing.get(name)?.[0];
-  };
-  const unitOf = (primitive: Primitive): string => serviceOf(primitive) ?? primitive.id;
-  const units = groupBy(primitivesOf(present), unitOf);
+  const subjects = new Subjects(cluster, present);
   const onResources = effects.filter((effect) => !isOnNode(effect));
-  const byUnit = groupBy(onResources, (effect) => {
-    const primitive = existing.get(withoutInstance(effect.subject))?.[0] ?? primitiveOf(effect);
-    return primitive ? unitOf(primitive) : effect.subject;
-  });
-  const descriptions = new Map<Effect, Effect>();
-  for (const [unit, own] of byUnit)
-    for (const [at, effect] of described(own, units.get(unit) ?? []).entries())
-      descriptions.set(own[at] as Effect, effect);
-  // Within a service, the order stays.
-  const all = onResources.map((effect): Effect => {
-    const primitive = primitiveOf(effect);
-    const service = primitive ? outermost(primitive).id : withoutInstance(effect.subject);
-    return { ...effect, service, ...descriptions.get(effect) };
-  });
-  const services = [...groupBy(all, ({ service }) => service).values()]
-    .map((own) => ({ own, rank: own.reduce((worst, effect) => Math.min(worst, rankOf(effect)), Infinity) }))
-    .sort((a, b) => a.rank - b.rank);
-  return [...effects.filter(isOnNode), ...services.flatMap(({ own }) => own)];
+  const descriptions = new Map<Effect, Effect | undefined>();
+  for (const [unit, own] of groupBy(onResources, (effect) => subjects.unit(effect))) {
+    const results = described(own, subjects.byUnit.get(unit) ?? [], renamed);
+    for (const [at, effect] of own.entries()) descriptions.set(effect, results[at]);
+  }
+  const all = onResources.map((effect) => ({
+    ...effect,
+    service: subjects.service(effect),
+    ...descriptions.get(effect),
+  }));
+  return [...effects.filter(isOnNode), ...worstFirst(all)];
 }
