@@ -1,5 +1,6 @@
 import { CibError } from '../cib/result/error.js';
 import { parseGivenDuration } from '../cib/time/span.js';
+import { parsePlanId } from '../lib/command/plan-id.js';
 import { optionLine } from '../lib/os/arguments/help.js';
 import { flag, type OptionSpec, value } from '../lib/os/arguments/option.js';
 import { type Args, parseArgs, UsageError } from '../lib/os/arguments/parse.js';
@@ -101,7 +102,6 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
 
 const NO_PLAN_ID = 'Expected a plan id for --if-plan';
 const isPlanId = (text: string): boolean => /^\s*[^\s-]/.test(text);
-const planIdOf = (text: string): string => text.trim().toLowerCase();
 
 /** --soak and --probe, each of which implies --follow. */
 function checksOf(soak: string | undefined, probe: string | undefined, fail: (problem: string) => never): LineOptions {
@@ -148,7 +148,7 @@ function interpret(args: Args<OptionName>): CommandLine {
       no: args.has('no'),
       dryRun: args.has('dry-run'),
       wait: args.has('wait'),
-      ifPlan: ifPlan && planIdOf(ifPlan),
+      ifPlan: ifPlan && parsePlanId(ifPlan),
       comment: args.value('comment'),
       noInterrupt: args.has('no-interrupt'),
       follow: args.has('follow'),
@@ -201,9 +201,9 @@ export function lineOptionsOf(
       options = { ...options, format: text as ShellOptions['format'] };
     }
     for (const { text, fail } of given.get('if-plan') ?? []) {
-      const earlier = options.ifPlan ?? process.ifPlan ?? planIdOf(text);
+      const earlier = options.ifPlan ?? process.ifPlan ?? parsePlanId(text);
       if (!isPlanId(text)) fail(NO_PLAN_ID);
-      if (earlier !== planIdOf(text)) fail(`--if-plan already names the plan ${earlier}`);
+      if (earlier !== parsePlanId(text)) fail(`--if-plan already names the plan ${earlier}`);
       options = { ...options, ifPlan: earlier };
     }
     for (const { text, fail } of given.get('soak') ?? []) {

@@ -15,7 +15,7 @@ import type { Edits } from './workspace/merge.js';
 import type { Workspace } from './workspace/workspace.js';
 
 export { Diff, type SecretChange, secretChangeText } from './plan/diff.js';
-export { EMPTY_PLAN_ID, errorOf, type Plan, PlanRefused } from './plan/plan.js';
+export { admit, EMPTY_PLAN_ID, errorOf, type Plan, PlanRefused } from './plan/plan.js';
 export { checkPreconditions, type Preconditions, revisionText } from './plan/preconditions.js';
 export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';
@@ -82,6 +82,10 @@ export class Transaction<Staged extends Edits = Edits> {
 /** The plan of all that a dry run has committed to its copy. Its commands have verified their edits. */
 export const planOfPreview = (copy: PreviewClient, settings: Omit<TransactionSettings, 'checks'>): Promise<Plan> =>
   new Transaction(copy.original, changeOfPreview(copy), { ...settings, checks: 'none' }).plan();
+
+/** Whether a dry run has done more to its copy than one write of the configuration. */
+export const exceedsOneCommit = (copy: PreviewClient, { diff }: Plan): boolean =>
+  copy.writes > 1 || (diff !== undefined && diff.status().length > 0);
 
 /** The plan of a command that has found nothing to write. */
 export const emptyPlan = async (safeguards: Safeguards): Promise<Plan> =>

@@ -5,7 +5,7 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { ownerName } from '../../lib/clients/cib/trial.js';
 import type { Impact } from '../../lib/editing/impact.js';
-import { errorOf, type Reviewer, statusChanges } from '../../lib/editing/transaction.js';
+import { errorOf, exceedsOneCommit, type Reviewer } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { ResultLog } from '../../lib/outcome/result-log.js';
 import { whyNoTrial } from '../../lib/outcome/trial.js';
@@ -143,9 +143,9 @@ async function predict(session: Session, copy: PreviewClient): Promise<void> {
 
 async function admitCopy(session: Session, copy: PreviewClient): Promise<void> {
   const { options, change, env } = session;
-  if (options.rollbackOnFailure && (copy.writes > 1 || statusChanges(copy.base, copy.cib).length > 0))
-    throw noTrial('it is not a single change of the configuration');
   const plan = await planOfCopy(session, copy, env['CIB_shadow'] ?? '');
+  if (options.rollbackOnFailure && exceedsOneCommit(copy, plan))
+    throw noTrial('it is not a single change of the configuration');
   const { impact, refusal } = plan;
   // A concurrent edit can conflict with the plan, although the command itself would overwrite it.
   if (refusal && !impact) throw errorOf(refusal);

@@ -1,5 +1,5 @@
 /** Shows the plan that --if-plan or --no-interrupt has refused. */
-import { type Plan, PlanRefused } from '../../lib/editing/transaction.js';
+import { admit, type Plan, PlanRefused } from '../../lib/editing/transaction.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import { PREVIEW, previewOf } from '../plan/preview.js';
 import type { Session } from '../session.js';
@@ -17,6 +17,10 @@ export async function showRefusedPlan(session: Session, error: unknown): Promise
 
 /** For a plan that was made outside of its commit. @throws PlanRefused */
 export async function admitPlan(session: Session, plan: Plan): Promise<void> {
-  if (plan.objection) await showRefusedPlan(session, new PlanRefused(plan.objection, plan));
+  try {
+    admit(plan);
+  } catch (error) {
+    await showRefusedPlan(session, error);
+  }
   session.change.isAdmitted = true;
 }

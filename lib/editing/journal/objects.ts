@@ -49,8 +49,9 @@ export function* pastChanges({ cib, entries }: Journal, ...subjects: readonly Ch
       continue;
     }
     const before = excerpt(cib, words);
+    const rewound = new Configuration(cib);
     const objects = reportedChanges(before, after, parseRenames(entry.renames)).filter(
-      (object) => isAll || belongsTo(object, isNamed) || relocates(object, cib, isNamed),
+      (object) => isAll || belongsTo(object, isNamed) || relocates(object, rewound, isNamed),
     );
     if (isAll || objects.length > 0) yield { entry, objects, versions: { before, after } };
     const followed = objects.filter(({ id }) => isNamed(id));
@@ -69,10 +70,10 @@ function isInside(element: Element | undefined, isNamed: IdTest): boolean {
 const belongsTo = ({ id, element, earlier }: ObjectChange, isNamed: IdTest): boolean =>
   isNamed(id) || isInside(element, isNamed) || isInside(earlier?.element, isNamed);
 
-/** Whether an object is a move or ban of a named resource, or of one of its members in this CIB. */
-function relocates({ element }: ObjectChange, cib: Element, isNamed: IdTest): boolean {
+/** Whether an object is a move or ban of a named resource, or of one of its members in this configuration. */
+function relocates({ element }: ObjectChange, configuration: Configuration, isNamed: IdTest): boolean {
   const id = isRelocation(element) ? element.get('rsc') : undefined;
-  return id !== undefined && (isNamed(id) || isInside(new Configuration(cib).findResource(id)?.element, isNamed));
+  return id !== undefined && (isNamed(id) || isInside(configuration.findResource(id)?.element, isNamed));
 }
 
 function tryRewind(cib: Element, entry: JournalEntry): boolean {

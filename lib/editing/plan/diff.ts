@@ -1,4 +1,4 @@
-import { configurationOf, isSameConfiguration } from '../../../cib/merge/configuration.js';
+import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { Renames } from '../../../cib/merge/recorded.js';
 import { diff } from '../../../cib/patch/diff.js';
 import type { Patchset } from '../../../cib/patch/patchset.js';
@@ -7,8 +7,9 @@ import type { Element } from '../../../cib/xml/element.js';
 import { maskedPatch } from '../secrets/objects.js';
 import { withoutSecrets } from '../secrets/stray.js';
 import type { Edits } from '../workspace/merge.js';
+import { Comparison } from './comparison.js';
 import { factsOf, type SetSecret } from './facts.js';
-import { statusChanges } from './status.js';
+import { statusLine } from './status.js';
 
 export interface SecretChange extends Omit<SetSecret, 'values' | 'earlier'> {
   /** The object had another value under that name. */
@@ -17,18 +18,15 @@ export interface SecretChange extends Omit<SetSecret, 'values' | 'earlier'> {
 
 /** Edits for display. Each of its forms is masked, and is calculated on request. */
 export class Diff {
+  readonly #comparison: Comparison;
   readonly #edits: Edits;
   readonly #secret: RegExp | undefined;
-  readonly #hasStatus: boolean;
 
-  /**
-   * @param secret the names whose values are masked; undefined masks none
-   * @param hasStatus the edits include the status
-   */
-  constructor(edits: Edits, secret: RegExp | undefined, hasStatus = false) {
-    this.#edits = edits;
+  /** @param secret the names whose values are masked; undefined masks none */
+  constructor(source: Edits | Comparison, secret: RegExp | undefined) {
+    this.#comparison = source instanceof Comparison ? source : new Comparison(source);
+    this.#edits = this.#comparison.edits;
     this.#secret = secret;
-    this.#hasStatus = hasStatus;
   }
 
   /** The configurations before and after the edits. */
@@ -41,7 +39,7 @@ export class Diff {
   /** The masked values that the edits set. The other forms cannot show that they change. */
   secrets(): SecretChange[] {
     if (!this.#secret) return [];
-    return factsOf(this.#edits, this.#secret).secrets.map(({ object, name, becomesEmpty, earlier }) => ({
+    return factsOf(this.#comparison.objects, this.#secret).secrets.map(({ object, name, becomesEmpty, earlier }) => ({
       object,
       name,
       becomesEmpty,
@@ -50,23 +48,12 @@ export class Diff {
   }
 
   patch(): Patchset {
-    const comparable = (root: Element): Element => {
-      const copy = configurationOf(root);
-      for (const name of BOOKKEEPING) copy.unset(name);
-      if (this.#hasStatus) copy.children.push(...root.elements('status'));
-      return copy;
-    };
-    const { changes } = diff(comparable(this.#edits.base), comparable(this.#edits.cib));
-    return maskedPatch({ changes }, this.#secret);
+    return patchOf(this.#edits, this.#secret, this.#comparison.hasStatus);
   }
 
   /** The removed (`-`) and added (`+`) lines of the status. */
   status(): string[] {
-    return this.#hasStatus ? statusChanges(this.#edits.base, this.#edits.cib, this.#secret) : [];
-  }
-
-  get changesConfiguration(): boolean {
-    return !isSameConfiguration(this.#edits.base, this.#edits.cib);
+    return this.#comparison.status.map((change) => statusLine(change, this.#secret));
   }
 
   /** The new schema, if the edits change it. */
@@ -74,6 +61,18 @@ export class Diff {
     const schema = this.#edits.cib.get('validate-with');
     return schema === this.#edits.base.get('validate-with') ? undefined : schema;
   }
+}
+
+/** The edits as a masked patchset. */
+export function patchOf({ base, cib }: Edits, secret: RegExp | undefined, hasStatus = false): Patchset {
+  const comparable = (root: Element): Element => {
+    const copy = configurationOf(root);
+    for (const name of BOOKKEEPING) copy.unset(name);
+    if (hasStatus) copy.children.push(...root.elements('status'));
+    return copy;
+  };
+  const { changes } = diff(comparable(base), comparable(cib));
+  return maskedPatch({ changes }, secret);
 }
 
 export const secretChangeText = ({ name, replaces, becomesEmpty }: SecretChange): string | undefined =>

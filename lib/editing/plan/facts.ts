@@ -47,26 +47,31 @@ interface Content {
 /** One of the two configurations. */
 class Side {
   readonly objects: ReadonlyMap<string, ConfiguredObject>;
-  private readonly elements: ReadonlySet<Element>;
+  readonly elements: ReadonlySet<Element>;
   private referenced: ReadonlySet<string> | undefined;
 
-  constructor(
-    private readonly cib: Element,
-    private readonly secret: RegExp,
-  ) {
+  constructor(readonly cib: Element) {
     const objects = objectsOf(cib);
     this.objects = new Map(objects.map((object) => [objectKey(object), object]));
     this.elements = new Set(objects.map(({ element }) => element));
   }
 
-  private isReferenced({ id = '' }: Element): boolean {
+  isReferenced({ id = '' }: Element): boolean {
     this.referenced ??= referencedIds(this.cib.child('configuration'));
     return this.referenced.has(id);
   }
+}
+
+/** Lists the values of a configuration's objects, with a mask. */
+class ContentReader {
+  constructor(
+    private readonly side: Side,
+    private readonly secret: RegExp,
+  ) {}
 
   contentOf(key: string): Content {
     const content: Content = { lines: [], secrets: new Map() };
-    const element = key === ROOT ? this.cib : this.objects.get(key)?.element;
+    const element = key === ROOT ? this.side.cib : this.side.objects.get(key)?.element;
     if (element) this.collect(element, key, content);
     return content;
   }
@@ -76,7 +81,7 @@ class Side {
       .filter(([name]) => this.counts(element, name))
       .map(([name, value]) => `${name}=${JSON.stringify(this.masked(element, name, value, content))}`)
       .sort();
-    if (element === this.cib) content.lines.push(...values);
+    if (element === this.side.cib) content.lines.push(...values);
     else if (values.length > 0 || !this.isWrapper(element, path)) content.lines.push([path, ...values].join(' '));
     const ranks = new Map<string, number>();
     const rankAmong = (rivals: string): number => {
@@ -87,8 +92,8 @@ class Side {
     for (const child of element.children) {
       if (child.kind === 'comment')
         content.lines.push(`${path} # ${JSON.stringify(this.hide('', child.text, 'a comment', content))}`);
-      if (child.kind !== 'element' || (element === this.cib && child.name === 'status')) continue;
-      if (!this.elements.has(child)) {
+      if (child.kind !== 'element' || (element === this.side.cib && child.name === 'status')) continue;
+      if (!this.side.elements.has(child)) {
         const rivals = rivalsOf(child);
         this.collect(child, `${path}/${child.name}${rivals ? `[${rankAmong(rivals)}]` : ''}`, content);
       } else if (CONTAINERS.has(element.name) || SETS.has(child.name))
@@ -98,13 +103,13 @@ class Side {
 
   /** Whether it means nothing without children. */
   private isWrapper(element: Element, path: string): boolean {
-    if (this.elements.has(element)) return false;
+    if (this.side.elements.has(element)) return false;
     return SETS.has(element.name) || element.name === 'operations' || path.startsWith(`${ROOT}/`);
   }
 
   private counts(element: Element, attribute: string): boolean {
-    if (element === this.cib) return !BOOKKEEPING.has(attribute);
-    if (attribute === 'id') return REFERENCES.has(element.name) || this.isReferenced(element);
+    if (element === this.side.cib) return !BOOKKEEPING.has(attribute);
+    if (attribute === 'id') return REFERENCES.has(element.name) || this.side.isReferenced(element);
     // The lifetime of a move or ban begins with its commit.
     return attribute !== 'end' || !/^cli-(?:prefer|ban)-/.test(element.id ?? '');
   }
@@ -160,31 +165,47 @@ function secretsSet(object: string, before: Content, after: Content): SetSecret[
   });
 }
 
-/** @param secret the names whose values are masked */
-export function factsOf({ base, cib, renames }: Edits, secret: RegExp): EditFacts {
-  const before = new Side(base, secret);
-  const after = new Side(cib, secret);
+export interface ChangedObjects {
+  readonly before: Side;
+  readonly after: Side;
+  /** The `objectKey` of each. */
+  readonly keys: readonly string[];
+  /** The key of an object before the edit, which differs after a rename. */
+  formerKeyOf(key: string): string;
+}
+
+export function changedObjects({ base, cib, renames }: Edits): ChangedObjects {
+  const before = new Side(base);
+  const after = new Side(cib);
   const isChanged = (key: string): boolean => {
     const earlier = before.objects.get(key);
     const later = after.objects.get(key);
     return !earlier || !later || !equal(earlier.element, later.element);
   };
-  const changed = [...new Set([...before.objects.keys(), ...after.objects.keys()])].filter(isChanged);
+  const keys = [...new Set([...before.objects.keys(), ...after.objects.keys()])].filter(isChanged);
+  const isNoneRemoved = keys.every((each) => after.objects.has(each));
   let formerIds: ReadonlyMap<string, string> | undefined;
   const formerKeyOf = (key: string): string => {
     const object = after.objects.get(key);
-    if (!object || before.objects.has(key) || changed.every((each) => after.objects.has(each))) return key;
+    if (!object || before.objects.has(key) || isNoneRemoved) return key;
     formerIds ??= new Map([...renamesBetween(base, cib, renames)].map(([from, to]) => [to, from]));
     return objectKey({ ...object, id: formerIds.get(object.id) ?? object.id });
   };
+  return { before, after, keys, formerKeyOf };
+}
+
+/** @param secret the names whose values are masked */
+export function factsOf(changed: ChangedObjects, secret: RegExp): EditFacts {
+  const before = new ContentReader(changed.before, secret);
+  const after = new ContentReader(changed.after, secret);
   const lines: string[] = [];
   const secrets: SetSecret[] = [];
-  for (const key of [ROOT, ...changed]) {
+  for (const key of [ROOT, ...changed.keys]) {
     const earlier = before.contentOf(key);
     const later = after.contentOf(key);
     for (const line of withoutEach(earlier.lines, later.lines, String)) lines.push(`- ${line}`);
     for (const line of withoutEach(later.lines, earlier.lines, String)) lines.push(`+ ${line}`);
-    if (later.secrets.size > 0) secrets.push(...secretsSet(key, before.contentOf(formerKeyOf(key)), later));
+    if (later.secrets.size > 0) secrets.push(...secretsSet(key, before.contentOf(changed.formerKeyOf(key)), later));
   }
   return { lines: lines.sort(), secrets };
 }

@@ -1,10 +1,11 @@
 /** --if-plan and --no-interrupt. Force overrides neither. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { firstOf } from '../../../cib/order/lists.js';
+import { parsePlanId } from '../../command/plan-id.js';
 import { doubtOfInterruptions, type Impact, possibleInterruptions } from '../impact/impact.js';
 import { NO_FINDINGS } from '../transaction/findings.js';
 import type { Safeguards } from '../transaction/settings.js';
-import { effectKeys, type Identity } from './id.js';
+import { effectKeys, type Identity, type PlanId } from './id.js';
 import { KEY_VARIABLE } from './key.js';
 import { EMPTY_PLAN_ID, type Objection, type Plan } from './plan.js';
 
@@ -17,9 +18,11 @@ export interface Forecast {
   readonly restriction?: string | undefined;
 }
 
-function toId(ifPlan: string | undefined, { id, problem, isKeyed }: Omit<Identity, 'edits'>): Objection | undefined {
-  const wanted = ifPlan?.trim().toLowerCase();
-  if (wanted === undefined || wanted === id) return undefined;
+function toId(ifPlan: string | undefined, planId: () => PlanId): Objection | undefined {
+  if (ifPlan === undefined) return undefined;
+  const wanted = parsePlanId(ifPlan);
+  const { id, problem, isKeyed } = planId();
+  if (wanted === id) return undefined;
   const hint = isKeyed
     ? ` (it sets a masked value, which needs the same ${KEY_VARIABLE} or key file, and which a snapshot may hide)`
     : '';
@@ -37,7 +40,7 @@ function toInterruptions({ impact, restriction }: Forecast): Objection | undefin
 }
 
 export const objectionTo = (forecast: Forecast, { ifPlan, noInterrupt }: Safeguards): Objection | undefined =>
-  toId(ifPlan, forecast.identity) ?? (noInterrupt ? toInterruptions(forecast) : undefined);
+  toId(ifPlan, forecast.identity.planId) ?? (noInterrupt ? toInterruptions(forecast) : undefined);
 
 /** Whether a plan is what remains of an admitted one, once the commit has stopped the resources that it removes. */
 export function isRestOf(admitted: Forecast, rest: Forecast): boolean {
@@ -49,5 +52,5 @@ export function isRestOf(admitted: Forecast, rest: Forecast): boolean {
 /** The plan of a command that has nothing to write. */
 export function emptyPlan({ ifPlan }: Safeguards): Plan {
   const id = EMPTY_PLAN_ID;
-  return { id, verdict: NO_FINDINGS, warnings: [], objection: toId(ifPlan, { id, isKeyed: false }) };
+  return { id, verdict: NO_FINDINGS, warnings: [], objection: toId(ifPlan, () => ({ id, isKeyed: false })) };
 }

@@ -2,16 +2,25 @@ import { maskedValue } from '../../../cib/options/secrets.js';
 import { transientAttributes } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 
-/** The changes that commands make to the status section, as removed (`-`) and added (`+`) lines. */
-export function statusChanges(before: Element, after: Element, secret?: RegExp): string[] {
-  const [previous, next] = [factsOf(before), factsOf(after)];
-  const only = (some: Facts, others: Facts, mark: string): string[] =>
-    [...some].flatMap(([fact, [label, name, value]]) =>
-      others.has(fact)
-        ? []
-        : `${mark} ${label}${name === undefined ? '' : `: ${name}=${maskedValue(name, value ?? '', secret)}`}`,
-    );
+export interface StatusChange {
+  /** The fact is removed (`-`) or added (`+`). */
+  readonly mark: '-' | '+';
+  readonly fact: Fact;
+}
+
+/** The changes that commands make to the status section. */
+export function statusChanges(before: Element, after: Element): StatusChange[] {
+  const previous = factsOf(before);
+  const next = factsOf(after);
+  const only = (some: Facts, others: Facts, mark: StatusChange['mark']): StatusChange[] =>
+    [...some].flatMap(([key, fact]) => (others.has(key) ? [] : { mark, fact }));
   return [...only(previous, next, '-'), ...only(next, previous, '+')];
+}
+
+/** @param secret the names whose values are masked; undefined masks none */
+export function statusLine({ mark, fact }: StatusChange, secret?: RegExp): string {
+  const [label, name, value = ''] = fact;
+  return name === undefined ? `${mark} ${label}` : `${mark} ${label}: ${name}=${maskedValue(name, value, secret)}`;
 }
 
 type Fact = readonly [label: string, name?: string, value?: string | undefined];

@@ -4,6 +4,7 @@ import { configuredSecrets } from '../../command/crm-conf.js';
 import type { Environment } from '../../os/environment.js';
 import { impactOfEdits, predictEdits, type StatusReader } from '../impact/edits.js';
 import type { ExposureFinder, Impact } from '../impact/impact.js';
+import { Comparison } from '../plan/comparison.js';
 import { Diff } from '../plan/diff.js';
 import type { Forecast } from '../plan/safeguards.js';
 import type { Edits } from '../workspace/merge.js';
@@ -18,6 +19,7 @@ export const exposuresFor =
 /** Its methods take the edits as they were merged. */
 export class Forecaster {
   private readonly env: Environment;
+  private lastComparison: Comparison | undefined;
 
   constructor(
     private readonly client: CibClient,
@@ -31,10 +33,16 @@ export class Forecaster {
     return this.change.hasStatus ? this.change.edits : merged;
   }
 
+  private comparison(merged: Edits): Comparison {
+    const edits = this.subject(merged);
+    if (this.lastComparison?.edits !== edits) this.lastComparison = new Comparison(edits, this.change.hasStatus);
+    return this.lastComparison;
+  }
+
   diff(merged: Edits): Diff {
-    const { settings, change } = this;
+    const { settings } = this;
     const secret = 'secret' in settings ? settings.secret : configuredSecrets(this.env);
-    return new Diff(this.subject(merged), secret, change.hasStatus);
+    return new Diff(this.comparison(merged), secret);
   }
 
   async impact(merged: Edits, status?: StatusReader): Promise<Impact> {
@@ -51,13 +59,12 @@ export class Forecaster {
   }
 
   async forecast(merged: Edits, impact: Impact | undefined): Promise<Forecast> {
-    const { env, change, settings } = this;
+    const { env, settings } = this;
     const { identify } = await import('../plan/id.js');
     // A user who turns masking off still gets the id that the others get.
     const names = [configuredSecrets(env), settings.secret].flatMap((each) => each?.source ?? []);
     const secret = new RegExp([...new Set(names)].join('|'), 'i');
-    const edits = this.subject(merged);
-    const identity = identify({ edits, hasStatus: change.hasStatus === true, impact, secret, env });
+    const identity = identify({ comparison: this.comparison(merged), impact, secret, env });
     return { identity, impact, restriction: impact && (await this.restriction()) };
   }
 

@@ -72,14 +72,14 @@ export async function planOf(client: CibClient, change: Change, settings: Transa
   if (!edits) return { ...emptyPlan(settings), ...(!hasId && { id: undefined }), warnings, refusal };
   const forecaster = new Forecaster(client, change, settings);
   const forecast = await forecaster.forecast(edits, impact);
-  const { identity, restriction } = forecast;
-  const limits = [restriction, hasId ? identity.problem : undefined].filter((text) => text !== undefined);
+  const planId = hasId ? forecast.identity.planId() : undefined;
+  const limits = [forecast.restriction, planId?.problem].filter((text) => text !== undefined);
   return {
     diff: forecaster.diff(edits),
     verdict,
     warnings: [...limits, ...warnings, ...(await trialWarnings(client, edits, settings.now()))],
     impact,
-    id: hasId ? identity.id : undefined,
+    id: planId?.id,
     refusal,
     objection: objectionTo(forecast, settings),
   };

@@ -101,7 +101,10 @@ export class Review {
     const forecast = await forecaster.forecast(edits, impact);
     if (admitted && this.hasBegun && isRestOf(admitted, forecast)) return;
     const objection = objectionTo(forecast, settings);
-    admit({ diff: forecaster.diff(edits), verdict, warnings: [], impact, id: forecast.identity.id, objection });
+    if (objection) {
+      const { id } = forecast.identity.planId();
+      admit({ diff: forecaster.diff(edits), verdict, warnings: [], impact, id, objection });
+    }
     this.admitted = forecast;
   }
 

@@ -151,6 +151,14 @@ t.test("a user's key is created once, and only for that user", async (t) => {
   return t.not((await planOf(cluster, line, { XDG_CONFIG_HOME: join(home, 'other') })).plan_id, id);
 });
 
+t.test('a commit that --no-interrupt admits needs no key', async (t) => {
+  const cluster = shop(t);
+  const env = { XDG_CONFIG_HOME: join(t.testdirName, 'own') };
+  const line = 'crm --no-interrupt configure primitive new ocf:metronome:Dummy params passwd=one --force';
+  t.match(await cluster.run(line, { env }), { status: 0 });
+  t.notOk(existsSync(join(env.XDG_CONFIG_HOME, 'crm/plan-key')));
+});
+
 t.test('a rename does not hide a new password', async (t) => {
   const cluster = shop(t);
   const env = { CIB_shadow_dir: t.testdirName };

@@ -3,7 +3,14 @@ import { emptyCib } from '../../../cib/document/empty.js';
 import { documentClient } from '../../../lib/clients/cib/document.js';
 import { PreviewClient } from '../../../lib/clients/cib/preview.js';
 import { impactText } from '../../../lib/editing/impact.js';
-import { diffLines, type Plan, PlanRefused, planIdText, planOfPreview } from '../../../lib/editing/transaction.js';
+import {
+  admit,
+  diffLines,
+  exceedsOneCommit,
+  type Plan,
+  planIdText,
+  planOfPreview,
+} from '../../../lib/editing/transaction.js';
 import type { Report } from '../output/reports.js';
 import type { Answer, PcsCommand } from './command.js';
 import type { PcsContext } from './context.js';
@@ -27,7 +34,7 @@ async function rehearse(
   const onCopy = context.onCopy(copy, report);
   const answer = (await command.run(words, onCopy)) ?? undefined;
   const plan = await planOfPreview(copy, { now, env: context.env, ifPlan: context.value('if-plan') });
-  return { answer, plan, isOneCommit: onCopy.writes === 1 && copy.writes === 1 && !plan.diff?.status().length };
+  return { answer, plan, isOneCommit: onCopy.writes === 1 && copy.writes > 0 && !exceedsOneCommit(copy, plan) };
 }
 
 const planLines = ({ diff, impact }: Plan): string[] =>
@@ -50,10 +57,8 @@ export async function admitPlan(command: PcsCommand, words: readonly string[], c
   const { plan, isOneCommit } = await rehearse(command, words, context, ({ severity, text }) => {
     if (severity === 'error') context.reports.error(text);
   });
-  if (plan.objection) {
-    for (const line of planLines(plan)) context.world.write(`${line}\n`);
-    throw new PlanRefused(plan.objection, plan);
-  }
+  if (plan.objection) for (const line of planLines(plan)) context.world.write(`${line}\n`);
+  admit(plan);
   // No other change can then come between the check and the write.
   if (isOneCommit) context.firstPlan = plan.id;
 }

@@ -1,0 +1,25 @@
+import type { Edits } from '../workspace/merge.js';
+import { type ChangedObjects, changedObjects } from './facts.js';
+import { type StatusChange, statusChanges } from './status.js';
+
+/** Where edits differ from their base, without a mask. The diff and the id of a plan share it, so it is found once. */
+export class Comparison {
+  #objects: ChangedObjects | undefined;
+  #status: readonly StatusChange[] | undefined;
+
+  /** @param hasStatus the edits include the status */
+  constructor(
+    readonly edits: Edits,
+    readonly hasStatus = false,
+  ) {}
+
+  get objects(): ChangedObjects {
+    this.#objects ??= changedObjects(this.edits);
+    return this.#objects;
+  }
+
+  get status(): readonly StatusChange[] {
+    this.#status ??= this.hasStatus ? statusChanges(this.edits.base, this.edits.cib) : [];
+    return this.#status;
+  }
+}
