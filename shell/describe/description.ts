@@ -15,16 +15,10 @@ import { type Dependency, dependencyGraph } from '../../lib/scheduler/dependenci
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
 import { agentText } from '../../lib/status/primitive.js';
 import type { Row } from '../../lib/status/rows/columns.js';
+import { familyOf, holdsOn } from '../../lib/status/rows/holds.js';
+import { needsIn } from '../../lib/status/rows/needs.js';
 import { failureRows, INTERNAL_ATTRIBUTE, nodeState } from '../../lib/status/rows/rows.js';
-import {
-  familyOf,
-  holdsOn,
-  missingNeedsIn,
-  nodeNames,
-  primitivesIn,
-  serviceRows,
-  serviceState,
-} from '../../lib/status/rows/services.js';
+import { conditionOf, nodeNames, primitivesIn, serviceRows, serviceState } from '../../lib/status/rows/services.js';
 import type { RecentChange } from './changes.js';
 import { type Level, levelsOfDevice, levelsOfNode } from './fencing.js';
 import { type EffectiveSetting, nodeSettings, resourceSettings, withOverrides } from './settings.js';
@@ -141,7 +135,7 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
   const instances = primitives.flatMap(instancesWithin);
   const ruledCopies = partsOf(ruled, view).get(id) ?? [];
   const place = ruled.nodesById.get(instances[0]?.place.id ?? '');
-  const state = serviceState(primitives);
+  const { state, needs } = conditionOf(parts.get(id) ?? [], needsIn(present));
   const description = view.element.get('description');
   return {
     id,
@@ -152,7 +146,7 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
     state,
     nodes: nodeNames(instances),
     promoted: nodeNames(promotedOf(instances)),
-    holds: [...(state === 'down' ? missingNeedsIn(ruled)(id) : []), ...holdsOn(ruledCopies)],
+    holds: [...needs, ...holdsOn(ruledCopies)],
     members: view
       .within()
       .filter((each) => each.isPrimitive && each.id !== id)

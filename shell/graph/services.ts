@@ -22,6 +22,7 @@ export interface Link {
   readonly labels: readonly string[];
   /** There are only anti-colocations. */
   readonly avoids: boolean;
+  readonly isMandatory: boolean;
 }
 
 export interface ServiceGraph {
@@ -52,7 +53,8 @@ export async function serviceGraph(cib: Element, now: number): Promise<ServiceGr
   const links = [...groupBy(between, (each) => `${sourceOf(each)} ${targetOf(each)}`).values()].map((all): Link => {
     const [from, to] = [sourceOf(all[0] as Dependency), targetOf(all[0] as Dependency)];
     const labels = [...new Set(all.map((each) => labelOf(each, from, to)))];
-    return { from, to, labels, avoids: all.every(({ kind }) => kind === 'anti-colocation') };
+    const needs = all.filter(({ kind }) => kind !== 'anti-colocation');
+    return { from, to, labels, avoids: needs.length === 0, isMandatory: needs.some(({ mandatory }) => mandatory) };
   });
   const contents = groupBy(resources, ({ id, parent, service }) =>
     parent && !containers.has(id) ? service : undefined,

@@ -1,5 +1,5 @@
 import { groupBy } from '../../cib/order/lists.js';
-import type { ServiceGraph } from './services.js';
+import type { Link, ServiceGraph } from './services.js';
 
 /** A deeper branch continues as a tree of its own. */
 const MAX_DEPTH = 8;
@@ -32,10 +32,15 @@ export function dependencyTree({ services, links }: ServiceGraph): string {
     }
   }
 
-  const dependent = new Set([...dependants.values()].flat().map(({ from }) => from));
+  const needs = [...dependants.values()].flat();
   const needed = [...members.keys()].filter((id) => dependants.has(id));
-  // The roots, then the cycles, which have no root, and last the services that stand alone.
-  for (const root of [...needed.filter((id) => !dependent.has(id)), ...needed, ...members.keys()])
+  const independentOf = (considered: readonly Link[]): string[] => {
+    const dependent = new Set(considered.map(({ from }) => from));
+    return needed.filter((id) => !dependent.has(id));
+  };
+  const roots = [...independentOf(needs), ...independentOf(needs.filter(({ isMandatory }) => isMandatory))];
+  // The roots, then the mandatory cycles, which have no root, and last the services that stand alone.
+  for (const root of [...roots, ...needed, ...members.keys()])
     for (let id: string | undefined = root; id !== undefined; id = continued.shift())
       if (!drawn.has(id)) draw(id, [], '', []);
   return `${lines.join('\n')}\n`;

@@ -16,6 +16,14 @@ const orNull = <Plain extends Column>(column: Plain) => ({ ...column, isNullable
 /** Worst first. */
 export const SERVICE_STATES = ['failed', 'unreachable', 'down', 'degraded', 'changing', 'stopped', 'running'] as const;
 
+export const SERVICE_ACTIVITIES = ['recovering', 'moving', 'restarting', 'starting', 'stopping'] as const;
+
+/** For people. An activity replaces the state, unless that is a failure. */
+export function shownState({ state, activity }: { readonly state: string; readonly activity?: string | null }): string {
+  if (!activity) return state;
+  return state === 'failed' || state === 'unreachable' ? `${state}, ${activity}` : activity;
+}
+
 /** Scripts address columns by position, so add new ones only at the end. */
 export const COLUMNS = {
   resources: {
@@ -83,14 +91,20 @@ export const COLUMNS = {
     id: text('The top-level resource'),
     state: oneOf(
       SERVICE_STATES,
-      'down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures have banned; stopped: as configured',
+      'down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured',
     ),
     nodes: orNull(text('Where it is active, separated by commas')),
     promoted: orNull(text('Where it is promoted')),
     failures: number('The number of its rows in `get failures`'),
     holds: orNull(
       text(
-        'Separated by commas: needs:ID (a stopped dependency), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources',
+        'Separated by commas: needs:ID (a dependency that is stopped, not promoted, or missing on a node), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources',
+      ),
+    ),
+    activity: orNull(
+      oneOf(
+        SERVICE_ACTIVITIES,
+        'What the cluster is doing, unless the state is running or stopped. Absent if it does nothing, in a shadow copy, and for users whom ACLs restrict',
       ),
     ),
   },

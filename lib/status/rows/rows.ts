@@ -98,7 +98,7 @@ export function failureRows(cluster: Cluster, selection: RowSelection): Row<'fai
 /** Attributes that the cluster keeps for itself. */
 export const INTERNAL_ATTRIBUTE = /^(?:fail-count-|last-failure-|shutdown$|terminate$|#(?!health))/;
 
-function attributeRows({ cib, nodes }: Cluster, selection: RowSelection, secret?: RegExp): Row<'attributes'>[] {
+function attributeRows({ cib, nodes }: Cluster, selection: RowSelection, { secret }: RowOptions): Row<'attributes'>[] {
   return nodes
     .filter((node) => selects(selection.node, node))
     .flatMap((node) => {
@@ -121,10 +121,17 @@ const ticketRows = ({ tickets }: Cluster, selection: RowSelection): Row<'tickets
     .filter(({ id }) => selects(selection.ticket, id))
     .map(({ id, granted, standby, lastGranted }) => ({ id, granted, standby, last_granted: timeCell(lastGranted) }));
 
+interface RowOptions {
+  /** The names of the attributes to mask. */
+  readonly secret?: RegExp | undefined;
+  /** For the activities of services. */
+  readonly scheduled?: Cluster | undefined;
+}
+
 interface Table<Name extends TableName> {
   /** What an id may name. */
   readonly kinds: readonly IdKind[];
-  rows(cluster: Cluster, selection: RowSelection, secret?: RegExp): Row<Name>[];
+  rows(cluster: Cluster, selection: RowSelection, options: RowOptions): Row<Name>[];
 }
 
 const TABLES: { readonly [Name in TableName]: Table<Name> } = {
@@ -137,21 +144,20 @@ const TABLES: { readonly [Name in TableName]: Table<Name> } = {
   operations: { kinds: ['resource'], rows: operationRows },
   services: {
     kinds: ['resource', 'node'],
-    rows: (cluster, selection) => serviceRows(cluster, selection, failureRows(cluster, {})),
+    rows: (cluster, selection, { scheduled }) => serviceRows(cluster, selection, failureRows(cluster, {}), scheduled),
   },
 };
 
 /**
  * @param cluster with its constraints unpacked, for services or if any is about a ticket
- * @param secret the names of the attributes to mask
  * @throws CibError `ENXIO` for an unknown id
  */
 export function rowsOf<Name extends TableName>(
   cluster: Cluster,
   name: Name,
   ids: readonly string[],
-  secret?: RegExp,
+  options: RowOptions = {},
 ): Row<Name>[] {
   const { kinds, rows }: Table<Name> = TABLES[name];
-  return rows(cluster, selectionOf(cluster, kinds, ids), secret);
+  return rows(cluster, selectionOf(cluster, kinds, ids), options);
 }

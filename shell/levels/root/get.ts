@@ -1,3 +1,4 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../../lib/command/suggest.js';
@@ -74,7 +75,7 @@ export const tableShape = (name: TableName): Shape =>
     `The result of \`get ${name}\``,
   );
 
-const HELP = `Prints flat rows. A resource has a row for each instance. A service is a top-level resource; its one row says where it runs and what holds it, such as a ban, a stop or maintenance mode. Services with problems come first. \`operations\` lists the configured operations, also those of templates; \`resource operations\` has their results. Staged edits are not included.
+const HELP = `Prints flat rows. A resource has a row for each instance. A service is a top-level resource; its one row says where it runs and what holds it, such as a ban, a stop or maintenance mode. Services with problems come first. The activity tells a service that is moving or recovering from one that stays down; a terminal shows it as the state. \`operations\` lists the configured operations, also those of templates; \`resource operations\` has their results. Staged edits are not included.
 
 In a pipe, the fields are separated by tabs, and there is no header unless --header is given. A missing or empty value is \`-\`. A tab, newline or backslash in a value is written as \\t, \\n or \\\\. With \`crm -o json\`, the values are booleans, numbers, text or null. \`schema get\` describes the columns:
 
@@ -98,6 +99,11 @@ export async function clusterFor(
   return cluster;
 }
 
+async function transitionOf(session: Session, cluster: PresentCluster): Promise<Cluster | undefined> {
+  const { pendingTransition } = await import('../../../lib/status/rows/transition.js');
+  return pendingTransition(await session.cib(), cluster);
+}
+
 export const GET = command<Query, Rows | string>({
   name: 'get',
   readsStatus: true,
@@ -118,18 +124,17 @@ export const GET = command<Query, Rows | string>({
   async run({ name, ids, hasHeader }, session) {
     const { rowsOf } = await import('../../../lib/status/rows/rows.js');
     const secret = name === 'attributes' ? await (await import('../secrets.js')).secretNames(session) : undefined;
-    const rows: Rows = rowsOf(await clusterFor(session, name === 'services'), name, ids, secret);
+    const cluster = await clusterFor(session, name === 'services');
+    const scheduled = name === 'services' ? await transitionOf(session, cluster) : undefined;
+    const rows: Rows = rowsOf(cluster, name, ids, { secret, scheduled });
     if (session.options.format !== 'text') return { value: rows };
-    const { constraintsTable, rowsTable, tabSeparated } = await import('./rows-text.js');
+    const { constraintsTable, rowsTable, servicesTable, tabSeparated } = await import('./rows-text.js');
     const columns = Object.keys(COLUMNS[name]);
     if (!session.isOnTerminal) return { value: tabSeparated(columns, rows, hasHeader) };
     if (rows.length === 0) return { value: `No ${name}\n` };
     const { paint } = session.console;
-    return {
-      value:
-        name === 'constraints'
-          ? constraintsTable(rows as Row<'constraints'>[], paint)
-          : rowsTable(columns, rows, paint),
-    };
+    if (name === 'constraints') return { value: constraintsTable(rows as Row<'constraints'>[], paint) };
+    if (name === 'services') return { value: servicesTable(rows as Row<'services'>[], paint) };
+    return { value: rowsTable(columns, rows, paint) };
   },
 });

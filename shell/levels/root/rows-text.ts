@@ -1,6 +1,7 @@
 /** The rows of `get` as text. */
 import { scoreText } from '../../../cib/number/score.js';
-import type { Cell, Row } from '../../../lib/status/rows/columns.js';
+import { type Cell, type Row, shownState } from '../../../lib/status/rows/columns.js';
+import { summarisedHolds } from '../../../lib/status/rows/holds.js';
 import type { Paint } from '../../syntax/paint.js';
 
 export type Rows = readonly Readonly<Record<string, Cell>>[];
@@ -17,7 +18,7 @@ const fieldsOf = (columns: readonly string[], rows: Rows): string[][] =>
 export const tabSeparated = (columns: readonly string[], rows: Rows, hasHeader: boolean): string =>
   [...(hasHeader ? [columns] : []), ...fieldsOf(columns, rows)].map((fields) => `${fields.join('\t')}\n`).join('');
 
-const ALARMING_STATES: readonly unknown[] = ['failed', 'unreachable', 'unclean', 'down', 'degraded'];
+const ALARMING_STATE = /^(?:failed|unreachable|unclean|down|degraded)\b/;
 
 /** For a terminal. To save width, it omits the columns that are empty in every row. */
 export function rowsTable(all: readonly string[], rows: Rows, paint: Paint): string {
@@ -34,8 +35,17 @@ export function rowsTable(all: readonly string[], rows: Rows, paint: Paint): str
       .trimEnd();
   const lines = body
     .map(lineOf)
-    .map((line, at) => (ALARMING_STATES.includes(rows[at]?.['state']) ? paint.state.error(line) : line));
+    .map((line, at) => (ALARMING_STATE.test(String(rows[at]?.['state'])) ? paint.state.error(line) : line));
   return `${[lineOf(headings), ...lines].join('\n')}\n`;
+}
+
+export function servicesTable(rows: readonly Row<'services'>[], paint: Paint): string {
+  const compact = rows.map((row) => ({
+    ...row,
+    state: shownState(row),
+    holds: row.holds && summarisedHolds(row.holds.split(',')).join(','),
+  }));
+  return rowsTable(['id', 'state', 'nodes', 'promoted', 'failures', 'holds'], compact, paint);
 }
 
 const withRole = (id: string, role: string | null): string => (role === null ? id : `${id}:${role}`);

@@ -96,7 +96,8 @@ t.test('a plan for another time follows the rules, and has no id', async (t) => 
 const afterStart = (id: string, status: number): string =>
   `<lrm_resource id="${id}" class="ocf" provider="pacemaker" type="Dummy">
     <lrm_rsc_op id="${id}_last_${status ? 'failure_' : ''}0" operation_key="${id}_start_0" operation="start" call-id="1"
-      rc-code="${status}" op-status="0" interval="0" transition-key="1:1:0:u" transition-magic="0:${status};1:1:0:u"/>
+      rc-code="${status}" op-status="0" interval="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"
+      transition-key="1:1:0:u" transition-magic="0:${status};1:1:0:u"/>
   </lrm_resource>`;
 
 const nodeState = (node: string, history: string, failed: readonly string[]): string =>

@@ -1,0 +1,83 @@
+/** What the cluster is doing to a service that is between two placements. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { ResourceChange, Verb } from '../../../cib/cluster/model/graph.js';
+import { outermost } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { historyIdOn, instancesWithin, isPendingEntry } from '../../../cib/cluster/placement/instances.js';
+import { int } from '../../../cib/number/int.js';
+import { groupBy } from '../../../cib/order/lists.js';
+import { stallOf } from '../../scheduler/graph/stall.js';
+import type { Row, SERVICE_ACTIVITIES } from './columns.js';
+
+export type Activity = (typeof SERVICE_ACTIVITIES)[number];
+
+/** The CIB does not say why a service has stopped. A failure or stop this recent counts as the reason. */
+const RECENT_MS = 10 * 60_000;
+
+const ARRIVALS: ReadonlySet<Verb> = new Set([
+  'Start',
+  'Move',
+  'Migrate',
+  'Restart',
+  'Recover',
+  'Promote',
+  'Re-promote',
+]);
+
+/** The runnable changes of a calculated transition, by top-level resource. */
+export function changesByService(scheduled: Cluster): ReadonlyMap<string, readonly ResourceChange[]> {
+  const stalled = new Set([...(stallOf(scheduled)?.actions ?? [])].map(({ resource }) => resource?.id));
+  const runnable = scheduled.changes
+    .filter((change) => change.kind === 'resource')
+    .filter(({ blocked, resource }) => !blocked && !stalled.has(resource));
+  return groupBy(runnable, ({ resource }) => {
+    const found = scheduled.resourcesById.get(resource);
+    return found ? outermost(found).id : withoutInstance(resource);
+  });
+}
+
+/** @param failures those of these primitives */
+export function activityOf(
+  primitives: readonly Primitive[],
+  changes: readonly ResourceChange[],
+  failures: readonly Row<'failures'>[],
+): Activity | null {
+  const instances = primitives.flatMap(instancesWithin);
+  const arrivals = changes.filter(({ change }) => ARRIVALS.has(change));
+  const operations = recentOperations(primitives);
+  const running = operations.filter(({ isPending }) => isPending);
+  const destinations = new Set([
+    ...arrivals.map(({ destination, origin }) => destination ?? origin),
+    ...running.flatMap(({ task, node }) => (isDeparture(task) ? [] : node)),
+  ]);
+  if (destinations.size === 0) return running.length > 0 || changes.length > 0 ? 'stopping' : null;
+  const now = primitives[0]?.cluster.run.now ?? 0;
+  const hasFailed = failures.some(({ time }) => time !== null && now - Date.parse(time) < RECENT_MS);
+  if (hasFailed || instances.some(({ state }) => state === 'failed' || state === 'unreachable')) return 'recovering';
+  const origins = [
+    ...changes.flatMap(({ change, origin }) => (change === 'Start' || change === 'Promote' ? [] : (origin ?? []))),
+    ...operations.flatMap(({ task, node }) => (isDeparture(task) ? node : [])),
+  ];
+  if (origins.some((node) => !destinations.has(node))) return 'moving';
+  return arrivals.some(({ change }) => change === 'Restart') ? 'restarting' : 'starting';
+}
+
+const isDeparture = (task: string): boolean => task === 'stop' || task === 'demote' || task === 'migrate_to';
+const isArrival = (task: string): boolean => task === 'start' || task === 'promote' || task === 'migrate_from';
+
+/** The pending and the recent changes of role that the nodes have recorded. */
+function recentOperations(primitives: readonly Primitive[]): { task: string; node: string; isPending: boolean }[] {
+  return primitives.flatMap((primitive) => {
+    const { nodes, history, run } = primitive.cluster;
+    return nodes.flatMap((node) =>
+      (history.get(node.name)?.get(historyIdOn(primitive, node))?.elements('lrm_rsc_op') ?? []).flatMap((entry) => {
+        const task = entry.get('operation') ?? '';
+        const isPending = isPendingEntry(entry) && node.online;
+        const isRecent = run.now - 1000 * int(entry.get('last-rc-change'), 0) < RECENT_MS;
+        const counts = (isDeparture(task) || isArrival(task)) && (isPending || isRecent);
+        return counts ? { task, node: node.name, isPending } : [];
+      }),
+    );
+  });
+}

@@ -1,0 +1,100 @@
+/** The mandatory dependencies that keep a service from running, from being promoted, or from running on some node. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isClone, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { type Instance, instancesWithin, isReachable } from '../../../cib/cluster/placement/instances.js';
+import { groupBy } from '../../../cib/order/lists.js';
+import { type Dependency, dependencyGraph } from '../../scheduler/dependencies/dependencies.js';
+import { relationsIn } from '../../scheduler/dependencies/relations.js';
+import { bansOn } from './holds.js';
+
+/** A dependency that is absent from nodes on which a clone could otherwise run. */
+export interface Gap {
+  readonly needs: string;
+  /** The configuration keeps the dependency off those nodes. */
+  readonly isByDesign: boolean;
+}
+
+export interface Needs {
+  /** The dependencies of a resource that run nowhere in the required role. */
+  missing(id: string, options: { readonly forPromotion: boolean }): string[];
+  gaps(service: Resource): Gap[];
+}
+
+const isPromotion = (role: string | undefined): boolean => role === 'Promoted' || role === 'promote';
+
+const isRequired = ({ mandatory, kind, role }: Dependency): boolean =>
+  mandatory && kind !== 'ticket' && kind !== 'anti-colocation' && role !== 'stop' && role !== 'demote';
+
+/** The dependency graph is built on first use. */
+export function needsIn(cluster: Cluster): Needs {
+  let index: ReturnType<typeof indexOf> | undefined;
+  const indexed = (): ReturnType<typeof indexOf> => (index ??= indexOf(cluster));
+  return {
+    missing(id, { forPromotion }) {
+      const { requiredBy, providersOf } = indexed();
+      const required = requiredBy(id).filter(
+        ({ dependentRole }) => dependentRole === undefined || (forPromotion && isPromotion(dependentRole)),
+      );
+      const isMet = (need: Dependency): boolean => providersOf(need).length > 0;
+      const satisfied = new Set(required.filter((need) => need.anyOf && isMet(need)).map(({ source }) => source));
+      const missing = required.filter((need) => !isMet(need) && !(need.anyOf && satisfied.has(need.source)));
+      return [...new Set(missing.map(({ needs }) => needs))];
+    },
+    gaps(service) {
+      const vacant = vacantNodes(service);
+      if (vacant.length === 0) return [];
+      const { requiredBy, providersOf, copiesOf } = indexed();
+      const colocations = requiredBy(service.id).filter(
+        ({ kind, dependentRole }) => kind === 'colocation' && dependentRole === undefined,
+      );
+      return colocations.flatMap((need) => {
+        const provided = new Set(providersOf(need).map(({ node }) => node));
+        const lacking = vacant.filter((node) => !provided.has(node));
+        const copies = copiesOf(need.needs);
+        const routine = bansOn(copies).filter(({ isRoutine, isOfPromotion }) => isRoutine && !isOfPromotion);
+        const isLimited = need.role !== undefined || !copies.some(hasStoppedInstance);
+        const isByDesign = isLimited || lacking.every((name) => routine.some(({ node }) => node === name));
+        return lacking.length > 0 ? { needs: need.needs, isByDesign } : [];
+      });
+    },
+  };
+}
+
+function indexOf(cluster: Cluster) {
+  const relationsOf = relationsIn(dependencyGraph(cluster));
+  const copies = groupBy(
+    cluster.resources.flatMap((top) => [...within(top)]),
+    ({ xml }) => xml.id,
+  );
+  const copiesOf = (id: string): Resource[] => copies.get(id) ?? [];
+  return {
+    copiesOf,
+    requiredBy: (id: string): Dependency[] => relationsOf(id).needs.filter(isRequired),
+    providersOf: ({ needs, role }: Dependency): Instance[] =>
+      copiesOf(needs)
+        .flatMap(instancesWithin)
+        .filter(({ isPromoted }) => isPromoted || !isPromotion(role)),
+  };
+}
+
+const hasStoppedInstance = (resource: Resource): boolean =>
+  (isClone(resource) ? resource.children : [resource]).some(
+    (each) => !each.removed && instancesWithin(each).length === 0,
+  );
+
+/** The cluster nodes that are available to a clone's stopped instances, and have none of its instances. */
+function vacantNodes(service: Resource): string[] {
+  if (!isClone(service) || !service.cluster.options.symmetric || !hasStoppedInstance(service)) return [];
+  const taken = new Set([
+    ...instancesWithin(service).map(({ node }) => node),
+    ...bansOn([service]).flatMap(({ node, isOfPromotion }) => (isOfPromotion ? [] : node)),
+  ]);
+  return service.cluster.nodes
+    .filter((node) => node.kind === 'cluster' && isReachable(node))
+    .filter(
+      ({ name, standby, maintenance, pending, shutdown }) =>
+        !(standby || maintenance || pending || shutdown || taken.has(name)),
+    )
+    .map(({ name }) => name);
+}
