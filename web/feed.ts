@@ -7,6 +7,8 @@ import type { LiveClient } from '../lib/clients/cib/client.js';
 import { READING_STATES } from '../lib/clients/cib/guard.js';
 import { pendingTrial } from '../lib/clients/cib/trial.js';
 import type { Cancel, Clock } from '../lib/os/time/clock.js';
+import { unpackConstraints } from '../lib/scheduler/constraints/constraints.js';
+import { pendingTransition } from '../lib/status/rows/transition.js';
 import { type ClusterAccess, readCib, withTimeout } from './access.js';
 import { viewOf } from './view/cluster.js';
 import { difference } from './view/difference.js';
@@ -118,10 +120,12 @@ export class Feed {
     const trial = await withTimeout(pendingTrial(client), this.clock);
     const { root } = await upgradeConfigured(cib);
     const cluster = unpack(root, { now: this.clock.now() });
+    unpackConstraints(cluster);
+    const scheduled = await withTimeout(pendingTransition(client, cluster, { explain: true }), this.clock);
     const waits = waitsOf(cluster, { isLive: true, program: 'pcs' });
     this.waitTimer?.();
     if (waits.some(({ since }) => since)) this.waitTimer = this.clock.after(WAIT_REFRESH_MS, () => this.changed());
-    return withWaits(viewOf(cluster, await this.fencing(client), trial), waits);
+    return withWaits(viewOf(cluster, await this.fencing(client), { trial, scheduled }), waits);
   }
 
   private async connect(): Promise<LiveClient> {

@@ -7,6 +7,6 @@ import type { ChangeRequest } from './change/request.js';
 export function maskOf(request?: ChangeRequest): Mask {
   const names = configuredSecrets();
   const mask = new InputMask(() => names);
-  if (request?.kind === 'commands') for (const line of request.lines) mask.add(line);
+  if (request && 'lines' in request) for (const line of request.lines) mask.add(line);
   return mask;
 }

@@ -12,17 +12,20 @@ import type { Exchange, HttpResponse } from '../lib/pcsd/exchange.js';
 import type { PcsdHost, ProgramResult } from '../lib/pcsd/host.js';
 import type { ClusterAccess } from './access.js';
 import type { Outcomes } from './change/outcomes.js';
-import { type Approval, applyChange, commandsOf, type Planner, plan, textOf } from './change/plan.js';
+import { type Approval, applyChange, commandsOf, type Planner, plan, stage, textOf } from './change/plan.js';
 import type { Previews } from './change/previews.js';
 import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
+import { discardShadow } from './change/shadow.js';
 import { streamEvents } from './events.js';
 import type { ClusterFeeds } from './feeds.js';
 import { maskOf } from './mask.js';
 import { agentNames, describeAgent } from './queries/agents.js';
 import { configured } from './queries/configured.js';
+import { draftSummary } from './queries/draft.js';
 import { healthOf } from './queries/health.js';
 import { historyOf } from './queries/history.js';
 import { incidentsOf } from './queries/incidents.js';
+import { logsOf } from './queries/logs.js';
 import { explainPlacement } from './queries/why.js';
 import { failure, json } from './reply.js';
 import { hostsKnownTo } from './via.js';
@@ -85,9 +88,14 @@ const changeRoute = (
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
     const approval = { digest: String(digest), force: force === true };
     // The commands are recorded in the history.
-    return respond(context, commandsOf(request).join('; '), (client) => use(client, request, approval, context), {
-      request,
-    });
+    return respond(
+      context,
+      commandsOf(request, context.as).join('; '),
+      (client) => use(client, request, approval, context),
+      {
+        request,
+      },
+    );
   },
 });
 
@@ -129,6 +137,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
     explainPlacement(client, query.get('resource') ?? '', clock.now(), as),
   ),
   configured: queryRoute((client, query) => configured(client, query.get('id') ?? ''), { printsData: true }),
+  logs: queryRoute((client, query, { clock, as }) => logsOf(client, query.get('resource') ?? '', clock.now(), as)),
   history: queryRoute((client) => historyOf(client)),
   health: queryRoute((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
   /** Logs and scheduler inputs are not filtered by ACLs. */
@@ -161,6 +170,17 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   confirm: revisionRoute('crm cib confirm', confirmTrial),
   dismiss: revisionRoute('crm cib dismiss', dismissNotices),
   plan: changeRoute((client, request, _, context) => plan(client, request, plannerOf(context))),
+  draft: queryRoute((client, _query, { as }) => draftSummary(client, as)),
+  stage: changeRoute(async (client, request, _, context) => {
+    if (!('lines' in request)) throw new CibError('EINVAL', 'Only commands can be added to a draft.');
+    await stage(client, request.lines, plannerOf(context));
+    return draftSummary(client, context.as);
+  }),
+  discard: {
+    method: 'POST',
+    run: (context) =>
+      respond(context, 'web page', (client) => discardShadow(context.as).then(() => draftSummary(client, context.as))),
+  },
   outcome: queryRoute(async (client, query, { outcomes, as }) => {
     const progress = await outcomes.progressOf(query.get('id') ?? '', as, Number(query.get('seen')));
     // A verdict quotes exit reasons, so the mask must see the resources.

@@ -5,4 +5,5 @@ export * from './impact/impact.js';
 export { ChangeComparison, installedChanges } from './impact/installed.js';
 export { predict, predictTransition, scheduleConfigured } from './impact/predict.js';
 export { editedCopy } from './impact/preview.js';
+export { type PlanLine, type PlanSection, sectionsOf } from './impact/sections.js';
 export { effectOf } from './impact/summary.js';

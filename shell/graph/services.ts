@@ -22,7 +22,7 @@ export interface Link {
   readonly labels: readonly string[];
   /** There are only anti-colocations. */
   readonly avoids: boolean;
-  readonly isMandatory: boolean;
+  readonly isOptional?: boolean;
 }
 
 export interface ServiceGraph {
@@ -54,7 +54,7 @@ export async function serviceGraph(cib: Element, now: number): Promise<ServiceGr
     const [from, to] = [sourceOf(all[0] as Dependency), targetOf(all[0] as Dependency)];
     const labels = [...new Set(all.map((each) => labelOf(each, from, to)))];
     const needs = all.filter(({ kind }) => kind !== 'anti-colocation');
-    return { from, to, labels, avoids: needs.length === 0, isMandatory: needs.some(({ mandatory }) => mandatory) };
+    return { from, to, labels, avoids: needs.length === 0, isOptional: !needs.some(({ mandatory }) => mandatory) };
   });
   const contents = groupBy(resources, ({ id, parent, service }) =>
     parent && !containers.has(id) ? service : undefined,

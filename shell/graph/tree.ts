@@ -38,7 +38,7 @@ export function dependencyTree({ services, links }: ServiceGraph): string {
     const dependent = new Set(considered.map(({ from }) => from));
     return needed.filter((id) => !dependent.has(id));
   };
-  const roots = [...independentOf(needs), ...independentOf(needs.filter(({ isMandatory }) => isMandatory))];
+  const roots = [...independentOf(needs), ...independentOf(needs.filter(({ isOptional }) => !isOptional))];
   // The roots, then the mandatory cycles, which have no root, and last the services that stand alone.
   for (const root of [...roots, ...needed, ...members.keys()])
     for (let id: string | undefined = root; id !== undefined; id = continued.shift())

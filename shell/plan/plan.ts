@@ -1,6 +1,7 @@
-import type { Renames } from '../../cib/merge/recorded.js';
+import { parseRenames, type Renames } from '../../cib/merge/recorded.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { type Element, equal } from '../../cib/xml/element.js';
+import type { PastChange } from '../../lib/editing/journal.js';
 import { type ConfiguredObject, type ObjectChange, objectKey } from '../../lib/editing/objects.js';
 import { Diff, secretChangeText } from '../../lib/editing/transaction.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
@@ -54,6 +55,17 @@ function roughDiff(previous: readonly string[], next: readonly string[]) {
 /** How a configuration differs from another, object by object, in the order of `show`. */
 export const planOf = (base: Element, cib: Element, secret?: RegExp, renames?: Renames): Promise<PlannedChange[]> =>
   changesIn(new Diff({ base, cib, renames }, secret));
+
+/** The diff of the objects that a change in the history lists. */
+export async function planOfPast(
+  { entry, objects = [], versions }: PastChange,
+  secret: RegExp | undefined,
+): Promise<PlannedChange[]> {
+  if (!versions) return [];
+  const ids = new Set(objects.map(({ id }) => id));
+  const plan = await planOf(versions.before, versions.after, secret, parseRenames(entry.renames));
+  return plan.filter(({ id }) => ids.has(id));
+}
 
 export async function changesIn(diff: Diff): Promise<PlannedChange[]> {
   const { base: before, cib: after, renames: recorded } = diff.configurations();

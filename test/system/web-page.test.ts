@@ -38,8 +38,8 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
 
   await t.test('a resource is created after a preview', async (t) => {
     await page.getByRole('link', { name: '+ New resource' }).click();
-    await page.getByLabel('Agent').fill('ocf:metronome:Dummy');
-    await page.getByLabel('Name').fill('website');
+    await page.getByLabel('Agent', { exact: true }).fill('ocf:metronome:Dummy');
+    await page.getByLabel('Name', { exact: true }).fill('website');
     await page.getByRole('button', { name: 'Preview changes' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Start website').waitFor();
@@ -120,19 +120,19 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     await page.evaluate(() => Object.assign(globalThis, { isSamePage: true }));
     await lab('kill', node);
     await page.locator(`tr:has-text("website") .started:not([data-node="${node}"])`).waitFor();
-    await page.getByRole('heading', { name: `${node} is offline` }).waitFor();
+    await page.getByRole('heading', { name: `${node} is offline; all services are running` }).waitFor();
     t.ok(await page.evaluate(() => 'isSamePage' in globalThis), 'without a reload');
   });
 
   await t.test('a change is undone', async (t) => {
     await page.getByRole('link', { name: 'History' }).click();
     const change = page.getByRole('listitem').filter({ hasText: 'pcs resource create website' });
-    t.match(await change.innerText(), /· created primitive website\n/);
+    t.match(await change.innerText(), /· created primitive website\n.*\+ primitive website /s);
     await change.getByRole('button', { name: 'Undo' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Stop website').waitFor();
     await dialog.getByRole('button', { name: 'Apply' }).click();
-    await page.getByRole('link', { name: 'Cluster' }).click();
+    await page.getByRole('link', { name: 'Status' }).click();
     await placeOf(page, 'website').waitFor({ state: 'detached' });
   });
 
@@ -160,4 +160,4 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
 });
 
 /** The nodes on which the page shows a resource as running. */
-const placeOf = (page: Page, resource: string) => page.locator(`tr:has-text("${resource}") .place`);
+const placeOf = (page: Page, resource: string) => page.locator(`tr:has(.name:text-is("${resource}")) .place`);

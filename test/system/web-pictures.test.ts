@@ -148,7 +148,7 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
     await page.getByRole('link', { name: 'Fencing' }).click();
     await page.getByRole('heading', { name: 'Devices' }).waitFor();
     t.match(await page.locator('main').innerText(), /stonith:fence_lab.*node1, level 1\s+power/s);
-    await inBothThemes(t, page, 'fencing', ['.verdict.compact']);
+    await inBothThemes(t, page, 'fencing', ['.verdict']);
     await page.getByRole('link', { name: 'History' }).click();
     t.match(await page.locator('.history li').first().innerText(), /pcs constraint colocation.*Revision 0\.\d+/s);
   });
@@ -161,7 +161,11 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
     await page.getByRole('heading', { name: 'Meta attributes of proxy-38' }).waitFor();
     await page.getByText(/^More parameters/).waitFor();
     await heading.waitFor();
-    t.ok(await page.evaluate('scrollY > 1000'), 'the list stays where it was');
+    t.ok(await page.evaluate('document.querySelector(".scroll").scrollTop > 1000'), 'the list stays where it was');
+    t.ok(
+      (await boxesOf(page.locator('thead .node'))).every(({ y }) => y > 0 && y < 300),
+      'the nodes stay in view',
+    );
     t.ok(
       (await boxesOf(heading)).every(({ y }) => y >= 0 && y < 900),
       'the panel is in view',
@@ -169,12 +173,12 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
 
     await page.locator('.command-bar input').fill('node standby --all');
     await page.keyboard.press('Enter');
-    await page.getByText(/^\d+ actions: /).waitFor();
+    await page.getByText(/^Total: /).waitFor();
     await page.setViewportSize({ width: 375, height: 700 });
     const boxes = await boxesOf(page.locator('dialog, dialog footer button'));
     t.equal(
       boxes.filter(({ x, y, width, height }) => x + width <= 375 && y + height <= 700).length,
-      3,
+      4,
       'a preview and its buttons fit a phone',
     );
   });

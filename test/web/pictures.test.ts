@@ -26,6 +26,27 @@ t.test('arrows read as sentences, also in sets', async (t) => {
   t.equal(components[2]?.vertices[0]?.lines[1], 'avoids n1');
 });
 
+t.test('a constraint on a tag gives each member its arrow, and an ordered set reads in order', async (t) => {
+  const cib = parseXml(
+    cibWith({
+      constraints: `<rsc_order id="o" first="db" then="apps"/><rsc_order id="chain">${set('xy')}</rsc_order>`,
+      defaults: '<tags><tag id="apps"><obj_ref id="shop"/><obj_ref id="wiki"/></tag></tags>',
+    }),
+  );
+  const constraints = constraintViews(cib);
+  const resources = [{ id: 'db', state: 'off', places: [] }] as never;
+  const [first] = componentsOf({ resources, constraints });
+  t.same(
+    first?.edges.map(({ from, label, to }) => `${from} ${label} ${to}`),
+    ['shop starts after db', 'wiki starts after db'],
+  );
+  t.same(
+    first?.vertices.map(({ id }) => id),
+    ['db', 'shop', 'wiki'],
+  );
+  t.equal(constraints[1]?.text, 'x, then y');
+});
+
 t.test('rules and serialized orders are spelled out', async (t) => {
   const constraints = `
     <rsc_location id="l" rsc="a"><rule id="r" score="-INFINITY">

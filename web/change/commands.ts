@@ -3,6 +3,7 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { quoteWords } from '../../lib/command/quote.js';
 import { ON_BEHALF } from '../../lib/pcsd/host.js';
+import { splitWords } from '../../shell/grammar/words.js';
 import { capture, type Embedder } from '../../tools/embedded.js';
 import { CommandLineError } from '../../tools/pcs/cli/errors.js';
 import { translateLegacyLine } from '../../tools/pcs/cli/older-lines.js';
@@ -11,13 +12,25 @@ import { parseLine } from '../../tools/pcs/cli/parse.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
 import { routeOf, runLine } from '../../tools/pcs/run.js';
 
-/** The top-level commands that edit the CIB rather than hosts or files. */
-const ALLOWED_NOUNS = new Set(['acl', 'alert', 'constraint', 'node', 'property', 'resource', 'stonith', 'tag']);
+/** The top-level commands that use the CIB rather than hosts or files. */
+const ALLOWED_NOUNS = new Set([
+  'acl',
+  'alert',
+  'constraint',
+  'node',
+  'property',
+  'resource',
+  'status',
+  'stonith',
+  'tag',
+]);
 /** Options that do not wait, name files, or run an agent with unchecked parameters. */
 const ALLOWED_OPTIONS: ReadonlySet<OptionName> = new Set<OptionName>([
   ...(['after', 'all', 'autodelete', 'before', 'brief', 'defaults', 'disabled', 'expired', 'force', 'full'] as const),
   ...(['future', 'group', 'groups', 'monitor', 'name', 'no-default-ops', 'no-strict', 'promoted', 'simulate'] as const),
 ]);
+
+export const wordsOf = (line: string): string[] => splitWords(line).map(({ text }) => text);
 
 export interface CommandOutput {
   readonly output: string;

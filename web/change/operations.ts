@@ -17,14 +17,32 @@ import {
   writingState,
 } from '../../lib/clients/cib/guard.js';
 import { PreviewClient } from '../../lib/clients/cib/preview.js';
+import { quoteWords } from '../../lib/command/quote.js';
 import { predict } from '../../lib/editing/impact.js';
 import { heldCopy } from '../../lib/editing/live.js';
 import { type Plan, planOfPreview } from '../../lib/editing/transaction.js';
-import { run } from './commands.js';
-import type { ChangeRequest, OperationName } from './request.js';
+import { run, wordsOf } from './commands.js';
+import { editedBy } from './edits.js';
+import { blockedMoves } from './moves.js';
+import { type ChangeRequest, isName, type OperationName } from './request.js';
 import { type Requester, settingsFor } from './review.js';
 
-/** An action on the cluster that does not change its configuration. */
+type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
+
+/** The subject of a cleanup of all resources. */
+const ALL = '';
+
+/** A move that only a lasting constraint can make. */
+export class NeedsConstraint extends CibError {
+  constructor(
+    message: string,
+    readonly line: string,
+  ) {
+    super('EINVAL', message);
+  }
+}
+
+/** An action on the cluster that leaves its configuration as it was. */
 interface Operation {
   /** The arguments of `pcs`. */
   readonly words: readonly string[];
@@ -32,15 +50,32 @@ interface Operation {
   plan(client: LiveClient, cib: Element, requester: Requester): Promise<Partial<Pick<Plan, 'impact' | 'id'>>>;
 }
 
-const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>> = {
-  cleanup: (resource) => ({
-    words: ['resource', 'cleanup', resource],
+const OPERATIONS: Readonly<Record<OperationName, (subject: string, node: string | undefined) => Operation>> = {
+  cleanup: (resource, node) => ({
+    words: [
+      'resource',
+      'cleanup',
+      ...(resource === ALL ? [] : [resource]),
+      ...(node === undefined ? [] : [`node=${node}`]),
+    ],
     async plan(client, cib, requester) {
-      requireResource(await clusterOf(cib, requester), resource);
-      const settings = settingsFor(requester);
-      const copy = await PreviewClient.of(client, settings.now);
-      await run(this.words, copy, requester.now);
-      return planOfPreview(copy, { ...settings, removal: undefined });
+      if (resource !== ALL) requireResource(await clusterOf(cib, requester), resource);
+      return planOfCommand(this.words, client, requester);
+    },
+  }),
+  move: (resource, node) => ({
+    words: ['resource', 'move', resource, ...(node === undefined ? [] : [node])],
+    async plan(client, cib, requester) {
+      const lasting = ['resource', 'move-with-constraint', ...this.words.slice(2)];
+      const { cib: moved } = await editedBy([quoteWords(lasting)], cib, requester.now);
+      const blocked = await blockedMoves(client, { base: cib, cib: moved }, requester.now());
+      if (blocked.length > 0) throw new CibError('EINVAL', blocked.join('\n'));
+      await run([...this.words, '--dry-run'], client, requester.now).catch((error: unknown) => {
+        const needsConstraint =
+          error instanceof CibError && /will stay on the same node|is not running/.test(error.message);
+        throw needsConstraint ? new NeedsConstraint(error.message, quoteWords(lasting)) : error;
+      });
+      return planOfCommand(lasting, client, requester);
     },
   }),
   fence: (node) => ({
@@ -67,11 +102,39 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>
   }),
 };
 
+async function planOfCommand(words: readonly string[], client: LiveClient, requester: Requester): Promise<Plan> {
+  const settings = settingsFor(requester);
+  const copy = await PreviewClient.of(client, settings.now);
+  await run(words, copy, requester.now);
+  return planOfPreview(copy, { ...settings, removal: undefined });
+}
+
+/** A typed line that is one of the operations becomes that operation. */
+export function withOperations(request: ChangeRequest): ChangeRequest {
+  if (!('lines' in request) || request.lines.length !== 1) return request;
+  const [noun, verb, ...rest] = wordsOf(request.lines[0] ?? '');
+  if (!rest.every(isName)) return request;
+  const operation = (name: OperationName, subject = ALL, node?: string): ChangeRequest => ({
+    kind: 'operation',
+    name,
+    subject,
+    node,
+  });
+  const command = `${noun} ${verb}`;
+  if (command === 'stonith fence' && rest.length === 1) return operation('fence', rest[0]);
+  if (command === 'resource restart' && rest.length === 1) return operation('restart', rest[0]);
+  if (command === 'resource move' && [1, 2].includes(rest.length)) return operation('move', rest[0], rest[1]);
+  if (command !== 'resource cleanup' && command !== 'stonith cleanup') return request;
+  const nodes = rest.flatMap((word) => /^node=(.+)$/.exec(word)?.[1] ?? []);
+  const resources = rest.filter((word) => !word.includes('='));
+  const isPlain = nodes.length <= 1 && resources.length <= 1 && nodes.length + resources.length === rest.length;
+  return isPlain ? operation('cleanup', resources[0], nodes[0]) : request;
+}
+
 const clusterOf = async (cib: Element, { now }: Requester): Promise<Cluster> =>
   unpack((await upgradeConfigured(cib.clone())).root, { now: now() });
 
-export const operationOf = ({ name, subject }: ChangeRequest & { kind: 'operation' }): Operation =>
-  OPERATIONS[name](subject);
+export const operationOf = ({ name, subject, node }: OperationRequest): Operation => OPERATIONS[name](subject, node);
 
 function notFound(subject: string): never {
   throw new CibError('ENXIO', `${subject} not found`);
@@ -101,8 +164,10 @@ function requestFencing(cib: Element, node: string): void {
 export async function checkOperation(
   client: LiveClient,
   cib: Element,
-  { name, subject }: ChangeRequest & { kind: 'operation' },
+  { name, subject }: OperationRequest,
 ): Promise<void> {
+  // A move writes its constraint as the user.
+  if (name === 'move') return;
   const nodes = sectionEntries(cib, 'nodes', 'node');
   const known =
     client.backend === 'live' && (await isSubjectToAcls(client))

@@ -1,27 +1,22 @@
 /** Previews a change under a user's ACLs, and applies it if its plan is still the previewed one. */
 
-import { MASK } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
-import { isKnown } from '../../cib/schema/versions.js';
-import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
-import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { quoteWords } from '../../lib/command/quote.js';
-import { validate } from '../../lib/editing/checks.js';
-import { restoreSecrets } from '../../lib/editing/edits.js';
-import { editedCopy } from '../../lib/editing/impact.js';
+import { sectionsOf } from '../../lib/editing/impact.js';
 import { readJournal, revisionOf, undoEdits } from '../../lib/editing/journal.js';
-import { maskedLine } from '../../lib/editing/objects.js';
-import { Configuration } from '../../lib/editing/workspace.js';
+import type { Edits } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
-import { splitWords } from '../../shell/grammar/words.js';
 import { readCib } from '../access.js';
-import { run, runOn } from './commands.js';
+import { run } from './commands.js';
+import { editedBy } from './edits.js';
 import { refuseAclChanges } from './grant.js';
-import { checkOperation, operationOf } from './operations.js';
+import { blockedMoves } from './moves.js';
+import { checkOperation, NeedsConstraint, operationOf, withOperations } from './operations.js';
 import type { Draft, Previews } from './previews.js';
 import type { Applied, ChangeRequest, Plan } from './request.js';
 import { commitApproved, digestOf, PlanChanged, type Requester, review } from './review.js';
+import { shadowNameOf, UserShadow } from './shadow.js';
 
 type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
 
@@ -41,27 +36,42 @@ export interface Approval {
   readonly force?: boolean;
 }
 
-/** Warnings that pcs prints because it runs on a file. They are hidden, since the commit goes to the live cluster. */
-const MISLEADING_WARNING =
-  /^A move constraint has been created|^Validation for node existence|the command does not run on a live cluster/;
-
 const EMPTY_PLAN = { remarks: [], changes: [], effects: [], interrupts: false, digest: '' };
 
-export function commandsOf(request: ChangeRequest): string[] {
+/** @param user whose draft is meant */
+export function commandsOf(request: ChangeRequest, user?: string): string[] {
   if (request.kind === 'undo') return [`crm cib undo ${request.revision}`];
   const lines = request.kind === 'operation' ? [quoteWords(operationOf(request).words)] : request.lines;
-  return lines.map((line) => `pcs ${line}`);
+  return lines.length === 0 ? [`crm cib commit ${shadowNameOf(user)}`] : lines.map((line) => `pcs ${line}`);
 }
 
 /** Previews a change. Errors are returned in the plan's `problem`. */
-export async function plan(client: LiveClient, request: ChangeRequest, planner: Planner): Promise<Plan> {
+export async function plan(client: LiveClient, given: ChangeRequest, planner: Planner): Promise<Plan> {
   try {
+    const request = withOperations(given);
     if (request.kind === 'operation') return await planOperation(client, request, planner);
-    return await planDraft(client, await draftOf(client, request, planner.now), planner);
+    return await planDraft(client, await draftOf(client, request, planner), planner);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    return { ...EMPTY_PLAN, commands: commandsOf(request), problem: textOf(error) };
+    const alternative = error instanceof NeedsConstraint && {
+      label: 'Move with a lasting constraint',
+      lines: [error.line],
+    };
+    return {
+      ...EMPTY_PLAN,
+      commands: commandsOf(given, planner.user),
+      problem: textOf(error),
+      ...(alternative && { alternative }),
+    };
   }
+}
+
+/** Adds commands to the user's draft, which they start if there is none. @throws CibError with the draft unchanged */
+export async function stage(client: LiveClient, lines: readonly string[], planner: Planner): Promise<void> {
+  const shadow = await UserShadow.open(client, planner.user);
+  const { edits } = await draftOn(client, await shadow.rebased(), { kind: 'draft', lines }, planner);
+  if (!planner.mayGrant) refuseAclChanges(edits);
+  await shadow.write(edits, new Date(planner.now()));
 }
 
 /**
@@ -70,11 +80,12 @@ export async function plan(client: LiveClient, request: ChangeRequest, planner: 
  */
 export async function applyChange(
   client: LiveClient,
-  request: ChangeRequest,
+  given: ChangeRequest,
   { digest, force }: Approval,
   planner: Planner,
 ): Promise<Applied> {
   const { previews, now, follow = (change): Promise<Written & { id?: string }> => change() } = planner;
+  const request = withOperations(given);
   if (request.kind === 'operation') {
     const current = await planOperation(client, request, planner);
     if (current.digest !== digest) return { plan: current };
@@ -82,8 +93,11 @@ export async function applyChange(
     return { revision: '', ...(id && { outcome: id }) };
   }
   const previewed = previews.take(digest);
-  const matchesPreview = previewed !== undefined && digestOf(previewed.commands) === digestOf(commandsOf(request));
-  const draft = matchesPreview ? previewed : await draftOf(client, request, now);
+  // The shell may have edited a draft since its preview.
+  const shadow = request.kind === 'draft' ? await UserShadow.open(client, planner.user) : undefined;
+  const matchesPreview =
+    !shadow && previewed !== undefined && digestOf(previewed.commands) === digestOf(commandsOf(request));
+  const draft = matchesPreview ? previewed : await draftOf(client, request, planner, shadow);
   if (!planner.mayGrant) refuseAclChanges(draft.edits);
   const reviewed = await review(client, draft, planner);
   if (reviewed.plan.digest !== digest) {
@@ -91,11 +105,12 @@ export async function applyChange(
     return { plan: reviewed.plan };
   }
   if (reviewed.plan.needsForce && !force) {
-    const findings = reviewed.verdict.findings.map(({ text }) => text);
+    const findings = [...(draft.objections ?? []), ...reviewed.verdict.findings.map(({ text }) => text)];
     throw new CibError('EINVAL', 'Verification failed; nothing was changed', {}, findings);
   }
   try {
     const { version, id } = await follow(() => commitApproved(client, draft.edits, reviewed, planner));
+    await shadow?.close();
     return { revision: version ? revisionOf(version) : '', ...(id && { outcome: id }) };
   } catch (error) {
     if (error instanceof PlanChanged) return { plan: await planDraft(client, draft, planner) };
@@ -119,44 +134,48 @@ async function planOperation(client: LiveClient, request: OperationRequest, requ
     ...EMPTY_PLAN,
     commands: commandsOf(request),
     ...impact,
+    sections: impact ? sectionsOf(impact) : [],
+    isOperation: true,
     plan_id: id,
     digest: id ?? digestOf(impact?.effects),
   };
 }
 
+type LinesRequest = Extract<ChangeRequest, { lines: unknown }>;
+
 async function draftOf(
   client: LiveClient,
   request: Exclude<ChangeRequest, OperationRequest>,
-  now: () => number,
+  requester: Requester,
+  shadow?: UserShadow,
 ): Promise<Draft> {
-  const commands = commandsOf(request);
-  const remarks: string[] = [];
   if (request.kind === 'undo')
-    return { commands, remarks, edits: undoEdits(await readJournal(client), request.revision) };
+    return {
+      commands: commandsOf(request),
+      remarks: [],
+      edits: undoEdits(await readJournal(client), request.revision),
+    };
+  if (request.kind === 'draft')
+    return draftOn(
+      client,
+      await (shadow ?? (await UserShadow.open(client, requester.user))).rebased(),
+      request,
+      requester,
+    );
   const base = await readCib(client);
-  const cib = await editedView(base, async (file) => {
-    for (const line of request.lines) {
-      const words = splitWords(line).map(({ text }) => text);
-      const printed = await runOn(file, words, now);
-      const output = printed.output.split('\n').filter(Boolean);
-      const secret = configuredSecrets();
-      remarks.push(
-        ...printed.remarks.filter((remark) => !MISLEADING_WARNING.test(remark)),
-        ...output.map((each) => maskedLine(each, secret)),
-      );
-    }
-  });
-  // Forms send secrets back masked, possibly inside a longer value, so restore the originals.
-  if (request.lines.some((line) => MASK.test(line)))
-    restoreSecrets(new Configuration(base), cib.child('configuration') ?? cib);
-  return { commands, remarks, edits: { base, cib } };
+  return draftOn(client, { base, cib: base }, request, requester);
 }
 
-/** ACLs can hide an element that a visible one names. Such a view is invalid, so only the daemon can validate edits. */
-async function editedView(base: Element, edit: (file: string) => Promise<void>): Promise<Element> {
-  const schema = base.get('validate-with');
-  if (!isKnown(schema) || (await validate({ cib: base })).length === 0) return editedCopy(base, edit);
-  return (await editedCopy(base.clone().set('validate-with', 'none'), edit)).set('validate-with', schema);
+/** Continues edits with a request's commands. */
+async function draftOn(
+  client: LiveClient,
+  earlier: Edits,
+  request: LinesRequest,
+  { user, now }: Requester,
+): Promise<Draft> {
+  const { cib, remarks } = await editedBy(request.lines, earlier.cib, now);
+  const edits = { ...earlier, cib };
+  return { commands: commandsOf(request, user), remarks, objections: await blockedMoves(client, edits, now()), edits };
 }
 
 /** The message, followed by one line for each detail. */

@@ -9,6 +9,8 @@ export interface Draft {
   readonly commands: readonly string[];
   /** The commands' output and warnings. */
   readonly remarks: readonly string[];
+  /** Why the commands would miss their goal. Like errors of the verification, these need the user's consent. */
+  readonly objections?: readonly string[];
   readonly edits: Edits;
 }
 

@@ -1,16 +1,23 @@
-import type { Impact } from '../../lib/editing/impact.js';
+import type { Impact, PlanSection } from '../../lib/editing/impact.js';
 import type { Outcome } from '../../lib/outcome/outcome.js';
 
 /** A change, as the browser sends it. */
 export type ChangeRequest =
   /** `pcs` command lines such as `resource disable web`, applied as one commit. */
   | { readonly kind: 'commands'; readonly lines: readonly string[] }
+  /** The user's draft, with these further lines. */
+  | { readonly kind: 'draft'; readonly lines: readonly string[] }
   /** Reverts the change that produced this revision. */
   | { readonly kind: 'undo'; readonly revision: string }
-  /** An action that does not change the configuration. */
-  | { readonly kind: 'operation'; readonly name: OperationName; readonly subject: string };
+  /** An action that leaves the configuration as it was. */
+  | {
+      readonly kind: 'operation';
+      readonly name: OperationName;
+      readonly subject: string;
+      readonly node?: string | undefined;
+    };
 
-export const OPERATIONS = ['cleanup', 'restart', 'fence'] as const;
+export const OPERATIONS = ['cleanup', 'restart', 'fence', 'move'] as const;
 export type OperationName = (typeof OPERATIONS)[number];
 
 /** The preview of a change. */
@@ -26,8 +33,14 @@ export interface Plan extends Impact {
   readonly warnings?: readonly string[];
   /** The findings stop the change unless it is forced. */
   readonly needsForce?: boolean;
-  /** Elements of the configuration that change. */
+  /** The lines of the diff, as crm prints them. */
   readonly changes: readonly string[];
+  /** The effects by service. Absent from the plan of an older pcsd. */
+  readonly sections?: readonly PlanSection[];
+  /** It leaves the configuration as it was, so it cannot be part of a draft. */
+  readonly isOperation?: boolean;
+  /** After a problem: a command that may do instead. */
+  readonly alternative?: { readonly label: string; readonly lines: readonly string[] };
   /** As the other front ends give it. */
   readonly plan_id?: string | undefined;
   /** Covers the commands, the findings and the plan. `apply` must send it, so that only the previewed plan is applied. */
@@ -56,12 +69,16 @@ export interface Progress {
 export const isRevision = (value: unknown): value is string =>
   typeof value === 'string' && /^\d+\.\d+\.\d+$/.test(value);
 
+/** It cannot be taken for an option. */
+export const isName = (value: unknown): value is string => typeof value === 'string' && /^[\w.]/.test(value);
+
 export const isChangeRequest = (value: unknown): value is ChangeRequest => {
-  const { kind, lines, revision, name, subject } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  const { kind, lines, revision, name, subject, node } = (value ?? {}) as Readonly<Record<string, unknown>>;
   if (kind === 'operation') {
-    return OPERATIONS.some((each) => each === name) && typeof subject === 'string' && /^[\w.]/.test(subject);
+    return OPERATIONS.some((each) => each === name) && isName(subject) && (node === undefined || isName(node));
   }
   if (kind === 'undo') return isRevision(revision);
   const isLine = (line: unknown): boolean => typeof line === 'string' && line.trim() !== '';
-  return kind === 'commands' && Array.isArray(lines) && lines.length > 0 && lines.every(isLine);
+  if (!Array.isArray(lines) || !lines.every(isLine)) return false;
+  return kind === 'draft' || (kind === 'commands' && lines.length > 0);
 };

@@ -6,16 +6,11 @@ import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { defaultChecks, type Verdict } from '../../lib/editing/checks.js';
-import { exposureSummary, type Impact } from '../../lib/editing/impact.js';
-import {
-  diffLines,
-  errorOf,
-  PlanRefused,
-  Transaction,
-  type TransactionSettings,
-} from '../../lib/editing/transaction.js';
+import { exposureSummary, type Impact, sectionsOf } from '../../lib/editing/impact.js';
+import { errorOf, PlanRefused, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
+import { changesIn, type PlannedChange, planText } from '../../shell/plan/plan.js';
 import type { Draft } from './previews.js';
 import type { Plan } from './request.js';
 
@@ -50,11 +45,13 @@ export const settingsFor = ({ user, now }: Requester): TransactionSettings => ({
   removal: { waiter: { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) } },
 });
 
+export const diffLinesOf = (changes: readonly PlannedChange[]): string[] => planText(changes).split('\n').slice(0, -1);
+
 const NO_IMPACT: Impact = { effects: [], interrupts: false };
 
 /** @throws CibError on a conflict, an invalid result, or if the daemon would refuse the change to this user */
 export async function review(client: CibClient, draft: Draft, requester: Requester): Promise<Reviewed> {
-  const { commands, edits } = draft;
+  const { commands, edits, objections = [] } = draft;
   const planned = await new Transaction(client, edits, settingsFor(requester)).plan();
   const { diff, verdict, warnings, impact = NO_IMPACT, id, refusal } = planned;
   const violations = verdict.violations.map(({ text }) => text);
@@ -69,13 +66,14 @@ export async function review(client: CibClient, draft: Draft, requester: Request
     commands,
     // pcs has printed some of the findings already.
     remarks: draft.remarks.filter((remark) => !verdict.findings.some(({ text }) => text === remark)),
-    errors: textsOf(true),
+    errors: [...objections, ...textsOf(true)],
     warnings: [...textsOf(false), ...warnings, ...(impact.exposures ?? []).map(exposureSummary)],
-    needsForce: !verdict.accepted,
-    changes: diffLines(diff),
+    needsForce: !verdict.accepted || objections.length > 0,
+    changes: diff ? diffLinesOf(await changesIn(diff)) : [],
     ...impact,
+    sections: sectionsOf(impact),
     plan_id: id,
-    digest: digestOf([commands, contents, verdict, id]),
+    digest: digestOf([commands, contents, verdict, objections, id]),
   };
   return { plan, verdict };
 }
@@ -88,7 +86,9 @@ export async function commitApproved(
   requester: Requester,
 ): Promise<Written> {
   let written: Written = {};
-  const { version } = await new Transaction(client, edits, { ...settingsFor(requester), ifPlan: approved.plan.plan_id })
+  const note = edits.shadow === undefined ? {} : { note: { shadow: edits.shadow } };
+  const settings = { ...settingsFor(requester), ...note, ifPlan: approved.plan.plan_id };
+  const { version } = await new Transaction(client, edits, settings)
     .commit({
       verified(verdict) {
         if (digestOf(verdict) !== digestOf(approved.verdict)) throw new PlanChanged();

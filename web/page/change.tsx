@@ -1,7 +1,10 @@
 import { createContext } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import type { Applied, ChangeRequest, Plan } from '../change/request.js';
-import { Effects } from './effects.js';
+import type { DraftSummary } from '../queries/draft.js';
+import { Choices } from './choices.js';
+import { Drafts, isOpen } from './draft.js';
+import { PlanText } from './plan.js';
 import { post } from './request.js';
 
 /** Opens the preview dialog for a change. */
@@ -29,104 +32,75 @@ interface Props {
   close(applied?: Applied): void;
 }
 
-/** Previews a change and its impact, and applies it on confirmation. */
-export function ChangeDialog({ request, close }: Props) {
+/** Previews a change and its impact. While there is a draft, commands are previewed as part of it. */
+export function ChangeDialog({ request: proposed, close }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
+  const { summary } = useContext(Drafts);
+  const [request, setRequest] = useState<ChangeRequest>(
+    proposed.kind === 'commands' && isOpen(summary) ? { kind: 'draft', lines: proposed.lines } : proposed,
+  );
+  useEffect(() => dialog.current?.showModal(), []);
+  return (
+    <dialog ref={dialog} class="change" onClose={() => close()}>
+      <Preview key={JSON.stringify(request)} request={request} close={close} replace={setRequest} />
+    </dialog>
+  );
+}
+
+function titleOf(request: ChangeRequest, plan: Plan | undefined): string {
+  if (plan?.problem !== undefined) return 'Cannot apply this change';
+  if (request.kind !== 'draft' || plan?.isOperation) return 'Change preview';
+  return request.lines.length === 0 ? 'Review of the draft' : 'The draft with this change';
+}
+
+interface PreviewProps extends Props {
+  replace(request: ChangeRequest): void;
+}
+
+function Preview({ request, close, replace }: PreviewProps) {
+  const draft = useContext(Drafts);
   const [plan, setPlan] = useState<Plan>();
   const [notice, setNotice] = useState('');
   const [busy, setBusy] = useState(false);
   const [force, setForce] = useState(false);
   useEffect(() => {
-    dialog.current?.showModal();
     post<Plan>('plan', { request }).then(setPlan, (error: Error) => setNotice(error.message));
-  }, [request]);
-  const apply = async (): Promise<void> => {
+  }, []);
+  const attempt = (send: () => Promise<void>) => async (): Promise<void> => {
     setBusy(true);
-    try {
-      const done = await post<Applied>('apply', { request, digest: plan?.digest, force });
-      if (!done.plan) return close(done);
-      setPlan(done.plan);
-      setForce(false);
-      setNotice('The cluster has changed since the preview. Updated impact:');
-    } catch (error) {
-      setNotice((error as Error).message);
-    }
+    await send().catch((error: Error) => setNotice(error.message));
     setBusy(false);
   };
-  const isEmpty = plan && plan.changes.length === 0 && request.kind !== 'operation';
+  const apply = attempt(async () => {
+    const done = await post<Applied>('apply', { request, digest: plan?.digest, force });
+    if (!done.plan) return close(done);
+    setPlan(done.plan);
+    setForce(false);
+    setNotice('The cluster has changed since the preview. Updated impact:');
+  });
+  const stage = attempt(async () => {
+    draft.set(await post<DraftSummary>('stage', { request }));
+    close();
+  });
   return (
-    <dialog ref={dialog} class="change" onClose={() => close()}>
-      <h2>{plan?.problem === undefined ? 'Change preview' : 'Cannot apply this change'}</h2>
+    <>
+      <h2>{titleOf(request, plan)}</h2>
       {plan?.commands.map((command) => (
         <code key={command} class="command">
           {command}
         </code>
       ))}
-      {notice !== '' && <p class="problem lines">{notice}</p>}
+      {notice !== '' && <p class="note critical lines">{notice}</p>}
       {!plan && notice === '' && <p class="soft">Calculating the transition …</p>}
-      {plan && <PlanText plan={plan} isEmpty={isEmpty === true} />}
-      {plan?.needsForce && (
-        <label>
-          <input type="checkbox" checked={force} onChange={() => setForce(!force)} /> Apply despite the errors
-        </label>
-      )}
-      <footer>
-        <button type="button" onClick={() => dialog.current?.close()}>
-          {plan?.problem === undefined && !isEmpty ? 'Cancel' : 'Close'}
-        </button>
-        {plan && plan.problem === undefined && !isEmpty && (
-          <button
-            type="button"
-            class={plan.interrupts || plan.needsForce ? 'danger' : 'primary'}
-            disabled={busy || (plan.needsForce && !force)}
-            onClick={apply}
-          >
-            {busy ? 'Applying …' : 'Apply'}
-          </button>
-        )}
-      </footer>
-    </dialog>
-  );
-}
-
-function PlanText({ plan, isEmpty }: { readonly plan: Plan; readonly isEmpty: boolean }) {
-  const { problem, remarks, errors = [], warnings = [], changes, effects, unknown, stalled } = plan;
-  const { deferred, timed } = plan;
-  if (problem !== undefined) return <p class="problem lines">{problem}</p>;
-  return (
-    <>
-      {remarks.length > 0 && <pre class="remarks">{remarks.join('\n')}</pre>}
-      {errors.map((text) => (
-        <p key={text} class="problem">
-          <b>Error:</b> {text}
-        </p>
-      ))}
-      {warnings.map((text) => (
-        <p key={text}>
-          <b>Warning:</b> {text}
-        </p>
-      ))}
-      {isEmpty ? <p>Nothing would be changed.</p> : <Effects effects={effects} />}
-      {unknown !== undefined && <p class="problem">Further impact is unknown: {unknown}</p>}
-      {stalled !== undefined && <p class="problem">{stalled}</p>}
-      {deferred && (
-        <div>
-          <p>Deferred until maintenance mode ends, or the resources are managed again:</p>
-          <Effects effects={deferred} />
-        </div>
-      )}
-      {timed?.map(({ at, rules, timers = [], effects }) => (
-        <div key={at}>
-          <p>{`From ${new Date(at).toLocaleString()}, by ${rules.length > 0 ? `time rule ${rules.join(', ')}` : timers.join(' or ') || 'a timer'}:`}</p>
-          <Effects effects={effects} />
-        </div>
-      ))}
-      {changes.length > 0 && (
-        <details>
-          <summary>Configuration changes</summary>
-          <pre>{changes.join('\n')}</pre>
-        </details>
-      )}
+      {plan?.problem !== undefined && <p class="note critical lines">{plan.problem}</p>}
+      {plan && plan.problem === undefined && <PlanText plan={plan} />}
+      <Choices
+        request={request}
+        plan={plan}
+        isBusy={busy}
+        isForced={force}
+        actions={{ apply, stage, replace, cancel: () => close(), toggleForce: () => setForce(!force) }}
+      />
     </>
   );
 }

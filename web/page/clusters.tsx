@@ -1,7 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
+import { headlineOf } from '../view/headline.js';
+import { withServices } from '../view/older.js';
 import type { State } from '../view/update.js';
+import { countsOf } from './headline.js';
 import { otherHosts, stateAt } from './request.js';
-import { countsOf, verdictOn } from './verdict.js';
 
 const REFRESH_INTERVAL_MS = 10_000;
 
@@ -57,13 +59,13 @@ interface CardProps {
 }
 
 function ClusterCard({ name, state, open }: CardProps) {
-  const { level, headline } =
-    state.kind === 'view' ? verdictOn(state.view) : { level: 'critical', headline: state.message };
+  const view = state.kind === 'view' ? withServices(state.view) : undefined;
+  const { level, text } = view ? headlineOf(view) : { level: 'critical', text: state.kind === 'lost' && state.message };
   return (
     <button type="button" class={`verdict ${level}`} onClick={open}>
       <b>{name}</b>
-      <span class="headline">{headline}</span>
-      {state.kind === 'view' && <span>{countsOf(state.view)}</span>}
+      <span class="headline">{text}</span>
+      {view && <span>{countsOf(view)}</span>}
     </button>
   );
 }

@@ -22,6 +22,7 @@ export function CommandBar() {
     event.preventDefault();
     const line = (input.current?.value ?? '').trim().replace(/^pcs\s+/, '');
     if (line !== '') run(line);
+    input.current?.select();
   };
   return (
     <form class="command-bar" onSubmit={submit}>

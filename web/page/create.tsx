@@ -18,18 +18,7 @@ export function CreatePanel({ view }: { readonly view: ClusterView }) {
   const isFencing = name.startsWith('stonith:');
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    const form = new FormData(event.currentTarget as HTMLFormElement);
-    const [id, place] = [String(form.get('id')), String(form.get('place') ?? '')];
-    const type = isFencing ? name.slice('stonith:'.length) : name;
-    const words = [
-      isFencing ? 'stonith' : 'resource',
-      'create',
-      id,
-      type,
-      ...changedParameters(form, {}),
-      ...wordsFor(place),
-    ];
-    run(quoteWords(words));
+    run(...commandsFor(new FormData(event.currentTarget as HTMLFormElement), name).map(quoteWords));
   };
   const groups = view.resources.filter(({ takesMembers }) => takesMembers).map(({ id }) => id);
   return (
@@ -76,21 +65,60 @@ interface PlacementProps {
   readonly canPromote: boolean;
 }
 
-const PlacementField = ({ groups, canPromote }: PlacementProps) => (
-  <label>
-    Runs
-    <select name="place">
-      <option value="">on one node (primitive)</option>
-      <option value="clone">on every node (clone)</option>
-      {canPromote && <option value="promotable">on every node (promotable clone)</option>}
-      {groups.map((group) => (
-        <option key={group} value={`group ${group}`}>
-          in group {group}, as the last member
-        </option>
-      ))}
-    </select>
-  </label>
-);
+function PlacementField({ groups, canPromote }: PlacementProps) {
+  const [place, setPlace] = useState('');
+  return (
+    <>
+      <label>
+        Runs
+        <select name="place" value={place} onChange={(event) => setPlace(event.currentTarget.value)}>
+          <option value="">on one node (primitive)</option>
+          <option value={WITH_ADDRESS}>on one node, with an IP address (new group)</option>
+          <option value="clone">on every node (clone)</option>
+          {canPromote && <option value="promotable">on every node (promotable clone)</option>}
+          {groups.map((group) => (
+            <option key={group} value={`group ${group}`}>
+              in group {group}, as the last member
+            </option>
+          ))}
+        </select>
+      </label>
+      {place === WITH_ADDRESS && (
+        <label>
+          IP address
+          <span class="soft">It starts first, and moves with the service. The prefix length is optional.</span>
+          <input
+            name="address"
+            required
+            pattern="\s*[\da-fA-F.:]+(/\d{1,3})?\s*"
+            placeholder="192.0.2.10/24"
+            autocomplete="off"
+          />
+        </label>
+      )}
+    </>
+  );
+}
+
+const WITH_ADDRESS = 'address';
+const ADDRESS_AGENT = 'ocf:heartbeat:IPaddr2';
+
+/** The arguments of each pcs command. */
+function commandsFor(form: FormData, agent: string): string[][] {
+  const id = String(form.get('id'));
+  const place = String(form.get('place') ?? '');
+  const parameters = changedParameters(form, {});
+  if (agent.startsWith('stonith:')) return [['stonith', 'create', id, agent.slice('stonith:'.length), ...parameters]];
+  const create = ['resource', 'create', id, agent, ...parameters];
+  if (place !== WITH_ADDRESS) return [[...create, ...wordsFor(place)]];
+  const [ip, prefix] = String(form.get('address')).trim().split('/');
+  const address = [`ip=${ip}`, ...(prefix === undefined ? [] : [`cidr_netmask=${prefix}`])];
+  const group = wordsFor(`group ${id}-group`);
+  return [
+    ['resource', 'create', `${id}-ip`, ADDRESS_AGENT, ...address, ...group],
+    [...create, ...group],
+  ];
+}
 
 const wordsFor = (place: string): string[] =>
   place.startsWith('group ') ? [...place.split(' '), '--future'] : place === '' ? [] : [place];

@@ -1,5 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { HealthFinding } from '../../lib/health/codes.js';
+import { pcsLineOf } from '../view/fixes.js';
+import type { ClusterView } from '../view/view.js';
+import { CommandButton } from './change.js';
 import { get, post } from './request.js';
 
 const SECTIONS: Readonly<Record<string, (finding: HealthFinding) => boolean>> = {
@@ -10,7 +13,7 @@ const SECTIONS: Readonly<Record<string, (finding: HealthFinding) => boolean>> = 
 };
 
 /** The readiness check. Opening the view reads only the CIB; nodes and fence devices are queried on request. */
-export function Health() {
+export function Health({ view }: { readonly view: ClusterView }) {
   const [report, setReport] = useState<{ readonly findings: readonly HealthFinding[]; readonly time: Date }>();
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(true);
@@ -22,7 +25,8 @@ export function Health() {
       .catch((error: Error) => setProblem(error.message))
       .finally(() => setBusy(false));
   };
-  useEffect(() => load(get('health')), []);
+  // A fix changes the configuration, or clears failures.
+  useEffect(() => load(get('health')), [view.summary[0]?.revision, view.failures.length]);
   return (
     <>
       <p>
@@ -46,6 +50,11 @@ export function Health() {
   );
 }
 
+function FixButton({ fix }: { readonly fix: string }) {
+  const line = pcsLineOf(fix);
+  return line === undefined ? null : <CommandButton label="Preview the fix" line={line} />;
+}
+
 function Section({ title, findings }: { readonly title: string; readonly findings: readonly HealthFinding[] }) {
   if (findings.length === 0) return null;
   return (
@@ -62,6 +71,7 @@ function Section({ title, findings }: { readonly title: string; readonly finding
                 </p>
               )}
             </div>
+            {fix && <FixButton fix={fix} />}
           </li>
         ))}
       </ul>

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { withDifference } from '../view/difference.js';
-import type { Update } from '../view/update.js';
+import type { State, Update } from '../view/update.js';
 import type { ClusterView } from '../view/view.js';
-import { address, hasSession } from './request.js';
+import { address, get, hasSession } from './request.js';
 
 /** The latest known state of the cluster. */
 export interface Live {
@@ -17,6 +17,7 @@ export interface Live {
 /** The view is marked as stale after this time. The server sends a heartbeat every five seconds. */
 const STALE_TIMEOUT_MS = 12_000;
 const RETRY_INTERVAL_MS = 2000;
+const HIDDEN_POLL_MS = 5000;
 
 const withoutWarning = ({ view, version }: Live): Live => ({ view, ...(version !== undefined && { version }) });
 
@@ -27,7 +28,22 @@ export function applyUpdate(live: Live, update: Update): Live {
   return { view: live.view && withDifference(live.view, update.change), version: update.version };
 }
 
-/** Follows the cluster while the page is visible. */
+/** A hidden tab asks for the state now and then, to keep its title true. @returns a function that ends this */
+function pollState(show: (state: State) => void, fail: () => void): () => void {
+  let isOn = true;
+  const timer = setInterval(() => {
+    get<State>('state').then(
+      (state) => isOn && show(state),
+      () => isOn && fail(),
+    );
+  }, HIDDEN_POLL_MS);
+  return () => {
+    isOn = false;
+    clearInterval(timer);
+  };
+}
+
+/** Follows the cluster. */
 export function useLive(initial: Update, onSessionEnd: () => void): Live {
   const [live, setLive] = useState<Live>(() => applyUpdate({ view: undefined }, initial));
   useEffect(() => {
@@ -35,6 +51,11 @@ export function useLive(initial: Update, onSessionEnd: () => void): Live {
     let events: EventSource | undefined;
     let staleTimer: ReturnType<typeof setTimeout> | undefined;
     let retry: ReturnType<typeof setTimeout> | undefined;
+    let stopPolling: (() => void) | undefined;
+    const receive = (update: Update): void => {
+      if (update.kind !== 'lost') version = update.version;
+      setLive((before) => applyUpdate(before, update));
+    };
     const markStale = (): void =>
       setLive((before) =>
         before.isLost ? before : { ...before, warning: 'No response from the server: the status may be out of date.' },
@@ -51,9 +72,7 @@ export function useLive(initial: Update, onSessionEnd: () => void): Live {
       });
       events.onmessage = ({ data }) => {
         resetTimeout();
-        const update = JSON.parse(data) as Update;
-        if (update.kind !== 'lost') version = update.version;
-        setLive((before) => applyUpdate(before, update));
+        receive(JSON.parse(data) as Update);
       };
       events.onerror = () => {
         markStale();
@@ -71,11 +90,13 @@ export function useLive(initial: Update, onSessionEnd: () => void): Live {
       clearTimeout(staleTimer);
       clearTimeout(retry);
       events?.close();
+      stopPolling?.();
     };
     // Browsers limit the connections per host, so hidden tabs disconnect.
     const onVisibilityChange = (): void => {
       close();
       if (document.visibilityState === 'visible') open();
+      else stopPolling = pollState(receive, markStale);
     };
     onVisibilityChange();
     document.addEventListener('visibilitychange', onVisibilityChange);

@@ -1,7 +1,11 @@
 import { useContext } from 'preact/hooks';
+import { shownState } from '../../lib/status/rows/columns.js';
 import type { ClusterView, FailureView, ResourceView } from '../view/view.js';
 import { Changes, CommandButton, useCommands } from './change.js';
+import { Logs } from './logs.js';
 import { NodeChoice, Panel } from './panel.js';
+import { linkTo } from './route.js';
+import { Hold } from './row.js';
 import { Settings } from './settings.js';
 import { Why } from './why.js';
 
@@ -13,14 +17,38 @@ interface Props {
 /** A resource's details and actions. */
 export function ResourcePanel({ view, resource }: Props) {
   const { id, agent, kind, state, flags, description } = resource;
-  const failures = view.failures.filter((failure) => failure.resource === id || failure.resource === resource.child);
-  const constraints = view.constraints.filter(({ resources }) => resources.includes(id));
+  const failures = view.failures.filter(
+    (failure) => [failure.resource, failure.service].includes(id) || failure.resource === resource.child,
+  );
+  const service = view.services.find((each) => each.id === id);
+  const members = view.resources.filter(({ parent }) => parent === id);
+  const constraints = view.constraints.filter(({ resources, members = [] }) => [...resources, ...members].includes(id));
   return (
-    <Panel title={id} subtitle={[agent ?? kind, ...flags].join(', ')}>
+    <Panel title={id} subtitle={[agent ?? kind, ...(service ? [shownState(service)] : flags)].join(', ')}>
+      {service && service.holds.length > 0 && (
+        <p>
+          {service.holds.map((hold) => (
+            <Hold key={hold} hold={hold} />
+          ))}
+        </p>
+      )}
       {description !== undefined && <p>{description}</p>}
       <Actions view={view} resource={resource} hasFailed={failures.length > 0 || state === 'failed'} />
       {failures.length > 0 && <Failures failures={failures} />}
       <Why resource={id} view={view} />
+      <Logs resource={id} revision={view.failures} />
+      {members.length > 0 && (
+        <section>
+          <h3>Members</h3>
+          <ul class="plain">
+            {members.map((member) => (
+              <li key={member.id}>
+                <a href={linkTo('resource', member.id)}>{member.id}</a> <span class="soft">{member.agent}</span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
       {[resource.child, id].map(
         (each) => each && <Settings key={each} resource={each} revision={view.summary[0]?.revision} />,
       )}
@@ -66,10 +94,15 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
       <NodeChoice
         label="Move to …"
         nodes={nodes}
+        onSelect={(node) => propose({ kind: 'operation', name: 'move', subject: id, node })}
+      />
+      <NodeChoice
+        label="Pin to …"
+        nodes={nodes}
         onSelect={(node) => run(`resource move-with-constraint ${id} ${node}`)}
       />
       <NodeChoice label="Ban from …" nodes={nodes} onSelect={(node) => run(`resource ban ${id} ${node}`)} />
-      {isMoved && <CommandButton label="Clear move and ban constraints" line={`resource clear ${id}`} />}
+      {isMoved && <CommandButton label="Clear pins and bans" line={`resource clear ${id}`} />}
       {flags.includes('unmanaged') ? (
         <CommandButton label="Manage" line={`resource manage ${id}`} />
       ) : (
@@ -84,10 +117,10 @@ const Failures = ({ failures }: { readonly failures: readonly FailureView[] }) =
   <section>
     <h3>Failures</h3>
     <ul class="plain">
-      {failures.map(({ id, task, node, result, reason, time }) => (
+      {failures.map(({ id, resource, task, node, result, reason, time }) => (
         <li key={id} class="failure">
           <b>
-            {task} on {node}: {result}
+            {task} of {resource} on {node}: {result}
           </b>
           {reason !== undefined && <span class="lines"> {reason}</span>}
           {time !== undefined && <span class="soft"> {new Date(time).toLocaleString()}</span>}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Explanation, Link, NodeAccount } from '../../lib/scheduler/explain/explanation.js';
-import { logsCommand, outputHeading } from '../../lib/scheduler/explain/output-text.js';
+import { outputHeading } from '../../lib/scheduler/explain/output-text.js';
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { get } from './request.js';
@@ -58,7 +58,6 @@ export function Why({ resource, view }: Props) {
 }
 
 function Outputs({ explanation: { outputs = [] } }: { readonly explanation: Explanation }) {
-  const command = logsCommand(outputs);
   return (
     <>
       {outputs.map((output) => (
@@ -67,11 +66,6 @@ function Outputs({ explanation: { outputs = [] } }: { readonly explanation: Expl
           {output.lines.length > 0 && <pre>{output.lines.join('\n')}</pre>}
         </div>
       ))}
-      {command && (
-        <p class="soft">
-          For more, run <code>{command}</code> on a node.
-        </p>
-      )}
     </>
   );
 }

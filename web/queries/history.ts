@@ -1,4 +1,5 @@
 import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import {
   changedIds,
   gapNotes,
@@ -7,6 +8,8 @@ import {
   readJournal,
   revisionOf,
 } from '../../lib/editing/journal.js';
+import { planOfPast } from '../../shell/plan/plan.js';
+import { diffLinesOf } from '../change/review.js';
 
 /** A change of the configuration, as the page lists it. */
 export interface PastChange {
@@ -20,6 +23,8 @@ export interface PastChange {
   readonly ids: readonly string[];
   /** Summaries such as `created primitive web`. Absent if the old CIB cannot be rebuilt, or if pcsd is older. */
   readonly objects?: readonly string[];
+  /** The first lines of its diff, as crm prints them. Absent where `objects` is. */
+  readonly lines?: readonly string[];
   readonly comment?: string;
   /** Describes the changes next to this one that the node's history lacks. */
   readonly gap?: string;
@@ -28,12 +33,20 @@ export interface PastChange {
 
 const MAX_CHANGES = 100;
 const MAX_IDS = 6;
+const MAX_LINES = 200;
 
 /** The latest changes, newest first. */
 export async function historyOf(client: LiveClient): Promise<PastChange[]> {
   const journal = await readJournal(client, { last: MAX_CHANGES, configuration: true, schema: true });
   const gaps = gapNotes(journal.entries);
-  return [...pastChanges(journal)].map((change) => pastChange(change, gaps.get(change.entry)));
+  const changes: PastChange[] = [];
+  for (const change of pastChanges(journal)) {
+    const lines = diffLinesOf(await planOfPast(change, configuredSecrets()));
+    const shown =
+      lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), `… and ${lines.length - MAX_LINES} more lines`] : lines;
+    changes.push({ ...pastChange(change, gaps.get(change.entry)), ...(change.objects && { lines: shown }) });
+  }
+  return changes;
 }
 
 const VERBS = { create: 'created', update: 'changed', delete: 'deleted' } as const;

@@ -1,12 +1,14 @@
+import { withoutInstance } from '../../cib/cluster/find.js';
 import { historyKey } from '../../cib/cluster/history/operation.js';
 import { exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import { outermost, primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
 import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
-import { SecretSearch, secretsIn } from '../../cib/options/secret-text.js';
+import { SecretSearch, secretsIn, type TextMask } from '../../cib/options/secret-text.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { clusterOptions, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -20,34 +22,58 @@ import { parseOperationKey } from '../../lib/status/operation-key.js';
 import { shownTickets } from '../../lib/status/tickets.js';
 import { ALL } from '../../lib/status/view.js';
 import { constraintViews } from './constraints.js';
+import { recentEvents } from './recent.js';
 import { rowsOf } from './resources.js';
+import { serviceViews } from './services.js';
 import type { ClusterView, FailureView, FencingView, NodeState, NodeView, Pair, Summary } from './view.js';
 
 /** Older fencing actions are in the logs. */
 const MAX_FENCING_ACTIONS = 50;
 
-/** @param fencing newest first */
-export const viewOf = (
+/** A service that starts this soon after a fencing counts as recovering from it. */
+const RECOVERY_MS = 2 * 60_000;
+
+interface ViewOptions {
+  readonly trial?: Trial | undefined;
+  /** The transition of the same CIB, with a trace of the scores. */
+  readonly scheduled?: Cluster | undefined;
+}
+
+/**
+ * @param cluster with its constraints unpacked
+ * @param history newest first
+ */
+export function viewOf(
   cluster: PresentCluster,
-  fencing: readonly FencingAction[],
-  trial?: Trial,
-  secret = configuredSecrets(),
-): ClusterView => ({
-  summary: [summaryOf(cluster, secret)],
-  nodes: cluster.nodes
-    .map((node) => nodeView(cluster, node, secret))
-    .sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),
-  resources: rowsOf(cluster),
-  failures: failureViews(cluster, secret),
-  constraints: constraintViews(cluster.cib),
-  fencing: fencing.slice(0, MAX_FENCING_ACTIONS).map((action) => fencingView(action, fencing)),
-  tickets: shownTickets(cluster).map(({ id, granted, standby }) => ({
-    id,
-    state: granted ? (standby ? 'standby' : 'granted') : 'revoked',
-  })),
-  trials: trial ? [{ id: trial.revision, user: trial.user, deadline: trial.deadline }] : [],
-  failedRollbacks: failedRollbacksIn(cluster.cib),
-});
+  history: readonly FencingAction[],
+  { trial, scheduled }: ViewOptions = {},
+): ClusterView {
+  const secret = configuredSecrets();
+  const hide = maskOfSecrets(cluster, secret);
+  const failures = failureViews(cluster, hide);
+  const fencing = history.slice(0, MAX_FENCING_ACTIONS).map((action) => fencingView(action, history));
+  const fenced = fencing.filter(
+    ({ state, action, time = 0 }) => state === 'success' && action !== 'on' && cluster.run.now - time < RECOVERY_MS,
+  );
+  return {
+    summary: [{ ...summaryOf(cluster, secret), fenced: [...new Set(fenced.map(({ target }) => target))] }],
+    nodes: cluster.nodes
+      .map((node) => nodeView(cluster, node, secret))
+      .sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),
+    services: serviceViews({ cluster, scheduled, failures, hide }),
+    resources: rowsOf(cluster),
+    failures,
+    constraints: constraintViews(cluster.cib),
+    fencing,
+    events: recentEvents(cluster, failures, fencing),
+    tickets: shownTickets(cluster).map(({ id, granted, standby }) => ({
+      id,
+      state: granted ? (standby ? 'standby' : 'granted') : 'revoked',
+    })),
+    trials: trial ? [{ id: trial.revision, user: trial.user, deadline: trial.deadline }] : [],
+    failedRollbacks: failedRollbacksIn(cluster.cib),
+  };
+}
 
 const NUMERIC = { numeric: true } as const;
 
@@ -113,14 +139,24 @@ function stateOf(node: Node): NodeState {
 }
 
 /** The executor has masked the exit reasons by the built-in names only. */
-function failureViews(cluster: PresentCluster, secret: RegExp): FailureView[] {
-  const failures = shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL });
-  if (failures.length === 0) return [];
-  const search = new SecretSearch().addStored(secretsIn(cluster.cib.child('configuration'), secret));
-  return failures.flatMap((operation) => failureView(operation, search));
+function maskOfSecrets({ cib }: Cluster, secret: RegExp): TextMask {
+  let search: SecretSearch | undefined;
+  return (text) => {
+    search ??= new SecretSearch().addStored(secretsIn(cib.child('configuration'), secret));
+    return search.everywhere(text);
+  };
 }
 
-function failureView(operation: Element, search: SecretSearch): FailureView[] {
+function failureViews(cluster: PresentCluster, hide: TextMask): FailureView[] {
+  const failures = shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL });
+  if (failures.length === 0) return [];
+  const services = new Map(primitivesOf(cluster).map((each) => [withoutInstance(each.id), outermost(each).id]));
+  return failures
+    .flatMap((operation) => failureView(operation, hide))
+    .map((failure) => ({ ...failure, service: services.get(withoutInstance(failure.resource)) }));
+}
+
+function failureView(operation: Element, hide: TextMask): FailureView[] {
   const key = parseOperationKey(historyKey(operation));
   if (!key) return [];
   const [node, reason] = [operation.get('uname') ?? '', operation.get('exit-reason') ?? ''];
@@ -132,7 +168,7 @@ function failureView(operation: Element, search: SecretSearch): FailureView[] {
       node,
       task: key.task,
       result: exitText(Math.max(0, int(operation.get('rc-code'), 0))),
-      ...(reason !== '' && { reason: search.everywhere(reason) }),
+      ...(reason !== '' && { reason: hide(reason) }),
       ...(seconds > 0 && { time: seconds * 1000 }),
     },
   ];
@@ -144,6 +180,7 @@ function fencingView(action: FencingAction, history: readonly FencingAction[]): 
   return {
     id,
     target,
+    action: action.action,
     state,
     text: fencingText(action, { full: true, detailed: false }, later),
     ...(completedAt !== undefined && { time: completedAt }),

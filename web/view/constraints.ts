@@ -1,4 +1,6 @@
+import { addTo } from '../../cib/order/lists.js';
 import { isRelocation } from '../../cib/references/relocation.js';
+import { resourcesIn, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import {
   type Constraints,
@@ -39,6 +41,31 @@ const view = (
 
 /** Constraints as sentences. */
 export function constraintViews(cib: Element): ConstraintView[] {
+  const members = membersByName(cib);
+  return asWritten(cib).map((constraint) => {
+    const found = constraint.resources.flatMap((id) => members.get(id) ?? []);
+    if (found.length === 0) return constraint;
+    const named = (id: string): string[] => members.get(id) ?? [id];
+    const links = constraint.links?.flatMap(({ from, to, label }) =>
+      named(from).flatMap((first) => named(to).map((then) => ({ from: first, to: then, label }))),
+    );
+    return { ...constraint, members: found, ...(links && { links }) };
+  });
+}
+
+/** The resources of each tag and template. */
+function membersByName(cib: Element): Map<string | undefined, string[]> {
+  const members = new Map<string | undefined, string[]>();
+  for (const tag of sectionEntries(cib, 'tags', 'tag'))
+    members.set(
+      tag.id,
+      tag.elements('obj_ref').flatMap(({ id }) => id ?? []),
+    );
+  for (const { id, template } of resourcesIn(cib)) if (template) addTo(members, template.id, id);
+  return members;
+}
+
+function asWritten(cib: Element): ConstraintView[] {
   const found = constraintsIn(cib, skipEvaluation);
   return [
     ...found.location.map(location),
@@ -134,7 +161,7 @@ const withSets = <Attributes extends { readonly constraint_id: string }>(
   suffix: (attributes: Attributes) => string = () => '',
 ): ConstraintView[] =>
   constraints.map(({ attributes, resource_sets: sets }) => {
-    const text = sets.map(setText).join(separator) + suffix(attributes);
+    const text = sets.map((set) => setText(set, kind)).join(separator) + suffix(attributes);
     return view(
       kind,
       attributes.constraint_id,
@@ -159,7 +186,11 @@ function setLinks(sets: readonly SetOfResources[], label: string): ConstraintLin
   );
 }
 
-const setText = ({ resources_ids, role }: SetOfResources): string => withRole(resources_ids.join(' '), role);
+function setText({ resources_ids: ids, role, sequential }: SetOfResources, kind: Kind): string {
+  const separator = kind !== 'order' ? ' ' : sequential === false ? ' and ' : ', then ';
+  return withRole(ids.join(separator), role);
+}
+
 const withRole = (id: string, role: string | null): string => (role === null ? id : `${id} (${role.toLowerCase()})`);
 
 /** Infinite scores are omitted. */

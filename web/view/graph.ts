@@ -65,7 +65,8 @@ export function componentsOf(view: GraphInput): Component[] {
 function verticesOf({ resources, constraints }: GraphInput): Map<string, Vertex> {
   const rows = new Map(resources.flatMap((row) => [row.id, row.child ?? row.id].map((id) => [id, row] as const)));
   const notes = new Map<string, string[]>();
-  for (const { resources: ids, note } of constraints) {
+  for (const { resources: named, members, note } of constraints) {
+    const ids = members ? [...named.filter((id) => rows.has(id)), ...members] : named;
     for (const id of ids) notes.set(id, [...(notes.get(id) ?? []), ...(note === undefined ? [] : [note])]);
   }
   const vertexOf = (id: string, all: readonly string[]): Vertex => {

@@ -6,12 +6,16 @@ export interface ClusterView {
   /** One entry. */
   readonly summary: readonly Summary[];
   readonly nodes: readonly NodeView[];
+  /** The top-level resources, trouble first. */
+  readonly services: readonly ServiceView[];
   /** In configuration order, with children after their parent. */
   readonly resources: readonly ResourceView[];
   readonly failures: readonly FailureView[];
   readonly constraints: readonly ConstraintView[];
   /** Newest first. */
   readonly fencing: readonly FencingView[];
+  /** Newest first. */
+  readonly events: readonly EventView[];
   readonly tickets: readonly TicketView[];
   /** At most one entry. */
   readonly trials: readonly TrialView[];
@@ -38,6 +42,8 @@ export interface Summary extends Entry {
   readonly options: readonly Pair[];
   /** The devices of each target and level. Absent from the view of an older pcsd. */
   readonly fencingLevels?: readonly Pair[];
+  /** The nodes that were fenced in the last minutes. */
+  readonly fenced?: readonly string[];
   /** What the cluster has been waiting for, if anything. */
   readonly waits?: readonly WaitView[];
 }
@@ -71,6 +77,25 @@ export interface NodeView extends Entry {
   readonly health: 'red' | 'yellow' | 'green';
   readonly attributes: readonly Pair[];
   readonly utilization: readonly Pair[];
+}
+
+/** A row of `crm get services`. */
+export interface ServiceView extends Entry {
+  readonly state: string;
+  readonly activity?: string;
+  readonly holds: readonly string[];
+  /** Why it is in trouble, or its last failure. */
+  readonly cause?: string;
+}
+
+export interface EventView extends Entry {
+  /** Milliseconds since 1970-01-01 UTC. */
+  readonly time: number;
+  readonly text: string;
+  /** A failure or a fencing. */
+  readonly isFault: boolean;
+  readonly node?: string;
+  readonly resource?: string;
 }
 
 export type ResourceState =
@@ -117,6 +142,8 @@ export interface Place {
 /** An operation that failed. */
 export interface FailureView extends Entry {
   readonly resource: string;
+  /** Its top-level resource, unless it was deleted. Absent from the view of an older pcsd. */
+  readonly service?: string | undefined;
   readonly node: string;
   readonly task: string;
   readonly result: string;
@@ -132,6 +159,8 @@ export interface ConstraintView extends Entry {
   readonly resources: readonly string[];
   /** Created by a move or ban, and in effect until it is cleared. */
   readonly temporary: boolean;
+  /** The resources of the tags and templates among those. */
+  readonly members?: readonly string[];
   /** For orders and colocations. Like `note`, absent from the view of an older pcsd. */
   readonly links?: readonly ConstraintLink[];
   /** For location and ticket constraints: the text shown on each resource in the graph. */
@@ -147,6 +176,8 @@ export interface ConstraintLink {
 
 export interface FencingView extends Entry {
   readonly target: string;
+  /** `on` for an unfencing. Absent from the view of an older pcsd. */
+  readonly action?: string;
   readonly state: 'pending' | 'success' | 'failed';
   readonly text: string;
   readonly time?: number;

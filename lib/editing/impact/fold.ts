@@ -4,7 +4,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { type GroupIndex, groupIndex, wholeGroup } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type Effect, GROUPS, type Impact, impactText, instanceNote } from './impact.js';
+import { type Effect, type Fold, GROUPS, type Impact, impactText, instanceNotes } from './impact.js';
 import { withCause } from './summary.js';
 
 /** With more, the lines often wrap beyond a screen of 80x24. */
@@ -24,20 +24,23 @@ export function withGroups(impact: Impact, before: Element, after: Element): Imp
   return { ...impact, [GROUPS]: new Map([...deleted, ...groups]) };
 }
 
-export function foldedImpactText(impact: Impact, isShadow = false): string {
+export function folding(impact: Impact): Fold {
   const groups = impact[GROUPS];
-  if (!groups) return impactText(impact, isShadow);
-  return impactText(impact, isShadow, (effects) => {
+  if (!groups) return (effects) => effects;
+  return (effects) => {
     const lines = foldInstances(foldMembers(effects, groups));
     return isLongPlan(impact) ? withoutRepeatedCauses(lines) : lines;
-  });
+  };
 }
+
+export const foldedImpactText = (impact: Impact, isShadow = false): string =>
+  impactText(impact, isShadow, folding(impact));
 
 const withoutRepeatedCauses = (lines: readonly Effect[]): Effect[] =>
   lines.map((line, at) => (line.cause && line.cause === lines[at - 1]?.cause ? withCause(line, 'same cause') : line));
 
 const actionOf = (effect: Effect): string =>
-  [effect.what, effect.blocked, effect.uncertain, effect.interrupts, effect.alternatives, instanceNote(effect)].join(
+  [effect.what, effect.blocked, effect.uncertain, effect.interrupts, effect.alternatives, instanceNotes(effect)].join(
     ' ',
   );
 const instanceOf = ({ subject }: Effect): string => subject.slice(withoutInstance(subject).length);

@@ -93,7 +93,9 @@ export interface Effect {
 }
 
 /** Merges effects that can share a line. */
-type Fold = (effects: readonly Effect[]) => readonly Effect[];
+export type Fold = (effects: readonly Effect[]) => readonly Effect[];
+
+export const DEFERRED_HEADING = 'Deferred until maintenance mode ends, or the resources are managed again';
 
 /**
  * The impact as text, with one line for each action.
@@ -106,7 +108,7 @@ export function impactText(impact: Impact, isShadow = false, fold: Fold = (effec
     .join('');
   return [
     plannedText(impact, isShadow, fold),
-    later && `Deferred until maintenance mode ends, or the resources are managed again:\n${later}`,
+    later && `${DEFERRED_HEADING}:\n${later}`,
     ...timed.map((each) => timedText({ ...each, effects: fold(each.effects) })),
     ...exposures.map((each) => `WARNING: ${exposureSummary(each)}\n`),
   ].join('');
@@ -124,15 +126,15 @@ export const EXPIRY_SETTINGS: readonly string[] = [
 
 export const RECHECK = 'cluster-recheck-interval';
 
-function timedHeading({ rules, timers = [] }: TimedImpact, time: string): string {
-  if (timers.includes(RECHECK)) return `At the next scheduler run, by ${time} (${RECHECK}):`;
+export function timedHeading({ at, rules, timers = [] }: TimedImpact): string {
+  const time = formatDate(localTime(new Date(at)), { zone: true });
+  if (timers.includes(RECHECK)) return `At the next scheduler run, by ${time} (${RECHECK})`;
   const cause = rules.length > 0 ? `time rule ${firstOf(rules, MAX_NAMED_RULES)}` : timers.join(' or ') || 'a timer';
-  return `From ${time}, by ${cause}:`;
+  return `From ${time}, by ${cause}`;
 }
 
 function timedText(timed: TimedImpact): string {
-  const time = formatDate(localTime(new Date(timed.at)), { zone: true });
-  return `${timedHeading(timed, time)}\n${timed.effects.map((effect) => `  * ${effectText(effect)}\n`).join('')}`;
+  return `${timedHeading(timed)}:\n${timed.effects.map((effect) => `  * ${effectText(effect)}\n`).join('')}`;
 }
 
 export function exposureSummary({ node, resources, reason }: Exposure): string {
@@ -162,7 +164,7 @@ const OUTCOMES: readonly (readonly [outcome: string, actions: RegExp])[] = [
   ['fenced', /^Fence \((?!on\))/],
 ];
 
-function countText(effects: readonly Effect[]): string {
+export function countText(effects: readonly Effect[]): string {
   const counts = OUTCOMES.map(([outcome, actions]) => ({
     outcome,
     count: effects.filter(({ what, blocked, uncertain }) => !blocked && !uncertain && actions.test(what)).length,
@@ -174,23 +176,25 @@ function countText(effects: readonly Effect[]): string {
 }
 
 /** What the action does not say of a clone's instance. */
-export function instanceNote({ role, what, subject, staysDown }: Effect): string {
-  if (role === 'Promoted') {
-    const which = /(?:de|pro)mote$/i.test(what) ? '' : ' - the Promoted instance';
-    return staysDown ? `${which} - no primary remains` : which;
-  }
-  return staysDown && /:\d+$/.test(subject) ? ' - no instance remains' : '';
+export function instanceNotes({ role, what, subject, staysDown }: Effect): string[] {
+  if (role !== 'Promoted') return staysDown && /:\d+$/.test(subject) ? ['no instance remains'] : [];
+  const which = /(?:de|pro)mote$/i.test(what) ? [] : ['the Promoted instance'];
+  return staysDown ? [...which, 'no primary remains'] : which;
+}
+
+export function notesOf(effect: Effect): string[] {
+  const { what, alternatives, blocked, uncertain } = effect;
+  const verb = /promote/i.test(what) ? 'be promoted' : 'start';
+  const others = alternatives ? [`may ${verb} on ${alternatives.join(' or ')}`] : [];
+  const certainty = blocked ? ['blocked'] : uncertain ? ['possible'] : [];
+  return [...instanceNotes(effect), ...others, ...certainty];
 }
 
 export function effectText(effect: Effect): string {
-  const { what, subject, from, to, alternatives, reason: given, cause, blocked } = effect;
+  const { what, subject, from, to, reason: given, cause } = effect;
   const reason = cause ?? given;
   const place = from && to && from !== to ? ` from ${from} to ${to}` : (to ?? from) ? ` on ${to ?? from}` : '';
-  const verb = /promote/i.test(what) ? 'be promoted' : 'start';
-  const others = alternatives ? ` - may ${verb} on ${alternatives.join(' or ')}` : '';
-  const certainty = blocked ? ' - blocked' : effect.uncertain ? ' - possible' : '';
-  const notes = `${instanceNote(effect)}${others}${certainty}`;
-  return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${notes}`;
+  return [`${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}`, ...notesOf(effect)].join(' - ');
 }
 
 /** The exit status of a plan that would change something. */

@@ -2,7 +2,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { ResourceChange, Verb } from '../../../cib/cluster/model/graph.js';
-import { outermost } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, outermost } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { historyIdOn, instancesWithin, isPendingEntry } from '../../../cib/cluster/placement/instances.js';
 import { int } from '../../../cib/number/int.js';
@@ -51,10 +51,16 @@ export function activityOf(
     ...arrivals.map(({ destination, origin }) => destination ?? origin),
     ...running.flatMap(({ task, node }) => (isDeparture(task) ? [] : node)),
   ]);
-  if (destinations.size === 0) return running.length > 0 || changes.length > 0 ? 'stopping' : null;
+  const isBroken = instances.some(({ state }) => state === 'failed' || state === 'unreachable');
+  if (destinations.size === 0) {
+    if (running.length === 0 && changes.length === 0) return null;
+    if (!isBroken) return 'stopping';
+    // A clone only sheds an instance. Any other service is stopped for good, which is no recovery.
+    return isCloned(primitives) && instances.some(({ state }) => state === 'active') ? 'recovering' : null;
+  }
   const now = primitives[0]?.cluster.run.now ?? 0;
   const hasFailed = failures.some(({ time }) => time !== null && now - Date.parse(time) < RECENT_MS);
-  if (hasFailed || instances.some(({ state }) => state === 'failed' || state === 'unreachable')) return 'recovering';
+  if (hasFailed || isBroken) return 'recovering';
   const origins = [
     ...changes.flatMap(({ change, origin }) => (change === 'Start' || change === 'Promote' ? [] : (origin ?? []))),
     ...operations.flatMap(({ task, node }) => (isDeparture(task) ? node : [])),
@@ -62,6 +68,8 @@ export function activityOf(
   if (origins.some((node) => !destinations.has(node))) return 'moving';
   return arrivals.some(({ change }) => change === 'Restart') ? 'restarting' : 'starting';
 }
+
+const isCloned = ([first]: readonly Primitive[]): boolean => first !== undefined && cloneOf(first) !== undefined;
 
 const isDeparture = (task: string): boolean => task === 'stop' || task === 'demote' || task === 'migrate_to';
 const isArrival = (task: string): boolean => task === 'start' || task === 'promote' || task === 'migrate_from';

@@ -1,4 +1,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isLasting } from '../../../cib/cluster/waits/wait.js';
+import { waitsOf } from '../../../cib/cluster/waits/waits.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { needsIn } from './needs.js';
 import { conditionOf, isSettled } from './services.js';
@@ -19,5 +22,26 @@ export async function pendingTransition(
   const live = liveSource(client);
   if (live && (await (await import('../../clients/cib/guard.js')).isSubjectToAcls(live))) return undefined;
   const { schedule } = await import('../../scheduler/schedule.js');
-  return schedule(cluster.cib, { now: cluster.run.now, noCounts: true, ...options });
+  return schedule(withoutJoining(cluster), { now: cluster.run.now, noCounts: true, ...options });
+}
+
+/** A node that joins blocks all starts for a moment, as a fenced one often does during the recovery from its loss. */
+function withoutJoining(cluster: Cluster): Element {
+  const pending = cluster.nodes.filter((node) => node.pending && node.kind === 'cluster');
+  if (pending.length === 0) return cluster.cib;
+  const stuck = new Set(
+    waitsOf(cluster, { isLive: true })
+      .filter(isLasting)
+      .map(({ node }) => node),
+  );
+  const cib = cluster.cib.clone();
+  for (const { id } of pending.filter(({ name }) => !stuck.has(name)))
+    cib
+      .child('status')
+      ?.child('node_state', id)
+      ?.set('in_ccm', 'false')
+      .set('crmd', 'offline')
+      .set('join', 'down')
+      .set('expected', 'down');
+  return cib;
 }

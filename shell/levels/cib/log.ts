@@ -1,6 +1,5 @@
 import { noticeTime } from '../../../cib/document/notices.js';
 import { type FailedRollback, failureText, type Trial, trialText } from '../../../cib/document/trial.js';
-import { parseRenames } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
@@ -115,12 +114,9 @@ function toLoggedChange(past: PastChange): LoggedChange {
 }
 
 /** The diff of a change's objects, in crm syntax. */
-async function linesOf({ entry, objects = [], versions }: PastChange, session: Session): Promise<string[]> {
-  const { planOf } = await import('../../plan/plan.js');
-  const plan = versions
-    ? await planOf(versions.before, versions.after, await secretNames(session), parseRenames(entry.renames))
-    : [];
-  return plan.filter(({ id }) => objects.some((each) => each.id === id)).flatMap(({ lines }) => lines);
+async function linesOf(change: PastChange, session: Session): Promise<string[]> {
+  const { planOfPast } = await import('../../plan/plan.js');
+  return (await planOfPast(change, await secretNames(session))).flatMap(({ lines }) => lines);
 }
 
 /** A pattern also selects deleted objects. @throws CibError if the word selects nothing, now or in the history */

@@ -6,7 +6,7 @@ import { missedGoal } from '../../../lib/editing/live/goals.js';
 import { servicesOf } from '../../../lib/patching/services.js';
 import { servingParts } from '../../../tools/crm_exporter/roles.js';
 import { viewOf } from '../../../web/view/cluster.js';
-import { problemsOf } from '../../../web/view/problems.js';
+import { isInTrouble } from '../../../web/view/problems.js';
 import { cibWith, meta, primitive } from '../../harness/cib.js';
 
 const PENDING = 193;
@@ -44,9 +44,9 @@ for (const [name, cluster, isStarted, isStopped, shown] of [
 t.test('the web UI reports a missing primary, unless none is wanted', async (t) => {
   const problems = (operation: string, role: string) => {
     const resources = `<clone id="dbs">${meta('dbs', { promotable: 'true', 'target-role': role })}${A}</clone>`;
-    return problemsOf(viewOf(clusterAfter(operation, 0, { resources }), [])).filter(({ resource }) => resource);
+    return viewOf(clusterAfter(operation, 0, { resources }), []).services.filter(isInTrouble);
   };
-  t.match(problems('start', 'Started'), [{ text: 'dbs has no promoted instance' }]);
+  t.match(problems('start', 'Started'), [{ id: 'dbs', state: 'degraded', cause: 'no promoted instance' }]);
   t.same(problems('promote', 'Started'), []);
   t.same(problems('start', 'Unpromoted'), []);
 });

@@ -22,7 +22,10 @@ import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 let resources = primitive('web');
 let sections: Sections = {};
 let trial: string | undefined;
-let changed = (): void => {};
+const listeners = new Set<() => void>();
+const changed = (): void => {
+  for (const listener of listeners) listener();
+};
 let groups: readonly string[] = [];
 const removed = new Set<string>();
 const cibUsers: (string | undefined)[] = [];
@@ -39,8 +42,8 @@ const access: ClusterAccess = {
       },
       subscribe: async (listener: () => void) => {
         if (user === 'restricted') throw new CibError('EACCES');
-        changed = listener;
-        return () => {};
+        listeners.add(listener);
+        return () => listeners.delete(listener);
       },
       onClosed() {},
       async close() {},

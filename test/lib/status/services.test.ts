@@ -3,60 +3,10 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serviceGraph } from '../../../shell/graph/services.js';
 import { dependencyTree } from '../../../shell/graph/tree.js';
-import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
+import { meta, primitive } from '../../harness/cib.js';
+import { type Case, clusterOf, colocation, location, NODES, NOW } from '../../harness/histories.js';
 import { bench } from '../../shell/harness.js';
 
-const NOW = Date.UTC(2026, 0, 1);
-const NODES = ['n1', 'n2', 'n3'];
-const EXITS = { running: 0, stopped: 7 };
-
-/** `node resource operation`, and optionally `pending`, `failed` or `old`. Everything else was probed as stopped. */
-function statusOf(ids: string[], history: string[], scores: string[], lost?: string): string {
-  const entry = (node: string, id: string): string => {
-    const [, , task = 'monitor', how] =
-      history.map((line) => line.split(' ')).find(([n, r]) => n === node && r === id) ?? [];
-    const expected = task === 'monitor' ? EXITS.stopped : EXITS.running;
-    const rc = how === 'pending' ? 193 : how === 'failed' ? 1 : expected;
-    const status = how === 'pending' ? -1 : 0;
-    const key = `1:1:${expected}:00000000-0000-0000-0000-000000000000`;
-    return `<lrm_resource id="${id}" class="ocf" provider="pacemaker" type="Dummy">
-      <lrm_rsc_op id="${id}_last_${how === 'failed' ? 'failure_' : ''}0" operation_key="${id}_${task}_0" operation="${task}" on_node="${node}" call-id="${how === 'pending' ? -1 : 5}"
-        rc-code="${rc}" op-status="${status}" interval="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" transition-key="${key}" transition-magic="${status}:${rc};${key}"
-        last-rc-change="${NOW / 1000 - (how === 'old' ? 86400 : 2)}"/></lrm_resource>`;
-  };
-  return NODES.map((node) => {
-    const member =
-      node === lost ? 'in_ccm="false" crmd="offline" join="down"' : 'in_ccm="true" crmd="online" join="member"';
-    const score = scores.includes(node) ? pairs('instance_attributes', `s-${node}`, { 'master-db': 10 }) : '';
-    return `<node_state id="${node}" uname="${node}" ${member} expected="member">
-      <transient_attributes id="${node}">${score}</transient_attributes>
-      <lrm id="${node}"><lrm_resources>${ids.map((id) => entry(node, id)).join('')}</lrm_resources></lrm></node_state>`;
-  }).join('');
-}
-
-interface Case {
-  resources: string;
-  constraints?: string;
-  history?: string[];
-  scores?: string[];
-  lost?: string;
-}
-
-function clusterOf({ resources, constraints = '', history = [], scores = [], lost }: Case): string {
-  const all = `${resources}<primitive id="power" class="stonith" type="fence_lab"/>`;
-  const ids = [...resources.matchAll(/<primitive id="(\w+)"/g)].map(([, id]) => id as string);
-  return cibWith({
-    nodes: NODES.map((name) => `<node id="${name}" uname="${name}"/>`).join(''),
-    resources: all,
-    constraints,
-    status: statusOf(ids, history, scores, lost),
-  }).replace('<cib ', '<cib crm_feature_set="3.20.0" have-quorum="1" dc-uuid="n1" ');
-}
-
-const location = (id: string, resource: string, node: string, score = '-INFINITY', more = '') =>
-  `<rsc_location id="${id}" rsc="${resource}" node="${node}" score="${score}" ${more}/>`;
-const colocation = (dependent: string, primary: string, more = '') =>
-  `<rsc_colocation id="c" rsc="${dependent}" with-rsc="${primary}" score="INFINITY" ${more}/>`;
 const clone = (id: string, settings = {}) =>
   `<clone id="${id}s">${meta(`${id}s`, { interleave: 'true', ...settings })}${primitive(id)}</clone>`;
 const everywhere = (id: string) => NODES.map((node) => `${node} ${id} start old`);
@@ -88,6 +38,23 @@ const CASES: [string, Case, string][] = [
     'a down move:n2 starting',
   ],
   ['a lost node', { resources: A, history: ['n2 a start old'], lost: 'n2' }, 'a unreachable - recovering'],
+  [
+    'a lost node that nothing replaces',
+    {
+      resources: A,
+      constraints: location('l1', 'a', 'n1') + location('l3', 'a', 'n3'),
+      history: ['n2 a start old'],
+      lost: 'n2',
+    },
+    'a unreachable ban:n3,ban:n1 -',
+  ],
+  [
+    "a clone's lost instance",
+    { resources: clone('c'), history: everywhere('c'), lost: 'n2' },
+    'cs unreachable - recovering',
+  ],
+  ['a node that has just begun to join', { resources: A, joining: ['n3', 1] }, 'a down - starting'],
+  ['a node that does not finish joining', { resources: A, joining: ['n3', 600] }, 'a down - -'],
   ['a failed start', { resources: A, history: ['n2 a start failed'] }, 'a failed - recovering'],
   [
     'a stop',

@@ -1,0 +1,104 @@
+/** The headline, the causes and the recent events of the status page. */
+import t from 'tap';
+import { parseXml } from '../../cib/xml/parse.js';
+import { unpackWithConstraints } from '../../lib/scheduler/dependencies/dependencies.js';
+import { schedule } from '../../lib/scheduler/schedule.js';
+import { viewOf } from '../../web/view/cluster.js';
+import { pcsLineOf } from '../../web/view/fixes.js';
+import { headlineOf } from '../../web/view/headline.js';
+import { withServices } from '../../web/view/older.js';
+import { pairs, primitive } from '../harness/cib.js';
+import { type Case, clusterOf, colocation, location, NODES, NOW } from '../harness/histories.js';
+
+const fencing = (state: string, secondsAgo: number) => ({
+  id: 'f',
+  target: 'n2',
+  action: 'reboot',
+  state,
+  origin: 'n1',
+  client: 'c',
+  completedAt: NOW - 1000 * secondsAgo,
+});
+
+function view(each: Case, history: object[] = [], options = {}) {
+  const cib = parseXml(
+    clusterOf(each).replace(
+      /<crm_config>|<crm_config\/>/,
+      (tag) => `<crm_config>${pairs('cluster_property_set', 'o', options)}${tag.endsWith('/>') ? '</crm_config>' : ''}`,
+    ),
+  );
+  // The fence device has no history here.
+  const scheduled = schedule(cib, { now: NOW, explain: true });
+  const found = viewOf(unpackWithConstraints(cib, NOW) as never, history as never, { scheduled });
+  return { ...found, services: found.services.filter(({ id }) => id !== 'power') };
+}
+
+const THREE = ['a', 'b', 'c'].map((id) => primitive(id)).join('');
+const on = (node: string, ids = 'abc') => [...ids].map((id) => `${node} ${id} start old`);
+const NOWHERE = NODES.map((node) => location(`l-${node}`, 'b', node)).join('');
+
+const CASES: [string, ReturnType<typeof view>][] = [
+  ['good: All services are running', view({ resources: THREE, history: on('n1') })],
+  ['critical: n2 was lost; recovering a and 2 more', view({ resources: THREE, history: on('n2'), lost: 'n2' })],
+  ['critical: n2 was lost; recovering a and 2 more', view({ resources: THREE }, [fencing('success', 3)])],
+  ['busy: Starting a and 2 more', view({ resources: THREE }, [fencing('success', 3600)])],
+  [
+    'critical: n2 could not be fenced; a and 2 more are waiting for it',
+    view({ resources: THREE, history: on('n2'), lost: 'n2' }, [fencing('failed', 3)]),
+  ],
+  [
+    'busy: Moving a',
+    view(
+      {
+        resources: THREE,
+        constraints: location('cli-prefer-a', 'a', 'n2', 'INFINITY'),
+        history: ['n1 a stop', ...on('n1', 'bc')],
+      },
+      [fencing('success', 3)],
+    ),
+  ],
+  [
+    'critical: a failed on n1; recovering a',
+    view({ resources: THREE, history: ['n1 a start failed', ...on('n1', 'bc')] }),
+  ],
+  [
+    'critical: b and a are down',
+    view({ resources: THREE, constraints: NOWHERE + colocation('a', 'b'), history: on('n1', 'c') }),
+  ],
+  [
+    'warning: Maintenance mode: nothing is monitored or recovered',
+    view({ resources: THREE, history: on('n1') }, [], { 'maintenance-mode': 'true' }),
+  ],
+];
+
+for (const [expected, each] of CASES)
+  t.test(expected, async (t) => {
+    const { level, text } = headlineOf(each);
+    t.equal(`${level}: ${text}`, expected);
+  });
+
+t.test('a service that stays down has the cause that `resource why` gives', async (t) => {
+  const { services } = view({ resources: THREE, constraints: NOWHERE, history: on('n1', 'ac') });
+  t.match(services[0], { id: 'b', state: 'down', holds: ['ban:3 nodes'], cause: /b cannot run on n1: .*l-n1/ });
+});
+
+t.test('a fencing stays among the events after any number of starts', async (t) => {
+  const ids = Array.from({ length: 30 }, (_, at) => `r${at}`);
+  const history = ids.map((id, at) => `n${1 + (at % 3)} ${id} start`);
+  const { events } = view({ resources: ids.map((id) => primitive(id)).join(''), history }, [fencing('success', 3600)]);
+  t.match(
+    events.map(({ text }) => text),
+    [/^r0, r3, r6 and 7 more started on n1$/, /n2$/, /n3$/, 'n2 was fenced'],
+  );
+});
+
+t.test('the view of an older release has services too', async (t) => {
+  const { services: _, events: __, ...older } = view({ resources: THREE, history: on('n1', 'ac') });
+  t.equal(headlineOf(withServices(older as never)).text, 'b and power are down');
+});
+
+t.test('only a fix that pcs can make has a button', async (t) => {
+  t.equal(pcsLineOf('crm resource cleanup web n1'), 'resource cleanup web node=n1');
+  t.equal(pcsLineOf('crm node online n1'), 'node unstandby n1');
+  t.equal(pcsLineOf('crm node online n1 && crm cluster start n2'), undefined);
+});

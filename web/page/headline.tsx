@@ -1,0 +1,77 @@
+import type { Headline } from '../view/headline.js';
+import type { ClusterView } from '../view/view.js';
+import { CommandButton } from './change.js';
+import { linkTo } from './route.js';
+
+const MAX_LISTED = 6;
+const MAX_LISTED_WAITS = 2;
+
+interface Props {
+  readonly view: ClusterView;
+  readonly headline: Headline;
+}
+
+/** The state in one line, then the lesser problems. */
+export function Banner({ view, headline: { level, text, subject, rest } }: Props) {
+  const waits = rest.filter(({ advice }) => advice).slice(0, MAX_LISTED_WAITS);
+  const others = rest.filter(({ advice }) => !advice);
+  const isInMaintenance = view.summary[0]?.maintenance;
+  return (
+    <section class={`verdict ${level}`} aria-live="polite">
+      <div class="line">
+        <h1>
+          <Linked text={text} subject={subject} />
+        </h1>
+        <span class="counts">{countsOf(view)}</span>
+        <CommandButton
+          label={isInMaintenance ? 'End maintenance mode' : 'Maintenance mode'}
+          line={`property set maintenance-mode=${!isInMaintenance}`}
+        />
+      </div>
+      {others.length > 0 && (
+        <ul>
+          {others.slice(0, MAX_LISTED).map((problem) => (
+            <li key={problem.text} class={problem.level}>
+              <Linked text={problem.text} subject={problem} />
+            </li>
+          ))}
+          {others.length > MAX_LISTED && <li>and {others.length - MAX_LISTED} more</li>}
+        </ul>
+      )}
+      {subject?.advice && <p>{subject.advice}</p>}
+      {waits.map((wait) => (
+        <details key={`${wait.node} ${wait.resource}`}>
+          <summary>{wait.text}</summary>
+          <p>{wait.advice}</p>
+        </details>
+      ))}
+    </section>
+  );
+}
+
+/** A text, linked to its resource or node. */
+export function Linked({ text, subject }: { readonly text: string; readonly subject: Headline['subject'] }) {
+  if (subject?.resource !== undefined) return <a href={linkTo('resource', subject.resource)}>{text}</a>;
+  return subject?.node === undefined ? text : <a href={linkTo('node', subject.node)}>{text}</a>;
+}
+
+export const plural = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`;
+
+export function countsOf({ nodes, services }: ClusterView): string {
+  const online = nodes.filter(({ state }) => state !== 'offline' && state !== 'unclean' && state !== 'pending').length;
+  const running = services.filter(({ state }) => state === 'running').length;
+  const stopped = services.filter(({ state }) => state === 'stopped').length;
+  return [
+    `${online} of ${plural(nodes.length, 'node')} online`,
+    `${running} of ${plural(services.length - stopped, 'service')} running`,
+    ...(stopped > 0 ? [`${stopped} stopped`] : []),
+  ].join(' · ');
+}
+
+const MARKS: Readonly<Record<Headline['level'], string>> = { critical: '🔴', warning: '🟠', busy: '', good: '' };
+
+/** The title of the browser's tab. @param warning why the status may be out of date */
+export function titleOf(name: string, headline: Headline | undefined, warning: string | undefined): string {
+  if (warning !== undefined) return `${MARKS.warning} No status · ${name}`;
+  return headline && MARKS[headline.level] ? `${MARKS[headline.level]} ${headline.text} · ${name}` : name;
+}

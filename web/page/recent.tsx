@@ -1,0 +1,31 @@
+import type { EventView } from '../view/view.js';
+import { Linked } from './headline.js';
+
+function timeText(time: number): string {
+  const date = new Date(time);
+  const isToday = date.toDateString() === new Date().toDateString();
+  const day = { month: 'short', day: 'numeric' } as const;
+  return date.toLocaleString(undefined, {
+    ...(isToday ? { second: '2-digit' } : day),
+    hour: '2-digit',
+    minute: '2-digit',
+  });
+}
+
+export const Recent = ({ events }: { readonly events: readonly EventView[] }) => (
+  <aside class="recent" aria-label="Recent events">
+    <header>
+      <h2>Recent events</h2>
+      <a href="#/incidents">Incidents</a>
+    </header>
+    <ol class="plain">
+      {events.map((event) => (
+        <li key={event.id} class={event.isFault ? 'fault' : ''}>
+          <Linked text={event.text} subject={event} />
+          <time>{timeText(event.time)}</time>
+        </li>
+      ))}
+      {events.length === 0 && <li class="soft">None.</li>}
+    </ol>
+  </aside>
+);

@@ -1,0 +1,123 @@
+import { useMemo } from 'preact/hooks';
+import { shownState } from '../../lib/status/rows/columns.js';
+import { isInTrouble } from '../view/problems.js';
+import type { Place, ResourceView, ServiceView } from '../view/view.js';
+import { linkTo } from './route.js';
+
+export interface RowProps {
+  readonly resource: ResourceView;
+  /** Absent for a member. */
+  readonly service: ServiceView | undefined;
+  /** The short names of the nodes. */
+  readonly names: ReadonlyMap<string, string>;
+  /** Undefined if it has no members to show. */
+  readonly isExpanded: boolean | undefined;
+  readonly isSelected: boolean;
+  toggle(id: string): void;
+}
+
+/** An update of the view keeps the entries that did not change, so their rows need no work. */
+export function Row(props: RowProps) {
+  const { resource, service, names, isExpanded, isSelected } = props;
+  return useMemo(() => <RowCells {...props} />, [resource, service, names, isExpanded, isSelected]);
+}
+
+function RowCells({ resource, service, names, isExpanded, isSelected, toggle }: RowProps) {
+  const { id, depth, agent, kind, places, excluded = [] } = resource;
+  const placeByNode = new Map(places.map((place) => [place.node, place]));
+  const { text, level } = service ? stateOf(service) : MEMBER_STATES[resource.state];
+  return (
+    <tr class={`resource ${level} depth${Math.min(depth, 3)}${isSelected ? ' selected' : ''}`}>
+      <th scope="row">
+        {isExpanded !== undefined && (
+          <button
+            type="button"
+            class="fold"
+            aria-expanded={isExpanded}
+            aria-label={`Members of ${id}`}
+            onClick={() => toggle(id)}
+          />
+        )}
+        <a class="name" href={linkTo('resource', id)}>
+          {id}
+        </a>
+        <span class="about" title={agent}>
+          {(resource.child === undefined && agent?.split(':').at(-1)) || kind}
+        </span>
+      </th>
+      <td class="condition">{text}</td>
+      {[...names].map(([node, name]) => (
+        <Cell
+          key={node}
+          name={name}
+          place={placeByNode.get(node) ?? (excluded.includes(node) ? EXCLUDED : undefined)}
+        />
+      ))}
+      <td class="notes">
+        {(service?.holds ?? resource.flags).map((hold) => (
+          <Hold key={hold} hold={hold} />
+        ))}
+        {service?.cause !== undefined && (
+          <a class="reason" href={linkTo('resource', id)} title={service.cause}>
+            {service.cause}
+          </a>
+        )}
+      </td>
+    </tr>
+  );
+}
+
+interface Condition {
+  readonly text: string;
+  readonly level: 'critical' | 'warning' | 'busy' | 'good' | 'off';
+}
+
+function stateOf(service: ServiceView): Condition {
+  const { state, activity } = service;
+  const text = shownState(service);
+  if (activity === 'recovering') return { text: activity, level: 'warning' };
+  if (isInTrouble(service)) return { text, level: 'critical' };
+  return { text, level: state === 'running' ? 'good' : state === 'stopped' ? 'off' : 'busy' };
+}
+
+const MEMBER_STATES: Readonly<Record<ResourceView['state'], Condition>> = {
+  running: { text: 'running', level: 'good' },
+  busy: { text: 'changing', level: 'busy' },
+  failed: { text: 'failed', level: 'critical' },
+  unknown: { text: 'unreachable', level: 'critical' },
+  stopped: { text: 'not running', level: 'warning' },
+  off: { text: 'stopped', level: 'off' },
+};
+
+/** The holds of `crm get services` in words; `$` stands for the part after the colon. */
+const HOLDS: Readonly<Record<string, string>> = {
+  needs: 'needs $',
+  stop: '$ disabled',
+  demote: '$ demoted',
+  maintenance: '$ in maintenance',
+  unmanaged: '$ unmanaged',
+  blocked: '$ blocked',
+  threshold: 'too many failures on $',
+  ban: 'banned from $',
+  'ban-promoted': 'not promoted on $',
+  move: 'pinned to $',
+  ticket: 'needs ticket $',
+};
+
+export function Hold({ hold }: { readonly hold: string }) {
+  const [kind = '', ...rest] = hold.split(':');
+  const text = HOLDS[kind]?.replace('$', () => rest.join(':')).trim() ?? hold;
+  return <span class={/^(?:ban|stop$|needs)/.test(kind) ? 'chip' : 'chip warning'}>{text}</span>;
+}
+
+const EXCLUDED = { state: 'excluded', text: 'Banned by failures' } as const;
+
+const Cell = ({ name, place }: { readonly name: string; readonly place: Place | typeof EXCLUDED | undefined }) => (
+  <td class={place ? 'where' : 'where empty'}>
+    {place && (
+      <span class={`place ${place.state}`} data-node={name}>
+        {place.text}
+      </span>
+    )}
+  </td>
+);

@@ -1,0 +1,122 @@
+/** The state of the cluster in one line: the cause first, then what it does to the services. */
+import { firstOf } from '../../cib/order/lists.js';
+import { isInTrouble, type Problem, problemsOf } from './problems.js';
+import type { ClusterView, FailureView, Place, ResourceView, ServiceView } from './view.js';
+
+export interface Headline {
+  readonly level: 'critical' | 'warning' | 'busy' | 'good';
+  readonly text: string;
+  /** What it links to. */
+  readonly subject?: Pick<Problem, 'node' | 'resource' | 'advice'> | undefined;
+  /** The other problems of the cluster and its nodes. Those of services stand in their rows. */
+  readonly rest: readonly Problem[];
+}
+
+const namesOf = (services: readonly ServiceView[]): string =>
+  services.length === 2
+    ? services.map(({ id }) => id).join(' and ')
+    : firstOf(
+        services.map(({ id }) => id),
+        1,
+      );
+
+const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export function headlineOf(view: ClusterView): Headline {
+  const problems = problemsOf(view);
+  const cause = causeIn(view, problems);
+  const rest = problems.filter((problem) => problem.text !== cause?.text);
+  const outage = outageText(view.services.filter(isInTrouble));
+  const isRecovery = cause?.isFault === true || view.services.some(({ activity }) => activity === 'recovering');
+  const work = cause?.blocksRecovery ? waitingText(byImportance(view)) : workText(byImportance(view), isRecovery);
+  const effects = [outage, work].filter(Boolean);
+  const first = view.services.find(isInTrouble);
+  const subject = cause ?? (first && { resource: first.id });
+  if (cause) {
+    const level = outage || cause.level === 'critical' ? 'critical' : 'warning';
+    const isFine = effects.length === 0 && cause.level === 'warning' && cause.node !== undefined;
+    return {
+      level,
+      subject,
+      rest,
+      text: [cause.text, ...(isFine ? [allRunning(view).toLowerCase()] : effects)].join('; '),
+    };
+  }
+  if (outage) return { level: 'critical', subject, rest, text: effects.join('; ') };
+  if (work) return { level: isRecovery ? 'warning' : 'busy', rest, text: capitalised(work) };
+  return { level: 'good', rest, text: allRunning(view) };
+}
+
+function allRunning({ services }: ClusterView): string {
+  if (services.length === 0) return 'No services are configured';
+  return `All ${services.some(({ state }) => state === 'stopped') ? 'enabled ' : ''}services are running`;
+}
+
+type Cause = Problem & { readonly isFault?: boolean };
+
+const isComingBack = ({ activity }: ServiceView): boolean => activity === 'recovering' || activity === 'starting';
+
+function causeIn({ summary, services, failures }: ClusterView, problems: readonly Problem[]): Cause | undefined {
+  const [worst] = problems;
+  if (worst?.level === 'critical') return { ...worst, isFault: worst.node !== undefined };
+  // The cluster recovers a lost node's services only after it has fenced the node.
+  const fenced = summary[0]?.fenced ?? [];
+  if (fenced.length > 0 && services.some((each) => isComingBack(each) || isInTrouble(each)))
+    return { level: 'critical', text: lostText(fenced), node: fenced[0] as string, isFault: true };
+  const failed = services.find(({ state, activity }) => state === 'failed' || activity === 'recovering');
+  const failure = failed && failures.filter(({ service }) => service === failed.id).sort(newestFirst)[0];
+  if (failed && failure)
+    return {
+      level: 'critical',
+      text: `${failure.resource} failed on ${failure.node}`,
+      resource: failed.id,
+      isFault: true,
+    };
+  return problems.find(({ level, isCause }) => isCause || (level === 'warning' && !services.some(isInTrouble)));
+}
+
+const newestFirst = (a: FailureView, b: FailureView): number => (b.time ?? 0) - (a.time ?? 0);
+
+const lostText = (nodes: readonly string[]): string => `${nodes.join(', ')} ${nodes.length > 1 ? 'were' : 'was'} lost`;
+
+const OUTAGES = { down: 'down', failed: 'not recovering', unreachable: 'unreachable', degraded: 'degraded' } as const;
+
+/** A service that needs another one comes after it. */
+function outageText(services: readonly ServiceView[]): string {
+  const isDependent = ({ holds }: ServiceView): number => Number(holds.some((hold) => hold.startsWith('needs:')));
+  return Object.entries(OUTAGES)
+    .map(([state, word]) => ({ word, all: services.filter((each) => each.state === state) }))
+    .filter(({ all }) => all.length > 0)
+    .sort((a, b) => Number(a.all.every(isDependent)) - Number(b.all.every(isDependent)))
+    .map(
+      ({ word, all }) =>
+        `${namesOf(all.sort((a, b) => isDependent(a) - isDependent(b)))} ${all.length > 1 ? 'are' : 'is'} ${word}`,
+    )
+    .join('; ');
+}
+
+function waitingText(services: readonly ServiceView[]): string {
+  const waiting = services.filter(({ activity }) => activity !== undefined);
+  return waiting.length > 0 ? `${namesOf(waiting)} ${waiting.length > 1 ? 'are' : 'is'} waiting for it` : '';
+}
+
+/** Fence devices, and clones that still serve on some node, come last. */
+function byImportance({ services, resources }: ClusterView): ServiceView[] {
+  const isServing = ({ state }: Place): boolean => state === 'started' || state === 'promoted';
+  const isMinor = ({ agent, places, lacksPrimary }: ResourceView): boolean =>
+    agent?.startsWith('stonith:') || (places.length > 1 && !lacksPrimary && places.some(isServing));
+  const minor = new Set(resources.filter(isMinor).map(({ id }) => id));
+  return services.toSorted((a, b) => Number(minor.has(a.id)) - Number(minor.has(b.id)));
+}
+
+/** Without a fault, it names the activity that the others follow from. */
+function workText(services: readonly ServiceView[], isRecovery: boolean): string {
+  const busy = services.filter(({ state, activity }) => activity !== undefined || state === 'changing');
+  const lead = ['recovering', 'moving', 'restarting', 'starting', 'stopping']
+    .map((activity) => busy.filter((each) => each.activity === activity))
+    .find((all) => all.length > 0);
+  if (!lead) return busy.length > 0 ? `changing ${namesOf(busy)}` : '';
+  const others = busy.filter((each) => !lead.includes(each));
+  if (isRecovery) return `recovering ${namesOf(busy)}`;
+  return `${lead[0]?.activity} ${namesOf(lead)}${others.length > 0 ? `, with ${others.length} more changing` : ''}`;
+}

@@ -1,0 +1,94 @@
+/** Recent events, from the CIB and the fencing history. So every node lists the same ones, also after a reload. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { historyIdOn } from '../../cib/cluster/placement/instances.js';
+import { int } from '../../cib/number/int.js';
+import { firstOf, groupBy } from '../../cib/order/lists.js';
+import { primitivesIn } from '../../lib/status/rows/services.js';
+import { failureText } from './services.js';
+import type { EventView, FailureView, FencingView } from './view.js';
+
+/** Of each kind, so that the starts of a recovery do not push out its cause. */
+const MAX_FAULTS = 5;
+const MAX_ACTIONS = 6;
+const MAX_NAMED = 3;
+/** Actions of one kind on one node share a line if they are this close. */
+const BURST_MS = 30_000;
+
+const VERBS: Readonly<Record<string, string>> = {
+  start: 'started on',
+  migrate_from: 'migrated to',
+  promote: 'promoted on',
+  demote: 'demoted on',
+  stop: 'stopped on',
+};
+
+const newestFirst = (a: { readonly time: number }, b: { readonly time: number }): number => b.time - a.time;
+
+export function recentEvents(
+  cluster: Cluster,
+  failures: readonly FailureView[],
+  fencing: readonly FencingView[],
+): EventView[] {
+  const faults = [...fencing.flatMap(fencingEvent), ...failures.flatMap(failureEvent)];
+  const actions = actionEvents(cluster.resources.flatMap(lastActions));
+  return [...actions.slice(0, MAX_ACTIONS), ...faults.sort(newestFirst).slice(0, MAX_FAULTS)].sort(newestFirst);
+}
+
+function fencingEvent({ id, target, state, time, action }: FencingView): EventView[] {
+  if (time === undefined || action === 'on') return [];
+  const text = state === 'success' ? `${target} was fenced` : `${target} could not be fenced`;
+  return [{ id, time, text, isFault: true, node: target }];
+}
+
+function failureEvent(failure: FailureView): EventView[] {
+  const { id, time, resource } = failure;
+  return time === undefined ? [] : [{ id, time, text: failureText(failure), isFault: true, resource }];
+}
+
+interface ServiceAction {
+  readonly service: string;
+  /** Such as `started on node1`. */
+  readonly phrase: string;
+  readonly time: number;
+}
+
+/** On each node, the last successful change of role of any part of a service. A move's start implies its stop. */
+function lastActions(service: Resource): ServiceAction[] {
+  const { nodes, history } = service.cluster;
+  const primitives = primitivesIn([service]);
+  const actions = nodes.flatMap((node) => {
+    const entries = primitives
+      .flatMap((each) => history.get(node.name)?.get(historyIdOn(each, node))?.elements('lrm_rsc_op') ?? [])
+      .filter((entry) => entry.get('rc-code') === '0' && Object.hasOwn(VERBS, entry.get('operation') ?? ''));
+    const last = entries.sort((a, b) => int(b.get('call-id'), 0) - int(a.get('call-id'), 0))[0];
+    const task = last?.get('operation') ?? '';
+    const time = 1000 * int(last?.get('last-rc-change'), 0);
+    return time > 0 ? { service: service.id, phrase: `${VERBS[task]} ${node.name}`, time, task } : [];
+  });
+  return actions.filter(
+    ({ task, time }) => task !== 'stop' || !actions.some((each) => each.task !== 'stop' && each.time >= time),
+  );
+}
+
+function actionEvents(actions: readonly ServiceAction[]): EventView[] {
+  const bursts = [...groupBy(actions.toSorted(newestFirst), ({ phrase }) => phrase).values()].flatMap(burstsIn);
+  return bursts
+    .map((burst): EventView => {
+      const { phrase, time } = burst[0] as ServiceAction;
+      const names = burst.map(({ service }) => service);
+      return { id: `${phrase} ${time}`, time, text: `${firstOf(names, MAX_NAMED)} ${phrase}`, isFault: false };
+    })
+    .sort(newestFirst);
+}
+
+/** @param actions newest first */
+function burstsIn(actions: readonly ServiceAction[]): ServiceAction[][] {
+  const bursts: ServiceAction[][] = [];
+  for (const action of actions) {
+    const burst = bursts.at(-1);
+    if (burst?.[0] && burst[0].time - action.time < BURST_MS) burst.push(action);
+    else bursts.push([action]);
+  }
+  return bursts;
+}
