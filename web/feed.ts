@@ -18,8 +18,10 @@ import { withWaits } from './view/waits.js';
 
 /** Changes come in bursts. */
 const DEBOUNCE_MS = 25;
-/** Limits refreshing to 1/N of the elapsed time. */
+/** Limits refreshing to 1/N of the elapsed time, up to the longest rest. */
 const DUTY_CYCLE_DIVISOR = 4;
+/** A refresh can be slow only because it waited, as for a busy daemon. */
+const MAX_REST_MS = 500;
 /** How long the connection stays open after the last listener leaves. */
 const IDLE_TIMEOUT_MS = 60_000;
 /** A wait grows longer without any change of the CIB. */
@@ -35,7 +37,8 @@ export class Feed {
   private refreshTimer: Cancel | undefined;
   private waitTimer: Cancel | undefined;
   private isStale = true;
-  private lastRefreshMs = 0;
+  /** On the monotonic clock. */
+  private restsUntil = 0;
   private client: LiveClient | undefined;
 
   constructor(
@@ -83,7 +86,7 @@ export class Feed {
   changed(): void {
     this.isStale = true;
     if (!this.isWatched || this.refreshTimer) return;
-    this.refreshTimer = this.clock.after(Math.max(DEBOUNCE_MS, this.lastRefreshMs * (DUTY_CYCLE_DIVISOR - 1)), () => {
+    this.refreshTimer = this.clock.after(Math.max(DEBOUNCE_MS, this.restsUntil - this.clock.monotonic()), () => {
       this.refreshTimer = undefined;
       void this.refresh();
     });
@@ -111,7 +114,8 @@ export class Feed {
       const message = error.code === 'ENOTCONN' ? 'the cluster is not running on this host' : error.message;
       this.notify((this.state = { kind: 'lost', message }));
     }
-    this.lastRefreshMs = this.clock.monotonic() - startedAt;
+    const endedAt = this.clock.monotonic();
+    this.restsUntil = endedAt + Math.min(MAX_REST_MS, (endedAt - startedAt) * (DUTY_CYCLE_DIVISOR - 1));
   }
 
   private async readView(): Promise<ClusterView> {

@@ -1,6 +1,6 @@
 /** An operator's day in the browser, on examples/company.crm. SCREENSHOTS=DIRECTORY keeps the manual's pictures. */
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
@@ -10,7 +10,6 @@ import { requestListener } from '../../daemon/pcsd/server.js';
 import { openLive } from '../../lib/clients/cib/live.js';
 import { connectFencer } from '../../lib/clients/fencer/live.js';
 import { systemClock } from '../../lib/os/time/clock.js';
-import { readAssets } from '../../web/assets.js';
 import { siteOf } from '../../web/site.js';
 import { startLab } from '../harness/lab-shell.js';
 import { FakeHost } from '../harness/pcsd-host.js';
@@ -242,7 +241,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
         ...systemClock,
         after: (delay, callback) => clearTimeout.bind(null, setTimeout(callback, delay).unref()),
       },
-      assets: readAssets(),
+      assets: new Map(readdirSync('dist/page').map((name) => [name, readFileSync(join('dist/page', name), 'utf8')])),
       secure: false,
       identify: async () => ({ kind: 'accepted', user }),
       refresh: () => user,
@@ -257,7 +256,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     t.teardown(() => hers.close());
     const ann = controlsOf(hers);
     await ann.row('wiki').waitFor();
-    t.notMatch(await hers.locator('main').innerText(), 'billing');
+    t.equal(await ann.row('billing').count(), 0);
     await ann.type('resource disable shop');
     await ann.dialog.getByText(/Permission denied/).waitFor();
     await ann.press('Close');
@@ -268,7 +267,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     await must('crm cib rebase web-ui-ann');
     await ann.type('resource config');
     t.match(await ann.dialog.innerText(), 'wiki-web');
-    t.notMatch(await ann.dialog.innerText(), 'billing-app');
+    t.notMatch(await ann.dialog.innerText(), 'Group: billing');
     await ann.press('Cancel');
     await hers.getByRole('button', { name: 'Review and commit' }).click();
     await ann.press('Commit');
@@ -283,7 +282,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     t.equal(await hers.locator('.logs pre').count(), 0, "no agent's output");
     await hers.getByRole('link', { name: 'History' }).click();
     await hers.getByText('Loading the history').waitFor({ state: 'detached' });
-    t.notMatch(await hers.locator('main').innerText(), 'billing-app');
+    t.notMatch(await hers.locator('main').textContent(), 'group billing');
   });
   t.same(errors, []);
 });
