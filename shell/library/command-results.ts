@@ -288,7 +288,7 @@ export interface Results {
   }> | Array<{
     /** The top-level resource */
     id: string;
-    /** down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures have banned; stopped: as configured */
+    /** down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured */
     state: 'failed' | 'unreachable' | 'down' | 'degraded' | 'changing' | 'stopped' | 'running';
     /** Where it is active, separated by commas */
     nodes: string | null;
@@ -296,8 +296,10 @@ export interface Results {
     promoted: string | null;
     /** The number of its rows in `get failures` */
     failures: number;
-    /** Separated by commas: needs:ID (a stopped dependency), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources */
+    /** Separated by commas: needs:ID (a dependency that is stopped, not promoted, or missing on a node), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources */
     holds: string | null;
+    /** What the cluster is doing, unless the state is running or stopped. Absent if it does nothing, in a shadow copy, and for users whom ACLs restrict */
+    activity: 'recovering' | 'moving' | 'restarting' | 'starting' | 'stopping' | null;
   }> | Array<{
     /** The primitive */
     resource: string;

@@ -1,5 +1,5 @@
 /** Why a resource would not move. */
-import { movedResource } from '../../cib/references/relocation.js';
+import { MOVE_PREFIX, movedResource } from '../../cib/references/relocation.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { sectionEntries } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
@@ -17,14 +17,14 @@ export async function blockedMoves(client: CibClient, { base, cib }: Edits, now:
   const moves = locationsIn(cib).flatMap((move) => {
     const id = movedResource(move);
     const former = earlier.get(move.id);
-    return id !== undefined && !(former && equal(former, move)) ? { id, constraint: move.id } : [];
+    return id !== undefined && !(former && equal(former, move)) ? id : [];
   });
   if (moves.length === 0) return [];
   const scheduled = schedule((await upgradeConfigured(cib.clone())).root, { now, explain: true });
   const { cluster: settled } = await foresee(client, cib, now);
-  return moves.flatMap(({ id, constraint }) => {
+  return moves.flatMap((id) => {
     const locations = instancesNamed(scheduled, id).flatMap((each) => each.locations);
-    const node = locations.find((each) => each.id === constraint)?.nodes[0]?.node.name;
+    const node = locations.find((each) => each.id.startsWith(MOVE_PREFIX))?.nodes[0]?.node.name;
     if (node === undefined) return [];
     if (missedGoal(settled, { kind: 'move', id, node, before: placementOf(scheduled, id) }) === undefined) return [];
     const { causes, obstacles } = explain(scheduled, id, node, { remedy: false });
