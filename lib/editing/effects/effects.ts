@@ -10,7 +10,8 @@ import { Configuration } from '../workspace/configuration.js';
 import type { Edits } from '../workspace/merge.js';
 import { Workspace } from '../workspace/workspace.js';
 import {
-  constraintFacts,
+  ConstraintFacts,
+  cached,
   type Fact,
   isMandatoryColocation,
   isMandatoryOrder,
@@ -63,6 +64,7 @@ export function sideEffects(
   const trees = new Set([...named].flatMap((id) => after.named(id)).map(topOf));
   const isMeant = (change: ObjectChange): boolean => change.kind.section !== 'resources' || trees.has(topOf(change));
   const edited = new Set(changes.filter(isMeant).map(({ element }) => element));
+  const constraints = new ConstraintComparison(before, after, named);
   const effects = affected.flatMap(([old, now]) => {
     const [oldIds = [], ids = []] = [old, now].map((each) => lineageOf(each).map(({ id }) => id));
     const isNamed = ids.some((id) => named.has(id)) || edited.has(now.element);
@@ -76,7 +78,7 @@ export function sideEffects(
     return [
       ...(unexpected.length > 0 ? differences(settingFacts(old), settingFacts(now), unexpected) : []),
       ...(isNamed ? lostTemplateOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),
-      ...(isMoved ? constraintDifferences([old, now], before, after, named) : []),
+      ...(isMoved ? constraints.differences([old, now]) : []),
     ].map((difference) => ({ ...difference, subject: now.element }));
   });
   const roles = before.ofKind('role').flatMap(versionsOf);
@@ -131,31 +133,59 @@ function lostTemplateOperations([old, now]: Versions): Difference[] {
  * The constraints that a resource loses or gains by a new id or container. Preferences are expected to change, and so
  * are colocations and orderings unless they are deleted, or a mandatory one stays behind with a group.
  */
-function constraintDifferences(
-  [old, now]: Versions,
-  before: Configuration,
-  after: Configuration,
-  named: ReadonlySet<string>,
-): Difference[] {
-  const [was, is] = [constraintFacts(before, old), constraintFacts(after, now)];
-  const copies = new Set(is.filter(({ source }) => !before.findResource(source)).map(({ value }) => value));
-  const group = old.parent?.element.name === 'group' ? after.findResource(old.parent.id) : undefined;
-  const hasLeftGroup = group !== undefined && group.element !== now.parent?.element;
-  const isUnexpected = ({ source, value }: Fact): boolean => {
-    const constraint = before.findResource(source)?.element;
+class ConstraintComparison {
+  private readonly oldFacts: ConstraintFacts;
+  private readonly newFacts: ConstraintFacts;
+  private readonly summaries = new Map<readonly Fact[], PresentConstraints>();
+
+  constructor(
+    private readonly before: Configuration,
+    private readonly after: Configuration,
+    private readonly named: ReadonlySet<string>,
+  ) {
+    this.oldFacts = new ConstraintFacts(before);
+    this.newFacts = new ConstraintFacts(after);
+  }
+
+  differences([old, now]: Versions): Difference[] {
+    const { after } = this;
+    const was = this.oldFacts.of(old);
+    const { copies, kept, unexpected } = cached(this.summaries, this.newFacts.of(now), (is) => this.summaryOf(is));
+    const group = old.parent?.element.name === 'group' ? after.findResource(old.parent.id) : undefined;
+    const hasLeftGroup = group !== undefined && group.element !== now.parent?.element;
+    const leftBehind = ({ source }: Fact): Element | undefined =>
+      hasLeftGroup && !kept.has(source) ? after.findResource(source)?.element : undefined;
+    const earlier = new Set(
+      was.filter((fact) => this.isUnexpected(fact, copies) || isMandatoryColocation(leftBehind(fact))),
+    );
+    const orders = was.filter((fact) => !earlier.has(fact) && isMandatoryOrder(leftBehind(fact)));
+    return [
+      ...differences(earlier, unexpected).filter(({ change }) => change !== 'changes'),
+      ...differences(orders, []).map((lost) => ({ ...lost, code: 'order-left-behind' as const })),
+    ];
+  }
+
+  private summaryOf(facts: readonly Fact[]): PresentConstraints {
+    const copies = new Set(facts.filter(({ source }) => !this.before.findResource(source)).map(({ value }) => value));
+    const kept = new Set(facts.map(({ source }) => source));
+    return { copies, kept, unexpected: facts.filter((fact) => this.isUnexpected(fact, copies)) };
+  }
+
+  private isUnexpected({ source, value }: Fact, copies: ReadonlySet<string>): boolean {
+    const constraint = this.before.findResource(source)?.element;
     if (!constraint || copies.has(value)) return false;
-    if (after.findResource(source)) return limitsPlacement(constraint);
-    return !named.has(source) && (constraint.name !== 'rsc_location' || limitsPlacement(constraint));
-  };
-  const kept = new Set(is.map(({ source }) => source));
-  const leftBehind = ({ source }: Fact): Element | undefined =>
-    hasLeftGroup && !kept.has(source) ? after.findResource(source)?.element : undefined;
-  const earlier = was.filter((fact) => isUnexpected(fact) || isMandatoryColocation(leftBehind(fact)));
-  const orders = was.filter((fact) => !earlier.includes(fact) && isMandatoryOrder(leftBehind(fact)));
-  return [
-    ...differences(earlier, is.filter(isUnexpected)).filter(({ change }) => change !== 'changes'),
-    ...differences(orders, []).map((lost) => ({ ...lost, code: 'order-left-behind' as const })),
-  ];
+    if (this.after.findResource(source)) return limitsPlacement(constraint);
+    return !this.named.has(source) && (constraint.name !== 'rsc_location' || limitsPlacement(constraint));
+  }
+}
+
+/** The constraints on a resource after the edit. */
+interface PresentConstraints {
+  /** The values of the new ones. */
+  readonly copies: ReadonlySet<string>;
+  /** The ids of all. */
+  readonly kept: ReadonlySet<string>;
+  readonly unexpected: readonly Fact[];
 }
 
 /** The changes of a role's access that it would also undergo without an edit of its own permissions. */

@@ -61,10 +61,31 @@ export const operationFacts = ({ operations }: ResourceView): Fact[] =>
     source: element.id ?? '',
   }));
 
-/** The constraints on a resource, also through a container, tag or pattern. The copies of one have the same value. */
-export function constraintFacts(configuration: Configuration, resource: ResourceView): Fact[] {
-  // The scheduler ignores a constraint that names a member of a clone.
-  const ids = lineageOf(resource.top.isClone ? resource.top : resource).map(({ id }) => id);
+/** The constraints on resources, also through a container, tag or pattern. The copies of one have the same value. */
+export class ConstraintFacts {
+  private readonly isNamed = new Map<string, boolean>();
+  private readonly byHolders = new Map<string, readonly Fact[]>();
+
+  constructor(private readonly configuration: Configuration) {}
+
+  /** The members that have only the constraints of their containers share one list. */
+  of(resource: ResourceView): readonly Fact[] {
+    const { top } = resource;
+    // The scheduler ignores a constraint that names a member of a clone.
+    const lineage = lineageOf(top.isClone ? top : resource).map(({ id }) => id);
+    const hasReferrers = (id: string): boolean => this.configuration.referrersOf(id).length > 0;
+    const holders = lineage.filter((id) => id === top.id || cached(this.isNamed, id, hasReferrers));
+    return cached(this.byHolders, holders.join(' '), () => constraintFacts(this.configuration, holders));
+  }
+}
+
+export function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: (key: Key) => Value): Value {
+  if (!cache.has(key)) cache.set(key, compute(key));
+  return cache.get(key) as Value;
+}
+
+/** @param ids the last is a top-level resource */
+function constraintFacts(configuration: Configuration, ids: readonly string[]): Fact[] {
   const tags = ids.flatMap((id) => configuration.referrersOf(id)).filter(({ name }) => name === 'obj_ref');
   const named = [...ids, ...tags.map(({ parent }) => parent?.id ?? '')].flatMap((id) =>
     constraintsOn(configuration, id),
