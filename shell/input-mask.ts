@@ -2,7 +2,7 @@ import { tryOrUndefined } from '../cib/result/error.js';
 import { escapeAttribute } from '../cib/xml/serialize.js';
 import type { InputScanner, InputWord } from '../lib/command/input-scanner.js';
 import { Mask } from '../lib/command/mask.js';
-import { expanded, mayUseVariables, usesIn, type Variables } from './grammar/variables.js';
+import { expanded, expandsTooFar, mayUseVariables, usesIn, type Variables } from './grammar/variables.js';
 import { logicalLines, scanWords } from './grammar/words.js';
 
 /** `resource secret`, also abbreviated. In another position, a word such as `st` is an ID. */
@@ -18,7 +18,8 @@ export class InputMask extends Mask {
   add(text: string, variables?: Variables): void {
     this.addInput((scanner) => {
       addText(scanner, text);
-      if (variables && mayUseVariables(text)) addVariables(scanner, text, variables);
+      // A text that expands too far is refused before any message can quote a value.
+      if (variables && mayUseVariables(text) && !expandsTooFar(text, variables)) addVariables(scanner, text, variables);
     });
   }
 }

@@ -1,6 +1,7 @@
 /** Replaces `${NAME}` in words and in XML attributes. Both are parsed first, so a value cannot add syntax. */
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
+import { exceeds } from '../../cib/xml/limits.js';
 import { nearest } from '../../lib/command/suggest.js';
 import { UNPRINTABLE, type Word } from './words.js';
 
@@ -23,6 +24,19 @@ export const usesIn = (text: string): VariableUse[] =>
   [...text.matchAll(USE)].flatMap(({ 0: all, 1: dollars = '', 2: name, index }) =>
     dollars.length % 2 === 0 ? [] : { name, start: index + dollars.length - 1, end: index + all.length },
   );
+
+const MAX_EXPANSION_MIB = 32;
+
+/** Whether the values of all uses in a text are too long. That is known without replacing them. */
+export function expandsTooFar(text: string, variables: Variables): boolean {
+  const length = usesIn(text).reduce((sum, { name = '' }) => sum + (variables.get(name)?.length ?? 0), 0);
+  return length > MAX_EXPANSION_MIB * 1024 * 1024;
+}
+
+/** @throws CibError `EFBIG` */
+export function checkExpansion(text: string, variables: Variables | undefined): void {
+  if (variables && expandsTooFar(text, variables)) throw exceeds(MAX_EXPANSION_MIB, 'MiB of values for its variables');
+}
 
 /** @param lookUp returns undefined to keep the text */
 export const replaceUses = (text: string, lookUp: (name: string, offset: number) => string | undefined): string =>

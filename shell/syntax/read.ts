@@ -17,6 +17,7 @@ import {
 import { asWritten, located, SyntaxFault } from '../grammar/fault.js';
 import { KEYWORD_FROM_VARIABLE, Reader } from '../grammar/reader.js';
 import {
+  checkExpansion,
   mapAttributes,
   mayUseVariables,
   substituteAttributes,
@@ -195,6 +196,9 @@ export const linesIn = ({ text, file }: SourceText): SourceLine[] =>
   withoutDetached(file === undefined ? logicalLines(text) : inFile(file, () => logicalLines(text)));
 
 export function splitStatements({ text, file, variables }: SourceText): Statement[] {
+  const check = (): void => checkExpansion(text, variables);
+  if (file === undefined) check();
+  else inFile(file, check);
   const statements: Statement[] = [];
   const comments: string[] = [];
   for (const line of linesIn({ text, file })) {

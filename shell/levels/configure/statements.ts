@@ -7,7 +7,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import type { OnForceable } from '../../../lib/editing/edits.js';
 import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
-import { substituteAttributes, type Variables } from '../../grammar/variables.js';
+import { checkExpansion, substituteAttributes, type Variables } from '../../grammar/variables.js';
 import type { Session } from '../../session.js';
 import { lostBackslashesOf, misjoinsOf } from '../../syntax/continuations.js';
 import { readTexts, type SourceText } from '../../syntax/read.js';
@@ -78,6 +78,7 @@ export function draftsOfXml(text: string, file?: string, variables?: Variables):
   if (file !== undefined)
     return inFile(file, () => draftsOfXml(text, undefined, variables)).map((draft) => ({ ...draft, file }));
   checkXmlLimits(text);
+  checkExpansion(text, variables);
   const root = parseXml(text);
   if (root.name !== 'cib') throw new CibError('EINVAL', 'not a CIB');
   if (variables) substituteAttributes(root.child('configuration') ?? root, variables, (_, { line }) => ({ line }));

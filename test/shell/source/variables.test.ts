@@ -32,6 +32,20 @@ t.test('.env files', async (t) => {
     );
 });
 
+t.test('variables expand to at most 32 MiB in a file', async (t) => {
+  const uses = '${V}'.repeat(3000);
+  const { run, output } = start(t, {
+    'a.crm': `primitive a Web description=${uses}`,
+    'a.xml': `<cib><configuration><resources><primitive id="a" description="${uses}"/></resources></configuration></cib>`,
+    'big.env': `V=${'x'.repeat(1024 * 1024)}`,
+  });
+  for (const command of ['check', 'configure apply'])
+    for (const file of ['a.crm', 'a.xml']) {
+      t.notOk(await run(`${command} ./${file} --vars ./big.env`));
+      t.match(output(), new RegExp(`${file}.*input exceeds the limit of 32 MiB of values for its variables`));
+    }
+});
+
 t.test('apply takes the later value, and is idempotent', async (t) => {
   const { run, output, saved } = start(t, {
     'a.crm': `primitive a Web params state=\${S}${NO_FENCING}`,
