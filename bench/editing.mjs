@@ -95,7 +95,7 @@ function prepareGroups(ids) {
   load('groups', [
     'property stonith-enabled=false',
     ...NODES.map((name, i) => `node ${i + 1}: ${name}`),
-    ...ids.map((id) => `primitive ${id} ocf:heartbeat:Dummy params state=/run/${id} fake=a ${operations}`),
+    ...ids.map((id) => `primitive ${id} ocf:heartbeat:Dummy params fake=a ${operations}`),
     ...groups.map((i) => `group g${i} ${ids.slice(i * GROUP_SIZE, (i + 1) * GROUP_SIZE).join(' ')}`),
     ...groups.map((i) => `location on-g${i} g${i} 100: ${NODES[i % NODES.length]}`),
   ]);

@@ -9,9 +9,9 @@ import { RESOURCES } from '../../cib/document/elements.js';
 import { performNow } from '../../cib/operations/perform.js';
 import { moveIds } from '../../cib/references/relocation.js';
 import { CibError } from '../../cib/result/error.js';
-import { assign, holderOf } from '../../cib/view/view.js';
+import { assign, holderOf, plainPairs } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
-import { clonedIn, freeId, membersWith, removePairs, setAttribute } from '../editing/edits.js';
+import { clonedIn, freeId, membersWith, setAttribute } from '../editing/edits.js';
 import { withStatus } from '../editing/impact.js';
 import { planBan, planClear, planMove } from '../editing/locations.js';
 import type { OperatorEvent, ResourceReference } from './scenario.js';
@@ -70,7 +70,8 @@ function setMeta(cib: Element, id: string, pair: readonly [string, string], used
   const resource = [...cib.walk()].find((each) => each.id === id && RESOURCES.has(each.name));
   if (!resource) throw new StepFailure(`${id} is not a resource in the configuration`);
   const holder = holderOf(resource);
-  for (const member of [...clonedIn(holder), ...membersWith(holder, pair[0])]) removePairs(member, pair[0]);
+  for (const member of [...clonedIn(holder), ...membersWith(holder, pair[0])])
+    for (const own of plainPairs(member, 'meta_attributes', pair[0])) own.remove();
   setAttribute(holder, 'meta_attributes', pair, used);
 }
 

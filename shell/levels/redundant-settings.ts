@@ -59,7 +59,7 @@ export function clearRedundant(editor: ConfigurationEditor, redundant: readonly 
   for (const { id, set, name } of redundant) {
     const found = set === 'instance_attributes' ? editor.findNode(id) : editor.findResource(id);
     if (!found) continue;
-    removePairs(found.element, name, set);
+    removePairs(editor, found.element, name, set);
     dropEmptySets(editor, found.element);
   }
   return redundant.map(({ id }) => id);

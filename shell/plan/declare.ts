@@ -1,5 +1,6 @@
 import { holdsIn, isRemovalHold, withoutHolds } from '../../cib/merge/holds.js';
-import { type OnForceable, type Remark, update } from '../../lib/editing/edits.js';
+import { throwAll } from '../../cib/result/error.js';
+import { type OnForceable, type Remark, updateThrough } from '../../lib/editing/edits.js';
 import { type ConfiguredObject, idOf, NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../lib/editing/objects.js';
 import { Configuration, type Workspace } from '../../lib/editing/workspace.js';
 import { revertCosmeticChanges } from './cosmetic.js';
@@ -55,7 +56,7 @@ export function updateKeepingState(
   drafts: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
   ownerOf: Ownership,
-  { adding = false, remark = () => {}, onDangling }: UpdateOptions,
+  { adding = false, remark = () => {}, onDangling = throwAll }: UpdateOptions,
 ): string[] {
   const before = new Configuration(workspace.cib);
   const declared = new Set(drafts.map(({ kind, element }) => idOf(kind, element)));
@@ -66,14 +67,15 @@ export function updateKeepingState(
   // Ignore the file's agent constraints on existing resources. Keep them for a resource being restored, which has no
   // newer state.
   const outdated = drafts.filter(({ element }) => isAgentConstraint(element) && before.find(element.get('rsc') ?? ''));
-  update(
-    workspace,
-    [...drafts.filter((draft) => !outdated.includes(draft)), ...emptied],
-    part.filter(({ kind, element }) => kind !== NODE && !isAgentConstraint(element)),
-    remark,
-    adding,
-    onDangling,
-  );
+  const stated = [...drafts.filter((draft) => !outdated.includes(draft)), ...emptied];
+  const replaced = part.filter(({ kind, element }) => kind !== NODE && !isAgentConstraint(element));
+  let remarks: readonly string[] = [];
+  workspace.edit((editor) => {
+    const outcome = updateThrough(editor, stated, replaced, { method: adding ? 'add' : 'replace', onDangling });
+    remarks = outcome.remarks;
+    return outcome.changed;
+  });
+  for (const text of remarks) remark(text);
   const kept = [
     ...omitted.filter(({ id, element }) => isAgentConstraint(element) && workspace.find(id)).map(({ id }) => id),
     ...outdated.map(({ kind, element }) => idOf(kind, element)).filter((id) => !workspace.find(id)),

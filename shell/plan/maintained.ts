@@ -77,7 +77,7 @@ function isAutoset(pair: Element): boolean {
 
 /** The attributes that known agents write. */
 export function knownState(configuration: Configuration): Ownership {
-  const resources = [...configuration.ofKind('primitive'), ...configuration.ofKind('rsc_template')];
+  const resources = ['primitive', 'rsc_template'].flatMap((kind) => configuration.unorderedOfKind(kind));
   const names = new Set(resources.flatMap(({ element }) => STATE_BY_AGENT.get(element.get('type') ?? '') ?? []));
   return (pair) => {
     if (!isOfNodeOrCluster(pair)) return isAutoset(pair) ? 'shared' : undefined;

@@ -1,5 +1,6 @@
 /** A probe of an unfinished copy finds the original's address or process, and the cluster then stops that. */
 import { booleanValue } from '../../../cib/options/boolean.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { type ResourceView, resourcesIn, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { isGuardId, probingLocations } from '../workspace/unfinished.js';
@@ -26,12 +27,12 @@ interface Copy {
 }
 
 function copiesIn(cib: Element): Copy[] {
-  return guardsIn(cib)
-    .filter(isIntact)
-    .flatMap((guard) => {
-      const resource = resourcesIn(cib).find(({ id }) => id === guard.get('rsc'));
-      return resource ? { guard: guard.id as string, resource } : [];
-    });
+  const guards = guardsIn(cib).filter(isIntact);
+  const resources = groupBy(guards.length > 0 ? resourcesIn(cib) : [], ({ id }) => id);
+  return guards.flatMap((guard) => {
+    const resource = resources.get(guard.get('rsc') ?? '')?.[0];
+    return resource ? { guard: guard.id as string, resource } : [];
+  });
 }
 
 const leavesOf = (resource: ResourceView): ResourceView[] =>

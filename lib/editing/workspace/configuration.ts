@@ -50,6 +50,11 @@ export class Configuration {
     return this.lookup.objects.ofKind(name);
   }
 
+  /** As `ofKind`, in any order. After an edit, that saves a walk through the configuration. */
+  unorderedOfKind(name: string): readonly ConfiguredObject[] {
+    return this.lookup.objects.unordered(name);
+  }
+
   /** The ids in use. */
   get ids(): IdIndex {
     return this.lookup.ids;
@@ -154,6 +159,12 @@ export class ConfigurationEditor extends Configuration {
   detach(node: Node): void {
     const { parent } = node;
     if (parent) this.step({ parent, at: positionOf(node), removes: true, inserts: undefined });
+  }
+
+  /** Remove an element. No new element of this edit gets its id, as in crmsh. */
+  discard(element: Element): void {
+    this.detach(element);
+    if (element.id !== undefined) this.ids.add(element.id);
   }
 
   /** Replace an element. */

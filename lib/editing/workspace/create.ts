@@ -16,7 +16,7 @@ export function create(workspace: Workspace, drafts: readonly PlacedDraft[], rem
     if (existing) throw idTaken(kind, existing);
   }
   const before = new Set(workspace.objects.map(objectKey));
-  workspace.edit((editor) => {
+  workspace.editInPlace((editor) => {
     const { changed, remarks } = updateThrough(editor, drafts, [], { method: 'define', onDangling: throwAll });
     for (const text of remarks) remark(text);
     return changed;

@@ -3,7 +3,7 @@ import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, objectAt, objectsOf } from '../objects/configured.js';
 import type { TakenIds } from '../objects/identity.js';
 import { NODE } from '../objects/kinds.js';
-import { nodeNamesIn } from './nodes.js';
+import { mayNameNode, nodeNamesIn } from './nodes.js';
 
 /** The indexes of a configuration. Each is built on first use, and then updated incrementally. */
 export class Lookup {
@@ -70,7 +70,7 @@ export class Lookup {
 
   /** Indexes a newly inserted element, but not its children. */
   add(element: Element): void {
-    this.cachedNodeNames = undefined;
+    if (mayNameNode(element)) this.cachedNodeNames = undefined;
     this.objectIndex?.add(element);
     this.idIndex?.count(element, 1);
     this.mentionIndex?.add(element);
@@ -80,7 +80,7 @@ export class Lookup {
 
   /** Unindexes an element, but not its children. Call it before removing the element or changing its attributes. */
   delete(element: Element): void {
-    this.cachedNodeNames = undefined;
+    if (mayNameNode(element)) this.cachedNodeNames = undefined;
     this.originals.delete(element);
     this.objectIndex?.delete(element);
     this.idIndex?.count(element, -1);
@@ -198,6 +198,10 @@ class ObjectIndex {
     let objects = this.byKind.get(name);
     if (!objects) this.byKind.set(name, (objects = this.all.filter(({ kind }) => kind.name === name)));
     return objects;
+  }
+
+  unordered(name: string): ConfiguredObject[] {
+    return [...this.byElement.values()].filter(({ kind }) => kind.name === name);
   }
 
   other(id: string): ConfiguredObject | undefined {

@@ -3,7 +3,7 @@ import { assign, plainPairs, resourceView, settingsOf, type Writer } from '../..
 import { Element, rootOf } from '../../../cib/xml/element.js';
 import { enclosingObject } from '../objects/configured.js';
 import { makeId, type TakenIds, withIds, withoutIds } from '../objects/identity.js';
-import type { Configuration, ConfigurationEditor } from './configuration.js';
+import type { ConfigurationEditor } from './configuration.js';
 
 /** Sets a meta-attribute for a whole resource, and clears conflicting values in its members. */
 
@@ -26,8 +26,8 @@ export const clonedIn = (holder: Element): Element[] =>
   holder.name === 'group' ? [] : holder.elements().filter(({ name }) => MEMBERS.has(name));
 
 /** Removes an attribute, except from sets with a rule. */
-export function removePairs(owner: Element, name: string, set = 'meta_attributes'): void {
-  for (const pair of plainPairs(owner, set, name)) pair.remove();
+export function removePairs(editor: ConfigurationEditor, owner: Element, name: string, set = 'meta_attributes'): void {
+  for (const pair of plainPairs(owner, set, name)) editor.discard(pair);
 }
 
 /**
@@ -49,11 +49,11 @@ export function unshareMeta(editor: ConfigurationEditor, resource: Element, name
 }
 
 /** Remove the empty sets of a resource and its members, unless they are referenced. */
-export function dropEmptySets(configuration: Configuration, resource: Element, kept?: Element): void {
+export function dropEmptySets(editor: ConfigurationEditor, resource: Element, kept?: Element): void {
   for (const element of [...resource.walk()]) {
     if (element === kept) continue;
     const isEmpty = ATTRIBUTE_SETS.has(element.name) && element.children.length === 0 && !element.has('id-ref');
-    if (isEmpty && configuration.referrersOf(element.id ?? '').length === 0) element.remove();
+    if (isEmpty && editor.referrersOf(element.id ?? '').length === 0) editor.discard(element);
   }
 }
 

@@ -24,6 +24,13 @@ export const nodeNamesIn = (cib: Element): string[] => [
   ...new Set([...nodesOf(cib).flatMap((node) => node.get('uname') ?? []), ...remoteNodesIn(cib)]),
 ];
 
+/** Whether `nodeNamesIn` can depend on the attributes of this element. */
+export const mayNameNode = (element: Element): boolean =>
+  element.name === 'node' ||
+  element.has('template') ||
+  element.get('type')?.toLowerCase() === 'remote' ||
+  element.get('name') === 'remote-node';
+
 /** Node names are case-insensitive. */
 export const spelledAsIn = (names: readonly string[], name: string): string | undefined =>
   names.includes(name) ? name : names.find((each) => each.toLowerCase() === name.toLowerCase());

@@ -3,7 +3,7 @@ import { posixPattern } from '../../../cib/posix/pattern.js';
 import { resourcesOf } from '../../../cib/references/constraints.js';
 import { UNFINISHED_SUFFIX } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
-import { configuredPrimitives, type ResourceView, resourceView, sectionEntries } from '../../../cib/view/view.js';
+import { type ResourceView, resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 
@@ -64,7 +64,8 @@ export function unfinishedIn(configuration: Configuration): Unfinished | undefin
   const copies = sectionEntries(cib, 'constraints')
     .filter((each) => isGuardId(each.id) && each.get('resource-discovery') === 'never')
     .map((each) => ({ id: each.get('rsc') ?? '', guard: each.id ?? '', members: bannedBy(configuration, each) }));
-  return copies.length > 0 ? { copies, primitives: new Set(configuredPrimitives(cib).map(({ id }) => id)) } : undefined;
+  if (copies.length === 0) return undefined;
+  return { copies, primitives: new Set(configuration.unorderedOfKind('primitive').map(({ id }) => id)) };
 }
 
 /**

@@ -40,7 +40,8 @@ export function update(
   onDangling: OnForceable = throwAll,
 ): void {
   let outcome: Outcome = { changed: [], remarks: [] };
-  workspace.edit((editor) => {
+  // Only an edit of a copy can tell the renames from the deletions among the objects that vanish.
+  workspace[part.length > 0 ? 'edit' : 'editInPlace']((editor) => {
     outcome = updateThrough(editor, written, part, { method: adding ? 'add' : 'replace', onDangling });
     return outcome.changed;
   });

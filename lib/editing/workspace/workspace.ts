@@ -4,6 +4,7 @@ import type { CibClient } from '../../clients/cib/client.js';
 import { type CompareObjects, objectsOf } from '../objects/configured.js';
 import { Configuration, ConfigurationEditor } from './configuration.js';
 import { readCurrent } from './current.js';
+import { graft } from './graft.js';
 import { Lookup } from './lookup.js';
 import { renamesOfEdit, renamesOfRewrite } from './renames.js';
 import { revert, type Step } from './steps.js';
@@ -56,6 +57,8 @@ export class Workspace extends Configuration {
   private baseConfiguration: Configuration | undefined;
   /** The edits since the last checkpoint, and the report before them. */
   private pending: Reversal[] = [];
+  /** Where the edits of the innermost `atomically` begin in `pending`. */
+  private atomicStart = 0;
   private checkpointed: Report | undefined;
   private readonly checkpoints: Checkpoint[] = [];
   /** A revision without unfinished copies, which saves a search of all constraints for each edit of a script. */
@@ -151,7 +154,8 @@ export class Workspace extends Configuration {
   }
 
   /**
-   * Make an arbitrary edit, atomically. `change` works on a copy, so the cost grows with the whole configuration.
+   * Make an arbitrary edit, atomically. `change` works on a copy, so its time grows with the whole configuration.
+   * The replaced tree stays as it is until the next checkpoint.
    */
   edit(change: Change): void {
     const before = new Configuration(this.lookup);
@@ -162,6 +166,20 @@ export class Workspace extends Configuration {
     if (unfinished) requireFinished(unfinished, new Configuration(lookup), editor.renamed);
     this.lookup = lookup;
     this.record(before.cib, editor, renamesOfRewrite(before, this, editor));
+    this.pending.length = this.firstReplacement(this.atomicStart) + 1;
+  }
+
+  /**
+   * The position in `pending` of the first replaced tree since the last rebase, or -1. That tree alone undoes all later
+   * edits.
+   */
+  private firstReplacement(from: number): number {
+    const start = Math.max(from, this.pending.findLastIndex(isRebase) + 1);
+    return this.pending.findIndex((reversal, at) => at >= start && reversal instanceof Element);
+  }
+
+  private isReadOnly(cib: Element): boolean {
+    return cib === this.base || cib === this.resumedCib;
   }
 
   /**
@@ -169,7 +187,7 @@ export class Workspace extends Configuration {
    * `change` must not touch an element of the configuration except through the editor's methods.
    */
   editInPlace(change: Change): void {
-    if (this.cib === this.base || this.cib === this.resumedCib) this.lookup = new Lookup(this.cib.clone());
+    if (this.isReadOnly(this.cib)) this.lookup = new Lookup(this.cib.clone());
     const editor = new ConfigurationEditor(this.lookup);
     const unfinished = this.finishedRevision === this.revision ? undefined : unfinishedIn(this);
     if (!unfinished) this.finishedRevision = this.revision;
@@ -188,7 +206,9 @@ export class Workspace extends Configuration {
 
   /** Make several edits, or none if one of them fails. */
   async atomically(edits: () => Promise<void>): Promise<void> {
-    const [count, report] = [this.pending.length, this.report];
+    const { report, atomicStart } = this;
+    const count = this.pending.length;
+    this.atomicStart = count;
     try {
       await edits();
     } catch (error) {
@@ -197,6 +217,8 @@ export class Workspace extends Configuration {
       this.edited = undefined;
       this.touched = undefined;
       throw error;
+    } finally {
+      this.atomicStart = atomicStart;
     }
   }
 
@@ -223,6 +245,7 @@ export class Workspace extends Configuration {
       // The logged steps of other checkpoints refer to the elements of that tree.
       this.lookup = new Lookup(first);
     } else {
+      this.compactPending();
       const checkpoint = { label, reversals: this.pending, report: this.checkpointed };
       if (this.checkpoints.push(checkpoint) > MAX_UNDO_STEPS) {
         this.checkpoints.shift();
@@ -234,6 +257,18 @@ export class Workspace extends Configuration {
     this.pending = [];
     this.checkpointed = this.report;
     return changed;
+  }
+
+  /** Carries the edits of copies over to the tree that they replaced, so that undo keeps steps instead of that tree. */
+  private compactPending(): void {
+    const at = this.firstReplacement(0);
+    const replaced = this.pending[at];
+    if (!(replaced instanceof Element)) return;
+    this.pending.length = at + 1;
+    if (this.isReadOnly(replaced)) return;
+    const edited = this.cib;
+    this.lookup = new Lookup(replaced);
+    this.pending[at] = graft(this.lookup, edited);
   }
 
   /** The number of steps that are staged, including those too old for `undo`. */

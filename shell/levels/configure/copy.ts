@@ -48,7 +48,7 @@ export const COPY = command({
     let ids: string[] = [];
     let copied: string[] = [];
     await workspace.atomically(async () => {
-      workspace.edit((editor) => {
+      workspace.editInPlace((editor) => {
         ids = stageCopies(editor, pairs, (level, text) => messages.push({ level, text }));
         messages.unshift({ level: 'info', text: `new objects: ${ids.join(', ')}` });
         // A slip must not reconfigure the original.

@@ -111,8 +111,7 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
     for (const text of set && pairs.length > 0 ? overridesOfSet(set, values) : []) session.say('warning', text);
     return changed;
   };
-  if (cleared.length === 0) workspace.editInPlace(enter);
-  else workspace.edit((editor) => [...clearRedundant(editor, cleared), ...enter(editor)]);
+  workspace.editInPlace((editor) => [...clearRedundant(editor, cleared), ...enter(editor)]);
   return undefined;
 }
 

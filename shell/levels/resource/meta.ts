@@ -105,9 +105,7 @@ async function setOne(session: Session, workspace: Workspace, given: string, ass
     const question = `'${name}' conflicts with '${opposite}' attribute. Remove '${opposite}' for resource ${holder.id}?`;
     await clear(holder, opposite, session.ask(question));
   }
-  workspace.edit((editor) => {
-    // A removed id is not reused in the same edit, as in crmsh.
-    const used = editor.ids;
+  workspace.editInPlace((editor) => {
     const target = editor.findResource(id)?.element as Element;
     // pcs leaves an empty set behind, and an ACL may forbid replacing it.
     const reused = target.elements('meta_attributes').find(({ children }) => children.length === 0);
@@ -115,11 +113,11 @@ async function setOne(session: Session, workspace: Workspace, given: string, ass
       const element = editor.findResource(owner)?.element;
       if (!element) continue;
       for (const remark of unshareMeta(editor, element, attribute)) session.say('info', remark);
-      removePairs(element, attribute);
+      removePairs(editor, element, attribute);
       if (element.name === 'template') dropEmptySets(editor, element);
     }
     if (!wasHeld) dropEmptySets(editor, target, reused);
-    setAttribute(target, 'meta_attributes', [name, value], used);
+    setAttribute(target, 'meta_attributes', [name, value], editor.ids, undefined, editor);
     return [id, ...cleared.map(([owner]) => owner).filter((owner) => covered.has(owner))];
   });
 }

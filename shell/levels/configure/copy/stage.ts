@@ -39,7 +39,7 @@ export function stageCopies(editor: ConfigurationEditor, pairs: readonly Pair[],
     for (const text of sharedState(copy)) say('warning', text);
     // No commit accepts a managed copy that is probed.
     if (probingLocations(editor, resourceView(copy)).length === 0) continue;
-    setAttribute(copy, 'meta_attributes', ['is-managed', 'false']);
+    setAttribute(copy, 'meta_attributes', ['is-managed', 'false'], editor.ids, undefined, editor);
     const id = copy.id as string;
     const advice = `once it has its own values, run \`resource refresh ${id}\`, delete ${guardId(id)} and run \`resource manage ${id}\``;
     say('warning', `${id} is unmanaged, because resource-discovery=exclusive has it probed: ${advice}`);
