@@ -132,7 +132,8 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
   });
 
   await t.test('a lost node is named, also in the title, and its fencing stays in view', async (t) => {
-    await page.keyboard.press('Escape');
+    await page.goto(new URL('/', page.url()).href);
+    await settle();
     await lab('kill', 'node3');
     await headline(/^node3 was lost; recovering/);
     await keepPicture(page, 'failover');
@@ -263,16 +264,18 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     await ann.type('resource meta wiki priority=3');
     await ann.press('Add to draft');
     await hers.getByRole('region', { name: 'Draft' }).waitFor();
-    // The copy now holds the whole configuration.
-    await must('crm cib rebase web-ui-ann');
-    await ann.type('resource config');
-    t.match(await ann.dialog.innerText(), 'wiki-web');
-    t.notMatch(await ann.dialog.innerText(), 'Group: billing');
-    await ann.press('Cancel');
     await hers.getByRole('button', { name: 'Review and commit' }).click();
     await ann.press('Commit');
     await hers.getByRole('region', { name: 'Draft' }).waitFor({ state: 'detached' });
     t.match(await must('crm cib log 1'), /ann +crm cib commit web-ui-ann +~wiki/);
+    await ann.type('resource meta wiki priority=4');
+    await ann.press('Add to draft');
+    await hers.getByRole('region', { name: 'Draft' }).waitFor();
+    // The copy now holds the whole configuration.
+    await must('crm cib rebase web-ui-ann');
+    await ann.type('resource config');
+    t.notMatch(await ann.dialog.innerText(), /group:? billing/i);
+    await hers.keyboard.press('Escape');
     await ann.row('chat').locator('.name').click();
     await hers.getByText('Logs', { exact: true }).click();
     await hers

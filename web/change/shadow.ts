@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 import { serializePretty } from '../../cib/xml/serialize.js';
-import type { CibClient } from '../../lib/clients/cib/client.js';
+import { type CibClient, liveSource } from '../../lib/clients/cib/client.js';
+import { isSubjectToAcls } from '../../lib/clients/cib/guard.js';
 import { withStatus } from '../../lib/editing/impact.js';
 import { Branch, createShadow, type Shadow, ShadowStore } from '../../lib/editing/shadow.js';
 import type { Edits } from '../../lib/editing/workspace.js';
@@ -39,7 +40,16 @@ export class UserShadow {
     const base = await readCib(this.client);
     if (!this.branch?.hasEdits) return { base, cib: base };
     const advice = `Discard the draft, or run on this node: crm cib rebase ${this.store.name}`;
-    const { cib, renames } = await this.branch.reconciler({ advice }).merge(base);
+    const { cib, renames } = await this.branch
+      .reconciler({ advice })
+      .merge(base)
+      .catch(async (error: unknown) => {
+        const live = liveSource(this.client);
+        if (!(error instanceof CibError && live && (await isSubjectToAcls(live)))) throw error;
+        // A conflict quotes the copy.
+        const remedy = `Discard it, or ask root on this node to run: crm cib commit ${this.store.name}`;
+        throw new CibError(error.code, 'The draft conflicts with the configuration that you may read.', {}, [remedy]);
+      });
     return { base, cib: withStatus(cib, base.child('status')), renames, shadow: this.store.name };
   }
 

@@ -3,6 +3,9 @@ import type { Applied, Progress } from '../change/request.js';
 import type { Propose } from './change.js';
 import { get } from './request.js';
 
+/** A notice of success must not stay beside a later outage. */
+const SUCCESS_SHOWN_MS = 60_000;
+
 /** Asks for news of a change until it has a verdict. */
 function useProgress(id: string | undefined): Progress {
   const [progress, setProgress] = useState<Progress>({ actions: 0, lines: [] });
@@ -33,6 +36,11 @@ export function Done({ applied: { revision, outcome }, propose, close }: Props) 
   const { verdict, lines } = useProgress(outcome);
   const [heading, ...details] = verdict ? lines : [outcome ? 'Applied; waiting for the cluster …' : 'Done.', ...lines];
   const hasFailed = verdict !== undefined && verdict !== 'as-planned' && verdict !== 'elsewhere';
+  useEffect(() => {
+    if (verdict !== 'as-planned') return;
+    const timer = setTimeout(close, SUCCESS_SHOWN_MS);
+    return () => clearTimeout(timer);
+  }, [verdict]);
   return (
     <div class={hasFailed ? 'done unsuccessful' : 'done'} role={hasFailed ? 'alert' : 'status'}>
       <div>

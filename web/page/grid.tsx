@@ -84,7 +84,7 @@ const Filter = ({ value, change }: FilterProps) => (
     class="filter"
     value={value}
     onInput={(event) => change(event.currentTarget.value)}
-    placeholder="Filter by name, agent or node"
+    placeholder="Name, agent or node"
     aria-label="Filter resources by name, agent or node"
   />
 );

@@ -100,13 +100,15 @@ function waitingText(services: readonly ServiceView[]): string {
   return waiting.length > 0 ? `${namesOf(waiting)} ${waiting.length > 1 ? 'are' : 'is'} waiting for it` : '';
 }
 
-/** Fence devices, and clones that still serve on some node, come last. */
+/** A service that an operator moves comes first. Fence devices, and clones that still serve on some node, come last. */
 function byImportance({ services, resources }: ClusterView): ServiceView[] {
   const isServing = ({ state }: Place): boolean => state === 'started' || state === 'promoted';
   const isMinor = ({ agent, places, lacksPrimary }: ResourceView): boolean =>
     agent?.startsWith('stonith:') || (places.length > 1 && !lacksPrimary && places.some(isServing));
   const minor = new Set(resources.filter(isMinor).map(({ id }) => id));
-  return services.toSorted((a, b) => Number(minor.has(a.id)) - Number(minor.has(b.id)));
+  const rankOf = ({ id, activity, holds }: ServiceView): number =>
+    activity === 'moving' && holds.some((hold) => hold.startsWith('move:')) ? 0 : minor.has(id) ? 2 : 1;
+  return services.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Without a fault, it names the activity that the others follow from. */
