@@ -68,3 +68,6 @@ export function keepsVersion(operation: Operation): boolean {
   const found = OPERATIONS[operation];
   return found?.changes === true && found.keepsVersion === true;
 }
+
+/** Whether an operation ends or hands over the pending trial. The CIB manager orders it like a change. */
+export const endsTrial = (operation: Operation): boolean => operation === 'confirm' || operation === 'rollback';

@@ -1,14 +1,12 @@
-import { isPrivileged } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { CibError } from '../../cib/result/error.js';
 import { invariant } from '../../lib/os/invariant.js';
-import { overlapNotes, type PendingConfirmation } from '../../lib/store/pending-confirmation.js';
-import { RECORD, termPayload, versionText } from '../../lib/store/record.js';
+import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
+import { RECORD, termPayload } from '../../lib/store/record.js';
 import { Acknowledgements, doubtfulReplyTo, replyTo, unstoredReplyTo } from './acknowledgements.js';
-import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
+import { type CommittedUpdate, type Effect, type Event, fail, log, type Performed, type Settings } from './effects.js';
 import { type Entry, type Job, NO_CLIENT } from './ordering.js';
-import { failureOf, isOutdated } from './rollback.js';
-import { ALREADY_REVERTING, afterStep, continues, whyNotConfirmed, whyNotThis } from './trial-steps.js';
+import { TrialSlot } from './trial-slot.js';
 
 /** A result that a standalone daemon withholds until the journal is synced up to `sequence`. */
 interface WithheldResult {
@@ -18,18 +16,6 @@ interface WithheldResult {
 }
 
 type Performing = Extract<Entry, { kind: 'request' | 'install' }>;
-
-const CONFIRMED_LOCALLY =
-  'Confirmed only in this partition, which has no quorum: confirm on a node with quorum, or the change may be rolled back';
-
-const NOT_CONFIRMED = 'This partition has no quorum: confirm on a node with quorum, or the change will be rolled back';
-
-const NOT_REVERTED = 'This partition has no quorum: roll back on a node with quorum';
-
-const SLOT_RESERVATION_MS = 60_000;
-
-/** If the leader has not rolled a change back this long after its deadline, any node does. */
-const LEADER_TIMEOUT_MS = 10_000;
 
 /** The internal job that replaces the local CIB with the cluster's. */
 const INSTALLATION: Job = { client: NO_CLIENT, id: 0, request: { operation: 'sync' }, now: 0, isTakeover: true };
@@ -72,18 +58,16 @@ export class Core {
   private unsavedBytes = 0;
   /** When the configuration first differed from the file; undefined if it does not. */
   private unsavedSince: number | undefined;
-  /** A rollback of the unconfirmed change is in progress. */
-  private reverting = false;
-  /** When an administrator last requested a commit with confirmation while an unprivileged user's was pending. */
-  private reservedAt: number | undefined;
+  private readonly slot: TrialSlot;
 
   constructor(
     private readonly settings: Settings,
     /** Sequence up to which the journal is on disk. */
     sequence: number,
     /** The change that awaits confirmation. */
-    private pending?: PendingConfirmation,
+    pending?: PendingConfirmation,
   ) {
+    this.slot = new TrialSlot(settings.replicated === true, pending);
     this.appended = sequence;
     this.durable = sequence;
     this.acknowledgements = new Acknowledgements(sequence);
@@ -103,7 +87,7 @@ export class Core {
         this.doubt(event.sequence, effects);
         break;
       case 'uncertain':
-        if (event.job.rollback) this.reverting = false;
+        if (event.job.rollback) this.slot.retryRollback();
         fail(
           event.job,
           new CibError('ECOMM', 'Membership changed during the request: the change may have been applied'),
@@ -111,7 +95,7 @@ export class Core {
         );
         break;
       case 'rollback-deferred':
-        this.reverting = false;
+        this.slot.retryRollback();
         break;
       case 'performed':
         this.handleResult(event.result, event.now, effects);
@@ -154,7 +138,11 @@ export class Core {
   }
 
   get trial(): PendingConfirmation | undefined {
-    return this.pending;
+    return this.slot.trial;
+  }
+
+  isSlotReserved(job: Job): boolean {
+    return this.slot.isReserved(job);
   }
 
   /** Why this replica cannot store the CIB; undefined if it can. */
@@ -175,26 +163,20 @@ export class Core {
         continue;
       }
       if (entry.kind === 'confirmed') {
-        this.clearPending(effects);
+        this.slot.clear(effects);
         continue;
       }
       if (entry.kind === 'request' && this.answerDirectly(entry, effects)) continue;
       if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
-      const { pending } = this;
+      const pending = this.trial;
       effects.push(pending ? { kind: 'perform', entry, pending } : { kind: 'perform', entry });
     }
   }
 
-  /** Adopts the cluster's unconfirmed change along with its CIB, because any node may have to roll it back. */
   private install({ document, sequence, term }: Extract<Entry, { kind: 'install' }>, effects: Effect[]): void {
     this.begin(sequence - 1, term, effects);
-    if (!this.pending && !document.pending) return;
-    // A stored trial with a sequence number beyond the journal is deleted after a crash, as if it had been confirmed.
-    const known = this.pending?.deadline === document.pending?.deadline ? this.pending : undefined;
-    this.pending = document.pending && { ...document.pending, sequence: known?.sequence ?? sequence };
-    this.reverting = false;
-    effects.push({ kind: 'pending', pending: this.pending });
+    this.slot.install(document.pending, sequence, effects);
   }
 
   private begin(sequence: number, term: number, effects: Effect[]): void {
@@ -206,49 +188,10 @@ export class Core {
 
   /** Answer a request that does not need the document. @returns whether it was such a request */
   private answerDirectly(entry: Extract<Entry, { kind: 'request' }>, effects: Effect[]): boolean {
-    const { job } = entry;
-    const { operation, confirmWithin } = job.request;
-    if (operation === 'confirm') this.confirm(entry, effects);
-    else if (operation === 'rollback') this.recordStep(entry, effects);
-    // A confirmation was ordered before this rollback.
-    else if (job.rollback && !this.isOverdue(job.now)) this.reverting = false;
-    else if (confirmWithin !== undefined && this.pending && !continues(this.pending, job.request))
-      this.rejectSecondTrial(job, this.pending, effects);
-    else if (this.writeError && isChange(operation) && !this.settings.replicated) this.refuse(job, effects);
-    else return false;
+    if (this.slot.answer(entry, effects)) return true;
+    if (!this.writeError || this.settings.replicated || !isChange(entry.job.request.operation)) return false;
+    this.refuse(entry.job, effects);
     return true;
-  }
-
-  /**
-   * Only one trial (a change that awaits confirmation) can be pending. If a privileged user requests a trial while an
-   * unprivileged user's trial is pending, the pending one is rolled back at the next tick.
-   */
-  private rejectSecondTrial(job: Job, pending: PendingConfirmation, effects: Effect[]): void {
-    if (!isPrivileged(job.request.origin?.user) || isPrivileged(pending.user)) {
-      fail(job, new CibError('EBUSY', 'another change is awaiting confirmation'), effects);
-      return;
-    }
-    this.reservedAt = job.now;
-    this.pending = { ...pending, deadline: Math.min(pending.deadline, job.now) };
-    effects.push({ kind: 'pending', pending: this.pending });
-    fail(
-      job,
-      new CibError('EBUSY', `the unconfirmed change of ${pending.user} is being rolled back: try again`),
-      effects,
-    );
-  }
-
-  /**
-   * Whether to refuse an unprivileged user's trial because an administrator is waiting to start one. This is checked
-   * before the request is ordered, because a node that has just joined does not know of the reservation.
-   */
-  isSlotReserved({ request, now }: Job): boolean {
-    if (request.confirmWithin === undefined || this.reservedAt === undefined) return false;
-    return !isPrivileged(request.origin?.user) && Math.abs(now - this.reservedAt) < SLOT_RESERVATION_MS;
-  }
-
-  private isOverdue(now: number): boolean {
-    return this.pending !== undefined && now >= this.pending.deadline;
   }
 
   private handleResult(result: Performed, now: number, effects: Effect[]): void {
@@ -272,7 +215,7 @@ export class Core {
         this.appended = sequence;
         this.unsavedBytes += change.payload.length;
         if (change.configuration) this.unsavedSince ??= now;
-        this.recordTrial(job, sequence, result, effects);
+        this.slot.record(job, sequence, result, effects);
         const kind = replicated && !change.configuration && change.isRoutine ? 'defer' : 'append';
         if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
       }
@@ -280,15 +223,14 @@ export class Core {
       else this.waiting.push({ sequence: this.appended, job, result });
     }
     // End the trial now, at the same position in the message order on all nodes. The time of the commit varies by node.
-    if (job.rollback && replicated) this.handleRollbackResult(job, result, effects);
+    if (replicated) this.slot.conclude(job, result, effects);
     this.releaseReplies(effects);
     if (this.failing) this.undoUnstored(effects);
     if (this.isCheckpointDue(now)) this.checkpoint(effects);
   }
 
   private postpone(job: Job, effects: Effect[]): void {
-    // A rollback is recalculated at the next tick.
-    if (job.rollback) this.reverting = false;
+    if (job.rollback) this.slot.retryRollback();
     else if (job.client !== NO_CLIENT) effects.push({ kind: 'resubmit', job });
   }
 
@@ -296,9 +238,11 @@ export class Core {
   private releaseReplies(effects: Effect[]): void {
     const blocked = this.waiting.findIndex(({ sequence }) => !this.acknowledgements.isCommitted(sequence));
     for (const { job, result } of this.waiting.splice(0, blocked < 0 ? this.waiting.length : blocked)) {
-      if (job.rollback) this.handleRollbackResult(job, result, effects);
-      else if (result.kind === 'error') fail(job, result.error, effects);
-      else effects.push(replyTo(job, result));
+      this.slot.conclude(job, result, effects);
+      if (!job.rollback) {
+        if (result.kind === 'error') fail(job, result.error, effects);
+        else effects.push(replyTo(job, result));
+      }
       this.notify(job, result, effects);
     }
   }
@@ -345,98 +289,8 @@ export class Core {
 
   private refuse(job: Job, effects: Effect[]): void {
     // A later tick retries the rollback, once the disk works.
-    if (job.rollback) this.reverting = false;
+    if (job.rollback) this.slot.retryRollback();
     else fail(job, this.writeError as CibError, effects);
-  }
-
-  /** Record a change that needs confirmation, before it reaches the journal. */
-  private recordTrial({ request, now }: Job, sequence: number, result: Performed, effects: Effect[]): void {
-    if (request.confirmWithin === undefined || result.kind !== 'ok' || !result.change?.inverse) return;
-    const { version, change } = result;
-    const deadline = now + request.confirmWithin;
-    const user = request.origin?.user ?? 'root';
-    const earlier = this.pending;
-    invariant(!earlier || continues(earlier, request), 'at most one change awaits confirmation');
-    if (isPrivileged(user)) this.reservedAt = undefined;
-    this.pending = { sequence, version, deadline, inverse: change.inverse as string, after: change.after, user };
-    const owner = request.trial?.owner;
-    if (owner !== undefined)
-      this.pending = { ...this.pending, stage: 'followed', owner, status: earlier?.status ?? change.status };
-    effects.push({ kind: 'pending', pending: this.pending });
-  }
-
-  private confirm(entry: Extract<Entry, { kind: 'request' }>, effects: Effect[]): void {
-    const { job, quorate, semantics, ignoresOwners } = entry;
-    const { pending } = this;
-    const lacksQuorum = !quorate && !job.request.options?.withoutQuorum;
-    const refusal =
-      pending &&
-      (whyNotThis(pending, job.request) ?? (ignoresOwners ? undefined : whyNotConfirmed(pending, job.request)));
-    if (!pending) fail(job, new CibError('ENXIO', 'no change is awaiting confirmation'), effects);
-    // In a cluster only the leader knows that a rollback is in flight, so the message order decides which comes first.
-    else if (this.reverting && !this.settings.replicated) fail(job, new CibError('ETIME', ALREADY_REVERTING), effects);
-    else if (refusal) fail(job, refusal, effects);
-    else if (lacksQuorum && semantics !== 'legacy') fail(job, new CibError('no_quorum', NOT_CONFIRMED), effects);
-    else {
-      this.clearPending(effects);
-      // Older releases apply a confirmation without quorum, so this replica must too. Only the reply may differ.
-      if (lacksQuorum) fail(job, new CibError('no_quorum', CONFIRMED_LOCALLY), effects);
-      else effects.push({ kind: 'reply', client: job.client, id: job.id, version: pending.version, output: undefined });
-    }
-  }
-
-  /** Records a step of a rollback that a client or the leader's child process makes. */
-  private recordStep({ job, quorate, ignoresOwners }: Extract<Entry, { kind: 'request' }>, effects: Effect[]): void {
-    const { pending } = this;
-    const { request, client, id, now } = job;
-    const next = pending && (whyNotThis(pending, request) ?? afterStep(pending, job));
-    if (ignoresOwners) fail(job, new CibError('ENOTSUP', 'a node runs an older release'), effects);
-    else if (!pending) fail(job, new CibError('ENXIO', 'no change is awaiting confirmation'), effects);
-    else if (!quorate && !request.options?.withoutQuorum) fail(job, new CibError('no_quorum', NOT_REVERTED), effects);
-    else if (next instanceof CibError) fail(job, next, effects);
-    else {
-      const { step, reason = '' } = request.trial ?? {};
-      const subject = `unconfirmed change to ${versionText(pending.version)}`;
-      if (step === 'abandon') log(effects, 'notice', `The ${subject} has lost its client, and will be rolled back`);
-      if (step === 'fail') {
-        log(effects, 'error', `Could not roll back the ${subject}: ${reason}`);
-        effects.push({ kind: 'rollback-failed', failure: failureOf(pending, reason, now) });
-      }
-      this.pending = next;
-      this.reverting = false;
-      effects.push({ kind: 'pending', pending: next });
-      effects.push({ kind: 'reply', client, id, version: pending.version, output: undefined });
-    }
-  }
-
-  private clearPending(effects: Effect[]): void {
-    this.pending = undefined;
-    this.reverting = false;
-    effects.push({ kind: 'pending', pending: undefined });
-  }
-
-  private handleRollbackResult({ request, now }: Job, result: Performed, effects: Effect[]): void {
-    const error = result.kind === 'error' ? result.error : undefined;
-    const { pending } = this;
-    if (!pending) return;
-    if (error && (isOutdated(request, error) || error.code === 'no_quorum')) {
-      // Another change came in between, or quorum may return: the next tick tries again.
-      this.reverting = false;
-      return;
-    }
-    const version = Object.values(pending.version).join('.');
-    if (error) {
-      const reason = [error.message, ...error.details].join('; ');
-      log(effects, 'error', `Could not roll back the unconfirmed change to ${version}: ${reason}`);
-      effects.push({ kind: 'rollback-failed', failure: failureOf(pending, new CibError(error.code).message, now) });
-    } else {
-      log(
-        effects,
-        'notice',
-        `Rolled back the unconfirmed change to ${version}${overlapNotes(pending, request.origin)}`,
-      );
-    }
-    this.clearPending(effects);
   }
 
   /** Handle a failed journal write. */
@@ -465,7 +319,7 @@ export class Core {
     }
     for (const { job } of lost) this.refuse(job, effects);
     this.appended = this.durable;
-    if (this.pending && this.pending.sequence > this.durable) this.clearPending(effects);
+    if (this.trial && this.trial.sequence > this.durable) this.slot.clear(effects);
   }
 
   /** Resumes an interrupted journal with a checkpoint. Retried at each tick until it succeeds. */
@@ -473,7 +327,7 @@ export class Core {
     if (this.journal !== 'interrupted' || this.writeError || this.checkpointing || this.performing) return;
     this.journal = 'resumed';
     // Rewrite the stored unconfirmed change, which may have been confirmed during the interruption.
-    effects.push({ kind: 'pending', pending: this.pending });
+    effects.push({ kind: 'pending', pending: this.trial });
     this.checkpoint(effects);
   }
 
@@ -501,10 +355,7 @@ export class Core {
     if (this.settings.replicated && !isStalled) effects.push(...this.acknowledgements.tick(this.appended));
     // While a request is being performed, the document may hold edits that validation will refuse.
     const canRevert = !this.performing && !isWatched && (!this.writeError || this.settings.replicated);
-    if (canRevert && this.pending && this.isOverdue(leads ? now : now - LEADER_TIMEOUT_MS) && !this.reverting) {
-      this.reverting = true;
-      effects.push({ kind: 'revert', pending: this.pending });
-    }
+    if (canRevert) this.slot.revertIfOverdue(now, leads, effects);
     if (!this.performing && this.isCheckpointDue(now)) this.checkpoint(effects);
   }
 
@@ -543,12 +394,4 @@ export class Core {
 function requiresDurability({ request }: Job, change: CommittedUpdate | undefined): boolean {
   if (change) return change.configuration || change.changesTickets === true;
   return isChange(request.operation) && request.origin?.client.startsWith('pacemaker-') !== true;
-}
-
-function fail({ client, id }: Job, error: CibError, effects: Effect[]): void {
-  effects.push({ kind: 'fail', client, id, error });
-}
-
-function log(effects: Effect[], level: 'error' | 'notice', text: string): void {
-  effects.push({ kind: 'log', level, text });
 }

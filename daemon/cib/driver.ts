@@ -3,7 +3,7 @@ import { Cib } from '../../cib/document/cib.js';
 import type { FailedRollback } from '../../cib/document/trial.js';
 import type { OperationOutput } from '../../cib/operations/perform.js';
 import type { Request, TrialRequest } from '../../cib/operations/request.js';
-import { isChange } from '../../cib/operations/table.js';
+import { endsTrial, isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
 import { CibError } from '../../cib/result/error.js';
@@ -139,14 +139,14 @@ export class Driver {
   /** Changes are ordered across the cluster. Queries are answered locally. */
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.host.now() };
-    const endsTrial = request.operation === 'confirm' || request.operation === 'rollback';
+    const { operation } = request;
     if (this.core.isSlotReserved(job)) {
       this.client(client)?.failed(id, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
       this.flush();
-    } else if (request.operation === 'follow') this.nameOwner(client, id);
-    else if (endsTrial && this.document.ignoresQuorum(job.now)) {
+    } else if (operation === 'follow') this.nameOwner(client, id);
+    else if (endsTrial(operation) && this.document.ignoresQuorum(job.now)) {
       this.ordering.submit({ ...job, request: { ...request, options: { withoutQuorum: true } } });
-    } else if (isChange(request.operation) || endsTrial) this.ordering.submit(job);
+    } else if (isChange(operation) || endsTrial(operation)) this.ordering.submit(job);
     else this.step({ kind: 'entry', entry: { kind: 'request', job, ...STANDALONE } });
   }
 

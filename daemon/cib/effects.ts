@@ -116,3 +116,11 @@ export interface Settings {
    */
   readonly replicated?: boolean;
 }
+
+export function fail({ client, id }: Job, error: CibError, effects: Effect[]): void {
+  effects.push({ kind: 'fail', client, id, error });
+}
+
+export function log(effects: Effect[], level: 'error' | 'notice', text: string): void {
+  effects.push({ kind: 'log', level, text });
+}

@@ -3,7 +3,7 @@ import { Cib } from '../../cib/document/cib.js';
 import { isSameConfiguration } from '../../cib/merge/configuration.js';
 import { perform } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
-import { isChange } from '../../cib/operations/table.js';
+import { endsTrial, isChange } from '../../cib/operations/table.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
@@ -12,15 +12,13 @@ import type { Answer } from './answer.js';
 
 /** Perform a write, and set `changed` in the document of its line. */
 export function recordedWrite(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
-  const isRecorded = isChange(request.operation) || endsTrial(request);
+  const isRecorded = isChange(request.operation) || endsTrial(request.operation);
   return isRecorded && !answer.changed ? write(answer, client, request) : client.call(request);
 }
 
-const endsTrial = ({ operation }: Request): boolean => operation === 'confirm' || operation === 'rollback';
-
 async function write(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
   // A patch is the difference from the version that it applies to, so a commit needs no further read.
-  const isCertain = request.operation === 'patch' || endsTrial(request);
+  const isCertain = request.operation === 'patch' || endsTrial(request.operation);
   const before = isCertain ? undefined : await client.call({ operation: 'query' }).catch(ignoreCibError);
   const reply = await client.call(request).catch((error: unknown) => {
     // The change is in effect, although it is not on disk.

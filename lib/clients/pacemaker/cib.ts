@@ -2,7 +2,7 @@ import { Cib } from '../../../cib/document/cib.js';
 import { clientOf, dcVersionOf, isOlder } from '../../../cib/document/release.js';
 import { perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
-import { isChange } from '../../../cib/operations/table.js';
+import { endsTrial, isChange } from '../../../cib/operations/table.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { VERSION_ATTRIBUTES, writePatchset } from '../../../cib/patch/patchset.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
@@ -47,8 +47,7 @@ export class PacemakerCib implements LiveClient {
 
   async call(request: Request): Promise<Reply> {
     const { operation, confirmWithin } = request;
-    if (operation === 'confirm' || operation === 'rollback' || confirmWithin !== undefined)
-      throw new CibError('ENOTSUP', MISSING.rollback);
+    if (endsTrial(operation) || confirmWithin !== undefined) throw new CibError('ENOTSUP', MISSING.rollback);
     if (operation === 'upgrade') throw new CibError('ENOTSUP', MISSING.schemaUpgrade);
     if (isChange(operation)) return this.change(request);
     if (operation === 'trial' || operation === 'follow')
