@@ -16,7 +16,13 @@ export async function waiterOf(session: Session): Promise<Waiter> {
     controller: session.daemons('crm').controller,
     progress: session.console.progress,
     timeoutMs: Number((await session.preferences()).get('core.idle_timeout')) * 1000,
-    onInterrupt: (cleanUp) => onCancel(() => cleanUp().catch((error: Error) => session.say('error', error.message))),
+    onInterrupt: (cleanUp) =>
+      onCancel(() =>
+        cleanUp().catch((error: Error) => {
+          session.say('error', error.message);
+          throw error;
+        }),
+      ),
   };
 }
 

@@ -71,6 +71,23 @@ t.test('an aborted deletion lets the resource start again', async (t) => {
   t.equal(output, 'AbortError []\n');
 });
 
+t.test('an aborted deletion that cannot let the resource start again says so', async (t) => {
+  const output = await program(`const aborting = new AbortController();
+    const sockets = [];
+    (await import('node:diagnostics_channel')).subscribe('net.client.socket', ({ socket }) => sockets.push(socket));
+    const own = await (await open()).transaction();
+    await own.delete('web');
+    const committing = own.commit({ signal: aborting.signal }).catch((error) => error);
+    const stopping = await fs.open('${gate}', 'w');
+    aborting.abort();
+    for (const socket of sockets) socket.destroy();
+    const { code, changed, message, cause } = await committing;
+    console.log(code, changed, cause?.name, message);
+    await stopping.close();
+    await cluster.run(['resource', 'start', 'web'], { follow: true });`);
+  t.match(output, /^failed true AbortError .*crm resource start web/);
+});
+
 t.test('close ends the waits of its own handle only', async (t) => {
   const output = await program(`const other = await open();
     await transaction.set('web.config', 'good');
@@ -133,6 +150,16 @@ t.test('one of ten workers creates an object', async (t) => {
     const ends = await Promise.all(all.map((each) => each.commit().then(() => 'created', (error) => error.code)));
     console.log(...ends.sort());`);
   t.equal(output, `${'conflict '.repeat(9)}created\n`);
+});
+
+t.test('create names a trial whose rollback may remove the existing object', async (t) => {
+  const output = await program(`await fs.writeFile('${directory}/tried.crm', 'primitive tried ocf:own:Server');
+    await cluster.run(['configure', 'apply', '${directory}/tried.crm', 'type:alert', '--confirm']);
+    const create = async () => (await cluster.transaction()).create('primitive tried ocf:own:Server');
+    console.log((await create().catch((error) => error)).message);
+    await cluster.run(['configure', 'confirm']);
+    console.log((await create().catch((error) => error)).message);`);
+  t.match(output, /^another change is awaiting confirmation \(commit .*\n.*Found existing/);
 });
 
 t.test("ifRevision ignores the status, and a deletion's own stop", async (t) => {
