@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { CibError } from '../cib/result/error.js';
 import { withSignalCleanup } from '../lib/os/before-signal.js';
 
 /** Thrown inside a command that Ctrl-C has cancelled. */
@@ -12,6 +13,9 @@ interface Run {
 }
 
 const current = new AsyncLocalStorage<Run>();
+
+/** Within `withOwnInterruption`: resolves at the interruption. */
+const ownInterruption = new AsyncLocalStorage<Promise<void>>();
 
 /** Run a cancellable command. Only the first call of `cancel` waits for its cleanups, and returns their errors. */
 export function interruptible<T>(action: () => Promise<T>): {
@@ -47,10 +51,29 @@ export function throwIfInterrupted(): void {
 export function withOwnInterruption<T>(action: () => Promise<T>, onInterrupt: () => Promise<unknown>): Promise<T> {
   throwIfInterrupted();
   let isRunning = true;
-  onCancel(async () => {
-    if (isRunning) await onInterrupt();
+  let announce = (): void => {};
+  const interrupted = new Promise<void>((resolve) => {
+    announce = resolve;
   });
-  return withSignalCleanup(() => interruptible(action).result, onInterrupt).finally(() => {
+  const interrupt = (): Promise<unknown> => {
+    announce();
+    return onInterrupt();
+  };
+  onCancel(async () => {
+    if (isRunning) await interrupt();
+  });
+  const act = (): Promise<T> => ownInterruption.run(interrupted, () => interruptible(action).result);
+  return withSignalCleanup(act, interrupt).finally(() => {
     isRunning = false;
   });
+}
+
+/**
+ * Waits for the user's answer. A command that handles the interruption itself would otherwise go on waiting for it.
+ * @throws CibError `ECANCELED`
+ */
+export function unlessInterrupted<T>(answer: Promise<T>): Promise<T> {
+  const interrupted = ownInterruption.getStore();
+  if (!interrupted) return answer;
+  return Promise.race([answer, interrupted.then(() => Promise.reject(new CibError('ECANCELED', 'Interrupted')))]);
 }

@@ -1,3 +1,4 @@
+import { unlessInterrupted } from './interruption.js';
 import type { Session } from './session.js';
 import { isYesOrNo, yesOrNo } from './terminal/answers.js';
 
@@ -13,9 +14,9 @@ export async function askYesOrNo(session: Session, question: string): Promise<bo
     if (session.answer) session.say('info', `${question} [NO]`);
     return false;
   }
-  if (!prompter) return session.console.ask?.(text) ?? false;
+  if (!prompter) return unlessInterrupted(session.console.ask?.(text) ?? Promise.resolve(false));
   for (;;) {
-    const answer = yesOrNo(await prompter(text, isYesOrNo));
+    const answer = yesOrNo(await unlessInterrupted(prompter(text, isYesOrNo)));
     if (answer !== undefined) return answer;
   }
 }
