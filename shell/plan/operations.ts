@@ -1,5 +1,6 @@
 /** What operators do to a running cluster is stored in its configuration, but is not part of a file. */
 import { restoresDefault } from '../../cib/merge/equivalence.js';
+import { isSimilar } from '../../cib/merge/likeness.js';
 import { booleanValue } from '../../cib/options/boolean.js';
 import { addTo, groupBy } from '../../cib/order/lists.js';
 import { namesOf } from '../../cib/references/names.js';
@@ -158,9 +159,8 @@ function lostOperations(current: Element, desired: Element, withSurvivors: boole
     const { id, meta } = resource;
     if (wanted.has(id) && !withSurvivors) return [];
     const members = resource.members.flatMap((member) => wanted.get(member.id)?.parent ?? []);
-    const successors = wanted.has(id)
-      ? []
-      : [...(created.get(likeness(resource)) ?? []), ...members.filter((each) => !present.has(each.id))];
+    const alike = (created.get(likeness(resource)) ?? []).filter((each) => mayBeRenamed(resource, each));
+    const successors = wanted.has(id) ? [] : [...alike, ...members.filter((each) => !present.has(each.id))];
     const ended = OF_RESOURCE.flatMap(({ name, describe }) => {
       const lacks = (later: ResourceView): boolean => describe(later.meta.usual(name) ?? '', id) === undefined;
       const survivor = wanted.get(id);
@@ -175,6 +175,17 @@ function lostOperations(current: Element, desired: Element, withSurvivors: boole
 /** The same for a resource and its renamed version: its kind, and the agents within it. */
 const likeness = (resource: ResourceView): string =>
   JSON.stringify([resource.kind, resource.within().map(({ agent }) => agent)]);
+
+/** A rename keeps most parameters. */
+const mayBeRenamed = (deleted: ResourceView, created: ResourceView): boolean =>
+  isSimilar(parametersWithin(deleted), parametersWithin(created));
+
+const parametersWithin = (resource: ResourceView): Set<string> =>
+  new Set(
+    resource
+      .within()
+      .flatMap(({ parameters }) => parameters.names().map((name) => `${name}=${parameters.usual(name)}`)),
+  );
 
 const moveText = (constraint: Element): string =>
   `the ${isBan(constraint) ? 'ban' : 'move'} of ${constraint.get('rsc')} (${constraint.id})`;

@@ -118,6 +118,22 @@ for (const [operation, from, to, lost] of [
   });
 }
 
+t.test('--keep-operations tells a new service with the same agent from a renamed one', async (t) => {
+  const service = (id: string, ip: string, more = '') =>
+    `${WANTED}primitive ${id} IPaddr2 params ip=${ip} cidr_netmask=24 ${more}\n`;
+  const directory = t.testdir({
+    'a.crm': service('old', '10.0.0.2'),
+    'renamed.crm': service('new', '10.0.0.2', 'nic=eth1'),
+    'other.crm': service('new', '10.0.0.3'),
+  });
+  const { run, output, saved } = bench(directory);
+  await run(`configure apply ${directory}/a.crm`, 'resource stop old');
+  t.notOk(await run(`configure apply ${directory}/renamed.crm --keep-operations`));
+  t.match(output(), 'cannot keep the stop of old');
+  t.ok(await run(`configure apply ${directory}/other.crm --keep-operations`), output());
+  t.notMatch(saved(), /"old"|Stopped/);
+});
+
 t.test("--keep-operations keeps a member's start and a newer move", async (t) => {
   const directory = t.testdir({ 'a.crm': `${WANTED}location cli-prefer-db db role=Started inf: alpha\n` });
   const { run, output, saved } = bench(directory, { options: { force: true } });
