@@ -225,6 +225,10 @@ export interface Results {
     resources: number;
     /** The node id */
     id: string;
+    /** From its #health attributes; green without a node-health-strategy */
+    health: 'red' | 'yellow' | 'green';
+    /** It is online, in a partition with quorum */
+    quorate: boolean;
   }> | Array<{
     /** The primitive */
     resource: string;

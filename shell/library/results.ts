@@ -40,6 +40,10 @@ export interface Rows {
     resources: number;
     /** The node id */
     id: string;
+    /** From its #health attributes; green without a node-health-strategy */
+    health: 'red' | 'yellow' | 'green';
+    /** It is online, in a partition with quorum */
+    quorate: boolean;
   };
   failures: {
     /** The primitive */

@@ -1,4 +1,4 @@
-/** Reads the `.env` files of `--vars`. */
+/** Reads the `.env` files of `--vars`, and the values of `--var`. */
 import { CibError, fromFileError, throwAll } from '../../cib/result/error.js';
 import { readText } from '../../lib/os/fs/text.js';
 import { VARIABLE_NAME, type Variables } from '../grammar/variables.js';
@@ -35,16 +35,26 @@ export async function parseVariables(text: string, file: string): Promise<Variab
   return variables;
 }
 
+const GIVEN_VALUE = new RegExp(`^(${VARIABLE_NAME.source})=(.*)$`, 's');
+
 /**
- * A later file takes precedence.
- * @returns undefined without files
+ * A later file takes precedence, and a value of `--var` over all files.
+ * @param given the values of `--var`. One that is no assignment is a file, since that flag also abbreviates `--vars`.
+ * @returns undefined without files or values
  * @throws CibError if a file is unreadable or malformed
  */
-export async function readVariables(files: readonly string[]): Promise<Variables | undefined> {
+export async function readVariables(
+  files: readonly string[],
+  given: readonly string[] = [],
+): Promise<Variables | undefined> {
   const variables = new Map<string, string>();
-  for (const file of files) {
+  for (const file of [...files, ...given.filter((word) => !GIVEN_VALUE.test(word))]) {
     const text = await readText(file).catch((error) => Promise.reject(fromFileError(error, file)));
     for (const [name, value] of await parseVariables(text, file)) variables.set(name, value);
   }
-  return files.length > 0 ? variables : undefined;
+  for (const word of given) {
+    const [, name, value = ''] = GIVEN_VALUE.exec(word) ?? [];
+    if (name !== undefined) variables.set(name, value);
+  }
+  return files.length + given.length > 0 ? variables : undefined;
 }

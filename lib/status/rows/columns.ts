@@ -50,6 +50,8 @@ export const COLUMNS = {
     type: oneOf(['cluster', 'remote', 'guest'], 'A cluster node, or a kind of Pacemaker Remote node'),
     resources: number('The number of instances on it'),
     id: text('The node id'),
+    health: oneOf(['red', 'yellow', 'green'], 'From its #health attributes; green without a node-health-strategy'),
+    quorate: flag('It is online, in a partition with quorum'),
   },
   failures: {
     resource: text('The primitive'),

@@ -13,6 +13,7 @@ import { int } from '../../../cib/number/int.js';
 import { maskedValue } from '../../../cib/options/secrets.js';
 import { transientAttributes } from '../../../cib/view/view.js';
 import { shownFailures } from '../failures.js';
+import { healthOf } from '../node-state.js';
 import { parseOperationKey } from '../operation-key.js';
 import { agentText, stateText } from '../primitive.js';
 import { ALL } from '../view.js';
@@ -49,8 +50,8 @@ function resourceRow(primitive: Primitive, instance: Instance | undefined): Row<
   };
 }
 
-const nodeRows = ({ nodes, dc }: Cluster, selection: RowSelection): Row<'nodes'>[] =>
-  nodes
+const nodeRows = (cluster: Cluster, selection: RowSelection): Row<'nodes'>[] =>
+  cluster.nodes
     .filter((node) => selects(selection.node, node))
     .map((node) => ({
       name: node.name,
@@ -58,10 +59,12 @@ const nodeRows = ({ nodes, dc }: Cluster, selection: RowSelection): Row<'nodes'>
       online: node.online,
       standby: node.standby,
       maintenance: node.maintenance,
-      dc: node === dc,
+      dc: node === cluster.dc,
       type: isGuest(node) ? 'guest' : node.kind,
       resources: node.running.length,
       id: node.id,
+      health: healthOf(cluster, node),
+      quorate: node.online && cluster.quorate,
     }));
 
 export function nodeState({ unclean, pending, online, maintenance, standby }: Node): string {

@@ -16,6 +16,7 @@ import { optionsAnd } from '../../grammar/options.js';
 import type { ValueType } from '../../grammar/value-type.js';
 import { sourcesIn } from '../../source/paths.js';
 import { COMMIT_OPTIONS, type CommitWords, commitWordsOf } from '../commit-words.js';
+import { VAR_OPTION } from '../variable-option.js';
 import { SELECTOR } from './selection.js';
 
 export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note' | 'at'> {
@@ -26,6 +27,7 @@ export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note' | 'at'
   /** A file of failover tests that the result must pass. */
   readonly test: string | undefined;
   readonly variableFiles: readonly string[];
+  readonly givenVariables: readonly string[];
   /** The file to plan against, instead of the cluster. */
   readonly snapshot: string | undefined;
 }
@@ -41,6 +43,7 @@ const withoutKeyword = <Row extends OptionRow>({ keyword: _, ...row }: Row): Omi
 
 const OPTIONS = {
   vars: { flags: ['--vars'], value: 'FILE', many: true, type: FILE_NAME, summary: 'values for the variables' },
+  var: VAR_OPTION,
   plan: { flags: ['--plan'], summary: 'only show the diff and the planned actions' },
   at: COMMIT_OPTIONS.at,
   snapshot: { flags: ['--snapshot'], value: 'FILE', type: FILE_NAME, summary: 'plan against this file' },
@@ -55,7 +58,7 @@ const WORDS = optionsAnd(OPTIONS, many(word(FILE), 1));
 
 export const APPLY_GRAMMAR: Grammar<Apply> = {
   usage:
-    '<path> [<path> ...] [--vars <file>] [--plan [--at <time>] [--snapshot <file>]] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
+    '<path> [<path> ...] [--vars <file>] [--var <name>=<value>] [--plan [--at <time>] [--snapshot <file>]] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
   options: OPTIONS,
   read(reader, session) {
     const { options, input: words } = WORDS.read(reader, session);
@@ -64,7 +67,16 @@ export const APPLY_GRAMMAR: Grammar<Apply> = {
     reader.expect(SELECTOR);
     if (commit.at !== undefined && !plan) reader.fail('--at requires --plan: a commit cannot be scheduled');
     if (snapshot !== undefined && !plan) reader.fail('--snapshot requires --plan');
-    return { words, variableFiles: vars, snapshot, plan, keepsOperations, test, ...commit };
+    return {
+      words,
+      variableFiles: vars,
+      givenVariables: options.var,
+      snapshot,
+      plan,
+      keepsOperations,
+      test,
+      ...commit,
+    };
   },
 };
 

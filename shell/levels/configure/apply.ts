@@ -59,7 +59,7 @@ export const APPLY = command({
     'With --at, it evaluates the rules at another time, as `plan` does. ' +
     'With --snapshot, it plans against the file that `snapshot` saved, and needs no cluster. ' +
     'With --test, the result must also pass the failover tests in that file.\n\n' +
-    `With --vars, \${NAME} stands for its value in that .env file, as for \`check\`. It is repeatable, and the later file wins.\n\n` +
+    `With --vars, \${NAME} stands for its value in that .env file, as for \`check\`. It is repeatable, and the later file wins. --var sets one variable, and wins over the files.\n\n` +
     'With --confirm, the cluster rolls the change back unless `confirm` follows within that many minutes (default: 10). `cib log` shows the --comment.',
   examples: [
     'apply cluster.crm',
@@ -130,11 +130,11 @@ async function applyFiles(
   request: Request,
   texts = new Map<string, Promise<string>>(),
 ): Promise<Result> {
-  const { words, plan, test, keepsOperations, variableFiles, ...commit } = request;
+  const { words, plan, test, keepsOperations, variableFiles, givenVariables, ...commit } = request;
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
-  const variables = await readVariables(variableFiles);
+  const variables = await readVariables(variableFiles, givenVariables);
   for (const file of files) if (!texts.has(file)) texts.set(file, contentOf(file));
   const sources = await Promise.all(
     files.map(async (file) => ({ file, text: (await texts.get(file)) ?? '', variables })),

@@ -3,6 +3,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type GivenOptions, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
+import { VAR_OPTION } from '../variable-option.js';
 
 export const SNAPSHOT_OPTION = {
   flags: ['--snapshot'],
@@ -25,11 +26,12 @@ const OPTIONS = {
   strict: { flags: ['--strict'], summary: 'Fail for warnings too' },
   snapshot: SNAPSHOT_OPTION,
   vars: VARS_OPTION,
+  var: VAR_OPTION,
 } as const;
 const WORDS = withOptions(OPTIONS, FILE);
 
 const GRAMMAR: Grammar<GivenOptions<typeof OPTIONS>> = {
-  usage: '[--strict] [--snapshot <file>] [--vars <file>] <path> [<path> ...]',
+  usage: '[--strict] [--snapshot <file>] [--vars <file>] [--var <name>=<value>] <path> [<path> ...]',
   options: OPTIONS,
   read(reader, session) {
     const given = WORDS.read(reader, session);
@@ -79,7 +81,7 @@ export const CHECK = command({
     const { readVariables } = await import('../../source/variable-files.js');
     const offline = session.fork();
     if (options.snapshot) offline.env['CIB_file'] = options.snapshot;
-    const findings = await checkFiles(offline, words, await readVariables(options.vars));
+    const findings = await checkFiles(offline, words, await readVariables(options.vars, options.var));
     const failed = findings.some(({ severity }) => severity === 'error' || (options.strict && severity === 'warning'));
     if (session.options.format !== 'text') return { value: findings, failed, reason: 'invalid' };
     session.console.out(findingsText(findings, session));

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -93,6 +94,23 @@ t.test('in a pipe, cut, awk and read see the same fields', async (t) => {
     for (const reader of readers)
       t.equal(String(execFileSync('sh', ['-c', reader], { input })), rows.map((row) => `${row}\n`).join(''), line);
   }
+});
+
+t.test('a node has its health and the quorum', async (t) => {
+  const { run, stdout, file } = bench(t.testdir(), {
+    cib: CIB.replace('name="pingd" value="100"', 'name="#health-disk" value="red"'),
+    now,
+  });
+  const lastFields = async (): Promise<string[] | null> => {
+    stdout();
+    await run('get nodes');
+    return stdout().match(/\w+\t\w+$/gm);
+  };
+  t.same(await lastFields(), ['green\ttrue', 'green\ttrue']);
+  await run('configure property node-health-strategy=migrate-on-red');
+  t.same(await lastFields(), ['green\ttrue', 'red\ttrue']);
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/have-quorum="\w+"/, 'have-quorum="0"'));
+  t.same(await lastFields(), ['green\tfalse', 'red\tfalse']);
 });
 
 t.test('a terminal gets a table', async (t) => {

@@ -62,6 +62,20 @@ t.test('apply takes the later value, and is idempotent', async (t) => {
   t.match(output(), 'Nothing to change');
 });
 
+t.test('--var sets one variable, and wins over the files', async (t) => {
+  const { run, output, saved } = start(t, {
+    'a.crm': `primitive a Web params state=\${S}${NO_FENCING}`,
+    'v.env': 'S=file',
+  });
+  t.ok(await run('check --var S=1 ./a.crm'), output());
+  t.ok(await run("configure apply ./a.crm --var S=0 --var 'S=a=b #c' --vars ./v.env"), output());
+  t.match(saved(), 'value="a=b #c"');
+  for (const flag of ['--var', '--va']) {
+    t.ok(await run(`configure apply ./a.crm ${flag} ./v.env`), `${flag} still abbreviates --vars`);
+    t.match(saved(), 'value="file"');
+  }
+});
+
 t.test('findings have the positions of the file', async (t) => {
   const { run, output } = start(t, {
     'a.crm': `primitive \${A} Web params stat=1\nprimitive \${A}2 Web port=\${NONE}\ngroup g \${A}2 \${A}-missing${NO_FENCING}`,
