@@ -28,8 +28,6 @@ export interface Written {
   /** The plan, if it has been calculated. */
   readonly impact?: Impact | undefined;
   readonly goals?: readonly Goal[] | undefined;
-  /** Instead of `goals`, if the caller checks them itself. */
-  readonly reportedGoals?: readonly Goal[] | undefined;
   /** The primitives that the command's files define, whether or not it has changed them. */
   readonly declared?: readonly string[] | undefined;
 }
@@ -72,7 +70,13 @@ export const busyIn = (cluster: Cluster): Set<string> =>
     ...operationsInFlight(cluster).map(({ parent }) => withoutInstance(parent?.id ?? '')),
   ]);
 
-export async function expectationOf(log: ResultLog, written: Written, now: number): Promise<Expectation> {
+/** @param judged those of the command's goals that the verdict covers */
+export async function expectationOf(
+  log: ResultLog,
+  written: Written,
+  judged: readonly Goal[],
+  now: number,
+): Promise<Expectation> {
   const { edits, rehearsal } = written;
   const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
   const change = rehearsal ?? (edits && { ...edits, base: whole(edits.base), cib: whole(edits.cib) });
@@ -82,7 +86,7 @@ export async function expectationOf(log: ResultLog, written: Written, now: numbe
   const impact = written.impact ?? (change && (await predictEdits(change, log.client, now)));
   const planned = new Set(impact?.effects.flatMap(({ subject, blocked }) => (blocked ? [] : withoutInstance(subject))));
   // The command's own goals speak for their members.
-  const requested = (written.goals ?? written.reportedGoals ?? []).flatMap((goal) =>
+  const requested = (written.goals ?? []).flatMap((goal) =>
     goal.kind === 'start' ? instancesNamed(after, goal.id) : [],
   );
   const covered = new Set([
@@ -90,7 +94,7 @@ export async function expectationOf(log: ResultLog, written: Written, now: numbe
     ...requested.flatMap((each) => [...within(each)].map(({ id }) => withoutInstance(id))),
   ]);
   const unstarted = await withoutHeld(after, newlyWanted(before, after, edits ?? change, covered));
-  const goals = [...(written.goals ?? []), ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
+  const goals = [...judged, ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
   const busy = busyIn(before);
   const changed = new Set(redefined(before, after));

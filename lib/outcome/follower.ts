@@ -62,9 +62,17 @@ export class Follower {
     this.revision = written.version && revisionOf(written.version);
   }
 
-  /** @param log was opened before the change */
-  static async of(log: ResultLog, written: Written, context: FollowerContext): Promise<Follower> {
-    return new Follower(log, written, await expectationOf(log, written, context.now().getTime()), context);
+  /**
+   * @param log was opened before the change
+   * @param judged those of the command's goals that the verdict covers
+   */
+  static async of(
+    log: ResultLog,
+    written: Written,
+    context: FollowerContext,
+    judged = written.goals ?? [],
+  ): Promise<Follower> {
+    return new Follower(log, written, await expectationOf(log, written, judged, context.now().getTime()), context);
   }
 
   /** @param isHasty end at the first failure, while the cluster still tries other nodes */

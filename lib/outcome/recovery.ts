@@ -71,11 +71,7 @@ export async function followRecovery(
       const isExplained = recordedFailures(now).some(({ resource }) => own.has(resource));
       return outagesIn(now).length === 0 ? 0 : isExplained ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
     });
-    // A resource that was down before the change has not recovered either.
-    const failing = failures(false).map(({ resource }) => ({ name: resource, asPrimary: false }));
-    const outages = outagesIn(cluster);
-    const others = unmet(failing, cluster).filter(({ name }) => !outages.some((each) => each.name === name));
-    problems.push(...outageLines([...outages, ...new Map(others.map((each) => [each.name, each])).values()]));
+    problems.push(...outageLines(withFailing(outagesIn(cluster), failures(false), cluster)));
     remarks.push(...remainsOf(expected.before, cluster, failures(true), affected()));
   } catch (error) {
     problems.push(...linesOf(error));
@@ -90,6 +86,14 @@ export async function followRecovery(
     cleaned: cleaned.map(resultOf),
     problems: [...remarks, ...problems],
   };
+}
+
+/** A resource that was down before the change, and has failed again, has not recovered either. */
+function withFailing(outages: readonly Need[], failures: readonly OperationRecord[], cluster: Cluster): Need[] {
+  const names = new Set(failures.map(({ resource }) => resource));
+  for (const { name } of outages) names.delete(name);
+  const needs = [...names].map((name) => ({ name, asPrimary: false }));
+  return [...outages, ...unmet(needs, cluster)];
 }
 
 /** How a recovered cluster differs from the one before the change. */

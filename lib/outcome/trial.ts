@@ -10,6 +10,7 @@ import { failedRollbacks, revisionOf } from '../editing/journal.js';
 import { waitUntil } from '../editing/live.js';
 import { wasRolledBack } from '../editing/shadow.js';
 import type { Edits } from '../editing/workspace.js';
+import { deadlinesOf } from './deadlines.js';
 import type { Follower } from './follower.js';
 import { hasWorked, type Outcome, operationsText, type TrialEnd } from './outcome.js';
 import { followRecovery } from './recovery.js';
@@ -19,9 +20,6 @@ import { type Checks, verdictOf } from './verdict.js';
 /** The trial has ended, or another process has claimed it. */
 const TAKEN: ReadonlySet<CibError['code']> = new Set(['ENXIO', 'ETIME', 'EALREADY'] as const);
 const MAX_CONFIRMATIONS = 3;
-
-/** The share of a trial's time that is left for the client's rollback, which precedes the cluster's. */
-const ROLLBACK_SHARE = 0.1;
 
 /** @returns why a change's outcome cannot decide its trial, if so */
 export function whyNoTrial({ base, cib }: Edits, impact: Impact | undefined): string | undefined {
@@ -55,11 +53,10 @@ export async function followTrial(follower: Follower, options: TrialOptions): Pr
   const { log, context, written, revision } = follower;
   const { edits, version } = written;
   const trial = await pendingTrial(log.client).catch(ignoreCibError);
-  const now = context.now().getTime();
-  const reservedMs = trial && Math.max(0, trial.deadline - now - (options.soakMs ?? 0)) * ROLLBACK_SHARE;
-  const deadline = trial && trial.revision === revision ? trial.deadline - (reservedMs ?? 0) : undefined;
+  const isPending = trial !== undefined && trial.revision === revision;
+  const deadlines = isPending ? deadlinesOf(context.now().getTime(), trial.deadline, options.soakMs) : undefined;
   const hasEnded = async (): Promise<boolean> => (await pendingTrial(log.client))?.revision !== revision;
-  const { undo, ...outcome } = await verdictOf(follower, options, { deadline, hasEnded });
+  const { undo, ...outcome } = await verdictOf(follower, options, { deadlines, hasEnded });
   options.onVerdict?.(outcome);
   if (!edits || !version) return outcome;
   const { failures, verdict } = outcome;

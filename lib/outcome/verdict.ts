@@ -2,6 +2,7 @@
 
 import { CibError } from '../../cib/result/error.js';
 import { waitUntil } from '../editing/live.js';
+import type { Deadlines } from './deadlines.js';
 import type { Follower } from './follower.js';
 import { attribute } from './judge.js';
 import { hasWorked, type Outcome, operationsText } from './outcome.js';
@@ -19,8 +20,7 @@ export interface Checks {
 }
 
 interface TrialLimits {
-  /** Milliseconds since 1970. */
-  readonly deadline: number | undefined;
+  readonly deadlines: Deadlines | undefined;
   hasEnded(): Promise<boolean>;
 }
 
@@ -28,15 +28,15 @@ interface TrialLimits {
 export async function verdictOf(follower: Follower, checks: Checks, trial?: TrialLimits): Promise<Outcome> {
   const { context } = follower;
   const { soakMs = 0, probe } = checks;
-  const follow = (reservedMs: number): Promise<Outcome> => {
-    const leftMs = trial?.deadline && Math.max(1, trial.deadline - context.now().getTime() - reservedMs);
+  const follow = (deadline: number | undefined): Promise<Outcome> => {
+    const leftMs = deadline && Math.max(1, deadline - context.now().getTime());
     return follower.follow(leftMs && Math.min(leftMs, context.timeoutMs || leftMs), trial !== undefined);
   };
-  let outcome = await follow(soakMs);
+  let outcome = await follow(trial?.deadlines?.actions);
   if (hasWorked(outcome) && (soakMs > 0 || probe) && !context.isInterrupted?.()) {
     try {
       const problem = await soak(follower, checks, trial);
-      outcome = await follow(0);
+      outcome = await follow(trial?.deadlines?.verdict);
       if (problem) outcome = overruled(outcome, 'failed', problem);
       else if (soakMs > 0 && hasWorked(outcome)) outcome = withRelapses(outcome, follower.written.declared);
     } catch (error) {

@@ -123,10 +123,10 @@ async function follow(
 
 /** The verdict does not affect the exit status, or how long the wait takes. */
 async function waitAndWarn(session: Session, { log, written = {} }: LineChange): Promise<boolean> {
-  const { goals } = written;
-  const change = { ...written, goals: undefined, reportedGoals: goals };
-  const follower = log && (await Follower.of(log, change, await followerContext(session, log)).catch(ignoreCibError));
-  return awaitGoals(session, goals, async (cluster, isTimeout) => {
+  // `awaitGoals` reports the goals.
+  const follower =
+    log && (await Follower.of(log, written, await followerContext(session, log), []).catch(ignoreCibError));
+  return awaitGoals(session, written.goals, async (cluster, isTimeout) => {
     const outcome = await follower?.outcomeAt(cluster, isTimeout);
     if (!outcome) return;
     session.answer?.attach('outcome', outcome, OUTCOME_OUTPUT);
