@@ -2,24 +2,29 @@ import { booleanValue } from '../options/boolean.js';
 import { targetsOf } from '../references/names.js';
 import { unusedId } from '../view/view.js';
 import { Element } from '../xml/element.js';
+import type { Recorded } from './alignment.js';
 import { differs } from './aspects.js';
-import type { Conflict, Side } from './conflict.js';
+import type { Conflict, Side, Versions } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
 import { withoutEndedHolds } from './holds.js';
-import { mergeThreeWay } from './merge.js';
+import { type Merged, mergeThreeWay } from './merge.js';
 import { isObject } from './objects.js';
 import { invertRenames, type RecordedAround, type Renames } from './recorded.js';
 import { hasDerivedId, isWrapper, ruleOf } from './table.js';
 import type { Unit } from './unit.js';
 
-export interface Reverted {
+/** Conflicts between a revert and later changes, one line each. */
+export interface Overlap {
+  /** Later changes that were removed because they depend on the reverted change. */
+  readonly removed: readonly string[];
+  /** Parts of the change that were not reverted, because a later change overrode them. */
+  readonly kept: readonly string[];
+}
+
+export interface Reverted extends Overlap {
   /** The current CIB without the change, and with an empty status. */
   readonly cib: Element;
-  /** Later changes that were removed because they depend on the reverted change, one per line. */
-  readonly removed: readonly string[];
-  /** Parts of the change that were not reverted, because a later change overrode them. One per line. */
-  readonly kept: readonly string[];
   /** The renames and deletions that the revert performs. */
   readonly renames: Renames;
 }
@@ -30,23 +35,25 @@ export interface Reverted {
  * @param after the CIB just after it
  */
 export function revertChange(before: Element, after: Element, current: Element, recorded?: RecordedAround): Reverted {
-  const { cib, discarded, renames } = mergeThreeWay(
-    { base: after, mine: withoutEndedHolds(before, after), theirs: current },
-    {
-      resolve: (conflict) => (wasDeletedWithDevice(conflict, current) ? 'mine' : winnerOf(conflict)),
-      purpose: 'rollback',
-      recorded: recorded && { mine: invertRenames(recorded.change), theirs: recorded.later },
-      finish: propagateRestrictions,
-    },
-  );
-  // `kept` uses `subject`, because `text` describes the revert: it would say "deleted" for a creation.
-  return {
-    cib,
-    renames,
-    removed: discarded.theirs.map(({ text }) => text),
-    kept: discarded.mine.map(({ subject }) => subject),
-  };
+  const cibs = { base: after, mine: withoutEndedHolds(before, after), theirs: current };
+  const merged = mergeRollback(cibs, recorded && { mine: invertRenames(recorded.change), theirs: recorded.later });
+  return { cib: merged.cib, renames: merged.renames, ...overlapOf(merged.discarded) };
 }
+
+/** The merge of `revertChange`. Its base has the change, and `mine` lacks it. */
+export const mergeRollback = (cibs: Versions<Element>, recorded: Recorded | undefined): Merged =>
+  mergeThreeWay(cibs, {
+    resolve: (conflict) => (wasDeletedWithDevice(conflict, cibs.theirs) ? 'mine' : winnerOf(conflict)),
+    purpose: 'rollback',
+    recorded,
+    finish: propagateRestrictions,
+  });
+
+/** `kept` uses `subject`, because `text` describes the revert: it would say "deleted" for a creation. */
+export const overlapOf = ({ mine, theirs }: Merged['discarded']): Overlap => ({
+  removed: theirs.map(({ text }) => text),
+  kept: mine.map(({ subject }) => subject),
+});
 
 /** `mine` is the revert, and `theirs` contains the later changes. */
 function winnerOf({ kind, element, mine, theirs, referrer }: Conflict): Side {

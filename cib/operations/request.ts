@@ -19,7 +19,7 @@ export interface Request {
   readonly schema?: string | undefined;
   /** Roll the change back unless it is confirmed within this many milliseconds. Only the daemon supports this. */
   readonly confirmWithin?: number | undefined;
-  /** For a change with `confirmWithin`, `confirm` and `rollback`. Ignored before protocol 4. */
+  /** For a change that begins or ends a trial, `confirm` and `rollback`. Ignored before protocol 4. */
   readonly trial?: TrialRequest | undefined;
   /** The daemon adds this to the origin. */
   readonly note?: Note | undefined;
@@ -36,6 +36,8 @@ export interface TrialRequest {
   readonly step?: (typeof ROLLBACK_STEPS)[number] | undefined;
   /** Why the rollback has failed. */
   readonly reason?: string | undefined;
+  /** For a change with the step `end`, which is a plain trial's rollback: what it has removed and kept. */
+  readonly overlap?: string | undefined;
 }
 
 /** A client's annotation of one change, for the journal. */

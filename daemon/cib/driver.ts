@@ -25,7 +25,7 @@ import { type Job, localOrdering, NO_CLIENT, type OpenOrdering, type Ordering, S
 import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
 import { restoreStatusRequest } from './running-status.js';
 import { storageNotices } from './storage-notices.js';
-import { OWNERS_SINCE } from './trial-steps.js';
+import { asRollbackOf, isFinalWrite, OWNERS_SINCE } from './trial-steps.js';
 import { TrialWatch } from './trial-watch.js';
 import { Writer, type WriterOptions } from './writer.js';
 
@@ -41,7 +41,7 @@ export interface CibHost extends Omit<WriterOptions, 'historyBytes'> {
   readonly settings: Settings & { readonly historyBytes: number };
   /** Absent for a standalone daemon. */
   readonly openOrdering?: OpenOrdering;
-  /** Runs the process that rolls a followed trial back, until it exits. Without it, trials have no owner. */
+  /** Runs the process that rolls a trial back, until it exits. Without it, this daemon does that itself. */
   readonly runRollback?: (() => Promise<void>) | undefined;
 }
 
@@ -146,7 +146,8 @@ export class Driver {
     } else if (operation === 'follow') this.nameOwner(client, id);
     else if (endsTrial(operation) && this.document.ignoresQuorum(job.now)) {
       this.ordering.submit({ ...job, request: { ...request, options: { withoutQuorum: true } } });
-    } else if (isChange(operation) || endsTrial(operation)) this.ordering.submit(job);
+    } else if (isFinalWrite(request)) this.ordering.submit({ ...job, request: asRollbackOf(this.core.trial, request) });
+    else if (isChange(operation) || endsTrial(operation)) this.ordering.submit(job);
     else this.step({ kind: 'entry', entry: { kind: 'request', job, ...STANDALONE } });
   }
 
@@ -211,7 +212,8 @@ export class Driver {
       else this.ordering.submit(job);
     }
     const { trial } = this.core;
-    const isWatched = trial?.stage !== undefined && this.watchesOwners;
+    // The child process needs the CIB after the trial, which protocol 1 did not record.
+    const isWatched = trial?.after !== undefined && this.watchesOwners;
     this.step({ kind: 'tick', now: this.host.now(), leads, isStalled, isWatched });
     if (trial && isWatched && !this.isJoining) this.watchTrial(trial);
     if (peers && this.rejected) {

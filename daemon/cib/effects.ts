@@ -57,7 +57,7 @@ export type Event =
       /** This node is the leader. */
       readonly leads: boolean;
       readonly isStalled?: boolean;
-      /** The timer does not apply to the pending trial. */
+      /** A child process rolls the pending trial back, instead of this daemon. */
       readonly isWatched?: boolean;
     };
 

@@ -1,4 +1,4 @@
-/** `metronome-rollback`: the process in which the leading CIB manager has a followed trial rolled back. */
+/** `metronome-rollback`: the process in which the leading CIB manager has a trial rolled back. */
 import { CibError } from '../../cib/result/error.js';
 import { openLive } from '../../lib/clients/cib/live.js';
 import { withClient } from '../../lib/clients/with-client.js';
@@ -17,7 +17,8 @@ export async function runRollback(): Promise<number> {
   try {
     const opening = openLive(env, ROLLBACK_PROGRAM, { command: ROLLBACK_PROGRAM });
     const end = await withClient(opening, (client) => rollBackOverdue(client, context));
-    for (const line of end ? trialLines(end) : []) log(end?.recovered ? 'notice' : 'warning', line);
+    const level = end?.state === 'rolled-back' && end.recovered !== false ? 'notice' : 'warning';
+    for (const line of end ? trialLines(end) : []) log(level, line);
     return 0;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

@@ -1,13 +1,15 @@
 /**
- * The rollback of an unconfirmed change. Only the leader calculates it, and sends the result as a patchset, so the
- * merge algorithm is not part of the protocol and may differ between builds.
+ * The daemon's own rollback of a trial, for a standalone daemon and beside older releases. Only the leader calculates
+ * it, and sends the result as a patchset, so the merge algorithm is not part of the protocol and may change.
  */
+
 import { FAILED_ROLLBACK, type FailedRollback, failedRollback, failureNotice } from '../../cib/document/trial.js';
 import { configurationOf } from '../../cib/merge/configuration.js';
 import { mentionsHold } from '../../cib/merge/holds.js';
 import { formatRenames, recordedAround } from '../../cib/merge/recorded.js';
 import type { revertChange } from '../../cib/merge/revert.js';
 import type { Request } from '../../cib/operations/request.js';
+import { revisionBefore } from '../../cib/operations/revision.js';
 import { applyPatch } from '../../cib/patch/apply.js';
 import { diff } from '../../cib/patch/diff.js';
 import { canBeGuarded, guardedPatch } from '../../cib/patch/guarded.js';
@@ -17,7 +19,7 @@ import type { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { HistoryRange, JournalEntry } from '../../lib/store/entry.js';
-import { type PendingConfirmation, rollbackOrigin } from '../../lib/store/pending-confirmation.js';
+import { overlapText, type PendingConfirmation, rollbackOrigin } from '../../lib/store/pending-confirmation.js';
 import { versionText } from '../../lib/store/record.js';
 import type { NoticeKind } from './notice-file.js';
 
@@ -51,7 +53,7 @@ export async function loadMerge(): Promise<void> {
 /** The journal range that covers a trial (an unconfirmed change) and all later changes. */
 export const sinceTrial = ({ version }: PendingConfirmation): HistoryRange => ({
   configuration: true,
-  since: versionText({ ...version, epoch: version.epoch - 1, numUpdates: 0 }),
+  since: revisionBefore(version),
 });
 
 /**
@@ -78,7 +80,7 @@ export function rollbackRequest(
   const { cib: reverted, renames, ...overlap } = revert(applyPatch(after.clone(), inverse), after, cib, recorded);
   const patch = diff(configurationOf(cib), configurationOf(reverted), { exact: true });
   const record = formatRenames(renames);
-  const origin = { ...rollbackOrigin(pending, overlap), ...(record && { renames: record }) };
+  const origin = { ...rollbackOrigin(pending, overlapText(overlap)), ...(record && { renames: record }) };
   return { ...patchRequest(cib, patch, protocol), origin };
 }
 

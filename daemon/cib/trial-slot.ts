@@ -7,7 +7,15 @@ import { versionText } from '../../lib/store/record.js';
 import { type Effect, fail, log, type Performed } from './effects.js';
 import type { Entry, Job } from './ordering.js';
 import { failureOf, isOutdated } from './rollback.js';
-import { ALREADY_REVERTING, afterStep, continues, whyNotConfirmed, whyNotThis } from './trial-steps.js';
+import {
+  ALREADY_REVERTING,
+  afterStep,
+  continues,
+  isFinalWrite,
+  whyNotConfirmed,
+  whyNotReverted,
+  whyNotThis,
+} from './trial-steps.js';
 
 type RequestEntry = Extract<Entry, { kind: 'request' }>;
 
@@ -62,7 +70,9 @@ export class TrialSlot {
   answer(entry: RequestEntry, effects: Effect[]): boolean {
     const { job } = entry;
     const { operation, confirmWithin } = job.request;
-    if (operation === 'confirm') this.confirm(entry, effects);
+    const refusal = isFinalWrite(job.request) ? whyNotReverted(this.pending, job.request) : undefined;
+    if (refusal) fail(job, refusal, effects);
+    else if (operation === 'confirm') this.confirm(entry, effects);
     else if (operation === 'rollback') this.recordStep(entry, effects);
     // A confirmation was ordered before this rollback.
     else if (job.rollback && !this.isOverdue(job.now)) this.reverting = false;
@@ -103,7 +113,8 @@ export class TrialSlot {
   conclude(job: Job, result: Performed, effects: Effect[]): void {
     const { pending } = this;
     const { request, now } = job;
-    if (!pending || !job.rollback) return;
+    const isWritten = result.kind === 'ok' && result.change !== undefined && isFinalWrite(request);
+    if (!pending || !(job.rollback || isWritten)) return;
     const error = result.kind === 'error' ? result.error : undefined;
     if (error && (isOutdated(request, error) || error.code === 'no_quorum')) {
       // Another change came in between, or quorum may return.

@@ -1,7 +1,8 @@
 /** The requests that end or hand over a trial. Every replica decides them alike. See docs/design/outcome.md. */
 import { isPrivileged, type Request } from '../../cib/operations/request.js';
+import { isChange } from '../../cib/operations/table.js';
 import { CibError } from '../../cib/result/error.js';
-import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
+import { type PendingConfirmation, rollbackOrigin } from '../../lib/store/pending-confirmation.js';
 import { versionText } from '../../lib/store/record.js';
 import type { Job } from './ordering.js';
 
@@ -14,10 +15,27 @@ const ABANDONED_MS = 10_000;
 const CLAIM_MS = 600_000;
 
 export const ALREADY_REVERTING = 'Cannot confirm: the change is already being rolled back';
+const NOT_REVERTING = 'the change is not being rolled back';
 
 /** Whether a change replaces the pending trial, as a deletion does the stop that precedes it. */
 export const continues = ({ stage, owner, user }: PendingConfirmation, { trial, origin }: Request): boolean =>
   stage === 'followed' && owner !== undefined && owner === trial?.owner && user === (origin?.user ?? 'root');
+
+/** Whether a request is the write by which the leader's child process rolls a plain trial back, and ends it. */
+export const isFinalWrite = ({ operation, trial }: Request): boolean => trial?.step === 'end' && isChange(operation);
+
+/** The journal attributes a plain trial's rollback to the cluster, whichever process writes it. */
+export function asRollbackOf(pending: PendingConfirmation | undefined, request: Request): Request {
+  const { trial, origin } = request;
+  if (!pending || !isPrivileged(origin?.user)) return request;
+  const renames = origin?.renames;
+  return { ...request, origin: { ...rollbackOrigin(pending, trial?.overlap), ...(renames && { renames }) } };
+}
+
+export function whyNotReverted(pending: PendingConfirmation | undefined, request: Request): CibError | undefined {
+  if (pending?.stage !== 'reverting') return new CibError('EINVAL', NOT_REVERTING);
+  return whyNotThis(pending, request);
+}
 
 /** @returns why a request may not act on the pending trial, if so */
 export function whyNotThis({ version, user }: PendingConfirmation, { trial, origin }: Request): CibError | undefined {
@@ -57,7 +75,7 @@ export function afterStep(
       if (owner === undefined || owner !== pending.owner) return new CibError('ENXIO', 'the trial has another owner');
       return { ...pending, owner: undefined, deadline: Math.min(deadline - 1, now + ABANDONED_MS) };
     case 'end':
-      return stage === 'reverting' ? undefined : new CibError('EINVAL', 'the change is not being rolled back');
+      return stage === 'reverting' ? undefined : new CibError('EINVAL', NOT_REVERTING);
     case 'fail':
       return undefined;
     default:

@@ -51,7 +51,10 @@ export class TrialWatch {
   tick(pending: PendingConfirmation, cluster: Cluster, now: number): WatchEffect | undefined {
     const { owner, deadline } = pending;
     const revision = versionText(pending.version);
-    if (revision !== this.revision) this.attempts = 0;
+    if (revision !== this.revision) {
+      this.attempts = 0;
+      this.pauseTicks = 0;
+    }
     this.revision = revision;
     const isAbsent = owner !== undefined && !cluster.hasReplica(nodeOf(owner));
     this.absentTicks = isAbsent ? this.absentTicks + 1 : 0;

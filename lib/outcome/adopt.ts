@@ -4,7 +4,7 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Trial } from '../../cib/document/trial.js';
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { parseRenames } from '../../cib/merge/recorded.js';
-import type { Version } from '../../cib/operations/request.js';
+import { parseRevision, revisionBefore } from '../../cib/operations/revision.js';
 import { CibError, ignoreCode } from '../../cib/result/error.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
@@ -29,10 +29,9 @@ async function adopt(
   use: Adopted,
 ): Promise<TrialEnd | undefined> {
   if (!('after' in trial)) throw new CibError('EACCES', `cannot read the changes of commit ${trial.revision}`);
-  const [adminEpoch = 0, epoch = 0, numUpdates = 0] = trial.revision.split('.').map(Number);
-  const version: Version = { adminEpoch, epoch, numUpdates };
+  const version = parseRevision(trial.revision);
   const { before, after } = versionsOfTrial(trial);
-  const entry = entryOf(await changesSince(client, `${adminEpoch}.${epoch - 1}.0`), trial.revision);
+  const entry = entryOf(await changesSince(client, revisionBefore(version)), trial.revision);
   const edits = { base: withoutEndedHolds(before, after), cib: after, renames: parseRenames(entry?.renames) };
   const rollback: Rollback = { client, owner: await ownerName(client), waiter: context, edits, version, reason };
   // Without the earlier status, no failure can be attributed to the trial.
@@ -64,12 +63,12 @@ export async function rollBackNow(
 /** The cluster's rollback. @returns undefined if another process has ended or claimed the trial meanwhile */
 export async function rollBackOverdue(client: CibClient, context: FollowerContext): Promise<TrialEnd | undefined> {
   const trial = await pendingTrialContent(client);
-  if (!trial?.stage || trial.deadline > context.now().getTime()) return undefined;
+  if (!trial || trial.deadline > context.now().getTime()) return undefined;
   const reason = trial.stage === 'followed' ? 'not confirmed in time' : 'its command has ended';
   const isDue = async (): Promise<boolean> => (await pendingTrial(client))?.revision === trial.revision;
   return adopt(client, trial, context, reason, async (rollback, follower) => {
     const fencing = new Stopwatch(context);
-    await waitUntil(client, { ...context, timeoutMs: Number.POSITIVE_INFINITY }, async (read) => {
+    const last = await waitUntil(client, { ...context, timeoutMs: Number.POSITIVE_INFINITY }, async (read) => {
       const cluster = await read();
       follower?.log.addStatus(cluster.cib);
       if (!(await isDue())) return true;
@@ -80,6 +79,8 @@ export async function rollBackOverdue(client: CibClient, context: FollowerContex
       const busy = operationsInFlight(cluster).map(({ parent }) => withoutInstance(parent?.id ?? ''));
       return canAct(cluster) && !busy.some((name) => follower?.expected.scope.has(name));
     });
-    return (await isDue()) ? rollBack(rollback).catch(ignoreCode('EALREADY')) : undefined;
+    if (!(await isDue())) return undefined;
+    const stopTimeoutMs = canAct(last) ? undefined : last.options.fencingTimeoutMs;
+    return rollBack({ ...rollback, isPlain: !follower, stopTimeoutMs }).catch(ignoreCode('EALREADY'));
   });
 }

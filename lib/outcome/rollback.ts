@@ -7,6 +7,7 @@ import { updateNotices } from '../../cib/document/notices.js';
 import { failedRollback, failureNotice } from '../../cib/document/trial.js';
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { invertRenames } from '../../cib/merge/recorded.js';
+import { type Overlap, overlapOf } from '../../cib/merge/revert.js';
 import type { TrialRequest, Version } from '../../cib/operations/request.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
@@ -18,8 +19,9 @@ import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/tria
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { revisionOf } from '../editing/journal.js';
 import { activeResources, busyAmong, type Waiter, waitUntil } from '../editing/live.js';
-import { Transaction } from '../editing/transaction.js';
+import { type RemovalPolicy, Transaction } from '../editing/transaction.js';
 import type { Edits } from '../editing/workspace.js';
+import { overlapText } from '../store/pending-confirmation.js';
 import type { TrialEnd } from './outcome.js';
 
 export interface Rollback {
@@ -32,6 +34,10 @@ export interface Rollback {
   readonly version: Version;
   /** For the journal. */
   readonly reason: string;
+  /** The cluster's rollback of a plain trial also removes the later changes that depend on it. */
+  readonly isPlain?: boolean;
+  /** How long to wait for stops, if a node has not been fenced in time. Its resources will not stop. */
+  readonly stopTimeoutMs?: number | undefined;
   /** Clears the trial's failures, calls `onCleaned`, and waits for the resources. */
   recover?(kept: readonly string[], onCleaned: () => Promise<void>): Promise<TrialEnd>;
 }
@@ -123,33 +129,46 @@ async function awaitBlockingStops({ client, waiter, edits }: Rollback): Promise<
   });
 }
 
-/** Commits the inverse, as `cib undo REVISION theirs` does. @returns what later changes have kept in place */
-async function revert({ client, waiter, edits, version, reason }: Rollback): Promise<string[]> {
+/** The trial may have broken the fencing, and then only its rollback lets the resources of a lost node stop. */
+function removalOf({ waiter, edits, stopTimeoutMs }: Rollback): RemovalPolicy {
+  const staying = new Set(configuredPrimitives(edits.base).map(({ id }) => id));
+  const mayBlock = blockingIn(edits.cib).some((id) => !staying.has(id));
+  if (stopTimeoutMs === undefined || mayBlock) return { waiter };
+  return { waiter: { ...waiter, timeoutMs: stopTimeoutMs }, force: true };
+}
+
+/** Commits the inverse. @returns what later changes have kept in place */
+async function revert(rollback: Rollback): Promise<string[]> {
+  const { client, waiter, edits, version, reason, isPlain } = rollback;
+  const revision = revisionOf(version);
   // The merge asks the journal for the renames since the version of its base.
   const base = withStatus(edits.cib, undefined).set('epoch', String(version.epoch)).set('num_updates', '0');
   const cib = withoutEndedHolds(edits.base, edits.cib);
-  const inverse: Edits = { base, cib, renames: invertRenames(edits.renames ?? []), purpose: 'undo' };
-  const note = { comment: `${rollbackComment(revisionOf(version))}${reason}` };
-  const kept = new Set<string>();
+  const renames = invertRenames(edits.renames ?? []);
+  const inverse: Edits = { base, cib, renames, purpose: isPlain ? 'rollback' : 'undo' };
+  const note = { comment: `${rollbackComment(revision)}${reason}` };
   let wanted = cib;
-  // Also before the write's dry run, which precedes any stop.
+  let overlap: Overlap = { removed: [], kept: [] };
   const checked = withCall(client, async (request) => {
-    if (request.note?.comment === note.comment) await refuseIfUnsafe(client, wanted, waiter.now().getTime());
-    return client.call(request);
+    if (request.note?.comment !== note.comment) return client.call(request);
+    // Also before the write's dry run, which precedes any stop.
+    await refuseIfUnsafe(client, wanted, waiter.now().getTime());
+    const trial: TrialRequest = { step: 'end', revision, overlap: overlapText(overlap) };
+    return client.call(isPlain ? { ...request, trial } : request);
   });
   await new Transaction(checked, inverse, {
     now: waiter.now,
     checks: 'none',
     prefer: 'theirs',
     note,
-    removal: { waiter },
+    removal: removalOf(rollback),
   }).commit({
-    merged({ edits: merged, discarded }) {
+    merged({ edits: merged, discarded, overridden }) {
       wanted = merged.cib;
-      for (const { subject } of discarded) kept.add(subject);
+      overlap = overlapOf({ mine: discarded, theirs: overridden });
     },
   });
-  return [...kept];
+  return [...new Set(overlap.kept)];
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Version } from '../../cib/operations/request.js';
+import { parseRevision } from '../../cib/operations/revision.js';
 import type { AppendFile, Files } from '../os/fs/files.js';
 import { checkStoreFormat } from '../os/versions.js';
 import { type HistoryRange, type JournalEntry, schemaSetBy } from './entry.js';
@@ -164,7 +165,7 @@ export async function readHistory(
 }
 
 function isAfter({ to }: JournalEntry, since: string): boolean {
-  const [adminEpoch = 0, epoch = 0, numUpdates = 0] = since.split('.').map(Number);
+  const { adminEpoch, epoch, numUpdates } = parseRevision(since);
   return (to.adminEpoch - adminEpoch || to.epoch - epoch || to.numUpdates - numUpdates) > 0;
 }
 

@@ -1,3 +1,4 @@
+import type { Overlap } from '../../cib/merge/revert.js';
 import type { Origin, Version } from '../../cib/operations/request.js';
 import { type Files, replaceFile } from '../os/fs/files.js';
 import { readHistory } from './journal.js';
@@ -15,7 +16,7 @@ export interface PendingConfirmation {
   readonly after?: string | undefined;
   /** The author, who may confirm it. */
   readonly user: string;
-  /** Absent if only the timer rolls it back. See docs/design/outcome.md. */
+  /** Absent for a plain trial whose rollback has not begun. See docs/design/outcome.md. */
   readonly stage?: 'followed' | 'reverting' | undefined;
   /** The connection that follows or reverts it, unless that is lost. */
   readonly owner?: string | undefined;
@@ -26,24 +27,19 @@ export interface PendingConfirmation {
 /** The client name of a rollback in the journal. */
 export const ROLLBACK = 'rollback';
 
-/** Conflicts between a rollback and later changes, one line each. */
-export interface Overlap {
-  /** Later objects that depend on the rolled-back change. */
-  readonly removed: readonly string[];
-  /** Parts of the rolled-back change that later changes overrode. */
-  readonly kept: readonly string[];
-}
+/** The end of a rollback's command in the journal. */
+export const overlapText = ({ removed, kept }: Overlap): string =>
+  [
+    ...removed.map((line) => `; removed a later change: ${line}`),
+    ...kept.map((line) => `; kept because of a later change: ${line}`),
+  ].join('');
 
 /** The journal origin of a rollback. Shadow copies detect it by the client name and the revision in the command. */
 export function rollbackOrigin(
   { version, user }: PendingConfirmation,
-  overlap?: Overlap,
+  notes = '',
 ): Required<Pick<Origin, 'user' | 'client' | 'command'>> {
-  const notes = [
-    ...(overlap?.removed ?? []).map((line) => `; removed a later change: ${line}`),
-    ...(overlap?.kept ?? []).map((line) => `; kept because of a later change: ${line}`),
-  ];
-  const command = `roll back ${Object.values(version).join('.')} of ${user}: not confirmed${notes.join('')}`;
+  const command = `roll back ${Object.values(version).join('.')} of ${user}: not confirmed${notes}`;
   return { user: 'root', client: ROLLBACK, command };
 }
 

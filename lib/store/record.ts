@@ -1,4 +1,5 @@
 import type { Origin, Version } from '../../cib/operations/request.js';
+import { parseRevision } from '../../cib/operations/revision.js';
 import { STORE_FORMAT } from '../os/versions.js';
 import { checksum } from './checksum.js';
 import type { JournalEntry } from './entry.js';
@@ -208,14 +209,9 @@ export function decodeEntry(payload: Buffer): JournalEntry | undefined {
   const end = payload.indexOf(10);
   try {
     const { from, to, ...rest } = JSON.parse(payload.toString('utf8', 0, end)) as Record<string, unknown>;
-    const entry = { ...rest, from: readVersion(String(from)), to: readVersion(String(to)) };
+    const entry = { ...rest, from: parseRevision(String(from)), to: parseRevision(String(to)) };
     return { ...(entry as Omit<JournalEntry, 'patch'>), patch: payload.toString('utf8', end + 1) };
   } catch {
     return undefined;
   }
-}
-
-function readVersion(text: string): Version {
-  const [adminEpoch = 0, epoch = 0, numUpdates = 0] = text.split('.').map(Number);
-  return { adminEpoch, epoch, numUpdates };
 }

@@ -1,4 +1,5 @@
 /** Checks what JavaScript lets a caller pass: a mistyped option must not drop a safeguard, or select the live cluster. */
+import { isFullRevision, parseRevision } from '../../cib/operations/revision.js';
 import { toXmlText } from '../../cib/xml/characters.js';
 import { nearest } from '../../lib/command/suggest.js';
 import type { Preconditions } from '../../lib/editing/transaction.js';
@@ -73,7 +74,8 @@ export const variablesOf = (vars: Variables | undefined): ReadonlyMap<string, st
 
 /** The third number of a revision counts changes of the status. */
 export function versionOf(revision: string): Preconditions['ifRevision'] {
-  const [, adminEpoch, epoch] = /^(\d+)\.(\d+)\.\d+$/.exec(revision) ?? [];
-  if (epoch === undefined) throw invalid(`option ifRevision: expected a revision such as 0.12.0, not ${revision}`);
-  return { adminEpoch: Number(adminEpoch), epoch: Number(epoch) };
+  if (!isFullRevision(revision))
+    throw invalid(`option ifRevision: expected a revision such as 0.12.0, not ${revision}`);
+  const { adminEpoch, epoch } = parseRevision(revision);
+  return { adminEpoch, epoch };
 }

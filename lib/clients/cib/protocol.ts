@@ -189,6 +189,8 @@ function readHeader(
   return request;
 }
 
+const MAX_OVERLAP_LENGTH = 100_000;
+
 function readTrial(given: unknown): TrialRequest {
   if (!isJsonObject(given)) throw malformed('trial');
   return {
@@ -196,6 +198,7 @@ function readTrial(given: unknown): TrialRequest {
     owner: printableField(given, 'owner', 2 * MAX_NAME_LENGTH),
     step: ROLLBACK_STEPS.find((step) => step === given['step']),
     reason: printableField(given, 'reason', MAX_NAME_LENGTH),
+    overlap: printableField(given, 'overlap', MAX_OVERLAP_LENGTH),
   };
 }
 

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clientOf } from '../../../cib/document/release.js';
 import { isPrivileged, type Version } from '../../../cib/operations/request.js';
+import { parseRevision } from '../../../cib/operations/revision.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { writePatchset } from '../../../cib/patch/patchset.js';
 import { CibError, fromFileError } from '../../../cib/result/error.js';
@@ -65,7 +66,7 @@ export function archivedChanges(
   // After an earlier cib.xml was put back, the archive also has abandoned revisions, whose epochs repeat.
   for (const each of readArchive(directory))
     if (compare(each.version, (revisions[0] as Revision).version) < 0) revisions.unshift(each);
-  const [adminEpoch = 0, epoch = 0] = range.since?.split('.').map(Number) ?? [];
+  const { adminEpoch, epoch } = parseRevision(range.since ?? '');
   const next = revisions.findIndex(({ version }) => compare(version, { adminEpoch, epoch, numUpdates: 0 }) > 0);
   if (next < 0) return [];
   const first = Math.max(0, next - 1, revisions.length - 1 - (range.last ?? Infinity));

@@ -22,6 +22,8 @@ interface MergedEdits {
   readonly diff: Diff;
   /** Those that were lost in conflicts. */
   readonly discarded: readonly Discarded[];
+  /** The concurrent changes that lost a conflict. */
+  readonly overridden: readonly Discarded[];
 }
 
 /** Sees the parts of the plan as a commit computes them. Each callback may throw a CibError to cancel the commit. */
@@ -74,7 +76,8 @@ export class Review {
     const { client, forecaster, settings, reviewer } = this;
     const edits = { ...merged, stops: stopsOf(settings) };
     if (client.noteStops && removedIds(edits).length > 0) client.noteStops(edits.stops);
-    await reviewer.merged?.({ edits, diff: forecaster.diff(edits), discarded: merge?.discarded.mine ?? [] });
+    const { mine = [], theirs = [] } = merge?.discarded ?? {};
+    await reviewer.merged?.({ edits, diff: forecaster.diff(edits), discarded: mine, overridden: theirs });
     const verdict = await this.verify(edits, merge ? discardWarnings(merge) : []);
     await settings.test?.(edits.cib, client);
     const impact = reviewer.planned || this.isGuarded ? await forecaster.impact(edits, this.status) : undefined;

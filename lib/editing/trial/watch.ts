@@ -1,5 +1,6 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { recordedAround } from '../../../cib/merge/recorded.js';
+import { parseRevision, revisionBefore } from '../../../cib/operations/revision.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
@@ -35,12 +36,12 @@ export function watchingTrials<Client extends CibClient>(
       return reply;
     }
     const { overlapWarning } = await import('./overlap.js');
-    const [adminEpoch = 0, epoch = 0] = trial.revision.split('.').map(Number);
-    const journal = await changesSince(client, `${adminEpoch}.${epoch - 1}.0`).catch(() => []);
+    const version = parseRevision(trial.revision);
+    const journal = await changesSince(client, revisionBefore(version)).catch(() => []);
     const recordedUntil = (cib: Element) =>
       recordedAround(
         journal.filter(({ to }) => to.epoch <= Number(cib.get('epoch'))),
-        { adminEpoch, epoch },
+        version,
       );
     const recorded = { before: recordedUntil(before), after: recordedUntil(after) };
     const warning = overlapWarning(trial, { before, after, recorded }, now().getTime());

@@ -62,6 +62,9 @@ export async function mergeConfigurations(edits: Edits, theirs: Theirs, resoluti
   if (isSameConfiguration(base, theirs.cib)) {
     return { cib: mine, conflicts: [], discarded: { mine: [], theirs: [] }, renames };
   }
+  const cibs = { base, mine, theirs: theirs.cib };
+  const recorded = { mine: renames, theirs: theirs.renames };
+  if (purpose === 'rollback') return (await import('../../../cib/merge/revert.js')).mergeRollback(cibs, recorded);
   const { mergeThreeWay } = await import('../../../cib/merge/merge.js');
   const unresolved: Conflict[] = [];
   const resolve = (conflict: Conflict): Side => {
@@ -69,8 +72,7 @@ export async function mergeConfigurations(edits: Edits, theirs: Theirs, resoluti
     if (!winner) unresolved.push(conflict);
     return winner ?? 'mine';
   };
-  const recorded = { mine: renames, theirs: theirs.renames };
-  const merged = mergeThreeWay({ base, mine, theirs: theirs.cib }, { resolve, purpose, recorded });
+  const merged = mergeThreeWay(cibs, { resolve, purpose, recorded });
   if (unresolved.length > 0) throw new MergeConflict(unresolved);
   return merged;
 }

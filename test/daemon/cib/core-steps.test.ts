@@ -18,6 +18,8 @@ const request = (id: number, body: Request, more = {}) => entry({ client: 1, id,
 const change = (id: number, more: Partial<Request> = {}) =>
   request(id, { operation: 'modify', ...more }, { sequence: id });
 const by = (user: string) => ({ origin: { user, client: 'crm' } });
+const OWNED: Partial<Request> = { confirmWithin: 5, trial: { owner: 'o' } };
+const FINAL: Partial<Request> = { trial: { step: 'end', revision: '0.1.0' } };
 const ended = (result: Performed): Event => ({ kind: 'performed', result, now: 0 });
 const done = (payload = 'a') =>
   ended({ kind: 'ok', version: VERSION, output: undefined, change: { payload, configuration: true, inverse: '<i/>' } });
@@ -156,6 +158,28 @@ const STORIES: Readonly<Record<string, Story>> = {
       [tick(5)],
       [change(2, { confirmWithin: 5, ...by('root') }), 'pending 5', 'fail 2 EBUSY'],
       [tick(5), 'revert'],
+    ],
+  },
+  "only a trial's own user continues it": {
+    replicated: true,
+    steps: [
+      [change(1, { ...OWNED, ...by('alice') }), 'perform'],
+      [done(), 'pending 10', 'append 1'],
+      [change(2, { ...OWNED, ...by('bob') }), 'fail 2 EBUSY'],
+      [change(3, { ...OWNED, ...by('alice') }), 'perform'],
+    ],
+  },
+  'the write of a rollback ends a trial that has been claimed, unless it fails': {
+    replicated: true,
+    hasTrial: true,
+    steps: [
+      [change(1, FINAL), 'fail 1 EINVAL'],
+      [request(2, { operation: 'rollback', trial: { step: 'claim', owner: 'o' } }), 'pending 600005', 'reply'],
+      [change(3, { ...FINAL, ...by('bob') }), 'fail 3 EACCES'],
+      [change(4, FINAL), 'perform'],
+      [ended({ kind: 'error', error: new CibError('old_data') }), 'fail 4 old_data'],
+      [change(5, FINAL), 'perform'],
+      [done(), 'append 5', ROLLED_BACK, 'pending none'],
     ],
   },
   'a replica goes on without its journal, and resumes it with a checkpoint': {

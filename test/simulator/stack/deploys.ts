@@ -3,17 +3,15 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ignoreCibError } from '../../../cib/result/error.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
-import { withoutSignalHandlers } from '../../../lib/os/before-signal.js';
-import { rollBackOverdue } from '../../../lib/outcome/adopt.js';
 import type { ShellOptions } from '../../../shell/session.js';
 import { Random } from '../random.js';
 import { Program, playUntil, runCrm } from './crm.js';
 import type { Machine } from './machine.js';
 import { Process } from './process.js';
 import { SERVICES, Shop } from './shop.js';
+import { TrialShop } from './trial-shop.js';
 
 /** Well below the timer's ten minutes, and enough for two reboots. */
 const RECOVERY_MS = 300_000;
@@ -33,14 +31,12 @@ interface Story {
 
 const BEFORE = [...SERVICES, 'other'];
 
-class DeployRun extends Shop {
-  private readonly programs: Program[] = [];
+class DeployRun extends TrialShop {
   private readonly facts = new Set<string>();
   private readonly lost = new Set<string>();
   private readonly fenced: string[] = [];
   /** The exit statuses of the deploys that have ended. */
   private readonly statuses: number[] = [];
-  private readonly transcript: string[] = [];
   private timers = 0;
   private killedAt: number | undefined;
   private takenOverAt: number | undefined;
@@ -54,7 +50,6 @@ class DeployRun extends Shop {
       this.fenced.push(name);
       this.reboot(name);
     };
-    this.site.runRollback = (machine) => this.runRollback(machine);
   }
 
   private later(milliseconds: number, act: () => void): void {
@@ -78,31 +73,10 @@ class DeployRun extends Shop {
     this.reboot(name);
   }
 
-  private spawn(machine: Machine): Program {
-    const process = new Process(this.site.timeline);
-    machine.system.onExit(() => process.crash());
-    const program = new Program(this.site, machine, process);
-    this.programs.push(program);
-    return program;
-  }
-
-  private async runRollback(machine: Machine): Promise<void> {
-    const program = this.spawn(machine);
-    const { sleep, daemons, process } = program;
-    const exited = new Promise<void>((resolve) => process.onExit(resolve));
+  protected override onRollback(program: Program): void {
     this.takenOverAt ??= this.site.timeline.now;
     this.facts.add('by the cluster');
-    if (this.random.chance(0.3)) this.atRequest(program, 30, () => process.crash());
-    const context = { ...daemons, sleep, now: () => new Date(program.now()) };
-    void program
-      .cib()
-      .then((client) => withoutSignalHandlers(() => rollBackOverdue(client, context)))
-      .catch(ignoreCibError)
-      .then((end) => {
-        this.transcript.push(`the cluster: ${JSON.stringify(end)}`);
-        process.exit(0);
-      });
-    return exited;
+    if (this.random.chance(0.3)) this.atRequest(program, 30, () => program.process.crash());
   }
 
   private atRequest(program: Program, most: number, act: () => void): void {
