@@ -117,3 +117,15 @@ t.test('puppet-corosync', (t) =>
 );
 
 t.test('sos', (t) => replay(t, [['property config --all', 0, '  no-quorum-policy=stop (default)\n']]));
+
+t.test('Salt finds a constraint by the id as the older commands print it', (t) =>
+  replay(t, [
+    ['constraint order power then spare id=o', 0, 'id="o"'],
+    ['constraint colocation set power spare setoptions id=s', 0, 'id="s"'],
+    ['constraint order show --full', 0, '(id:o)'],
+    ['constraint order list --full', 0, '(id:o)'],
+    ['constraint colocation show --full', 0, '(id:s)'],
+    ['constraint list --full', 0, '(id:o)'],
+    ['constraint order config --full', 0, '(id: o)'],
+  ]),
+);

@@ -9,7 +9,6 @@ const LINES: Readonly<Record<string, string | undefined>> = {
   'cluster verify -V': 'cluster verify --full',
   'constraint colocation add Master with a': undefined,
   'constraint colocation add a with master 100': undefined,
-  'constraint order list --full': 'constraint order config --full',
   'property set --node n1 rack=1': 'node attribute n1 rack=1',
   'property set --node=n1 rack=1': 'node attribute n1 rack=1',
   'property set maintenance-mode=true': undefined,

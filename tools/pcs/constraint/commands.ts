@@ -3,7 +3,6 @@ import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { deprecatedAlias } from '../cli/older.js';
 import { rejectDuplicates } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { removeElements, reportRemoval } from '../editing/removal.js';
@@ -12,6 +11,7 @@ import { addColocation, removeColocation } from './colocation.js';
 import { configCommand, showLocations } from './config.js';
 import { addLocation, preferenceCommand } from './location.js';
 import { addRule, locationByRule } from './location-rule.js';
+import { olderListings } from './older.js';
 import { addOrder, removeOrder } from './order.js';
 import { colocateSets, orderSets, ticketSets } from './sets.js';
 import { addTicket, removeTicket } from './ticket.js';
@@ -102,8 +102,7 @@ export const CONSTRAINT: Noun = {
   otherwise: 'config',
   commands: {
     config: configCommands.all,
-    show: deprecatedAlias('constraint config', configCommands.all),
-    list: deprecatedAlias('constraint config', configCommands.all),
+    ...olderListings('constraint config', configCommands.all),
     location: {
       otherwise: 'config',
       commands: {
@@ -111,7 +110,7 @@ export const CONSTRAINT: Noun = {
           commands: { prefers: preferenceCommand(true), avoids: preferenceCommand(false), rule: locationByRule },
         },
         config: showLocations,
-        show: deprecatedAlias('constraint location config', showLocations),
+        ...olderListings('constraint location config', showLocations),
         add: addLocation,
         delete: removeLocation,
         remove: removeLocation,
@@ -123,7 +122,7 @@ export const CONSTRAINT: Noun = {
         '[action]': addOrder,
         set: orderSets,
         config: configCommands.orders,
-        show: deprecatedAlias('constraint order config', configCommands.orders),
+        ...olderListings('constraint order config', configCommands.orders),
         delete: removeOrder,
         remove: removeOrder,
       },
@@ -134,7 +133,7 @@ export const CONSTRAINT: Noun = {
         add: addColocation,
         set: colocateSets,
         config: configCommands.colocations,
-        show: deprecatedAlias('constraint colocation config', configCommands.colocations),
+        ...olderListings('constraint colocation config', configCommands.colocations),
         delete: removeColocation,
         remove: removeColocation,
       },
@@ -145,7 +144,7 @@ export const CONSTRAINT: Noun = {
         add: addTicket,
         set: ticketSets,
         config: configCommands.tickets,
-        show: deprecatedAlias('constraint ticket config', configCommands.tickets),
+        ...olderListings('constraint ticket config', configCommands.tickets),
         delete: removeTicket,
         remove: removeTicket,
       },
