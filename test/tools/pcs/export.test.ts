@@ -123,3 +123,11 @@ t.test("a terminal gets the warnings that upstream's exports lack", async (t) =>
   const { warnings } = await rebuild(t, { resources, constraints }, true);
   t.match(warnings, /'inert'.*score=0.*\n.*'two'.*--force/);
 });
+
+t.test('operations keep every time that the cluster reads', async (t) => {
+  const operations = ['500ms', '700ms', 'PT9S'].map(
+    (interval) => `<op id="op-${interval}" name="monitor" interval="${interval}" timeout="1500ms"/>`,
+  );
+  const rebuilt = await rebuild(t, { resources: primitive('a').replace(/<op .*\/>/, operations.join('')) });
+  t.match(rebuilt, { warnings: /^$/, errors: /^$/, cib: /"500ms".*"700ms".*"PT9S"/s });
+});

@@ -213,3 +213,23 @@ t.test('an agent that rejects the dummy value of a secret does not call the reso
   const { code, stderr } = await pcs('resource update a port=1');
   t.match({ code, stderr }, { code: 0, stderr: /^Warning: Skipping agent self-validation: .* dummy values/ });
 });
+
+t.test('op delete finds an operation by the words that added it', async (t) => {
+  await pcs(`resource create a ${PLAIN}`);
+  const monitor = 'a monitor interval=5s';
+  for (const level of ['OCF_CHECK_LEVEL=10', '']) {
+    await pcs(`resource op add ${monitor} OCF_CHECK_LEVEL=10`);
+    t.match(await pcs(`resource op delete ${monitor} OCF_CHECK_LEVEL=20`), { code: 1 });
+    t.match(await pcs(`resource op delete ${monitor} ${level}`), { code: 0 });
+    t.notMatch(cib.text, 'interval="5s"');
+  }
+});
+
+t.test('the status lists a cloned fence device with the fence devices', async (t) => {
+  const device = '<clone id="powers"><primitive id="power" class="stonith" type="fence_none"/></clone>';
+  cib.reset({ nodes: '<node id="1" uname="n1"/>', resources: device });
+  await pcs(`resource create a ${PLAIN} clone`);
+  const listing = (title: string): string => `  * Clone Set: ${title}:\n    * Stopped: [ n1 ]\n`;
+  t.equal((await pcs('stonith status')).stdout, listing('powers [power]'));
+  t.equal((await pcs('resource status')).stdout, listing('a-clone [a]'));
+});

@@ -5,7 +5,7 @@ import type { PcsCommand } from '../cli/command.js';
 import { Refused } from '../cli/errors.js';
 import { idAndPairs } from '../cli/words.js';
 import { byCharacters } from '../output/text.js';
-import { secondsIn, TIMES } from '../validation/values.js';
+import { operationSeconds, TIMES } from '../validation/values.js';
 
 interface Failure {
   readonly node: string;
@@ -52,7 +52,7 @@ export const failcount: PcsCommand = {
     if (interval !== undefined && operation === undefined) {
       throw new Refused("If option 'interval' is specified, option 'operation' must be specified as well");
     }
-    const seconds = interval === undefined ? undefined : secondsIn(interval);
+    const seconds = interval === undefined ? undefined : operationSeconds(interval);
     if (interval !== undefined && seconds === undefined) {
       throw new Refused(`'${interval}' is not a valid interval value, use ${TIMES}`);
     }

@@ -13,7 +13,7 @@ import { idProblems } from '../output/messages.js';
 import { byCharacters, listed } from '../output/text.js';
 import { translateRoleOption } from '../validation/roles.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
-import { secondsIn } from '../validation/values.js';
+import { operationSeconds } from '../validation/values.js';
 import { warnOfFenceDevices } from './find.js';
 import { checkOperation, defaultInterval, normalizeOperation, type Operation, operationElement } from './operations.js';
 
@@ -137,7 +137,7 @@ export function putOperation(
   assignSetIds(created);
   for (const op of list.elements('op'))
     if (onlyHides(op, resourceView(resource).template) && overrideKey(op) === overrideKey(created)) op.remove();
-  const seconds = (op: Element): string => String(secondsIn(op.get('interval') ?? '') ?? op.get('interval'));
+  const seconds = (op: Element): string => String(operationSeconds(op.get('interval') ?? '') ?? op.get('interval'));
   const sameAction = list.elements('op').filter((op) => op.get('name') === created.get('name'));
   /** A template's operation for the same role is overridden instead. */
   const clashing = (clashes: (op: Element) => boolean): Element[] => {
@@ -205,6 +205,8 @@ export async function deleteOperation([id, ...words]: readonly string[], context
     const named = all.filter((op) => op.get('name') === name);
     const matches = (op: Element): boolean => {
       const own = op.attributes().filter(([option]) => option !== 'id' && option !== 'name');
+      const level = settingsOf(op, 'instance_attributes').usual('OCF_CHECK_LEVEL');
+      if (level !== undefined && options.has('OCF_CHECK_LEVEL')) own.push(['OCF_CHECK_LEVEL', level]);
       const isSame = ([option, value]: readonly [string, string]): boolean =>
         options.get(option) === (option === 'role' ? currentRole(value) : value);
       return own.length === options.size && own.every(isSame);

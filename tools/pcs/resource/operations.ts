@@ -10,7 +10,7 @@ import { byCharacters } from '../output/text.js';
 import { checkNames, checkRequired, checkValue, oneOf, SCHEMA_BOOLEAN, TIME } from '../validation/checks.js';
 import { normalRole, translateRoleOption } from '../validation/roles.js';
 import { roleIn } from '../validation/schema.js';
-import { secondsIn } from '../validation/values.js';
+import { operationSeconds } from '../validation/values.js';
 
 /** An operation's options, including `name` and OCF_CHECK_LEVEL, which the CIB stores as an instance attribute. */
 export type Operation = ReadonlyMap<string, string>;
@@ -63,7 +63,10 @@ export function checkOperation(reports: Reports, typed: Operation, known: readon
   for (const problem of operation.has('id') ? idProblems(operation.get('id') ?? '', 'operation id') : []) {
     reports.error(problem);
   }
-  for (const name of ['interval', 'timeout']) checkValue(reports, operation, name, TIME);
+  for (const name of ['interval', 'timeout']) {
+    const forceable = operationSeconds(operation.get(name) ?? '') !== undefined;
+    checkValue(reports, operation, name, TIME, { forceable });
+  }
 }
 
 /**
@@ -114,7 +117,7 @@ export function advisedOperations(agent: Agent, all: boolean): Operation[] {
 function checkIntervals(reports: Reports, operations: readonly Operation[]): void {
   const nameOf = (operation: Operation): string => operation.get('name') ?? '';
   const intervalOf = (each: Operation): string => each.get('interval') ?? defaultInterval(nameOf(each));
-  const lines = [...groupBy(operations, (each) => `${nameOf(each)} ${secondsIn(intervalOf(each))}`)]
+  const lines = [...groupBy(operations, (each) => `${nameOf(each)} ${operationSeconds(intervalOf(each))}`)]
     .filter(([, same]) => same.length > 1)
     .map(([key, same]) => `${key.split(' ')[0]} with intervals ${same.map(intervalOf).join(', ')}`);
   if (lines.length === 0) return;
@@ -125,7 +128,7 @@ function withUniqueIntervals(reports: Reports, operations: readonly Operation[])
   const used = new Set<string>();
   return operations.map((operation) => {
     const [name = '', interval = ''] = [operation.get('name'), operation.get('interval')];
-    const wanted = secondsIn(interval);
+    const wanted = operationSeconds(interval);
     if (wanted === undefined) return operation;
     let seconds = wanted;
     while (used.has(`${name} ${seconds}`)) seconds++;

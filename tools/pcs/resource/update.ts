@@ -13,7 +13,7 @@ import { setValues } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { isFenceDevice } from '../stonith/find.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
-import { secondsIn } from '../validation/values.js';
+import { operationSeconds } from '../validation/values.js';
 import { checkAgents, parseCloneArguments } from './clone.js';
 import { isClone, warnOfFenceDevices } from './find.js';
 import { asClone, warnUnchecked } from './meta.js';
@@ -146,8 +146,8 @@ function replaceOperation(
   const similar = all.filter(
     (op) => op.get('name') === operation.get('name') && roleOf(op.get('role')) === roleOf(operation.get('role')),
   );
-  const seconds = secondsIn(operation.get('interval') ?? '');
-  const same = similar.find((op) => secondsIn(op.get('interval') ?? '') === seconds);
+  const seconds = operationSeconds(operation.get('interval') ?? '');
+  const same = similar.find((op) => operationSeconds(op.get('interval') ?? '') === seconds);
   const first = similar.find((op) => existing.has(op) || op.get('name') !== 'monitor');
   // The default interval must not select an operation.
   if (!hasInterval && same && first && same !== first) {

@@ -1,3 +1,4 @@
+import { resourcesIn } from '../../../cib/view/view.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -29,7 +30,15 @@ export async function resourceStatus(
     const what = id === undefined ? 'cluster status' : `status of '${id}'`;
     throw new Refused(`unable to get ${what} from crm_mon\n${`${output}${errorOutput}`.trimEnd()}`);
   }
-  return { text: () => linesOf(output.split('\n'), id, node, category) };
+  const clones = id === undefined && output.includes('Clone Set:') ? await fenceDeviceClones(context) : [];
+  return { text: () => linesOf(output.split('\n'), id, node, category, clones) };
+}
+
+/** The ids of the clones of fence devices. crm_mon's summary of a clone names no agent. */
+async function fenceDeviceClones(context: PcsContext): Promise<string[]> {
+  return resourcesIn((await context.workspace()).cib)
+    .filter((each) => each.isClone && each.within().every((member) => !member.isPrimitive || member.isFenceDevice))
+    .map(({ id }) => id);
 }
 
 /** The node of `node=NAME`. */
@@ -48,6 +57,7 @@ function linesOf(
   id: string | undefined,
   node: string | undefined,
   category: ResourceCategory,
+  deviceClones: readonly string[],
 ): readonly string[] {
   const none = category === 'stonith' ? 'NO stonith devices configured' : 'NO resources configured';
   if (lines.includes('  * No active resources')) return ['No active resources'];
@@ -60,6 +70,10 @@ function linesOf(
   if (begin < 0) return [];
   const end = lines.indexOf('', begin);
   const listed = lines.slice(begin + 1, end < 0 ? undefined : end);
-  const wanted = listed.filter((line) => id !== undefined || line.includes('stonith:') === (category === 'stonith'));
+  let isInDeviceClone = false;
+  const wanted = listed.filter((line) => {
+    if (line.startsWith('  * ')) isInDeviceClone = deviceClones.some((each) => line.includes(`Clone Set: ${each} `));
+    return id !== undefined || (isInDeviceClone || line.includes('stonith:')) === (category === 'stonith');
+  });
   return wanted.length === 0 ? [none] : wanted;
 }

@@ -1,4 +1,6 @@
 /** Parsers for pcs's value formats. */
+import { tryOrUndefined } from '../../../cib/result/error.js';
+import { parseInterval } from '../../../cib/time/interval.js';
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, s: 1, sec: 1, m: 60, min: 60, h: 3600, hr: 3600 };
 
@@ -8,6 +10,10 @@ export function secondsIn(time: string): number | undefined {
   const factor = Object.hasOwn(UNITS, unit) ? UNITS[unit] : undefined;
   return count === undefined || factor === undefined ? undefined : Number(count) * factor;
 }
+
+/** An operation's time as the cluster reads it, which includes `500ms` and `PT1M`; undefined if invalid. */
+export const operationSeconds = (time: string): number | undefined => tryOrUndefined(() => parseInterval(time) / 1000);
+
 export const TIMES = 'time interval (e.g. 1, 2s, 3m, 4h, ...)';
 
 /** The boolean values of XML Schema. */

@@ -4,7 +4,7 @@ import { exportedUtilization, exportedValues, warnOmitted, withoutRefusedValues 
 import type { SetData } from '../../editing/nvset-text.js';
 import type { Reports } from '../../output/reports.js';
 import { indented, listed, plural, shellPairs, shellWord } from '../../output/text.js';
-import { secondsIn } from '../../validation/values.js';
+import { operationSeconds } from '../../validation/values.js';
 import { OCF_CLONE_OPTIONS } from '../create-words.js';
 import type {
   BundleData,
@@ -144,7 +144,7 @@ function primitiveCommands(primitive: PrimitiveData, reports: Reports, bundle?: 
 
 /** Pacemaker identifies an operation by its name and interval, and pcs refuses a second one. */
 function distinctOperations(operations: readonly OperationData[], reports: Reports): OperationData[] {
-  const alike = groupBy(operations, ({ name, interval }) => `${name} ${secondsIn(interval)}`);
+  const alike = groupBy(operations, ({ name, interval }) => `${name} ${operationSeconds(interval)}`);
   const repeated = new Set([...alike.values()].flatMap((each) => each.slice(1)));
   for (const { id } of repeated) warnOmitted(reports, `operation '${id}', which repeats a name and interval`);
   return operations.filter((each) => !repeated.has(each));
