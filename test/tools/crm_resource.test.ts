@@ -199,3 +199,17 @@ t.test('--why gives the full explanation with JSON or -V', async (t) => {
   });
   t.match((await run('-Y -r db -V')).stdout, /^Resource db is running\n\ndb is running, [\s\S]*\nNode scores:\n/);
 });
+
+t.test('--why honours allow-unhealthy-nodes', async (t) => {
+  const health = `<instance_attributes id="h">${pair('h1', '#health-disk', 'red')}</instance_attributes>`;
+  for (const isAllowed of [true, false]) {
+    const meta = `<meta_attributes id="m">${pair('m1', 'allow-unhealthy-nodes', String(isAllowed))}</meta_attributes>`;
+    cib.reset({
+      crm_config: `<cluster_property_set id="o">${pair('o1', 'node-health-strategy', 'migrate-on-red')}</cluster_property_set>`,
+      nodes: `<node id="1" uname="node1">${health}</node>`,
+      resources: primitive('db', meta),
+      status: state(1, 'node1'),
+    });
+    t.equal((await run('--why -r db')).stdout.includes('cannot run on unhealthy nodes'), !isAllowed);
+  }
+});

@@ -39,7 +39,9 @@ export function checksOf(resource: Resource, node: Node | undefined): Checks {
 }
 
 /** The other strategies add health to the placement score, so they exclude no node by themselves. */
-function isUnhealthy(node: Node, { cluster }: Resource): boolean {
+function isUnhealthy(node: Node, resource: Resource): boolean {
+  const { cluster, meta } = topResource(resource);
+  if (isTrue(meta.get('allow-unhealthy-nodes'))) return false;
   switch (cluster.options.healthStrategy) {
     case 'migrate-on-red':
       return healthOf(cluster, node) === 'red';
