@@ -17,6 +17,10 @@ const CASES: readonly (readonly [text: string, description?: string])[] = [
   [agent('[a]', 'name=key default=/run/a=b private=1 xml:lang=en x:y=z')],
   [`\uFEFF${agent('&nbsp; ]]> <![CDATA[<a b=c>]]>')}`, '&nbsp; ]]> <a b=c>'],
   [agent('1 < 2, <root@host>'), '1 < 2, <root@host>'],
+  [agent('a <= 10, <<, <"b", <=>, <![CDATA[<=]]>'), 'a <= 10, <<, <"b", <=>, <='],
+  [agent('[a]', 'name=key private=1 :a="1" b:="2" c:d:e="3" f\u2028g="4"')],
+  [agent('[a]', '="x" name=key private=1')],
+  [agent('[a]', 'name=key default=a]]>b private=1')],
 ];
 
 t.test('commands and daemons read the same sloppy metadata', async (t) => {
