@@ -91,7 +91,7 @@ export class SecretStore {
 
   /** @throws CibError `EINVAL`, or a file system error */
   set(resource: string, parameter: string, value: string): void {
-    // As in Pacemaker, a secret is trimmed when it is read, so trailing white space would fail the checksum.
+    // A secret is trimmed when it is read, by older releases also of Unicode spaces, and would fail the checksum.
     if (value !== value.trimEnd())
       throw new CibError(
         'EINVAL',
@@ -192,8 +192,8 @@ function previousValue(
 
 const checksumFileOf = (file: string): string => `${file}.sign`;
 
-/** The content without trailing white space; undefined if it cannot be read. */
-const read = (file: string): string | undefined => readIfReadable(file)?.trimEnd();
+/** The content without trailing ASCII white space, as Pacemaker reads it; undefined if it cannot be read. */
+const read = (file: string): string | undefined => readIfReadable(file)?.replace(/(?<![ \t-\r])[ \t-\r]+$/, '');
 
 function readPair(file: string): SecretReading {
   const [checksum, value] = [read(checksumFileOf(file)), read(file)];

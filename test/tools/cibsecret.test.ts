@@ -49,6 +49,8 @@ t.test('a secret is set, found damaged, and deleted', async (t) => {
   writeFileSync(join(secrets, 'bare', 'key'), 'other\n');
   t.match(await run('check bare key'), { code: 104, stderr: 'Checksum mismatch for resource bare parameter key\n' });
   t.match(await run('get bare key'), { code: 104, stdout: '' });
+  writeFileSync(join(secrets, 'bare', 'key'), 'p\u00e4ss\n', 'latin1');
+  t.match(await run('check bare key'), { code: 104, stderr: /^Invalid secret for .* key: it is not UTF-8/ });
   t.same(await run('delete bare key'), done);
   t.notMatch(cib.text, 'bare-instance_attributes-key');
   t.match(await run('set fence passwd else'), { code: 78, stderr: /^CIB value <\*{6}> different/ });

@@ -47,6 +47,8 @@ async function get({ client, store }: Job, resource: string, parameter: string):
   const { value, checksum } = await store.awaitVerified(resource, parameter);
   const subject = `for resource ${resource} parameter ${parameter}`;
   if (checksum === undefined) throw new CibError('ENOENT', `No checksum ${subject}`);
+  if (value === undefined && store.get(resource, parameter)?.includes('\ufffd'))
+    throw new CibError('digest_mismatch', `Invalid secret ${subject}: it is not UTF-8; set it again`);
   if (value === undefined) throw new CibError('digest_mismatch', `Checksum mismatch ${subject}`);
   return value;
 }

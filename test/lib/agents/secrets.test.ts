@@ -92,3 +92,10 @@ t.test('a running resource keeps a removed secret, but not a damaged one', async
   store.remove('db', 'password');
   t.same([await reveal({ keepsRemoved: true }), await reveal()], ['old', undefined]);
 });
+
+t.test('as in Pacemaker, only ASCII white space is trimmed', async (t) => {
+  const { file, reveal } = nodeWithSecret(t);
+  writeFileSync(file, 'new\u00a0 \t\r\n');
+  writeFileSync(`${file}.sign`, `${checksumOf('new\u00a0')}\n`);
+  t.equal(await reveal(), 'new\u00a0');
+});
