@@ -54,8 +54,12 @@ const WORD = /(?:\\.|[^\s,;&]|[,;&](?![\w.-]+=))*/y;
  * capitals begins a command line instead.
  */
 const SINGLE_ASSIGNMENT = /^([a-z][\w.-]*)=([^\s=,;&"'{][^\s=,;&]*(?: +[^\s=,;&-][^\s=,;&]*)+)$/;
-/** In a message, these look like labels: `/etc/htpasswd: No such file`, and MySQL's `(using password: YES)`. */
-const FALSE_LABEL = /(?<=\/)[\w.-]+["']?: [A-Za-z/]+ (?:[a-z]+\b|\*{6})|[\w.-]+: (?:YES|NO)(?=[)\s]|$)/y;
+/**
+ * In a message, these look like labels: `/etc/htpasswd: No such file`, `secrets.yml: Permission denied`, and MySQL's
+ * `(using password: YES)`.
+ */
+const FALSE_LABEL =
+  /(?:(?<=\/)[\w.-]+|[\w.-]+\.(?:ya?ml|json|toml|ini|conf|cfg|xml|env|txt))["']?: [A-Za-z/]+ (?:[a-z]+\b|\*{6})|[\w.-]+: (?:YES|NO)(?=[)\s]|$)/y;
 
 function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
   pattern.lastIndex = at;

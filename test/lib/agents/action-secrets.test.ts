@@ -46,11 +46,14 @@ t.test('ordinary messages are not masked', async (t) => {
     'cannot read /etc/app/secrets.yml: Permission denied',
     "cannot open '/etc/nginx/htpasswd': No such file or directory",
     'Access denied (using password: YES)',
+    'secrets.yml: No such file or directory',
   ])
     t.equal(mask(text), text);
   for (const text of [
     '/etc/htpasswd: password=xyz',
     'password: NO-xyz',
+    'secrets.yml: xyz',
+    'db.password: xyz is wrong',
     'secret/db/password: xyz',
     'app /password=xyz',
     '"db/password": "xyz"',
