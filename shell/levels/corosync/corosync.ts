@@ -92,8 +92,16 @@ const SHOW = command({
   printsData: true,
   grammar: nothing,
   run(_, session): CommandResult<string | Elements> {
-    const root = readConfiguration(session.env);
-    return { value: session.answer ? new Elements(sectionElement(root).elements()) : configurationText(session.env) };
+    if (session.answer) return { value: new Elements(sectionElement(readConfiguration(session.env)).elements()) };
+    const value = configurationText(session.env);
+    try {
+      readConfiguration(session.env);
+    } catch (error) {
+      // The text is needed to find the mistake.
+      session.console.out(value);
+      throw error;
+    }
+    return { value };
   },
   output: ELEMENTS,
 });

@@ -272,3 +272,12 @@ t.test('configurations made of templates', async (t) => {
   t.ok(await run('template delete net force'));
   t.equal(await run('template load net'), false);
 });
+
+t.test('corosync show prints a malformed file, and fails', async (t) => {
+  const text = 'totem {\n\tversion: 2\n';
+  const directory = t.testdir({ 'corosync.conf': text });
+  const env = { COROSYNC_MAIN_CONFIG_FILE: join(directory, 'corosync.conf') };
+  const { run, output } = clusterBench(directory, { env });
+  t.equal(await run('corosync show'), false);
+  t.match(output(), `${text}ERROR: `);
+});
