@@ -166,6 +166,20 @@ t.test('SysInfo', { skip: withoutMounts }, async (t) => {
   t.equal(sandbox.agent('SysInfo', 'start', { min_disk_free: '1' }).status, 1, 'a failed update fails the action');
 });
 
+t.test('a monitor that cannot update its attribute is degraded, and has not failed', async (t) => {
+  const sandbox = new Sandbox(t);
+  const smartctl = sandbox.mock('smartctl', `echo '${PASSED}'`);
+  sandbox.mock('ping', ':');
+  const parameters = { smartctl, drives: '/dev/null', iface: 'lo', host_list: '127.0.0.1' };
+  for (const agent of ['HealthCPU', 'HealthIOWait', 'HealthSMART', 'SysInfo', 'ifspeed', 'ping']) {
+    sandbox.mock('attrd_updater', ':');
+    t.equal(sandbox.agent(agent, 'start', parameters).status, 0, agent);
+    sandbox.mock('attrd_updater', 'exit 102');
+    t.match(sandbox.agent(agent, 'monitor', parameters), { status: 190, stderr: /Cannot update/ }, agent);
+    t.equal(sandbox.agent(agent, 'start', parameters).status, 1, agent);
+  }
+});
+
 const bridgePort = (name: string, state: number, designated: string): Variables => ({
   [`brif/${name}/state`]: String(state),
   [`brif/${name}/designated_bridge`]: designated,
