@@ -75,7 +75,7 @@ const CASES: Readonly<Record<string, string>> = {
   'the local node is not named after the host': 'METRONOME_NODE=host crm -w node standby; no on a node1',
   'standby until reboot': 'n standby node1 reboot; no on a node1; n online node1; on a node1',
   'online outlasts the attribute manager':
-    'attrd_updater -n standby -U on; soon no on a node1; n online node1; soon has off attrd_updater -n standby -Q',
+    'attrd_updater -n standby -U on; soon no on a node1; n online node1; soon no has value=.on attrd_updater -n standby -Q; on a node1',
   'node maintenance and ready': 'n maintenance; stuck a; on a; n ready; no on a',
   'maintenance of a remote node': 'n maintenance far; has "far: maintenance" crm_mon -1; n ready far',
   'maintenance in another case': 'n maintenance NODE2',

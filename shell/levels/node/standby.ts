@@ -28,6 +28,7 @@ const OPTIONS = { all: ALL_NODES };
 const NODES = '[--all | <node> ...]';
 const LIFETIMES = ['reboot', 'forever'];
 
+type Verb = 'standby' | 'online';
 type NodeEdit = (cib: Element, node: Element, usedIds: Set<string>) => void;
 
 /** A node, with its transient `standby` before and after an edit. */
@@ -45,7 +46,7 @@ interface EditedNode {
 async function editNodes(
   session: Session,
   { options: { all }, words }: GivenOptions<typeof OPTIONS>,
-  verb: 'standby' | 'online',
+  verb: Verb,
   setsTransient: boolean,
   edit: NodeEdit,
 ): Promise<CommandResult> {
@@ -64,7 +65,7 @@ async function editNodes(
   const transient = planned.filter(({ before, after }) => before !== after);
   session.change.named = targets;
   await beforeRequests(session);
-  const early = await updatedFirst(client, transient);
+  const early = await updatedFirst(client, transient, verb);
   if (early.length > 0) await changeCib(dryRunning(client), (cib) => editEach(cib, targets, edit));
   for (const each of early) await updateAttributeManager(session, each);
   let overrides: string[] = [];
@@ -96,8 +97,8 @@ function editEach(cib: Element, names: readonly string[], edit: NodeEdit): Edite
  * dry run has passed. A standby that becomes permanent must last until the CIB has that. On Pacemaker, a dry run
  * does not check ACLs.
  */
-async function updatedFirst(client: CibClient, changes: readonly EditedNode[]): Promise<EditedNode[]> {
-  const early = changes.filter(({ before, after }) => !isTrue(before) || after !== undefined);
+async function updatedFirst(client: CibClient, changes: readonly EditedNode[], verb: Verb): Promise<EditedNode[]> {
+  const early = changes.filter(({ before, after }) => verb === 'online' || !isTrue(before) || after !== undefined);
   return early.length > 0 && (await client.installedScheduler?.()) ? [] : early;
 }
 
@@ -108,6 +109,8 @@ async function updateAttributeManager(session: Session, { name, after }: EditedN
 
 const standbyPairs = (owner: Element | undefined): Element[] =>
   owner ? plainPairs(owner, 'instance_attributes', 'standby') : [];
+
+const isOn = (pair: Element): boolean => isTrue(pair.get('value'));
 
 const stateOf = (cib: Element, node: Element): Element | undefined =>
   cib.child('status')?.child('node_state', node.get('id'));
@@ -136,7 +139,9 @@ export const STANDBY = command({
     return editNodes(session, { options, words: nodes }, 'standby', !isPermanent, (cib, node, usedIds) => {
       const state = stateOf(cib, node);
       const transient = state?.child('transient_attributes');
-      for (const pair of standbyPairs(isPermanent ? transient : node)) pair.remove();
+      // A permanent `off` does no harm, and its removal would need quorum.
+      const replaced = isPermanent ? standbyPairs(transient) : standbyPairs(node).filter(isOn);
+      for (const pair of replaced) pair.remove();
       if (isPermanent) return setAttribute(node, 'instance_attributes', ['standby', 'on'], usedIds, `nodes-${node.id}`);
       const id = node.get('id') ?? '';
       const status = cib.child('status') ?? cib.append(new Element('status'));
@@ -166,9 +171,13 @@ export const ONLINE = command({
   ),
   run: (given, session) =>
     editNodes(session, given, 'online', false, (cib, node, usedIds) => {
-      for (const owner of [node, stateOf(cib, node)?.child('transient_attributes')]) {
+      const transient = stateOf(cib, node)?.child('transient_attributes');
+      for (const owner of [node, transient]) {
         if (owner && settingsOf(owner, 'instance_attributes').usual('standby') !== undefined)
           setAttribute(owner, 'instance_attributes', ['standby', 'off'], usedIds, `nodes-${node.id}`);
       }
+      // A transient `off` would override a later permanent standby. It is only needed against a rule.
+      if (!mayBe(settingsOf(node, 'instance_attributes').get('standby'), isTrue))
+        for (const pair of standbyPairs(transient)) pair.remove();
     }),
 });

@@ -23,9 +23,17 @@ const stopsFirst = (result: readonly string[]): Deliberate => ({
   onlyOurs: [...result, 'exit 0', 'stop a@node1', 'stop b@node2'].sort(),
 });
 
+const DELETES_TRANSIENT_STANDBY: Deliberate = {
+  reason: 'crmsh leaves a transient value that overrides a later permanent standby; we delete it',
+  onlyTheirs: ['attribute node3 standby off'],
+  onlyOurs: [],
+};
+
 export const DELIBERATE: Readonly<Record<string, Deliberate>> = {
   'crm configure delete a': stopsFirst(['/tags/tag order g']),
   'crm configure rename a z': stopsFirst(resourceAs('z')),
+  'crm_standby -N node3 -l reboot -v on => crm node online node3': DELETES_TRANSIENT_STANDBY,
+  'crm node standby node3 reboot => crm node online node3': DELETES_TRANSIENT_STANDBY,
   'fail a node1 => crm cib new s && crm -c s resource cleanup a': {
     reason: 'crmsh cleans up the live cluster; we change only the shadow copy',
     onlyTheirs: [],

@@ -38,7 +38,13 @@ t.test('standby honours its lifetime, and online ends it', async (t) => {
   t.same(others, [], 'one takes the place of the other');
   t.equal(pair?.parent?.parent?.name, 'transient_attributes');
   await run('node online alpha');
-  t.equal(found(saved(), 'nvpair', { name: 'standby' })[0]?.get('value'), 'off');
+  t.same(found(saved(), 'nvpair', { name: 'standby' }), [], 'no transient value overrides a later standby');
+  await run('node standby alpha', 'node online alpha', 'node standby alpha reboot');
+  t.same(
+    found(saved(), 'nvpair', { name: 'standby' }).map((each) => each.get('value')),
+    ['off', 'on'],
+    'the configuration, which needs quorum, stays as it is',
+  );
 });
 
 t.test('node maintenance replaces resource maintenance if the user agrees', async (t) => {

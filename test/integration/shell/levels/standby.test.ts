@@ -22,10 +22,11 @@ t.test('the attribute manager has no chance to revert a change of standby', asyn
   const { run, session } = bench(home, { env, outside: { daemons } });
   for (const [line, expected] of [
     ['standby n1 reboot', 'on with status unset, nodes unset'],
-    ['online n1', 'off with status on, nodes unset'],
-    ['standby n1', 'unset with status off, nodes unset'],
-    ['standby n1 reboot', 'on with status unset, nodes on'],
+    ['online n1', 'unset with status on, nodes unset'],
+    ['standby n1 reboot', 'on with status unset, nodes unset'],
     // The node must not be online in between.
+    ['standby n1', 'unset with status unset, nodes on'],
+    ['standby n1 reboot', 'on with status unset, nodes on'],
     ['standby n1', 'unset with status unset, nodes on'],
   ] as const) {
     t.ok(await run(`node ${line}`));
