@@ -45,7 +45,18 @@ function changedCounts(before: Element, after: Element): Map<string, { names: st
   return counts;
 }
 
-export function historyDifferences(node: string, before: Element, after: Element) {
+/** The resources that have a new start in the later history. */
+export function startedResources(before: Element | undefined, after: Element): string[] {
+  const earlier = historiesOf(before);
+  return [...historiesOf(after)].flatMap(([resource, history]) => {
+    const known = earlier.get(resource)?.elements('lrm_rsc_op').map(resultOf);
+    const starts = history.elements('lrm_rsc_op').filter((entry) => entry.get('operation') === 'start');
+    return starts.some((entry) => !known?.includes(resultOf(entry))) ? resource : [];
+  });
+}
+
+/** @param started the `startedResources` of all nodes */
+export function historyDifferences(node: string, before: Element, after: Element, started: ReadonlySet<string>) {
   const [earlier, later] = [historiesOf(before), historiesOf(after)];
   const counts = changedCounts(before, after);
   const differences: Difference[] = [];
@@ -67,7 +78,10 @@ export function historyDifferences(node: string, before: Element, after: Element
     // A failed operation has an entry of its own, and a copy as the last failure.
     const failure = added.find(isFailure);
     const failed = added.filter((entry) => failure && resultOf(entry) === resultOf(failure));
-    const erased = added.length === 0 && (current.length === 0 || removed.some(isFailure)) ? removed : [];
+    // A cleanup after a recovery has erased its stop too. The old entries alone would describe a second copy.
+    const wasRecovered = started.has(resource) && names.length > 0 && !hasRisen;
+    const isErased = added.length === 0 && (current.length === 0 || removed.some(isFailure));
+    const erased = isErased && !wasRecovered ? removed : [];
     if (failure || hasRisen) differences.push({ kind: 'failure', node, resource, undo: undoOf(failed, names) });
     if (erased.length > 0 || (names.length > 0 && !hasRisen)) {
       const cleared = hasRisen ? [] : names;

@@ -4,13 +4,14 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Difference, Presence, RecordedOperation } from './difference.js';
-import { historyDifferences, isFailureAttribute, type Progress } from './history.js';
+import { historyDifferences, isFailureAttribute, type Progress, startedResources } from './history.js';
 import { attributesOf, historiesOf, nodeStatesOf, restoreAttribute } from './node-state.js';
 
 export function statusDifferences(before: Element, after: Element): Difference[] {
   const found = [...quorumDifference(before, after), ...ticketDifferences(before, after)];
   const progress: Progress[] = [];
   const [earlier, later] = [nodeStatesOf(before), nodeStatesOf(after)];
+  const started = new Set([...later].flatMap(([node, state]) => startedResources(earlier.get(node), state)));
   for (const node of new Set([...earlier.keys(), ...later.keys()])) {
     const [previous, current] = [earlier.get(node), later.get(node)];
     const presence = presenceOf(current);
@@ -22,7 +23,7 @@ export function statusDifferences(before: Element, after: Element): Difference[]
       continue;
     }
     found.push(...attributeDifferences(node, previous, current));
-    const history = historyDifferences(node, previous, current);
+    const history = historyDifferences(node, previous, current, started);
     found.push(...history.differences);
     progress.push(...history.progress);
   }

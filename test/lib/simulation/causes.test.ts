@@ -49,3 +49,19 @@ t.test('a transient attribute is a cause in any of the sets', async (t) => {
   const search = new CauseSearch(after, differencesBetween(before, after), actionsOf, 20);
   t.match(search.causesOf('stop web a'), [[{ kind: 'attribute', node: 'a', name: 'standby' }]]);
 });
+
+t.test('a cleanup causes a failback, also if no input shows the stop after the failure', async (t) => {
+  const [before, after] = [input(ONLINE, 'a'), input(ONLINE, 'b')];
+  const state = before.cib.child('status')?.child('node_state', 'a');
+  state?.append(
+    parseXml(`<transient_attributes id="a"><instance_attributes id="status-a">
+      <nvpair id="f" name="fail-count-web#monitor_1000" value="INFINITY"/></instance_attributes></transient_attributes>`),
+  );
+  const history = state?.child('lrm')?.child('lrm_resources')?.child('lrm_resource');
+  history?.append(
+    parseXml(`<lrm_rsc_op id="web_last_failure_0" operation="monitor" operation_key="web_monitor_1000" interval="1000"
+      call-id="6" rc-code="7" op-status="0" transition-key="2:1:0:term" transition-magic="0:7;2:1:0:term"/>`),
+  );
+  const search = new CauseSearch(after, differencesBetween(before, after), actionsOf, 20);
+  t.match(search.causesOf('stop web b'), [[{ kind: 'cleanup', node: 'a', hadFailed: true }]]);
+});
