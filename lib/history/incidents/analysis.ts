@@ -226,7 +226,7 @@ export class Analysis {
   /** The failures during the recovery. */
   private async recoveryFailures(outage: Outage): Promise<string[]> {
     const failures = (await this.operationsOf(outage)).filter(({ failed, action }) => failed && action !== 'monitor');
-    const fencing = this.fencingOf(outage).flatMap(({ node, text, failed }) => {
+    const fencing = (await this.fencingOf(outage)).flatMap(({ node, text, failed }) => {
       if (failed) return [`${text} failed`];
       return node === outage.node && failures.length > 0 && outage.onset.kind === 'action'
         ? [`${node} was fenced`]
@@ -270,16 +270,27 @@ export class Analysis {
   }
 
   /** The fencing during an outage. For an ongoing one, the attempts to fence its node up to the first success. */
-  private fencingOf({ start, end, node, onset }: Outage): Span[] {
-    const later = this.fencing.filter((span) => span.end >= start);
+  private async fencingOf(outage: Outage): Promise<Span[]> {
+    const { end, node, onset } = outage;
+    const since = await this.waitingSince(outage);
+    const later = this.fencing.filter((span) => span.end >= since);
     if (end) return later.filter((span) => span.end <= end.at);
     const attempts = onset.kind === 'action' && !onset.failed ? [] : later.filter((span) => span.node === node);
     return attempts.slice(0, attempts.findIndex(({ failed }) => !failed) + 1 || undefined);
   }
 
+  /** After a planned stop, a resource waits for nothing until the cluster decides to start it. */
+  private async waitingSince(outage: Outage): Promise<number> {
+    const { start, end, onset } = outage;
+    const { cause, hasFault } = await this.causes.of(outage);
+    const isPlanned = PLANNED.has(cause.kind) && !hasFault && onset.kind === 'action' && !onset.failed;
+    const decided = isPlanned && end ? this.transitions.leadingTo(end).at(-1) : undefined;
+    return Math.max(start, decided?.at ?? start);
+  }
+
   private async spansOf(outage: Outage): Promise<Span[]> {
     const operations = (await this.operationsOf(outage)).map((operation) => this.operations.get(operation) as Span);
-    return [...this.fencingOf(outage), ...operations];
+    return [...(await this.fencingOf(outage)), ...operations];
   }
 
   private timingGaps({ resource, onset, end }: Outage): string[] {

@@ -474,3 +474,19 @@ t.test('an interruption quotes its own failures, and an incident none', async (t
   t.match(found && interruptionText(found), /Output: +monitor of web on a:\n +\| disk full\n.*resource logs web/s);
   t.notMatch(JSON.stringify(await analysis.incidents()), 'disk full');
 });
+
+t.test('a planned stop stays planned, unless its start waits for a fencing', async (t) => {
+  const history = `<lrm_resource id="web" ${AGENT}><lrm_rsc_op id="web_last_0" operation="start" interval="0"
+    call-id="1" rc-code="0" op-status="0" transition-key="1:1:0:dc" transition-magic="0:0;1:1:0:dc"
+    op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>`;
+  const stopped = '<meta_attributes id="m"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes>';
+  const before = inputWith(`<primitive id="web" ${AGENT}/>`, '', history);
+  const after = inputWith(`<primitive id="web" ${AGENT}>${stopped}</primitive>`, '', history);
+  const inputs = { of: async ({ at }: Fact) => (at < 9000 ? before : after), beforeLogs: async () => undefined };
+  const end = { kind: 'transition-end', transition: 9, coordinator: 'dc', actions: 1, outcome: 'complete' } as const;
+  const stop = [transition(5), transition(9), operation(11, 'a', 'stop'), fact(12, 'b', end)];
+  const start = [transition(30), operation(40, 'a', 'start')];
+  const incidentWith = (facts: Fact[]) => analyse([...stop, ...facts, ...start], { inputs }).incidents();
+  t.match(await incidentWith(fencing(20, 25, 'b', 'c')), [{ planned: true, steps: { length: 2 } }]);
+  t.match(await incidentWith(fencing(31, 35, 'b', 'c')), [{ planned: false, steps: { length: 3 } }]);
+});
