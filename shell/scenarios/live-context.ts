@@ -52,7 +52,7 @@ async function readLogs(session: Session, nodes: readonly string[], from: number
       single: false,
       without: [],
     });
-    const { report } = await openLive(context, directory, { nodes, from, force: true, defaults });
+    const { report } = await openLive(context, directory, { nodes, from, defaults });
     const { evidence, clocks } = await readEvidence(report);
     const powerOffs = powerOffsIn(report.logs, clocks, report.collected);
     // A quiet node has logged nothing in so short a time.

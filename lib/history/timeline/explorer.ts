@@ -53,7 +53,7 @@ export class Explorer {
   async transitions(): Promise<Transition[]> {
     const { transitions } = await this.scan();
     return transitions.filter(
-      ({ start, end }) =>
+      ({ start, nextStart, end = nextStart }) =>
         !(this.from !== undefined && end !== undefined && end < this.from) &&
         !(this.to !== undefined && start > this.to),
     );

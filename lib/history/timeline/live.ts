@@ -1,45 +1,32 @@
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError, fromSystemError, ignoreCibError } from '../../../cib/result/error.js';
 import { clusterNodes } from '../../hosts/members.js';
-import { logFile } from '../../os/fs/directories.js';
 import type { ReportContext } from '../context.js';
-import { eventsDenial } from '../report/logs.js';
 import { collectReport } from '../report/report.js';
 import type { ReportOptions } from '../report/request.js';
 import { Explorer } from './explorer.js';
 import { LIVE } from './report.js';
 
-/** Reports of the live cluster, cached because collection is slow. */
-
-const HOUR = 3_600_000;
-const CACHE_LIFETIME_MS = 6 * HOUR;
+/** Reports of the live cluster. Only the collecting process reuses one, because logs grow without a change of the CIB. */
 
 export interface LiveReportOptions {
   /** Milliseconds since 1970; defaults to the user's preference. */
   readonly from?: number | undefined;
   /** Defaults to all nodes. */
   readonly nodes?: readonly string[] | undefined;
-  /** Bypass the cache. */
-  readonly force: boolean;
   /** The default report options. */
   defaults(): Promise<ReportOptions>;
 }
 
 /**
- * Opens a report of all reachable nodes, collecting it if necessary.
+ * Collects and opens a report of all reachable nodes.
  * @param cache the cache directory
  * @throws CibError if collection fails on every node
  */
 export async function openLive(context: ReportContext, cache: string, request: LiveReportOptions): Promise<Explorer> {
   const directory = join(cache, LIVE);
-  const cacheKey = await cacheKeyOf(context);
-  const cached = request.force ? undefined : cachedReport(directory, context.now().getTime(), cacheKey);
-  const usable = cached && !(request.from !== undefined && request.from < cached.from) && request.nodes === undefined;
-  // A collection gives this warning itself.
-  const denial = usable && eventsDenial(dirname(logFile(context.env)));
-  if (denial) context.say('warning', denial);
-  const live = usable ? cached : await collect(context, directory, request, cacheKey);
+  const live = await collect(context, directory, request);
   const explorer = Explorer.open(directory, LIVE);
   explorer.live = live;
   return explorer;
@@ -59,7 +46,7 @@ const CLUSTER_VARIABLES = [
   'PCMK_cib_socket',
 ];
 
-/** Identifies the cluster and its CIB version. A change of either invalidates the cache. */
+/** Identifies the cluster and its CIB version. A change of either outdates a report. */
 async function cacheKeyOf(context: ReportContext): Promise<string> {
   const place = CLUSTER_VARIABLES.flatMap((name) => (context.env[name] ? [`${name}=${context.env[name]}`] : []));
   let version = '';
@@ -72,26 +59,12 @@ async function cacheKeyOf(context: ReportContext): Promise<string> {
   return [...place, version].join(' ');
 }
 
-const stampFile = (directory: string): string => `${directory}.json`;
-
-function cachedReport(directory: string, now: number, cacheKey: string): Explorer['live'] {
-  try {
-    const { from, made, of, nodes } = JSON.parse(readFileSync(stampFile(directory), 'utf8'));
-    const isValid =
-      of === cacheKey && statSync(directory).isDirectory() && made <= now && now - made < CACHE_LIFETIME_MS;
-    // A report of selected nodes would hide the events of the others.
-    return isValid && nodes === undefined ? { from, made, of } : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
 async function collect(
   context: ReportContext,
   directory: string,
   { from, nodes, defaults }: LiveReportOptions,
-  cacheKey: string,
 ): Promise<NonNullable<Explorer['live']>> {
+  const of = await cacheKeyOf(context);
   context.say('info', 'Retrieving information from cluster nodes, please wait...');
   try {
     mkdirSync(dirname(directory), { recursive: true, mode: 0o700 });
@@ -120,6 +93,5 @@ async function collect(
     // No node is reachable, so fall back to the local logs.
     await collectReport(context, { ...request, nodes: [context.host] });
   }
-  writeFileSync(stampFile(directory), JSON.stringify({ from: request.from, made, of: cacheKey, nodes }));
-  return { from: request.from, made, of: cacheKey };
+  return { from: request.from, made, of };
 }

@@ -11,6 +11,8 @@ export interface Transition {
   /** Seconds, as `Stamp.time`. */
   readonly start: number;
   end: number | undefined;
+  /** The start of the next one, by which it is over even if no log has its end. */
+  nextStart?: number | undefined;
   /** Name of its saved input: `pe-input-19.bz2`. */
   readonly file: string;
   readonly path: string;
@@ -75,6 +77,7 @@ export async function scan(report: Report, detail: number): Promise<Scan> {
   // Like crmsh, order the events of one second by file offset.
   for (const list of events.values()) list.sort((a, b) => a.time - b.time || a.offset - b.offset);
   const all = [...transitions.values()].sort((a, b) => a.start - b.start);
+  for (const [at, transition] of all.entries()) transition.nextStart = all[at + 1]?.start;
   const missing = all.filter(({ path }) => !existsSync(path)).length;
   return { transitions: await withoutIdle(all), events, missing };
 }

@@ -48,7 +48,6 @@ async function openLive(
   ]);
   const defaults = () => defaultReportOptions(session);
   return live.openLive(context, join(cache, subdirectory), {
-    force: false,
     nodes: nodes.get(session),
     defaults,
     ...request,
@@ -74,8 +73,13 @@ export async function setNodes(session: Session, names: readonly string[]): Prom
   if (explorers.get(session)?.live) await refreshLive(session, { force: true });
 }
 
+interface Refresh extends Partial<LiveReportOptions> {
+  /** Collect however new the report is. */
+  readonly force?: boolean;
+}
+
 /** Collects a live report again if it is a minute old or begins too late. The filters are preserved. */
-export async function refreshLive(session: Session, request: Partial<LiveReportOptions> = {}): Promise<Explorer> {
+export async function refreshLive(session: Session, { force, ...request }: Refresh = {}): Promise<Explorer> {
   if (!hasSource(session)) {
     const first = await openLive(session, request);
     setExplorer(session, first);
@@ -85,9 +89,9 @@ export async function refreshLive(session: Session, request: Partial<LiveReportO
   if (!old.live) return old;
   const stale = session.now().getTime() - old.live.made >= MAX_REPORT_AGE_MS;
   const startsTooLate = request.from !== undefined && request.from < old.live.from;
-  if (!stale && !startsTooLate && !request.force) return old;
+  if (!stale && !startsTooLate && !force) return old;
   const from = Math.min(request.from ?? old.live.from, old.live.from);
-  const explorer = await openLive(session, { ...request, from, force: true });
+  const explorer = await openLive(session, { ...request, from });
   explorer.session = old.session;
   explorer.detail = old.detail;
   explorer.excluded = old.excluded;
@@ -96,12 +100,12 @@ export async function refreshLive(session: Session, request: Partial<LiveReportO
   return explorer;
 }
 
-/** As `explorerOf`, but refreshes a live report if the CIB has changed. */
+/** As `explorerOf`, but refreshes a live report if it is a minute old or the CIB has changed. */
 export async function currentExplorer(session: Session): Promise<Explorer> {
   const explorer = await explorerOf(session);
   if (!explorer.live) return explorer;
   const { isCurrent } = await import('../../../lib/history/timeline/live.js');
-  return (await isCurrent(explorer, await reportContext(session))) ? explorer : refreshLive(session, { force: true });
+  return refreshLive(session, { force: !(await isCurrent(explorer, await reportContext(session))) });
 }
 
 /**
@@ -116,13 +120,12 @@ export async function explorerIn(session: Session, range: TimeRange, unbounded =
   const usualFrom = (await defaultReportOptions(session)).from;
   const from = range.since ?? Math.min(range.until ?? now, now) - (now - usualFrom);
   if (from < (selected?.live?.from ?? usualFrom)) {
-    const earlier = (await openLive(session, { from, force: true }, EARLIER_REPORT)).within(range);
+    const earlier = (await openLive(session, { from }, EARLIER_REPORT)).within(range);
     earlier.detail = selected?.detail ?? 0;
     earlier.excluded = selected?.excluded ?? [];
     return earlier;
   }
   await currentExplorer(session);
-  // A cached report can be hours old, and would lack the lines of `--since 5min`.
   return (await refreshLive(session, { from })).within(range);
 }
 

@@ -62,7 +62,7 @@ t.test('a refresh and a saved session keep the time range of the live cluster', 
   t.match(await crm('history refresh --force'), 'Retrieving information');
   t.equal(await crm('history log'), LOG);
   await crm('history session save days');
-  t.equal(await crm('history session load days'), '');
+  t.match(await crm('history session load days'), /^INFO: Retrieving information.*\n$/);
   t.equal(await crm('history log'), LOG);
 });
 
@@ -221,12 +221,21 @@ t.test('deleting another session keeps the source', async (t) => {
   t.equal(await crm('history source'), 'Current source: live\n');
 });
 
-t.test('a later shell does not reuse a collection from selected nodes', async (t) => {
+t.test('a later shell collects the logs again', async (t) => {
   const { directory, crm } = shell(t, { 'pacemaker.log': LOG });
-  await crm('history setnodes alpha');
-  await crm('history log');
+  t.match(await crm('history log'), 'Retrieving information');
+  t.notMatch(await crm('history log'), 'Retrieving information');
   t.match(await shellIn(directory)('history log'), 'Retrieving information');
-  t.notMatch(await shellIn(directory)('history log'), 'Retrieving information');
+});
+
+t.test('a transition that never finished ends where the next one begins', async (t) => {
+  const start = (time: string, number: number): string =>
+    `2020-01-02T${time}Z alpha pacemaker-controld[1]: Processing graph ${number} derived from /x/pe-input-${number}.bz2\n`;
+  const log = start('09:00:00', 1) + start('10:00:00', 2);
+  const { directory, crm } = shell(t, { report: { ...REPORT, alpha: { 'ha-log.txt': log } } });
+  await crm(`history source ${directory}/report`);
+  await crm('history limit 2020-01-02T11:00:00Z');
+  t.same((await crm('history peinputs')).match(/pe-input-\d/g), ['pe-input-2']);
 });
 
 t.test('templates may have CRLF, but no circular dependency', async (t) => {
