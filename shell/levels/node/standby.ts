@@ -110,7 +110,8 @@ async function updateAttributeManager(session: Session, { name, after }: EditedN
 const standbyPairs = (owner: Element | undefined): Element[] =>
   owner ? plainPairs(owner, 'instance_attributes', 'standby') : [];
 
-const isOn = (pair: Element): boolean => isTrue(pair.get('value'));
+const mayBePermanentlyOn = (node: Element): boolean =>
+  mayBe(settingsOf(node, 'instance_attributes').get('standby'), isTrue);
 
 const stateOf = (cib: Element, node: Element): Element | undefined =>
   cib.child('status')?.child('node_state', node.get('id'));
@@ -140,8 +141,8 @@ export const STANDBY = command({
       const state = stateOf(cib, node);
       const transient = state?.child('transient_attributes');
       // A permanent `off` does no harm, and its removal would need quorum.
-      const replaced = isPermanent ? standbyPairs(transient) : standbyPairs(node).filter(isOn);
-      for (const pair of replaced) pair.remove();
+      if (isPermanent || mayBePermanentlyOn(node))
+        for (const pair of standbyPairs(isPermanent ? transient : node)) pair.remove();
       if (isPermanent) return setAttribute(node, 'instance_attributes', ['standby', 'on'], usedIds, `nodes-${node.id}`);
       const id = node.get('id') ?? '';
       const status = cib.child('status') ?? cib.append(new Element('status'));
@@ -177,7 +178,6 @@ export const ONLINE = command({
           setAttribute(owner, 'instance_attributes', ['standby', 'off'], usedIds, `nodes-${node.id}`);
       }
       // A transient `off` would override a later permanent standby. It is only needed against a rule.
-      if (!mayBe(settingsOf(node, 'instance_attributes').get('standby'), isTrue))
-        for (const pair of standbyPairs(transient)) pair.remove();
+      if (!mayBePermanentlyOn(node)) for (const pair of standbyPairs(transient)) pair.remove();
     }),
 });
