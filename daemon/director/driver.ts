@@ -54,6 +54,7 @@ export class DirectorDriver {
     private readonly env: Environment,
     /** Starts, reloads and stops the instances that `execute` names. */
     private readonly others: (action: 'start' | 'reload' | 'stop', names: readonly string[]) => void,
+    private readonly onConfigure: (configuration: Configuration) => void,
   ) {
     this.writer = new TableWriter(engine, ({ message }) => {
       log(`Could not update the virtual server table: ${message}`);
@@ -89,6 +90,7 @@ export class DirectorDriver {
 
   private async configure(text: string, configuration: Configuration): Promise<void> {
     this.engine.prepare?.(wholeTable(configuration));
+    this.onConfigure(configuration);
     const before = this.configuration?.others ?? [];
     const { others } = configuration;
     [this.text, this.configuration] = [text, configuration];

@@ -1,8 +1,9 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { openEngine } from '../../lib/ipvs/open.js';
 import { startDaemon } from '../../lib/os/processes/subdaemon.js';
 import { systemClock as clock } from '../../lib/os/time/clock.js';
+import { recordCleanup, removeRunFiles } from './cleanup.js';
 import { DirectorDriver, loadConfiguration } from './driver.js';
 import type { Instance } from './instance.js';
 import { openDirectorLog } from './log.js';
@@ -16,11 +17,8 @@ const STOP_TIMEOUT_MS = 10_000;
  * @param ready called when the table has been written
  * @throws CibError if the configuration is invalid, or the host has no forwarding engine
  */
-export async function runDirector(
-  { file, name, pidFile }: Instance,
-  foreground: boolean,
-  ready: () => void,
-): Promise<void> {
+export async function runDirector(instance: Instance, foreground: boolean, ready: () => void): Promise<void> {
+  const { file, name, pidFile } = instance;
   const { text, configuration } = await loadConfiguration(file);
   const log = openDirectorLog(foreground ? undefined : configuration.log, name, clock.now);
   log(`Starting Linux Director Daemon with pid: ${process.pid}`);
@@ -33,7 +31,9 @@ export async function runDirector(
       if (action === 'stop') stopping.push(ended);
     }
   };
-  const driver = new DirectorDriver(file, engine, clock, log, process.env, controlInstances);
+  const driver = new DirectorDriver(file, engine, clock, log, process.env, controlInstances, (current) => {
+    if (!foreground) recordCleanup(instance, current);
+  });
   const stop = (signal: NodeJS.Signals) => {
     log(`Linux Director Daemon terminated on signal: ${signal.slice('SIG'.length)}`);
     driver.stop();
@@ -50,7 +50,7 @@ export async function runDirector(
   await driver.ended;
   // Wait for the `execute` instances to exit, or a restart would find them still running.
   await Promise.race([Promise.all([...stopping, driver.lastCommand]), pause(STOP_TIMEOUT_MS)]);
-  if (!foreground) rmSync(pidFile, { force: true });
+  if (!foreground) removeRunFiles(instance);
   // Pending checks would keep the process alive until they time out
   process.exit();
 }

@@ -1,12 +1,11 @@
 /** Stops a director in bounded time, because a stop that times out gets the node fenced. */
-import { rmSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { CibError } from '../../cib/result/error.js';
 import { openEngine } from '../../lib/ipvs/open.js';
 import { changesBetween, serviceKey } from '../../lib/ipvs/table.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { systemClock as clock } from '../../lib/os/time/clock.js';
-import type { Configuration } from './configuration/configuration.js';
+import { cleanupOf, recordedCleanup, removeRunFiles } from './cleanup.js';
 import { loadConfiguration } from './driver.js';
 import { findInstance, type Instance, isDirector, signalInstance, stateOf } from './instance.js';
 
@@ -39,16 +38,18 @@ export async function stopInstance(
   signalInstance(pid, 'SIGKILL');
   // A process that is stuck in the kernel can no longer change the table.
   await exitsWithin(instance, pid, EXIT_TIMEOUT_MS);
-  rmSync(instance.pidFile, { force: true });
+  const recorded = recordedCleanup(instance);
+  removeRunFiles(instance);
   const skip = (error: unknown): undefined => {
     if (!(error instanceof CibError)) throw error;
     caller.warn(`ldirectord: virtual servers may remain: ${error.located}\n`);
   };
-  const loaded = await loadConfiguration(instance.file).catch(skip);
-  if (!loaded) return;
-  await removeServices(loaded.configuration, caller.env);
+  const cleanup =
+    recorded ?? (await loadConfiguration(instance.file).then(({ configuration }) => cleanupOf(configuration), skip));
+  if (!cleanup) return;
+  await removeServices(new Set(cleanup.services), caller.env);
   const stopOther = async (name: string): Promise<void> => stopInstance(findInstance(name), caller, graceMs / 3);
-  await Promise.all(loaded.configuration.others.map((name) => stopOther(name).catch(skip)));
+  await Promise.all(cleanup.others.map((name) => stopOther(name).catch(skip)));
 }
 
 async function exitsWithin(instance: Instance, pid: number, timeoutMs: number): Promise<boolean> {
@@ -57,8 +58,7 @@ async function exitsWithin(instance: Instance, pid: number, timeoutMs: number): 
   return true;
 }
 
-async function removeServices({ services }: Configuration, env: Environment): Promise<void> {
-  const keys = new Set(services.filter(({ cleanStop }) => cleanStop).map(({ virtual }) => serviceKey(virtual)));
+async function removeServices(keys: ReadonlySet<string>, env: Environment): Promise<void> {
   const engine = await openEngine(env);
   const installed = (await engine.read()).filter((service) => keys.has(serviceKey(service)));
   if (installed.length > 0) await engine.apply(changesBetween(installed, []));

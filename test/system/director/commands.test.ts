@@ -88,6 +88,21 @@ else if (inNamespace(['nft'])) {
     if (!t.same([stop(600_000), run('ipvsadm -Sn').stdout], [0, ''])) process.kill(pid, 'SIGKILL');
   });
 
+  t.test(
+    'the stop of a director that must be killed does not read the file, whose names may not resolve',
+    async (t) => {
+      writeFileSync(FILE, 'logfile="/run/log"\nvirtual=7\nvirtual=8\n cleanstop=no\n');
+      run(`ldirectord ${FILE} start`);
+      process.kill(Number(readFileSync(PID_FILE, 'utf8')), 'SIGKILL');
+      const child = spawn('sh', ['-c', 'trap "" TERM; echo; read line', 'ldirectord', FILE, 'start']);
+      await once(child.stdout, 'data');
+      writeFileSync(PID_FILE, `${child.pid}\n`);
+      appendFileSync(FILE, 'virtual=unknown.invalid:80\n');
+      t.same([stop(400), run('ipvsadm -Sn').stdout.match(/\d+/g)], [0, ['8']]);
+      run('ipvsadm -C');
+    },
+  );
+
   for (const [title, words, left] of [
     ['kills a director that ignores SIGTERM, and removes its virtual servers', [FILE, 'start'], ['8']],
     ['spares another director that has reused the PID', ['/run/other.cf', 'start'], ['7', '8']],

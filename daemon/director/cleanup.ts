@@ -1,0 +1,38 @@
+/** What the stop of a director removes. The director records it, so that a stop that kills it needs no name server. */
+import { rmSync, writeFileSync } from 'node:fs';
+import { isText, listOf, record } from '../../lib/ipc/shape.js';
+import { serviceKey } from '../../lib/ipvs/table.js';
+import { readIfReadable } from '../../lib/os/fs/read.js';
+import { tryParseJson } from '../../lib/os/json.js';
+import type { Configuration } from './configuration/configuration.js';
+import type { Instance } from './instance.js';
+
+export interface Cleanup {
+  /** The `serviceKey` of each virtual server. */
+  readonly services: readonly string[];
+  /** The instances that `execute` names. */
+  readonly others: readonly string[];
+}
+
+const CLEANUP = record({ services: listOf(isText), others: listOf(isText) });
+
+const fileOf = ({ pidFile }: Instance): string => `${pidFile}.cleanup`;
+
+export const cleanupOf = ({ services, others }: Configuration): Cleanup => ({
+  services: services.filter(({ cleanStop }) => cleanStop).map(({ virtual }) => serviceKey(virtual)),
+  others,
+});
+
+export function recordCleanup(instance: Instance, configuration: Configuration): void {
+  writeFileSync(fileOf(instance), JSON.stringify(cleanupOf(configuration)));
+}
+
+/** @returns undefined for a director of release 0.6.0 or older */
+export function recordedCleanup(instance: Instance): Cleanup | undefined {
+  const value = tryParseJson(readIfReadable(fileOf(instance)) ?? '');
+  return CLEANUP(value) ? (value as Cleanup) : undefined;
+}
+
+export function removeRunFiles(instance: Instance): void {
+  for (const file of [fileOf(instance), instance.pidFile]) rmSync(file, { force: true });
+}
