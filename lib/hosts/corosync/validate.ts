@@ -6,9 +6,12 @@ import type { SetupContext } from '../context.js';
 import type { Host, Runner } from '../runner.js';
 import { configurationFile } from './file.js';
 
-/** Tests a temporary copy in the directory of the real file, where the embedded engine looks for its key. */
+/**
+ * Tests a temporary copy in the directory of the real file, where the embedded engine looks for its key. `$2` is
+ * `metronome` for that engine.
+ */
 const TEST = `file=$(mktemp "$1.XXXXXX") || exit 127
-cat >"$file" && corosync -t -c "$file"; status=$?; rm -f "$file"; exit $status`;
+cat >"$file" && $2 corosync -t -c "$file"; status=$?; rm -f "$file"; exit $status`;
 const CANNOT_TEST = 127;
 
 type Environment = Pick<SetupContext, 'env'>;
@@ -20,11 +23,12 @@ export async function rejectionOf(
   host: Host,
   text: string,
 ): Promise<CibError | undefined> {
-  // The Corosync in PATH need not be the lab's engine.
-  if (isLab(env)) return undefined;
+  // The Corosync in PATH need not be the lab's engine, and that can only test the file of a node.
+  const isEmbedded = isLab(env) && env['METRONOME_ENGINE'] === 'embedded' && env['METRONOME_NODE'] !== undefined;
+  if (isLab(env) && !isEmbedded) return undefined;
   const { status, stdout, stderr } = await runner.run(
     host,
-    ['sh', '-c', TEST, 'test-conf', configurationFile(env)],
+    ['sh', '-c', TEST, 'test-conf', configurationFile(env), ...(isEmbedded ? ['metronome'] : [])],
     text,
   );
   if (status === 0 || status === CANNOT_TEST) return undefined;

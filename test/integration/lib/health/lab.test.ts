@@ -62,6 +62,9 @@ t.test('a lab of two nodes', async (t) => {
     'recovery-blocked',
   );
   await breakAndFix('crm corosync set totem.consensus 9000; crm corosync reload', 'consensus-short');
+  t.match(await sh('crm corosync set totem.token never'), { status: 0, output: /Corosync rejects/ });
+  t.match(await sh('crm corosync reload'), { status: 1, output: /Corosync rejects/ });
+  await run('crm corosync set totem.token 10000');
   await breakAndFix('crm corosync set quorum.two_node 0; crm corosync reload', 'quorum-at-risk');
   await breakAndFix('crm resource param power set pcmk_status_action reboot', 'fencing-action-unsafe', 'not-checked');
 
