@@ -291,7 +291,7 @@ t.test('history defaults to the live cluster', NEEDS_BZIP2, async (t) => {
   t.match((await other.step('history peinputs')).said, 'Retrieving', 'another cluster has a past of its own');
   await (await site(directory)).step('history peinputs');
   const next = await site(directory);
-  t.notMatch((await next.step('history peinputs')).said, 'Retrieving', 'what was made lately will do');
+  t.match((await next.step('history peinputs')).said, 'Retrieving', 'the logs may have grown since');
   const back = await next.step('history limit "2026-03-20"');
   t.ok(back.ok, back.said);
   t.match((await next.step('history events')).said, 'long ago', 'made again, further back');
