@@ -86,8 +86,15 @@ const STAGES: Record<string, Stage> = {
   'one node goes back': (t, hosts) => upgrade(t, hosts, '--back node3', ['node3']),
   'a service fails over to the previous release': (t, hosts) => failOver(t, hosts, 'node2', 'node3'),
   'the others go back': (t, hosts) => upgrade(t, hosts, '--back', hosts.names),
-  async 'the next upgrade leaves nothing behind'(t, hosts) {
+  async 'a trial of the previous release outlasts the upgrade, and can be rolled back'(t, hosts) {
+    await hosts.run('node1', 'crm -w configure', 'primitive tried ocf:pacemaker:Dummy\ncommit confirm 120');
     await upgrade(t, hosts, '', []);
+    for (const status of await hosts.each((host) => hosts.run(host, 'crm status')))
+      t.match(status, 'Unconfirmed commit');
+    t.match(await crm(hosts, 'configure rollback'), 'was rolled back');
+    t.notMatch(await crm(hosts, 'status'), /tried|Unconfirmed|Failed rollbacks/);
+  },
+  async 'the upgrade has left nothing behind'(t, hosts) {
     t.same(await hosts.each((host) => hosts.run(host, SYSTEM_FILES)), original);
     const findErrors = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
     t.same(await hosts.each((host) => hosts.run(host, findErrors)), ['', '', '']);
