@@ -90,7 +90,7 @@ export const TRACE = command({
   help:
     'Writes one trace file per run to the given directory (default: trace_ra under path.heartbeat_dir). Defaults ' +
     'to all operations. Tracing `start` restarts a running resource and its dependants, and so does `untrace`. ' +
-    'Other operations, except monitors, are traced the next time they run. Only OCF agents can be traced. A group or clone stands for its primitives.',
+    'Other operations, except monitors, are traced the next time they run. Only OCF agents can be traced: any other resource is skipped with a warning. A group or clone stands for its primitives.',
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   effect: 'edits',
   grammar: {
@@ -114,9 +114,12 @@ export const TRACE = command({
     }
     const directory = place ?? `${(await session.preferences()).get('path.heartbeat_dir')}/trace_ra`;
     const ids = await selectedPrimitives(session, resources, usage);
-    const types = new Map<string | undefined, string>();
+    const types = new Map<string, string>();
     const ok = await editPrimitives(session, ids, (editor, primitive) => {
-      types.set(primitive.id, tracedAgentType(primitive));
+      const { standard = 'ocf', type = '' } = resourceView(primitive).agent ?? {};
+      // Any other agent would ignore `trace_ra`, and be restarted for nothing.
+      if (standard.toLowerCase() !== 'ocf') return session.say('warning', untraceable(primitive, standard, type));
+      types.set(primitive.id ?? '', type);
       const operations = ownOperations(editor, primitive, selector.name, (text) => session.say('info', text));
       enableTracing(editor, operations, selector, directory);
     });
@@ -127,21 +130,17 @@ export const TRACE = command({
     const state = await currentState(await session.cib(), session.now()).catch(ignoreCibError);
     const restarted = (name === undefined || name === 'start') && state ? activeResources(state.cluster) : undefined;
     return remarks(
-      ...ids.flatMap((id) => [
-        `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${types.get(id)}`,
+      ...[...types].flatMap(([id, type]) => [
+        `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${type}`,
         restarted?.has(id) ? 'Trace set' : `Trace set, restart ${id} to trace ${what}`,
       ]),
     );
   },
 });
 
-/** @throws CibError unless it is an OCF agent: any other would ignore `trace_ra`, and be restarted for nothing */
-function tracedAgentType(primitive: Element): string {
-  const { standard = 'ocf', type = '' } = resourceView(primitive).agent ?? {};
-  if (standard.toLowerCase() === 'ocf') return type;
+function untraceable({ id }: Element, standard: string, type: string): string {
   const journal = /^(?:systemd|service)$/i.test(standard) ? `, or \`journalctl -u ${type}\` on its node` : '';
-  const problem = `Cannot trace ${primitive.id}: ${standard}:${type} is not an OCF agent`;
-  throw new CibError('EINVAL', `${problem}. See \`crm resource logs ${primitive.id}\`${journal}`);
+  return `Cannot trace ${id}: ${standard}:${type} is not an OCF agent. See \`crm resource logs ${id}\`${journal}`;
 }
 
 function enableTracing(editor: ConfigurationEditor, operations: Element, selector: Selector, directory: string): void {
