@@ -11,9 +11,10 @@ import { moveIds } from '../../cib/references/relocation.js';
 import { CibError } from '../../cib/result/error.js';
 import { assign, holderOf, plainPairs } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
-import { clonedIn, freeId, membersWith, setAttribute } from '../editing/edits.js';
+import { clonedIn, freeId, isImplied, membersWith, setAttribute } from '../editing/edits.js';
 import { withStatus } from '../editing/impact.js';
 import { planBan, planClear, planMove } from '../editing/locations.js';
+import { Configuration } from '../editing/workspace.js';
 import type { OperatorEvent, ResourceReference } from './scenario.js';
 import { StepFailure } from './step-failure.js';
 
@@ -66,13 +67,14 @@ function setProperty(cib: Element, name: string, value: string, used: Set<string
   });
 }
 
-function setMeta(cib: Element, id: string, pair: readonly [string, string], used: Set<string>): void {
+function setMeta(cib: Element, id: string, [name, value]: readonly [string, string], used: Set<string>): void {
   const resource = [...cib.walk()].find((each) => each.id === id && RESOURCES.has(each.name));
   if (!resource) throw new StepFailure(`${id} is not a resource in the configuration`);
   const holder = holderOf(resource);
-  for (const member of [...clonedIn(holder), ...membersWith(holder, pair[0])])
-    for (const own of plainPairs(member, 'meta_attributes', pair[0])) own.remove();
-  setAttribute(holder, 'meta_attributes', pair, used);
+  for (const member of [...clonedIn(holder), ...membersWith(holder, name)])
+    for (const own of plainPairs(member, 'meta_attributes', name)) own.remove();
+  const removes = isImplied(new Configuration(cib), holder, name, value);
+  setAttribute(holder, 'meta_attributes', [name, removes ? undefined : value], used);
 }
 
 const PLANS = { move: planMove, ban: planBan, clear: planClear };

@@ -1,9 +1,10 @@
 import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
+import { booleanValue } from '../../../cib/options/boolean.js';
 import { assign, plainPairs, resourceView, settingsOf, type Writer } from '../../../cib/view/view.js';
 import { Element, rootOf } from '../../../cib/xml/element.js';
 import { enclosingObject } from '../objects/configured.js';
 import { makeId, type TakenIds, withIds, withoutIds } from '../objects/identity.js';
-import type { ConfigurationEditor } from './configuration.js';
+import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 /** Sets a meta-attribute for a whole resource, and clears conflicting values in its members. */
 
@@ -12,6 +13,23 @@ const MEMBERS = new Set(['primitive', 'group', 'clone', 'master']);
 /** Mutually exclusive attributes. */
 const OPPOSITES: Readonly<Record<string, string>> = { maintenance: 'is-managed', 'is-managed': 'maintenance' };
 export const oppositeOf = (name: string): string | undefined => OPPOSITES[name];
+
+/** The values with which the cluster manages a resource. */
+const MANAGED: Readonly<Record<string, string>> = { maintenance: 'false', 'is-managed': 'true' };
+
+/**
+ * Whether a command should remove a group member's attribute instead of setting this value. The member is managed
+ * without it too, and with it would be exempt from the group's next maintenance. Other resources keep it, as in crmsh.
+ */
+export function isImplied(configuration: Configuration, resource: Element, name: string, value: string): boolean {
+  if (MANAGED[name] !== value || resource.parent?.name !== 'group') return false;
+  const own = plainPairs(resource, 'meta_attributes', name);
+  const isShared = (part: Element | null): boolean => configuration.referrersOf(part?.id ?? '').length > 0;
+  if (own.some((pair) => isShared(pair) || isShared(pair.parent))) return false;
+  return resourceView(resource)
+    .meta.definitions(name)
+    .every((each) => own.includes(each.entry) || booleanValue(each.value) === booleanValue(value));
+}
 
 /** Primitives of a group, or of a cloned group, that have an attribute of their own. */
 export function membersWith(holder: Element, name: string): Element[] {

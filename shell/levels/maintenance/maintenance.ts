@@ -1,7 +1,8 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
-import { clusterOptions, overridesOf, resourceView } from '../../../cib/view/view.js';
+import { clusterOptions, overridesOf, plainPairs, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { define, isImplied } from '../../../lib/editing/edits.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
@@ -14,14 +15,13 @@ import { withCluster } from '../cib/shadow.js';
 import { level } from '../define.js';
 import { editNow } from '../edits.js';
 import { nodeName } from '../node/names.js';
-import { selectedForMeta, selection } from '../resource-selection.js';
+import { configurationFor, selectedForMeta, selection } from '../resource-selection.js';
 import { onlyResource } from '../selector.js';
 import { changeAllByTool } from '../tool-batch.js';
 import type { ActionRun } from './action.js';
 
 async function setMaintenanceMode(session: Session, value: string): Promise<boolean> {
-  const [{ define }, { readObject }, { plainWords }] = await Promise.all([
-    import('../../../lib/editing/edits.js'),
+  const [{ readObject }, { plainWords }] = await Promise.all([
     import('../../syntax/read.js'),
     import('../../grammar/words.js'),
   ]);
@@ -38,6 +38,15 @@ async function setMaintenanceMode(session: Session, value: string): Promise<bool
   });
 }
 
+/** The arguments of crm_resource, unless the resource needs no change. */
+function toolLines(configuration: Configuration, id: string, value: string): string[][] {
+  const element = configuration.findResource(id)?.element;
+  if (!element || !isImplied(configuration, element, 'maintenance', value))
+    return [['-r', id, '--meta', '-p', 'maintenance', '-v', value]];
+  const isSet = plainPairs(element, 'meta_attributes', 'maintenance').length > 0;
+  return isSet ? [['-r', id, '--meta', '-d', 'maintenance']] : [];
+}
+
 const switchCommand = (name: 'on' | 'off', summary: string): Command<string[]> =>
   command({
     name,
@@ -52,7 +61,8 @@ const switchCommand = (name: 'on' | 'off', summary: string): Command<string[]> =
       const value = name === 'on' ? 'true' : 'false';
       if (words.length === 0) return succeeded(await setMaintenanceMode(session, value));
       const ids = await selectedForMeta(session, words, 'maintenance');
-      const lines = ids.map((id) => ['-r', id, '--meta', '-p', 'maintenance', '-v', value]);
+      const configuration = await configurationFor(session, words);
+      const lines = ids.flatMap((id) => toolLines(configuration, id, value));
       return succeeded(await changeAllByTool(session, 'crm_resource', lines));
     },
   });

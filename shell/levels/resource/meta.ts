@@ -12,6 +12,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import {
   clonedIn,
   dropEmptySets,
+  isImplied,
   membersWith,
   oppositeOf,
   removePairs,
@@ -117,7 +118,8 @@ async function setOne(session: Session, workspace: Workspace, given: string, ass
       if (element.name === 'template') dropEmptySets(editor, element);
     }
     if (!wasHeld) dropEmptySets(editor, target, reused);
-    setAttribute(target, 'meta_attributes', [name, value], editor.ids, undefined, editor);
+    const stored = isImplied(editor, target, name, value) ? undefined : value;
+    setAttribute(target, 'meta_attributes', [name, stored], editor.ids, undefined, editor);
     return [id, ...cleared.map(([owner]) => owner).filter((owner) => covered.has(owner))];
   });
 }

@@ -95,3 +95,24 @@ t.test('a member that defeats the stop of its group is named with the remedy', a
   t.notMatch(output(), 'with --force', 'which leaves a template as it is');
   t.equal(values(saved(), 'target-role'), 'daemon=Started wiki=Stopped');
 });
+
+t.test("the end of a member's maintenance does not exempt it from that of its group", async (t) => {
+  const cases: [lines: string[], name: string, expected: string][] = [
+    [['resource maintenance wiki-ip', 'resource maintenance wiki-ip off'], 'maintenance', ''],
+    [['maintenance on wiki-ip', 'maintenance off wiki-ip', 'maintenance off wiki-ip'], 'maintenance', ''],
+    [['resource unmanage db-server', 'resource manage db-server', 'resource unmanage db'], 'is-managed', 'db=false'],
+    // An exception to the group's value is kept.
+    [['resource maintenance wiki', 'resource maintenance wiki-ip off'], 'maintenance', 'wiki-ip=false wiki=true'],
+    [['resource unmanage db', 'resource manage db-server'], 'is-managed', 'db-server=true db=false'],
+    [
+      ['configure rsc_defaults is-managed=false', 'resource manage wiki-ip'],
+      'is-managed',
+      'undefined=false wiki-ip=true',
+    ],
+  ];
+  for (const [lines, name, expected] of cases) {
+    const { run, saved, output } = clusterBench(t.testdir(), { cib: cibWith() });
+    t.ok(await run(...lines), output());
+    t.equal(values(saved(), name), expected, lines.join('; '));
+  }
+});
