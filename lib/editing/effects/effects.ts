@@ -74,7 +74,8 @@ export function sideEffects(
       ...oldIds.slice(1).filter((id) => !ids.includes(newId(id))),
       ...ids.slice(1).filter((id) => before.findResource(id) && !oldIds.includes(id)),
     ];
-    const isMoved = now.isPrimitive && oldIds.join() !== ids.join();
+    const hasOtherTemplate = newId(old.template?.id ?? '') !== (now.template?.id ?? '');
+    const isMoved = now.isPrimitive && (oldIds.join() !== ids.join() || hasOtherTemplate);
     return [
       ...(unexpected.length > 0 ? differences(settingFacts(old), settingFacts(now), unexpected) : []),
       ...(isNamed ? lostTemplateOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),
@@ -130,7 +131,7 @@ function lostTemplateOperations([old, now]: Versions): Difference[] {
 }
 
 /**
- * The constraints that a resource loses or gains by a new id or container. Preferences are expected to change, and so
+ * The constraints that a resource loses or gains by a new id, container or template. Preferences are expected to change, and so
  * are colocations and orderings unless they are deleted, or a mandatory one stays behind with a group.
  */
 class ConstraintComparison {

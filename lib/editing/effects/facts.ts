@@ -61,7 +61,7 @@ export const operationFacts = ({ operations }: ResourceView): Fact[] =>
     source: element.id ?? '',
   }));
 
-/** The constraints on resources, also through a container, tag or pattern. The copies of one have the same value. */
+/** The constraints on resources, also through a container, template, tag or pattern. The copies of one have the same value. */
 export class ConstraintFacts {
   private readonly isNamed = new Map<string, boolean>();
   private readonly byHolders = new Map<string, readonly Fact[]>();
@@ -70,9 +70,10 @@ export class ConstraintFacts {
 
   /** The members that have only the constraints of their containers share one list. */
   of(resource: ResourceView): readonly Fact[] {
-    const { top } = resource;
+    const { top, template } = resource;
     // The scheduler ignores a constraint that names a member of a clone.
-    const lineage = lineageOf(top.isClone ? top : resource).map(({ id }) => id);
+    const templateIds = template?.id === undefined ? [] : [template.id];
+    const lineage = top.isClone ? [top.id] : [...templateIds, ...lineageOf(resource).map(({ id }) => id)];
     const hasReferrers = (id: string): boolean => this.configuration.referrersOf(id).length > 0;
     const holders = lineage.filter((id) => id === top.id || cached(this.isNamed, id, hasReferrers));
     return cached(this.byHolders, holders.join(' '), () => constraintFacts(this.configuration, holders));

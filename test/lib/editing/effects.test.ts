@@ -57,6 +57,18 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
     'crm configure modgroup g remove b',
     'side effect on b: rsc_ticket k no longer applies',
   ],
+  [`${TEMPLATE}; location l t -inf: n1`, 'crm configure rename p z'],
+  [`${TEMPLATE}; location l t -inf: n1`, 'crm configure rename t u'],
+  [
+    `${TEMPLATE}; location l t -inf: n1`,
+    'pcs resource clone p --force',
+    'side effect on p: location l no longer applies',
+  ],
+  [
+    'rsc_template t ocf:x:y; rsc_template u ocf:x:y; primitive p @t; primitive q @t; location l t -inf: n1',
+    'crm configure filter "sed s/@t/@u/" p',
+    'side effect on p: location l no longer applies',
+  ],
   ['location l a -inf: n1', 'crm configure group g a b', 'side effect on b: location l now applies'],
   ['location l /^a/ 5: n1', 'crm configure rename a z', 'side effect on z: location l no longer applies'],
   [
@@ -154,9 +166,13 @@ t.test('trace does not ask for a restart that it causes', async (t) => {
   t.match(await command('crm resource trace p start'), { stdout: /Trace set\n$/, stderr: /restarts p/ });
 });
 
-t.test('trace refuses a unit, which it would only restart', async (t) => {
+t.test('trace skips a unit, which it would only restart', async (t) => {
   const { command } = await running(t.testdir(), 'primitive p systemd:web');
-  t.match(await command('crm resource trace p start'), { code: 1, stderr: /not an OCF agent.*journalctl -u web/ });
+  t.match(await command('crm resource trace p start'), {
+    code: 0,
+    stdout: /^$/,
+    stderr: /^WARNING: .*not an OCF agent.*journalctl -u web/,
+  });
   t.notMatch((await command('crm configure show p')).stdout, 'trace_ra');
 });
 
