@@ -5,6 +5,7 @@ import {
   CodeActionKind,
   type Connection,
   createConnection,
+  DidChangeWatchedFilesNotification,
   type Location,
   LSPErrorCodes,
   ResponseError,
@@ -76,7 +77,9 @@ export async function serve(
     reader.partialMessageTimeout = 0;
     const connection = createConnection((log) => createProtocolConnection(reader, writer, log), watchdog);
     input.on('end', watchdog.exit).on('error', watchdog.exit);
-    connection.onInitialize(({ workspaceFolders, rootUri }) => {
+    connection.onInitialize(({ workspaceFolders, rootUri, capabilities }) => {
+      if (capabilities?.workspace?.didChangeWatchedFiles?.dynamicRegistration)
+        connection.onInitialized(() => void watchSources(connection).catch(logError));
       const uris = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
       projects.folders = uris.map((uri) => absolute(fileOf(uri)));
       return { capabilities: CAPABILITIES, serverInfo: { name: 'crm' } };
@@ -90,6 +93,10 @@ export async function serve(
     connection.listen();
   }).finally(() => stopWatching?.());
 }
+
+/** The editor reports the changes that other programs make, such as a checkout of another branch. */
+const watchSources = (connection: Connection): Promise<unknown> =>
+  connection.client.register(DidChangeWatchedFilesNotification.type, { watchers: [{ globPattern: '**/*.crm' }] });
 
 function followDocuments(connection: Connection, projects: Projects, tokenizer: Tokenizer, publisher: Publisher): void {
   const update = (uri: string, text: unknown): void => {
@@ -109,6 +116,7 @@ function followDocuments(connection: Connection, projects: Projects, tokenizer: 
     projects.expire(fileOf(uri));
     publisher.changed([projects.keyOf(fileOf(uri))]);
   });
+  connection.onDidChangeWatchedFiles(() => publisher.changed([...projects.regroup(), ...projects.openKeys]));
   connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
     projects.close(uri);
     tokenizer.forget(fileOf(uri));

@@ -281,3 +281,11 @@ t.test('variables follow their file', async (t) => {
   writeFileSync(join(directory, 'v.env'), 'bad', { flag: 'a' });
   t.match(await client.diagnostics(uriOf('a.crm')), [{ message: /v.env:3: invalid line/ }]);
 });
+
+t.test('findings follow another file that changes on disk', async (t) => {
+  const { client, directory, uriOf } = await start(t);
+  t.match(await client.open(uriOf('a.crm'), 'group all db'), [{ code: 'reference-missing' }]);
+  writeFileSync(join(directory, 'b.crm'), 'primitive db Web');
+  client.notify('workspace/didChangeWatchedFiles', { changes: [{ uri: uriOf('b.crm'), type: 1 }] });
+  t.same(await client.diagnostics(uriOf('a.crm')), []);
+});
