@@ -1,5 +1,6 @@
 /** Implements `lab up --from`: creates a lab copy of a cluster from a file. */
 import { emptyCib } from '../../../cib/document/empty.js';
+import { fieldsOf, MASK } from '../../../cib/options/secrets.js';
 import { CibError, inFile } from '../../../cib/result/error.js';
 import { validateConfigured } from '../../../cib/schema/validate.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -19,7 +20,11 @@ async function readCib(session: Session, file: string): Promise<Element> {
   const text = await contentOf(file);
   if (text.trimStart().startsWith('<')) return inFile(file, () => parseXml(text));
   const workspace = new Workspace(emptyCib());
-  update(workspace, await readStatements(session, workspace, text, { file }), [], () => {}, true);
+  const drafts = await readStatements(session, workspace, text, { file });
+  // `configure show` masks the passwords, and the stand-ins need none.
+  for (const field of drafts.flatMap(({ element }) => fieldsOf(element, (_, value) => MASK.test(value))))
+    field.set(field.value.split(MASK).join('masked'));
+  update(workspace, drafts, [], () => {}, true);
   return workspace.cib;
 }
 

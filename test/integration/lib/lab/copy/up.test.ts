@@ -47,7 +47,7 @@ function installCanaries(): void {
 
 const CONFIGURATION = `node 3: ${LONG} attributes site=east
 node 8: b.invalid
-primitive power stonith:fence_acme params ip=127.0.0.1 ipport=${port} pcmk_host_map="${LONG}:1;b.invalid:2"
+primitive power stonith:fence_acme params ip=127.0.0.1 ipport=${port} password="******" pcmk_host_map="${LONG}:1;b.invalid:2"
 primitive db ocf:acme:db params trace_ra=1 trace_file=${at('canary')} op monitor interval=1h role=Promoted
 clone dbs db meta promotable=true
 primitive init lsb:${at('script')} op monitor interval=1h
