@@ -1,12 +1,9 @@
-import { CibError } from '../../cib/result/error.js';
-import { unstoredError } from '../../lib/clients/cib/unstored.js';
+import { doubtfulError, unstoredError } from '../../lib/clients/cib/unstored.js';
 import type { Effect, Performed } from './effects.js';
 import type { Job } from './ordering.js';
 
 /** Timeout for storing a change on disk, in one-second ticks. */
 export const STORE_TIMEOUT_TICKS = 5;
-
-const MAY_ROLL_BACK_MESSAGE = 'the change was applied but may be rolled back: too few nodes have stored it';
 
 type Success = Extract<Performed, { kind: 'ok' }>;
 
@@ -29,7 +26,7 @@ export const doubtfulReplyTo = ({ client, id }: Job): Effect => ({
   kind: 'fail',
   client,
   id,
-  error: new CibError('no_quorum', MAY_ROLL_BACK_MESSAGE),
+  error: doubtfulError(),
 });
 
 /**

@@ -4,10 +4,11 @@ import { isSameConfiguration } from '../../cib/merge/configuration.js';
 import { perform } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
 import { endsTrial, isChange } from '../../cib/operations/table.js';
-import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient, Reply } from '../../lib/clients/cib/client.js';
+import { mayBeInEffect } from '../../lib/clients/cib/unstored.js';
 import type { Answer } from './answer.js';
 
 /** Perform a write, and set `changed` in the document of its line. */
@@ -21,8 +22,7 @@ async function write(answer: Answer, client: CibClient, request: Request): Promi
   const isCertain = request.operation === 'patch' || endsTrial(request.operation);
   const before = isCertain ? undefined : await client.call({ operation: 'query' }).catch(ignoreCibError);
   const reply = await client.call(request).catch((error: unknown) => {
-    // The change is in effect, although it is not on disk.
-    if (error instanceof CibError && error.code === 'cib_save') answer.changed = true;
+    if (mayBeInEffect(error)) answer.changed = true;
     throw error;
   });
   if (before && isSameVersion(before, reply)) return reply;

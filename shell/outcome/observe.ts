@@ -2,6 +2,7 @@
 
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { HiddenRoot } from '../../lib/clients/cib/find.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { ownerName } from '../../lib/clients/cib/trial.js';
 import type { Impact } from '../../lib/editing/impact.js';
@@ -19,7 +20,7 @@ import { confirmBeyond } from './beyond.js';
 import { asksFirst, isGuarded, type LineChange, reportingOf } from './change.js';
 import { admitPlan } from './safeguards.js';
 
-/** @throws CibError if the user has asked to follow the change, and that is not possible */
+/** @throws CibError if the user has asked to follow the change or to wait for it, and that is not possible */
 export async function openLog(session: Session): Promise<void> {
   const [{ change }, reporting] = [session, reportingOf(session)];
   if (change.log || reporting === undefined) return;
@@ -32,7 +33,11 @@ export async function openLog(session: Session): Promise<void> {
       throw error;
     });
   };
-  change.log = await (reporting === 'follow' ? open() : open().catch(ignoreCibError));
+  change.log = await open().catch((error: unknown) => {
+    // A wait needs no log, but it would fail on a hidden root, after the change.
+    if (reporting === 'follow' || (reporting === 'wait' && error instanceof HiddenRoot)) throw error;
+    return ignoreCibError(error);
+  });
   onCancel(() => closeLog(change));
   if (change.log && session.options.rollbackOnFailure) change.owner = await ownerName(change.log.client);
   throwIfInterrupted();

@@ -17,13 +17,20 @@ export async function findElements(
 export const findReadable = async (client: CibClient, xpath: string): Promise<Element[]> =>
   (await findElements(client, xpath).catch(ignoreCode('EACCES'))) ?? [];
 
+/** ACLs have removed the attributes of the CIB's root. */
+export class HiddenRoot extends CibError {
+  constructor() {
+    super('EACCES', 'permission denied: read access to /cib is required');
+  }
+}
+
 /**
  * For commands that unpack the CIB, which needs the schema that its root names.
- * @throws CibError `EACCES` if ACLs have removed the root's attributes
+ * @throws HiddenRoot
  */
 export function requireVisibleRoot(cib: Element): Element {
   if (cib.has('validate-with') || cib.has('epoch')) return cib;
-  throw new CibError('EACCES', 'permission denied: read access to /cib is required');
+  throw new HiddenRoot();
 }
 
 /** The whole CIB, with its status. @throws CibError */

@@ -1,4 +1,4 @@
-/** The error message for a change that is in effect on all nodes, but that too few of them could write to disk. */
+/** The errors for a change that is in effect, but that too few nodes have written to disk. */
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Reply } from './client.js';
@@ -6,10 +6,19 @@ import type { Reply } from './client.js';
 const UNSTORED_MESSAGE =
   'the change is in effect, but too few nodes could write it to disk, so it may be lost when nodes restart; ' +
   "run 'crm status' to see which nodes are affected";
+const MAY_ROLL_BACK_MESSAGE = 'the change was applied but may be rolled back: too few nodes have stored it';
 const VERSION_DETAIL = /^CIB version (\d+)\.(\d+)\.(\d+)$/;
 
 export const unstoredError = ({ adminEpoch, epoch, numUpdates }: Version): CibError =>
   new CibError('cib_save', UNSTORED_MESSAGE, {}, [`CIB version ${adminEpoch}.${epoch}.${numUpdates}`]);
+
+/** The quorum was lost before a majority had stored the change. */
+export const doubtfulError = (): CibError => new CibError('no_quorum', MAY_ROLL_BACK_MESSAGE);
+
+/** Whether a write that failed with this error is in effect, or may be, because its reply was lost. */
+export const mayBeInEffect = (error: unknown): boolean =>
+  error instanceof CibError &&
+  (['cib_save', 'ECOMM', 'ENOTCONN'].includes(error.code) || error.message === MAY_ROLL_BACK_MESSAGE);
 
 let listener: ((message: string) => void) | undefined;
 

@@ -102,3 +102,13 @@ t.test('a forced delete of a running node reaches the hosts, unless a safeguard 
   t.match(await cluster.run('crm node delete n2 --force --dry-run'), { status: 1, output: /cannot be previewed/ });
   t.match(await cluster.run('crm node delete n2 --force'), { status: 1, output: /Cluster is not active/ });
 });
+
+t.test('--wait changes nothing for a user whose ACLs do not let it wait', async (t) => {
+  const cluster = shop(t);
+  await cluster.run('crm configure role editor write xpath:/cib/configuration');
+  await cluster.run('crm configure acl_target joe editor');
+  const before = cluster.configuration;
+  for (const line of ['resource stop web', 'resource meta web set priority 1'])
+    t.match(await cluster.run(`crm -w ${line}`, { user: 'joe' }), { status: 1, output: 'read access to /cib' }, line);
+  t.equal(cluster.configuration, before);
+});
