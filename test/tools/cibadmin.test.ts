@@ -180,6 +180,11 @@ for (const [name, { argv, code = 0, stdout = '', stderr = '', stdin = '', file: 
   });
 }
 
+t.test('with -V, a refusal by the schema names the element', async (t) => {
+  const { stderr } = await file.run(cibadmin, ['-V', '-M', '-X', '<primitive id="a" bogus="1"/>']);
+  t.match(stderr, /configured schema\n.*\/primitive\[@id='a'\]: .*bogus/);
+});
+
 t.test('no such file', async (t) => {
   const ran = await file.run(cibadmin, '-Q', { env: { CIB_file: '/no/such/file' } });
   t.equal(ran.stderr, 'cibadmin: Could not connect to the CIB API: No such device or address\n');

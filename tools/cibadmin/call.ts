@@ -56,7 +56,7 @@ export class CibCall {
     try {
       return { ...(await withTimeout(this.timeoutMs(), this.perform(client, request, render))), errors: this.warnings };
     } catch (error) {
-      return this.failed('CIB API call failed', error);
+      return this.failed('CIB API call failed', error, this.namesElements(error));
     } finally {
       await client.close();
     }
@@ -110,6 +110,12 @@ export class CibCall {
     const xml = serializePretty(output);
     if (!paths || output.name !== 'xpath-query') return { value: { xml } };
     return { value: { xml, paths: [...output.elements('xpath-query-path')].map(({ id }) => id ?? '') } };
+  }
+
+  /** Pacemaker does not name the elements that violate the schema, so a script gets them only with -V. */
+  private namesElements(error: unknown): boolean {
+    const { verbosity, terminal } = this.context;
+    return error instanceof CibError && error.code === 'schema_validation' && (terminal || verbosity > 0);
   }
 
   private failed(what: string, error: unknown, detailed = false): CommandResult<CibadminOutput> {
