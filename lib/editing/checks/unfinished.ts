@@ -79,7 +79,25 @@ export function unfinishedFindings(workspace: Workspace): CheckFinding[] {
     const cause = `${guard} no longer keeps ${exposed.join(', ')} from being probed or started`;
     return exposed.length > 0 ? { ...refusal({ ...copy, guard }, cause), object: guard } : [];
   });
-  return [...overridden, ...uncovered];
+  return [...overridden, ...uncovered, ...joinedCopies(earlier, copies, before, newId)];
+}
+
+/** The guard would stop an existing resource that joins a copy. A pushed CIB is not made by edits, which refuse that. */
+function joinedCopies(
+  earlier: readonly Copy[],
+  copies: readonly Copy[],
+  before: Workspace,
+  newId: (id: string) => string,
+): CheckFinding[] {
+  const existing = new Set(before.ofKind('primitive').map(({ id }) => newId(id)));
+  return earlier.flatMap((old) => {
+    const copy = copies.find(({ guard }) => guard === newId(old.guard));
+    if (!copy) return [];
+    const members = leavesOf(old.resource).map(({ id }) => newId(id));
+    const joined = leavesOf(copy.resource).flatMap(({ id }) => (existing.has(id) && !members.includes(id) ? id : []));
+    const cause = `${joined.join(', ')} would join it and be banned`;
+    return joined.length > 0 ? { ...refusal(copy, cause), object: copy.guard } : [];
+  });
 }
 
 const refusal = ({ guard, resource }: Copy, cause: string): CheckFinding => ({

@@ -1,4 +1,6 @@
+import { writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
+import { pcs } from '../../../harness/pcs.js';
 import { clusterBench, installAgent } from '../../../shell/levels/cluster.js';
 
 const EXCLUSIVE = 'resource-discovery=exclusive 1: beta';
@@ -45,3 +47,13 @@ for (const [setup, lines, isRefused] of CASES) {
     t.equal(saved() === before, isRefused);
   });
 }
+
+t.test('a pushed CIB does not make an existing resource join an unfinished copy', async (t) => {
+  const { file, saved, session } = await configured(t, 'copy g h');
+  const before = saved();
+  const [vip = ''] = /<primitive id="vip".*?<\/primitive>/s.exec(before) ?? [];
+  writeFileSync(`${file}.new`, before.replace(vip, '').replace('<group id="h">', `$&${vip}`));
+  const { stderr } = await pcs(`cluster cib-push ${file}.new --config`, { env: session.env });
+  t.match(stderr, /Error: .*h is an unfinished copy, and vip would join it/);
+  t.equal(saved(), before);
+});
