@@ -27,7 +27,7 @@ const finding = (code: AgentFinding['code'], problem: string): AgentFinding => (
 const SUPPLIED_BY_FENCER = ['action', 'port'];
 
 /**
- * Reports unknown parameters and missing required ones.
+ * Reports unknown parameters and required ones that are missing or empty.
  * @param common parameters that all agents of the class accept
  */
 export function checkParameters(
@@ -40,10 +40,13 @@ export function checkParameters(
   const sets = [element, template].flatMap((owner) => owner?.elements('instance_attributes') ?? []);
   const names = new Set(sets.flatMap((set) => set.elements('nvpair')).flatMap((pair) => pair.get('name') ?? []));
   const known = new Set([...metadata.parameters, ...common].map(({ name }) => name));
+  const isEmpty = (name: string): boolean => {
+    const { definitions } = resource.parameters.get(name);
+    return definitions.length > 0 && definitions.every(({ value }) => value === '');
+  };
+  const hasRequired = metadata.parameters.some(({ required }) => required);
   // Fence agents name a parameter's predecessor, OCF agents its successors. Iteration includes the added names.
-  const given = new Set(
-    metadata.parameters.some(({ required }) => required) ? [...names, ...resource.parameters.names()] : [],
-  );
+  const given = new Set(hasRequired ? [...names, ...resource.parameters.names()].filter((name) => !isEmpty(name)) : []);
   for (const old of given) {
     for (const { name, obsoletes, replacedWith } of metadata.parameters) {
       if (obsoletes === old) given.add(name);
@@ -55,7 +58,7 @@ export function checkParameters(
   );
   return [
     ...needed.map(({ name }) => ({
-      ...finding('parameter-missing', `required parameter "${name}" not defined`),
+      ...finding('parameter-missing', `required parameter "${name}" ${isEmpty(name) ? 'is empty' : 'not defined'}`),
       detail: name,
       isIncomplete: true,
     })),

@@ -16,6 +16,8 @@ import { valueXml } from './xml.js';
 /** Collects a command's result and messages for one JSON or XML document, in the same envelope as the tools use. */
 export class Answer {
   readonly messages: Message[] = [];
+  /** The findings that the line's error stands for. Its messages have their text already. */
+  errorFindings: readonly Message[] = [];
   /** The result as plain data; absent if the command has none, or only XML. */
   value: unknown;
   /** The result as XML. */
@@ -69,7 +71,7 @@ export class Answer {
   json(code: number, ok: boolean, compact: boolean): string {
     const [errors, remarks] = [this.errors(), this.remarks()];
     const result = this.value ?? (this.elements.length > 0 ? asData(this.elements) : undefined);
-    const findings = this.messages.filter(({ code }) => code !== undefined);
+    const findings = [...this.messages.filter(({ code }) => code !== undefined), ...this.errorFindings];
     const document = {
       'api-version': API_VERSION,
       request: this.hide(this.request),

@@ -6,6 +6,7 @@ import { Configuration, type Workspace } from '../../lib/editing/workspace.js';
 import { revertCosmeticChanges } from './cosmetic.js';
 import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
 import { reconcileOperations } from './operations.js';
+import { omitMissingMembers } from './tags.js';
 
 /**
  * Make the configuration match the drafts. Nodes are never deleted, because the cluster manages them.
@@ -22,6 +23,8 @@ export function declare(
   let operations: string[] = [];
   // A transaction of the library may have staged edits already.
   const before = workspace.cib;
+  const omitted = omitMissingMembers(workspace, drafts);
+  onDangling?.([], omitted);
   updateKeepingState(workspace, drafts, part, possibleState(workspace), { onDangling });
   workspace.edit((editor) => {
     operations = reconcileOperations(withoutHolds(before, isRemovalHold), editor.cib, keepsOperations);

@@ -5,7 +5,8 @@ import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import { addTo } from '../../cib/order/lists.js';
 import { mayBe, resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Configuration } from '../../lib/editing/workspace.js';
+import { type DraftObject, NODE, PROPERTY } from '../../lib/editing/objects.js';
+import { type Configuration, existingOf } from '../../lib/editing/workspace.js';
 
 const CLUSTER_STATE = new Set([
   ...CLUSTER_OPTIONS.options.filter(({ generated }) => generated).map(({ name }) => name),
@@ -118,6 +119,29 @@ export function unstatedAttributes(configuration: Configuration, drafts: readonl
   });
 }
 
+/**
+ * The agents' attributes for which the drafts state another value than the cluster has, as `master-db of node1`. Call it
+ * before `keepMaintained`, which replaces or removes those values.
+ */
+export function ignoredAttributes(configuration: Configuration, drafts: readonly DraftObject[]): string[] {
+  const ownerOf = knownState(configuration);
+  const hasResources = configuration.ofKind('primitive').length > 0;
+  return drafts
+    .filter(({ kind }) => kind === NODE || kind === PROPERTY)
+    .flatMap((draft) => {
+      const { kind, element } = draft;
+      const current = existingOf(configuration, draft)?.element;
+      // A new node, and a cluster that is being restored, have no newer state.
+      if (!current && (kind === NODE || !hasResources)) return [];
+      const present = current ? pairsIn(current) : [];
+      const isPresent = (pair: Element): boolean =>
+        present.some((each) => nameOf(each) === nameOf(pair) && each.get('value') === pair.get('value'));
+      return pairsIn(element)
+        .filter((pair) => ownerOf(pair) === 'agent' && !isPresent(pair))
+        .map((pair) => (kind === NODE ? `${nameOf(pair)} of ${element.get('uname')}` : nameOf(pair)));
+    });
+}
+
 /** Call it before `keepMaintained`, which replaces the name by the cluster's. */
 export const clusterNameIn = (drafts: readonly { element: Element }[]): string | undefined =>
   drafts
@@ -143,7 +167,7 @@ export function keepMaintained(current: Element, desired: Element, ownerOf: Owne
     const values = presentValues.get(keyOf(pair)) ?? [];
     if (!owner || owner === 'shared' || values.includes(pair.get('value'))) continue;
     if (values[0] !== undefined) pair.set('value', values[0]);
-    else if (owner === 'agent') pair.remove();
+    else if (owner === 'agent') removeWithNewSet(pair, current);
     else continue;
     kept.push(pair);
   }
@@ -154,4 +178,11 @@ export function keepMaintained(current: Element, desired: Element, ownerOf: Owne
     kept.push(target.append(pair.clone()));
   }
   return kept.map(nameOf);
+}
+
+/** A node's set that is new and had only this pair would be a change without any content. */
+function removeWithNewSet(pair: Element, current: Element): void {
+  const set = pair.parent as Element;
+  pair.remove();
+  if (set.parent?.name === 'node' && set.children.length === 0 && !current.child(set.name, set.id)) set.remove();
 }

@@ -25,12 +25,12 @@ export class Blame {
   /** @returns undefined if no statement is at fault in particular */
   of(finding: CheckFinding): Blamed | undefined {
     const { entries, options } = this;
-    const { code, object, constraints } = finding;
+    const { object, constraints } = finding;
     const last = constraints && entries.all.findLast(({ ids }) => ids.some((id) => constraints.includes(id)));
     if (last) return { entry: last, span: undefined };
     const own = this.objectsOf(finding).flatMap((id) => entries.of(id));
     const named = own.toSorted((a, b) => rankOf(a) - rankOf(b));
-    for (const entry of object === undefined || INHERITABLE.includes(code) ? [...named, ...options] : named) {
+    for (const entry of object === undefined || isInheritable(finding) ? [...named, ...options] : named) {
       const span = culpritSpan(entry, finding);
       if (span) return { entry, span };
     }
@@ -41,6 +41,8 @@ export class Blame {
 
 /** The scheduler reports these on a resource, even if the value comes from the defaults. */
 const INHERITABLE: readonly CheckFinding['code'][] = ['setting-ignored', 'fencing-disabled', 'deprecated'];
+
+export const isInheritable = ({ code }: CheckFinding): boolean => INHERITABLE.includes(code);
 
 /** A resource may share its id with a node, and a primitive's own statement counts before its monitors. */
 const rankOf = (entry: Entry): number => Number(entry.kind === NODE || isMonitor(entry));

@@ -7,12 +7,12 @@ import { nearest } from '../../lib/command/suggest.js';
 import { blocks, type CheckFinding, defaultChecks } from '../../lib/editing/checks.js';
 import { Transaction } from '../../lib/editing/transaction.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
-import { Blame } from './blame.js';
+import { Blame, isInheritable } from './blame.js';
 import { byPlace, type Diagnostic, diagnosticAt, diagnosticOf } from './diagnostic.js';
 import type { Entries, Source } from './entries.js';
 import { keyOf, type Loaded, load } from './load.js';
-import { misjoinedLines } from './misjoined.js';
 import { pointAt } from './places.js';
+import { punctuationMistakes } from './punctuation.js';
 import { restatedOptions } from './restated.js';
 import type { Surroundings } from './surroundings.js';
 import { uncheckedAgents } from './unchecked.js';
@@ -42,7 +42,7 @@ const NO_CLUSTER: CibClient = {
   close: async () => {},
 };
 
-export const isTestFile = (file: string): boolean => file.endsWith('.test');
+export const isTestFile = (file: string): boolean => /\.test$/i.test(file);
 
 /** The files make one configuration, except those with failover tests, of which only the syntax is checked. */
 export async function diagnose(sources: readonly Source[], surroundings: Surroundings): Promise<Diagnosis> {
@@ -52,7 +52,7 @@ export async function diagnose(sources: readonly Source[], surroundings: Surroun
   const found = [
     loadErrors(loaded),
     restatedOptions(entries, ignoredAdvice(surroundings.env)),
-    configuration.flatMap(misjoinedLines),
+    configuration.flatMap(punctuationMistakes),
     configuration.flatMap(unreplacedVariables),
     await uncheckedAgents(entries, workspace, surroundings),
   ];
@@ -99,6 +99,7 @@ async function verify(
   const { violations, findings, notes = [] } = await transaction.verify();
   const blame = new Blame(entries);
   const refused = new Set(errors.flatMap(({ place }) => entries.at(place.file, place.line ?? 0) ?? []));
+  const inherited = new Set<string>();
   const place = (finding: CheckFinding, isViolation: boolean): Diagnostic[] => {
     if (finding.code === 'node-unknown' && !knowsNodes) return [];
     const blamed = blame.of(finding);
@@ -109,6 +110,12 @@ async function verify(
       finding.code !== 'ordering-cycle' && blame.objectsOf(finding).some((id) => standIns.ids.has(id));
     if (isOnStandIn || standIns.mayCause(finding)) return [];
     if (blamed && isViolation && refused.has(blamed.entry)) return [];
+    // The scheduler reports an invalid default for each resource that inherits it.
+    if (blamed?.span && blamed.entry.kind?.defaultId !== undefined && isInheritable(finding)) {
+      const key = `${keyOf(blamed.entry)} ${blamed.span.start} ${finding.code}`;
+      if (inherited.has(key)) return [];
+      inherited.add(key);
+    }
     const problem = {
       severity: blocks(finding, settings) ? 'error' : finding.level,
       code: finding.code,

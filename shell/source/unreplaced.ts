@@ -1,6 +1,6 @@
-/** Notices a forgotten `--vars`. Without that option `${NAME}` is valid text, which an agent's shell may expand. */
+/** Notices a `${NAME}` that is stored as it is. That is valid text, which an agent's shell may expand. */
 import { tryOrUndefined } from '../../cib/result/error.js';
-import { mayUseVariables, usesIn } from '../grammar/variables.js';
+import { mayUseVariables, usesIn, type Variables } from '../grammar/variables.js';
 import { logicalLines, scanWords, type Word } from '../grammar/words.js';
 import type { Diagnostic } from './diagnostic.js';
 import type { Source } from './entries.js';
@@ -8,20 +8,37 @@ import type { Source } from './entries.js';
 const SHELL_SYNTAX = /[\s;|`]|\$[\w(]/;
 const AGENT_ENVIRONMENT = /^(?:(?:OCF|HA|CRM|PCMK)_\w+|HOME|HOSTNAME|PATH|USER)$/;
 /** It quotes no name, which could be part of a password. */
-const MESSAGE = `\${...} is kept as literal text: to replace variables, add --vars FILE`;
+const NO_VARIABLES = `\${...} is kept as literal text: to replace variables, add --vars FILE`;
 
-const needsValues = ({ text }: Word): boolean =>
+const needsValues = (text: string): boolean =>
   !SHELL_SYNTAX.test(text) && usesIn(text).some(({ name }) => name !== undefined && !AGENT_ENVIRONMENT.test(name));
 
-/** Marks only the first such word of a file, since one option corrects them all. */
+/** A shell would replace these in a `.env` file. */
+const usesOthers = (value: string, variables: Variables): boolean =>
+  needsValues(value) || [...value.matchAll(/\$\{?(\w+)/g)].some(([, name = '']) => variables.has(name));
+
+function problemsOf({ text }: Word, variables: Variables | undefined): string[] {
+  if (!variables) return needsValues(text) ? [NO_VARIABLES] : [];
+  return usesIn(text)
+    .filter(({ name = '' }) => usesOthers(variables.get(name) ?? '', variables))
+    .map(
+      ({ name }) =>
+        `the value of ${name} uses another variable, which is kept as literal text: write the value in full`,
+    );
+}
+
+/** Marks only the first word of a file that has each problem, since one correction serves them all. */
 export function unreplacedVariables({ file, text, variables }: Source): Diagnostic[] {
-  if (variables || !mayUseVariables(text)) return [];
-  for (const line of tryOrUndefined(() => logicalLines(text)) ?? []) {
-    const word = line.text.startsWith('#') ? undefined : scanWords(line.text).find(needsValues);
-    if (!word) continue;
-    const last = line.place(word.end - 1);
-    const place = { file, ...line.place(word.start), endLine: last.line, endColumn: last.column + 1 };
-    return [{ ...place, severity: 'note', code: 'variable-not-replaced', message: MESSAGE }];
+  const found = new Map<string, Diagnostic>();
+  const lines = (mayUseVariables(text) && tryOrUndefined(() => logicalLines(text))) || [];
+  for (const line of lines.filter(({ text }) => mayUseVariables(text) && !text.startsWith('#'))) {
+    for (const word of scanWords(line.text)) {
+      for (const message of problemsOf(word, variables).filter((each) => !found.has(each))) {
+        const last = line.place(word.end - 1);
+        const place = { file, ...line.place(word.start), endLine: last.line, endColumn: last.column + 1 };
+        found.set(message, { ...place, severity: 'note', code: 'variable-not-replaced', message });
+      }
+    }
   }
-  return [];
+  return [...found.values()];
 }

@@ -43,18 +43,21 @@ export interface BundleSettings {
 const atLeast = (minimum: number, text: string | undefined): number =>
   text === undefined ? minimum : intAtLeast(minimum, text);
 
+/** @param engine a bundle's `docker` or `podman` element */
+export const replicaCount = (engine: Element): number =>
+  atLeast(1, engine.get('replicas') ?? engine.get('promoted-max'));
+
 export function readSettings(xml: Element, logger: ClusterLog): BundleSettings | undefined {
   const docker = xml.child('docker');
   const engine = docker ?? xml.child('podman');
   if (!engine) return undefined;
   const network = xml.child('network');
   const promotedMax = atLeast(0, engine.get('promoted-max'));
-  const replicas = engine.get('replicas');
   return {
     engine: docker ? 'docker' : 'podman',
     image: engine.get('image'),
     promotedMax,
-    replicas: replicas === undefined && promotedMax > 0 ? promotedMax : atLeast(1, replicas),
+    replicas: replicaCount(engine),
     replicasPerHost: atLeast(1, engine.get('replicas-per-host')),
     runCommand: engine.get('run-command'),
     options: engine.get('options'),

@@ -6,13 +6,12 @@ import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js
 import { clusterOptions, mayBe, type ResourceView, resourceView, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import type { AgentCatalog } from '../../agents/catalog.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
 import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
 import type { ObjectChange } from '../objects/changes.js';
 
-import { type ConfiguredObject, enclosingObject } from '../objects/configured.js';
+import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, didYouMean, finding, findingOn, type Hint } from './finding.js';
 import type { ObjectScope } from './scope.js';
@@ -95,82 +94,6 @@ export function nearestAgent(agent: AgentName, candidates: readonly AgentName[])
 export const agentOf = ({ agent }: ResourceView): AgentName | undefined =>
   agent && agentName(agent.standard, agent.provider, agent.type);
 
-/**
- * Find resources that share a value of a parameter that their agent declares unique.
- * @param changed only clashes that involve one of these ids are reported
- */
-export async function checkUnique(
-  workspace: Workspace,
-  changed: ReadonlySet<string>,
-  agents: AgentCatalog,
-): Promise<CheckFinding[]> {
-  const users = new Map<string, { readonly name: string; readonly value: string; readonly ids: string[] }>();
-  const uniqueBy = new Map<string, ReadonlySet<string>>();
-  let setsUnique = false;
-  for (const { kind, element } of [...changed].flatMap((id) => workspace.named(id))) {
-    const resource = resourceView(element);
-    const agent = kind.name === 'primitive' ? agentOf(resource) : undefined;
-    if (!agent) continue;
-    const unique = uniqueBy.get(agentText(agent)) ?? (await uniqueParameterNames(agent, agents));
-    uniqueBy.set(agentText(agent), unique);
-    setsUnique ||=
-      unique.size > 0 &&
-      resource
-        .local('instance_attributes')
-        .names()
-        .some((name) => unique.has(name));
-  }
-  if (!setsUnique) return [];
-  for (const { id, element } of workspace.ofKind('primitive')) {
-    const resource = resourceView(element);
-    const agent = agentOf(resource);
-    const unique = agent && uniqueBy.get(agentText(agent));
-    if (!unique || unique.size === 0) continue;
-    for (const { name, value, pair, entry } of resource.local('instance_attributes').reachable) {
-      // As in crmsh, a reference to another resource's value counts as intended.
-      if (!unique.has(name) || pair !== entry) continue;
-      const key = JSON.stringify([agentText(agent), name, value]);
-      const user = users.get(key) ?? { name, value, ids: [] };
-      if (user.ids.at(-1) !== id) user.ids.push(id);
-      users.set(key, user);
-    }
-  }
-  return [...users.values()]
-    .filter(({ ids }) => ids.length > 1 && ids.some((id) => changed.has(id)))
-    .map(({ name, value, ids }) => ({
-      ...finding(
-        'parameter-not-unique',
-        `Resources ${ids.sort().join(',')} violate uniqueness for parameter "${name}": "${value}"`,
-      ),
-      serious: true,
-      resources: ids,
-      object: ids.findLast((id) => changed.has(id)),
-      word: value,
-      after: [name],
-    }));
-}
-
-/** Whether another object in `cib` has the value of a unique parameter of these objects. */
-export async function mayShareUnique(
-  objects: readonly ConfiguredObject[],
-  cib: Element,
-  agents: AgentCatalog,
-): Promise<boolean> {
-  const owners = new Map<string | undefined, string>();
-  for (const { id, element } of objects.filter(({ kind }) => kind.name === 'primitive')) {
-    const resource = resourceView(element);
-    const agent = agentOf(resource);
-    const unique = agent && (await uniqueParameterNames(agent, agents));
-    for (const { name, value } of resource.local('instance_attributes').all)
-      if (unique?.has(name)) owners.set(value, id);
-  }
-  const isShared = (pair: Element): boolean => {
-    const owner = pair.name === 'nvpair' ? owners.get(pair.get('value')) : undefined;
-    return owner !== undefined && owner !== enclosingObject(pair)?.id;
-  };
-  return owners.size > 0 && cib.child('configuration')?.some(isShared) === true;
-}
-
 /** Agents' metadata says nothing about constraints, nodes and meta attributes. */
 export function concernsAgent({ change, kind, element, earlier }: ObjectChange): boolean {
   if (kind.section !== 'resources') return false;
@@ -185,10 +108,4 @@ export function concernsAgent({ change, kind, element, earlier }: ObjectChange):
         ),
     ]);
   return change !== 'update' || !earlier || relevant(earlier.element) !== relevant(element);
-}
-
-/** Names of the parameters that an agent declares unique. */
-async function uniqueParameterNames(agent: AgentName, agents: AgentCatalog): Promise<ReadonlySet<string>> {
-  const metadata = await agents.metadata(agent);
-  return new Set(metadata?.parameters.flatMap(({ name, unique }) => (unique ? [name] : [])));
 }

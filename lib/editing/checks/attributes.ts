@@ -28,7 +28,7 @@ const META: Readonly<Record<string, ReadonlySet<string>>> = {
   group: new Set([...RESOURCE_META, 'ordered', 'collocated', 'container']),
   clone: new Set([...RESOURCE_META, ...CLONE_META]),
   master: new Set([...RESOURCE_META, ...CLONE_META]),
-  bundle: new Set(RESOURCE_META),
+  bundle: new Set([...RESOURCE_META, 'notify', 'ordered', 'interleave']),
 };
 /** Other property sets hold the state of resource agents. */
 const MAIN_SET = 'cib-bootstrap-options';
@@ -38,6 +38,12 @@ export function checkNames({ id, element }: ConfiguredObject): CheckFinding[] {
   if (element.name === 'cluster_property_set') return id === MAIN_SET ? checkUnknownNames(id, element, OPTIONS) : [];
   const known = META[element.name];
   return known ? element.elements('meta_attributes').flatMap((set) => checkUnknownNames(id, set, known)) : [];
+}
+
+/** The meta-attribute of any kind of resource that an unknown name could be a typo of. */
+export function intendedMeta(name: string): string | undefined {
+  const known = [...RESOURCE_META, ...CLONE_META];
+  return Object.values(META).some((names) => names.has(name)) ? undefined : nearest(name, known);
 }
 
 export const DURATIONS = ['interval', 'timeout', 'start-delay'];

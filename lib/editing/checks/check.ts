@@ -3,9 +3,9 @@ import { agentText } from '../../../cib/view/agent.js';
 import type { AgentCatalog } from '../../agents/catalog.js';
 import type { AgentMetadata } from '../../agents/metadata.js';
 import type { ConfiguredObject } from '../objects/configured.js';
-import { checkUnique } from './agents.js';
 import type { CheckFinding } from './finding.js';
 import type { ObjectScope } from './scope.js';
+import { checkUnique } from './unique.js';
 
 export interface ObjectCheck {
   /** The names of the elements that it checks; by default all. */

@@ -9,7 +9,11 @@ export const CODES = {
   'continuation-missing': ['error', 'A lost backslash or a blank line cuts a statement in two.'],
   'comment-continued': ['error', 'A comment ends in a backslash, and so hides the next statement.'],
   'words-merged': ['warning', 'A backslash without a space before it joins two words.'],
-  'variable-not-replaced': ['note', 'A file seems to use variables, but `--vars` was not given.'],
+  'quote-typographic': ['warning', 'A value begins with a typographic quote, which becomes part of it.'],
+  'variable-not-replaced': [
+    'note',
+    'A file seems to use variables without `--vars`, or the value of one uses another.',
+  ],
   'definition-duplicate': ['error', 'An object is defined twice, or two files give an option different values.'],
   'statement-invalid': ['error', 'A statement cannot be added to the configuration.'],
   'agent-not-checked': ['note', "An agent's metadata is not available. A warning if an agent has a similar name."],
@@ -66,11 +70,11 @@ export const CODES = {
   // Agents
   'agent-missing': ['error', 'An agent is not installed. A warning in `check`, if the snapshot lacks it.'],
   'agent-metadata-invalid': ['error', 'An agent returns no valid metadata.'],
-  'parameter-missing': ['error', 'A parameter that the agent requires is not set.'],
+  'parameter-missing': ['error', 'A parameter that the agent requires is not set, or is empty.'],
   'parameter-unknown': ['error', 'The agent has no such parameter.'],
   'parameter-not-unique': [
     'warning',
-    'Resources share a value that their agent declares unique. This blocks a commit.',
+    'Resources share a value that their agent declares unique. This blocks a commit, except for a `unique-group`.',
   ],
   'operation-unknown': ['error', 'The agent has no such action.'],
   'interval-invalid': ['warning', "A monitor's interval is 0 or not unique, or an action that cannot recur has one."],
@@ -85,7 +89,10 @@ export const CODES = {
   'duration-misread': ['warning', 'The cluster reads only a part of a duration: `1m30s` means one minute.'],
   'rule-never-holds': ['warning', 'No date satisfies a condition, such as `hours=22-4` or `weekdays=0`.'],
   'operations-ignored': ['warning', "A resource refers to another one's operations, which hide its own."],
-  'permission-invalid': ['warning', 'An ACL permission has an invalid XPath.'],
+  'permission-invalid': [
+    'warning',
+    'An ACL permission has an invalid XPath, or takes another resource for a primitive.',
+  ],
 
   // Constraints and groups
   'node-unknown': ['warning', 'A constraint or fencing level names a node that does not exist.'],

@@ -1,3 +1,4 @@
+import { replicaCount } from '../../../cib/cluster/kinds/bundle-settings.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
@@ -93,10 +94,18 @@ function checkTag(workspace: Workspace, id: string, tag: Element): CheckFinding[
   return names.length > MAX_ERRORS ? [...listed, { ...more, level: 'warning', isIncomplete: true }] : listed;
 }
 
+/** Each replica of a bundle with a primitive is a node, named `BUNDLE-NUMBER`. */
+function isBundleNode(workspace: Workspace, name: string): boolean {
+  const [, id = '', number] = /^(.+)-(0|[1-9]\d*)$/.exec(name) ?? [];
+  const bundle = workspace.findResource(id)?.element;
+  const engine = bundle?.child('primitive') && (bundle.child('docker') ?? bundle.child('podman'));
+  return engine !== undefined && Number(number) < replicaCount(engine);
+}
+
 function checkLocation(workspace: Workspace, id: string, location: Element): CheckFinding[] {
   const findings: CheckFinding[] = [];
   const checkNode = (node: string | undefined) => {
-    if (node && !workspace.isNode(node))
+    if (node && !workspace.isNode(node) && !isBundleNode(workspace, node))
       findings.push({ ...missing(id, 'referenced node', node, workspace.allNodes), code: 'node-unknown' });
   };
   checkNode(location.get('node'));

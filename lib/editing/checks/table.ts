@@ -3,7 +3,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { mayHaveSideEffects, sideEffectFindings } from '../effects/warnings.js';
 import { adviceNotes } from './advice.js';
-import { checkAgent, concernsAgent, mayShareUnique } from './agents.js';
+import { checkAgent, concernsAgent } from './agents.js';
 import { checkAliases, deprecatedNames } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
 import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
@@ -28,6 +28,7 @@ import { stallFindings } from './stall.js';
 import { checkDates, checkMisreadDurations } from './times.js';
 import { unreportedTypos } from './typos.js';
 import { hasGuards, unfinishedFindings } from './unfinished.js';
+import { mayShareUnique } from './unique.js';
 import { watchdogFindings } from './watchdog.js';
 
 export interface Check {

@@ -3,12 +3,13 @@
 import { ownId, retarget, targetsOf } from '../../../cib/references/names.js';
 import { CibError, errorsIn } from '../../../cib/result/error.js';
 import { versionOf } from '../../../cib/schema/versions.js';
+import { isGeneratedCloneId, otherCloneId } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { completeIntervals } from '../../agents/advise.js';
 import { isOptions } from '../objects/competing-sets.js';
 import type { ConfiguredObject, DraftObject, PlacedDraft } from '../objects/configured.js';
 import { reserveIds } from '../objects/identity.js';
-import { ALERT, LOCATION, NODE } from '../objects/kinds.js';
+import { ALERT, CLONE, LOCATION, MASTER, NODE } from '../objects/kinds.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { draftsByKey, existingOf, keyOf, placeOf, type Refuse } from './drafts.js';
 import { restoreSecrets } from './hidden.js';
@@ -56,12 +57,15 @@ export function admit(
   return { stated, superseded };
 }
 
-/** Point references to `ID-clone` or `ID-master` at the existing clone, unless the text defines that id or drops the clone. */
+/** Point references to `ID-clone` or `ID-master` at the existing or stated clone, unless the text defines that id or drops the clone. */
 function resolveCloneIds({ configuration, part }: Admission, drafts: readonly PlacedDraft[]): void {
   const isDefined = (id: string): boolean => drafts.some(({ element }) => element.some((each) => ownId(each) === id));
+  const clones = drafts.flatMap(({ kind, element }) => (kind === CLONE || kind === MASTER ? element : []));
+  const actualId = (name: string): string =>
+    (!configuration.ids.has(name) && otherCloneId(clones, name)) || configuration.actualId(name);
   const visit = (element: Element): void => {
-    for (const name of targetsOf(element)) {
-      const id = configuration.actualId(name);
+    for (const name of targetsOf(element).filter(isGeneratedCloneId)) {
+      const id = actualId(name);
       if (id === name || isDefined(name)) continue;
       if (isDefined(id) || !part.some((object) => object.id === id)) retarget(element, name, id);
     }

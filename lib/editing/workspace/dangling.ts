@@ -10,8 +10,14 @@ import { type ConfiguredObject, objectName, type PlacedDraft } from '../objects/
 import type { ConfigurationEditor } from './configuration.js';
 import { existingOf, placeOf } from './drafts.js';
 
-/** Receives the errors that force can override. It throws to refuse the text. */
-export type OnForceable = (errors: readonly CibError[]) => void;
+/** Receives the errors that force can override, and the mistakes that only deserve a warning. It throws to refuse the text. */
+export type OnForceable = (errors: readonly CibError[], warnings?: readonly CibError[]) => void;
+
+export interface LostReferences {
+  readonly errors: readonly CibError[];
+  /** A tag that loses a member still means the same for the others. */
+  readonly warnings: readonly CibError[];
+}
 
 function missingReference(object: ConfiguredObject, name: string): string {
   const { id, element } = object;
@@ -28,13 +34,13 @@ const namesIn = (element: Element): string[] => [
 /**
  * Runs a removal, which also takes the removed ids out of the objects that refer to them.
  * @param drafts have been entered
- * @returns an error for each reference that a draft has lost
+ * @returns each reference that a draft has lost
  */
 export function referencesLostBy(
   removal: () => void,
   editor: ConfigurationEditor,
   drafts: readonly PlacedDraft[],
-): CibError[] {
+): LostReferences {
   const currentIds = (): Set<string> => new Set(referableIds(editor.cib.child('configuration') as Element));
   const stated = drafts.flatMap((draft) => {
     const object = existingOf(editor, draft);
@@ -43,15 +49,17 @@ export function referencesLostBy(
   const lost = currentIds();
   removal();
   for (const id of currentIds()) lost.delete(id);
-  // A stated container or tag that is lost with its members has its own error.
-  for (const { object } of stated) if (!editor.contains(object.element)) lost.delete(object.id);
-  return stated.flatMap(({ draft, object, names }) =>
+  const tags = stated.filter(({ object }) => object.element.name === 'tag');
+  const others = stated.filter(({ object }) => object.element.name !== 'tag');
+  // A stated container that is lost with its members has its own error.
+  for (const { object } of others) if (!editor.contains(object.element)) lost.delete(object.id);
+  const lostBy = ({ draft, object, names }: (typeof stated)[number]): CibError[] =>
     names
       .filter((name) => lost.has(name))
       .map(
         (word) => new CibError('ENXIO', missingReference(object, word), { ...placeOf(draft), object: object.id, word }),
-      ),
-  );
+      );
+  return { errors: others.flatMap(lostBy), warnings: tags.flatMap(lostBy) };
 }
 
 /** @param covered the objects that the text replaces */

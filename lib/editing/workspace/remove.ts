@@ -90,6 +90,10 @@ export function removeLoneSets(editor: ConfigurationEditor, remark: Remark): voi
 
 export const describe = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${kind.name}:${id}`;
 
+/** The message for an object other than a constraint that has lost a reference. */
+export const lostReferences = (object: ConfiguredObject): string =>
+  `${describe(object)} updated: its references to deleted objects were removed`;
+
 /** The message for an object that was deleted as a dependant. */
 export const hanging = (object: Pick<ConfiguredObject, 'kind' | 'id'>): string => `hanging ${describe(object)} deleted`;
 
@@ -167,6 +171,7 @@ function dropReferences(editor: ConfigurationEditor, ids: readonly string[], rem
     if (!object) continue;
     editor.changed.add(object.id);
     if (isConstraint(object.element)) remark(`constraint ${describe(object)} updated`, object);
+    if (object.element.name === 'tag') remark(lostReferences(object), object);
     if (holder.name === 'fencing-level') {
       const target =
         holder.get('target') ??

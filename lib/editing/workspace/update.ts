@@ -20,7 +20,7 @@ import { constraintsOn, needsCopies } from './constraints.js';
 import { type OnForceable, referencesLostBy, strayMonitors } from './dangling.js';
 import { existingOf, keyOf, placeOf, type Refuse } from './drafts.js';
 import { create, idTaken, releaseMembers, replace } from './put.js';
-import { describe, hanging, type Remark, removeObjects } from './remove.js';
+import { hanging, lostReferences, type Remark, removeObjects } from './remove.js';
 import type { Workspace } from './workspace.js';
 
 /**
@@ -105,12 +105,12 @@ export function updateThrough(
   const changed = putAll(editor, { stated, gone, retyped, remark, method, refuse, onOmitted, errors });
   const rest = gone.filter((object) => !isRemovedFirst(object) && editor.contains(object.element));
   const removeRest = (): void => removeObjects(editor, rest, remark);
-  const dangling = rest.length > 0 ? referencesLostBy(removeRest, editor, [...stated.values()]) : [];
-  onDangling?.([...strayMonitors(written, part), ...dangling]);
+  const dangling = rest.length > 0 ? referencesLostBy(removeRest, editor, [...stated.values()]) : undefined;
+  onDangling?.([...strayMonitors(written, part), ...(dangling?.errors ?? [])], dangling?.warnings);
   const lost = [...expected.values()].filter(({ kind, id }) => !editor.findAs(kind, id));
   const shrunk = [...editor.changed].flatMap((id) => editor.findResource(id) ?? []);
   for (const object of shrunk.filter(({ element }) => !isConstraint(element))) {
-    remarks.add(`${describe(object)} updated: its references to deleted objects were removed`);
+    remarks.add(lostReferences(object));
   }
   return { changed, remarks: [...new Set([...remarks, ...lost.map(hanging)])] };
 }

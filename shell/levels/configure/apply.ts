@@ -144,7 +144,11 @@ async function applyFiles(
   if (empty) throw new CibError('EINVAL', `${empty.file} is empty: leave it out, or put a comment into it`);
   for (const { file, line, column, message } of sources.flatMap(unreplacedVariables))
     session.say('warning', `${file}:${line}:${column}: ${message}`);
-  const drafts = await readDesired(session, workspace, sources);
+  const withFindings = async (error: unknown): Promise<never> => {
+    await (await import('../../source/error-findings.js')).recordFindings(session, workspace, sources, error);
+    throw error;
+  };
+  const drafts = await readDesired(session, workspace, sources).catch(withFindings);
   refuseEmpty(session, drafts, paths.join(', '));
   await admitDeploy(session, plan);
   declare(
@@ -154,7 +158,8 @@ async function applyFiles(
   const unknown = unknownIds(workspace, selectors, drafts);
   unlessForced(session)(mistakenOptions(words, unknown));
   const selected = selectDeletable(session, workspace, selectors);
-  const { operations, statedClusterName } = await stageDesired(session, workspace, drafts, selected, keepsOperations);
+  const staging = stageDesired(session, workspace, drafts, selected, keepsOperations);
+  const { operations, statedClusterName } = await staging.catch(withFindings);
   const deletes = selected.some(({ kind, id }) => !workspace.findAs(kind, id));
   for (const word of unknown) session.say('warning', unknownWord(paths, word, deletes));
   const listed = operations.length === 0 ? {} : keepsOperations ? { kept: operations } : { ended: operations };

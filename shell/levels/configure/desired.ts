@@ -2,7 +2,7 @@
 import type { ConfiguredObject, PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { cancelledRemovals, declare } from '../../plan/declare.js';
-import { clusterNameIn, unstatedAttributes } from '../../plan/maintained.js';
+import { clusterNameIn, ignoredAttributes, unstatedAttributes } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
 import type { SourceText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
@@ -44,6 +44,7 @@ export async function stageDesired(
 ): Promise<{ operations: string[]; statedClusterName: string | undefined }> {
   await warnOfOrder(session, workspace, drafts);
   const unstated = unstatedAttributes(workspace, drafts);
+  const ignored = ignoredAttributes(workspace, drafts);
   const statedClusterName = clusterNameIn(drafts);
   const operations = declare(workspace, drafts, selected, keepsOperations, unlessForced(session));
   for (const id of cancelledRemovals(workspace))
@@ -53,5 +54,7 @@ export async function stageDesired(
       'warning',
       `node attributes that the files lack stay, since an agent may have set them: ${unstated.join(', ')}`,
     );
+  if (ignored.length > 0)
+    session.say('warning', `these values in the files are ignored, since agents maintain them: ${ignored.join(', ')}`);
   return { operations, statedClusterName };
 }

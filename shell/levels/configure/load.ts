@@ -1,5 +1,4 @@
-import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { CibError, fromFileError } from '../../../cib/result/error.js';
 import { update } from '../../../lib/editing/edits.js';
 import { NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../../lib/editing/objects.js';
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
@@ -7,10 +6,9 @@ import { MAX_INPUT_BYTES, tooLarge } from '../../../lib/os/fs/read.js';
 import { readText as readFile } from '../../../lib/os/fs/text.js';
 import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
-import { physicalLines, typographicQuote } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import { updateKeepingState } from '../../plan/declare.js';
-import { clusterState, keepMaintained, knownState } from '../../plan/maintained.js';
+import { clusterState, hasMaintained, keepMaintained, knownState } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
 import type { SourceText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
@@ -39,8 +37,8 @@ export const LOAD = command({
   summary: 'Load a configuration from a file',
   help:
     'The file contains crm syntax, or XML after `xml`; - is standard input, and HTTP(S) URLs are accepted. ' +
-    '`update` adds and modifies objects. `push` also deletes the objects and options missing from the file, except nodes. ' +
-    '`replace` is like `push`, but does not keep the properties that the cluster writes. Both refuse a file without statements, ' +
+    '`update` adds and modifies objects. `push` and `replace` also delete the objects and options missing from the file, except nodes ' +
+    'and the properties that the cluster writes. Both refuse a file without statements, ' +
     'unless crm runs with --force.\n\n' +
     'A file that you wrote with `save` and then edited is merged with the changes made since. `mine` or `theirs` ' +
     'resolves all conflicts. An unedited file is restored as a backup. State that agents keep in the configuration ' +
@@ -49,12 +47,9 @@ export const LOAD = command({
   effect: 'edits',
   grammar: GRAMMAR,
   async run(load, session) {
-    const { xml, method, file } = load;
+    const { method, file } = load;
     const workspace = await session.workspace();
     const text = await contentOf(file);
-    const lines = xml ? [] : inFile(file, () => physicalLines(text));
-    const at = lines.findIndex((line) => !line.startsWith('#') && typographicQuote(line) !== undefined);
-    if (at >= 0) session.say('warning', `${file}:${at + 1}: typographic quotes are not treated as quotes: use " or '`);
     if (method === 'replace' && workspace.isChanged && session.canAsk) {
       if (!(await session.ask('This operation will erase all changes. Do you want to proceed?')))
         return { failed: true, reason: 'refused' };
@@ -99,14 +94,14 @@ export async function applyText(
   keepsState: boolean,
 ): Promise<void> {
   const { xml, method, file, variables } = load;
-  const drafts = await readSources(session, workspace, [{ text, xml, file, variables, replaces: method !== 'update' }]);
-  await maskAsInSnapshot(session, workspace.base, drafts);
+  const stated = await readSources(session, workspace, [{ text, xml, file, variables, replaces: method !== 'update' }]);
+  await maskAsInSnapshot(session, workspace.base, stated);
   if (method !== 'update') {
-    refuseEmpty(session, drafts, file);
-    await warnOfOrder(session, workspace, drafts);
+    refuseEmpty(session, stated, file);
+    await warnOfOrder(session, workspace, stated);
   }
   const replacedObjects = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
-  if (method === 'push') keepClusterState(workspace, drafts);
+  const drafts = method === 'update' ? stated : withClusterState(workspace, stated);
   const adding = method === 'update' && !xml;
   const remark = (line: string): void => session.say('info', line);
   const onDangling = unlessForced(session);
@@ -121,14 +116,18 @@ export async function applyText(
   }
 }
 
-function keepClusterState(workspace: Workspace, drafts: readonly PlacedDraft[]): void {
-  const done = new Set<Element>();
-  for (const draft of drafts.filter(({ kind }) => kind === PROPERTY)) {
-    const current = existingOf(workspace, draft)?.element;
-    if (!current || done.has(current)) continue;
-    keepMaintained(current, draft.element, clusterState);
-    done.add(current);
+/** @returns the drafts with the properties that the cluster has written, in a further set if the text lacks theirs */
+function withClusterState(workspace: Workspace, drafts: readonly PlacedDraft[]): PlacedDraft[] {
+  const stated = drafts.filter(({ kind }) => kind === PROPERTY);
+  const added: PlacedDraft[] = [];
+  for (const { element } of workspace.ofKind(PROPERTY.name)) {
+    if (!hasMaintained(element, clusterState)) continue;
+    const own = stated.find((draft) => existingOf(workspace, draft)?.element === element);
+    const draft = own ?? { kind: PROPERTY, element: element.cloneShallow(), line: 0 };
+    keepMaintained(element, draft.element, clusterState);
+    if (!own) added.push(draft);
   }
+  return [...drafts, ...added];
 }
 
 export async function contentOf(file: string): Promise<string> {

@@ -10,6 +10,7 @@ import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { checkExpansion, substituteAttributes, type Variables } from '../../grammar/variables.js';
 import type { Session } from '../../session.js';
 import { lostBackslashesOf, misjoinsOf } from '../../syntax/continuations.js';
+import { typographicQuotesOf } from '../../syntax/quotes.js';
 import { readTexts, type SourceText } from '../../syntax/read.js';
 
 interface Source {
@@ -24,15 +25,16 @@ interface Source {
 /** Refuses a text for its errors, or with --force warns of them. */
 export const unlessForced =
   (session: Session): OnForceable =>
-  (errors) => {
+  (errors, warnings = []) => {
     if (!session.options.force) throwAll(errors);
-    for (const error of errors) session.say('warning', error.located);
+    for (const error of [...errors, ...warnings]) session.say('warning', error.located);
   };
 
-function checkBackslashes(session: Session, sources: readonly (Source & SourceText)[]): void {
+function checkPunctuation(session: Session, sources: readonly (Source & SourceText)[]): void {
   const harmful: CibError[] = [];
   for (const source of sources.filter(({ xml }) => !xml)) {
-    for (const { located } of lostBackslashesOf(source)) session.say('warning', located);
+    for (const { located } of [...lostBackslashesOf(source), ...typographicQuotesOf(source)])
+      session.say('warning', located);
     for (const { code, error } of misjoinsOf(source)) {
       if (source.replaces && code === 'comment-continued') harmful.push(error);
       else session.say('warning', error.located);
@@ -59,7 +61,7 @@ export async function readSources(
   sources: readonly (Source & SourceText)[],
 ): Promise<PlacedDraft[]> {
   for (const { text, variables } of sources) session.mask.add(text, variables);
-  checkBackslashes(session, sources);
+  checkPunctuation(session, sources);
   const drafts = [
     ...sources.flatMap(({ xml, text, file, variables }) => (xml ? draftsOfXml(text, file, variables) : [])),
     ...readTexts(

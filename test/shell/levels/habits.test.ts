@@ -68,7 +68,7 @@ t.test('every invalid line of a file is reported, and monitors may stand alone',
   t.match(saved(), /<op name="monitor" interval="60s" timeout="30s" id="a-monitor-60s"\/>/);
   t.match(saved(), /interval="40s"/);
   await run(`configure load update ${join(directory, 'quotes')}`);
-  t.match(output(), /quotes:1: typographic quotes/);
+  t.match(output(), /quotes:1:\d+: typographic quotes/);
 });
 
 t.test('only what differs is changed', async (t) => {

@@ -70,7 +70,15 @@ const CASES: readonly (readonly [text: string, ...findings: string[]])[] = [
   ],
   ['primitive a Web meta multiple-active=«some»\nprimitive valid Web', 'W not a valid value'],
   ['primitive a Web\nrsc_defaults target-role=«Up»', "E Ignoring 'target-role'"],
+  ['primitive a Web\nprimitive b Web\nrsc_defaults target-role=«Up»', "E Ignoring 'target-role'"],
+  // A bundle has some options of a clone, and a node for each replica.
+  [
+    'node n1\nprimitive a Web\nlocation l b 1: b-1\nlocation m b 1: «b-2»\n' +
+      'bundle b podman image=x replicas=2 network control-port=3123 meta notify=true ordered=true interleave=true primitive a',
+    'W referenced node b-2',
+  ],
   // Valid, but not what the author meant.
+  ['primitive a Web description=Bob’s params «s»tate=“/x” password="“y”"', 'W typographic quotes'],
   [
     'primitive «a» Web\nclone c a meta promotable=true\nprimitive b Web\norder o Mandatory: c:promote «b»',
     'N primary-unmonitored',
@@ -210,5 +218,26 @@ t.test('a file that relies on SBD may disable its other fence devices', async (t
   ] as const) {
     writeFileSync(join(directory, 'a.crm'), `primitive f stonith:fence_x meta target-role=Stopped\n${statement}`);
     t.equal((await check(directory, 'DIR/a.crm')).output.includes('every fence device'), warns, statement);
+  }
+});
+
+t.test('the extension of failover tests may have any case', async (t) => {
+  const directory = t.testdir({ 'DRAIN.TEST': 'scenario drain\n  standby n1\n  expect app started\n' });
+  t.same(await check(directory, 'DIR/DRAIN.TEST'), { status: 0, output: '' });
+});
+
+t.test('a value that uses another variable gets a note', async (t) => {
+  for (const [value, isNoted] of [
+    [`\${NET}.10`, true],
+    ['$NET.10', true],
+    [`\${HOME}/x`, false],
+    ['pa$word', false],
+  ] as const) {
+    const directory = t.testdir({
+      'a.crm': `${NO_FENCING}primitive a Web params state=\${VIP}`,
+      'site.env': `NET=192.0.2\nVIP=${value}`,
+    });
+    const { output } = await check(directory, '--vars DIR/site.env DIR');
+    t.equal(/^a.crm:2:24: note: the value of VIP /.test(output), isNoted, value);
   }
 });

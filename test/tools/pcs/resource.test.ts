@@ -233,3 +233,15 @@ t.test('the status lists a cloned fence device with the fence devices', async (t
   t.equal((await pcs('stonith status')).stdout, listing('powers [power]'));
   t.equal((await pcs('resource status')).stdout, listing('a-clone [a]'));
 });
+
+t.test('a misspelt meta attribute is named even where pcs does not validate it', async (t) => {
+  await pcs(`resource create a ${PLAIN} clone`);
+  for (const [line, advice] of [
+    ['resource meta a-clone migration-treshold=3', "'migration-treshold' (did you mean migration-threshold?)"],
+    ['resource update a-clone meta interleaf=true', "'interleaf' (did you mean interleave?)"],
+    ['resource update a meta priorty=1', "'priorty' (did you mean priority?)"],
+    ['resource defaults update resource-stickyness=5', "'resource-stickyness' (did you mean resource-stickiness?)"],
+  ] as const)
+    t.match(await pcs(line), { code: 0, stderr: `Warning: Unknown meta attribute ${advice}\n` }, line);
+  t.notMatch((await pcs('resource meta a-clone owner=shop notify=true priorty=')).stderr, 'Unknown');
+});

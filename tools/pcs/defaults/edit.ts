@@ -4,7 +4,7 @@ import type { PcsContext } from '../cli/context.js';
 import { findElement } from '../editing/elements.js';
 import { freeId, sanitizeId, setValue, shortLabel } from '../editing/nvset.js';
 import { warnOfOverrides } from '../editing/overrides.js';
-import { checkMeta } from '../resource/meta.js';
+import { checkMeta, warnOfTypos } from '../resource/meta.js';
 import { checkRule, type ExpressionKind } from '../rules/check.js';
 import { appendRule } from '../rules/make.js';
 import { type CompoundCondition, parseRule } from '../rules/parse.js';
@@ -47,7 +47,10 @@ const warnOfPrecedence = ({ reports }: PcsContext): void =>
 function checkValues({ reports }: PcsContext, { section }: Defaults, values: Values, selectsAgents: boolean): void {
   if (section !== 'rsc_defaults' || values.size === 0) return;
   if (selectsAgents) checkMeta(reports, values, 'resource / stonith');
-  else reports.warning('Meta attributes of bundle / clone / group / resource are not validated');
+  else {
+    reports.warning('Meta attributes of bundle / clone / group / resource are not validated');
+    warnOfTypos(reports, values);
+  }
 }
 
 const conditionSelectsAgents = ({ conditions }: CompoundCondition): boolean =>

@@ -2,6 +2,7 @@ import { RESOURCES } from '../../../cib/document/elements.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { guestSettings } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { intendedMeta } from '../../../lib/editing/checks.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -44,6 +45,15 @@ export function checkMeta(reports: Reports, meta: ReadonlyMap<string, string>, k
 /** Only primitives have a list of known meta-attributes. */
 export function warnUnchecked(reports: Reports, meta: ReadonlyMap<string, string>, kind: string): void {
   if ([...meta.values()].some((value) => value !== '')) reports.warning(`Meta attributes of ${kind} are not validated`);
+  warnOfTypos(reports, meta);
+}
+
+/** Where any name is allowed, only a near miss is reported. */
+export function warnOfTypos(reports: Reports, meta: ReadonlyMap<string, string>): void {
+  for (const [name, value] of meta) {
+    const meant = value === '' ? undefined : intendedMeta(name);
+    if (meant) reports.warning(`Unknown meta attribute '${name}' (did you mean ${meant}?)`);
+  }
 }
 
 /** Convert a legacy `master` element to a promotable clone. */

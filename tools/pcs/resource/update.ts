@@ -16,7 +16,7 @@ import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.
 import { operationSeconds } from '../validation/values.js';
 import { checkAgents, parseCloneArguments } from './clone.js';
 import { isClone, warnOfFenceDevices } from './find.js';
-import { asClone, warnUnchecked } from './meta.js';
+import { asClone, warnOfTypos, warnUnchecked } from './meta.js';
 import { changeOperations, checkedOperation, looseOptions, putOperation, warnOfIgnored } from './operation-commands.js';
 import type { Operation } from './operations.js';
 import { checkGuest, knownNodes } from './remote.js';
@@ -80,6 +80,7 @@ export async function updateResource([id, ...words]: readonly string[], context:
     reports.warning(
       `Meta attributes are not validated by this command. For validation, please use 'pcs ${noun} meta' instead.`,
     );
+    warnOfTypos(reports, meta);
   }
   const operations = wanted.operations.flatMap(([name = '', ...options]) => {
     if (name.includes('=')) throw new Refused(`${name} does not appear to be a valid operation action`);

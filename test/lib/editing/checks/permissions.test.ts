@@ -20,3 +20,13 @@ t.test('a permission beyond a limit is reported, and blocks neither other edits 
   t.match(output(), "locks the role's users out: XPath expression exceeds the limit of 200 levels of nesting");
   t.ok(await run('set vip.ip 192.0.2.9', 'commit', 'delete r', 'commit'), output());
 });
+
+t.test('a shortcut for a primitive that names a group gets the XPath that selects the group', async (t) => {
+  const { run, output } = bench(t.testdir());
+  t.ok(await run('configure', 'group g web', 'role r write meta:g:target-role write meta:vip:target-role', 'commit'));
+  const xpath = "//group[@id='g']/meta_attributes/nvpair[@name='target-role']";
+  t.strictSame(
+    new Set(output().match(/WARNING: r: .*/g)),
+    new Set([`WARNING: r: write permission r-0 selects nothing, because g is not a primitive: use xpath:"${xpath}"`]),
+  );
+});

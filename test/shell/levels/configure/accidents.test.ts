@@ -56,7 +56,7 @@ t.test('apply keeps what the cluster and its agents maintain', async (t) => {
   t.ok(await feed('apply', exported));
   t.match(
     output(),
-    /^WARNING: node attributes that the files lack stay.*: own-agent-state of beta\nNothing to change.\n$/,
+    /^WARNING: node attributes that the files lack stay.*: own-agent-state of beta\nWARNING: .* are ignored.*: pgsql-data-status of alpha, master-db of beta\nNothing to change.\n$/,
   );
   t.equal(await show(), current);
   t.ok(await feed('apply', 'node 1: alpha\nnode 2: beta\n'), output());

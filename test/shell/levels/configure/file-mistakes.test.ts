@@ -46,12 +46,80 @@ for (const statement of [
   });
 }
 
-t.test('a tag or fencing level does not lose a member that it states', async (t) => {
-  const text = `${BASE}tag both fs db\nfencing_topology n1: fs,db`;
+t.test('a fencing level does not lose a device that it states', async (t) => {
+  const text = `${BASE}fencing_topology n1: fs,db`;
   const { run, output, file } = await deployed(t, text, text.replace('primitive fs', 'primitive data'));
   t.notOk(await run(`configure apply ${file}`));
-  t.match(output(), /crm:4: tag both refers to 'fs'.*\n.*crm:5: .*refers to 'fs'/);
+  t.match(output(), /crm:4: .*refers to 'fs'/);
 });
+
+for (const command of ['apply %', 'load push %', 'load replace %']) {
+  t.test(`${command} only warns of a tag that lists a removed resource`, async (t) => {
+    const text = `${BASE}tag both fs db`;
+    const { run, output, saved, file } = await deployed(t, text, text.replace('primitive fs Web', ''));
+    t.ok(await run(`configure ${command.replace('%', file)}`));
+    t.match(output(), /WARNING: .*crm:4: tag both refers to 'fs'/);
+    t.notMatch(saved(), '"fs"');
+    const before = saved();
+    t.ok(await run(`configure apply ${file}`), output());
+    t.equal(saved(), before);
+  });
+}
+
+t.test('a constraint does not vanish with a tag that loses all its members', async (t) => {
+  const text = `${BASE}tag one fs\norder o Mandatory: one db`;
+  const { run, output, file } = await deployed(t, text, text.replace('primitive fs Web', ''));
+  t.notOk(await run(`configure apply ${file}`));
+  t.match(output(), /ERROR: .*crm:5: constraint o references a resource one/);
+});
+
+for (const text of [BASE, BASE.replace(/^property.*/, 'property own: stonith-enabled=false')]) {
+  t.test(`a replacement keeps what the cluster has written: ${text.split('\n')[0]}`, async (t) => {
+    for (const method of ['push', 'replace']) {
+      const { run, output, saved, file } = await deployed(t, `${BASE}property dc-version=3.0.0 cluster-name=a`, text);
+      t.ok(await run(`configure load ${method} ${file}`), output());
+      t.match(saved(), /name="dc-version" value="3.0.0"/, method);
+      t.match(saved(), /name="cluster-name" value="a"/, method);
+    }
+  });
+}
+
+t.test('apply names the agent state that it ignores, and writes nothing for it', async (t) => {
+  const text = `${BASE}node 1: n1`;
+  const { run, output, saved, file } = await deployed(t, text, `${text} attributes master-db=1001`);
+  const before = saved();
+  t.ok(await run(`configure apply ${file}`));
+  t.match(output(), /WARNING: .*ignored.*: master-db of n1\n/);
+  t.equal(saved(), before);
+});
+
+t.test('apply warns of typographic quotes around a value', async (t) => {
+  const { run, output, file } = await deployed(t, BASE, `${BASE}primitive x Web params state=“/run/x”`);
+  t.ok(await run(`configure apply ${file}`));
+  t.match(output(), /crm:4:24: typographic quotes/);
+});
+
+t.test('a new cluster accepts the other generated id of a promotable clone', async (t) => {
+  const text = `${BASE}clone db-master db meta promotable=true\nlocation l db-clone 1: n1`;
+  const { run, output, saved, file } = await deployed(t, text, text);
+  t.match(saved(), 'rsc="db-master"');
+  t.ok(await run(`check ${file}`), output());
+});
+
+for (const [code, statement] of [
+  ['syntax-invalid', 'primitve x Web'],
+  ['continuation-missing', '  op monitor interval=10s'],
+  ['reference-missing', 'group g none'],
+  ['definition-duplicate', 'primitive db Web params port=1'],
+]) {
+  t.test(`the JSON of apply has the code ${code}, as that of check does`, async (t) => {
+    const { run, output, file } = await deployed(t, BASE, BASE + statement, { options: { format: 'json' } });
+    t.notOk(await run(`configure apply ${file}`));
+    t.match(JSON.parse(output()).findings, [{ level: 'error', code, text: /second.crm:\d/ }]);
+    await run(`check ${file}`);
+    t.match(JSON.parse(output()).result, [{ code }]);
+  });
+}
 
 t.test('a statement may refer to an object that the selectors leave in place', async (t) => {
   const { run, output, file } = await deployed(t, `${BASE}group g fs`, 'order o Mandatory: g db\nmonitor db 20s');

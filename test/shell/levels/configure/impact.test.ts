@@ -53,7 +53,10 @@ t.test('a shadow copy interrupts nothing until it goes to the cluster', async (t
   t.ok(await run('property stonith-enabled=false', 'commit force', 'cib new trial withstatus'));
   output();
   t.ok(await run('delete vip', 'impact', 'commit'), 'nobody is asked');
-  t.match(output(), /^(Planned actions after `cib commit`:\n {2}\* Stop +vip on alpha.*\nTotal: .*\n){2}$/);
+  t.match(
+    output(),
+    /^INFO: tag:both updated.*\n(Planned actions after `cib commit`:\n {2}\* Stop +vip on alpha.*\nTotal: .*\n){2}$/,
+  );
   t.notOk(await run('cib commit trial'));
   t.match(output(), /^Planned actions:\n {2}\* Stop +vip on alpha.*\nTotal: .*\n.*Do you want to commit/);
   t.match(saved(), 'primitive id="vip"');

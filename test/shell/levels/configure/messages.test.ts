@@ -47,3 +47,9 @@ t.test('corosync.conf may have any line ends', async (t) => {
     t.same(valuesAt(parseDocument(['totem {', 'version: 2', '}', ''].join(end)), 'totem.version'), ['2']);
   }
 });
+
+t.test('delete reports that it takes a resource out of a tag', async (t) => {
+  const { run, output } = bench(t.testdir());
+  await run('configure', 'tag both vip web', 'delete web');
+  t.match(output(), 'INFO: tag:both updated');
+});
