@@ -73,6 +73,7 @@ retain_build() {
 }
 
 # On Node.js, only a process's arguments show its build.
+# shellcheck disable=SC2062 # The pattern comes from the pipe: as an argument, it would match grep itself.
 is_running() {
     [ -n "$(find -L /proc/[0-9]*/exe -maxdepth 0 -samefile "$1/metronome" 2>/dev/null)" ] ||
         { [ -f "$1/js/main.js" ] && readlink -f "$1/js/main.js" | grep -qszxF -f - /proc/[0-9]*/cmdline; }
