@@ -24,7 +24,7 @@ const DUTY_CYCLE_DIVISOR = 4;
 const MAX_REST_MS = 500;
 /** How long the connection stays open after the last listener leaves. */
 const IDLE_TIMEOUT_MS = 60_000;
-/** A wait grows longer without any change of the CIB. */
+/** A wait grows longer, and an activity can end, without any change of the CIB. */
 const WAIT_REFRESH_MS = 5000;
 
 /** One user's view of the cluster. It is refreshed only on request, or while it has listeners. */
@@ -39,6 +39,7 @@ export class Feed {
   private isStale = true;
   /** On the monotonic clock. */
   private restsUntil = 0;
+  private idleAt = 0;
   private client: LiveClient | undefined;
 
   constructor(
@@ -120,6 +121,7 @@ export class Feed {
 
   private async readView(): Promise<ClusterView> {
     const client = (this.client ??= await this.connect());
+    const readAt = this.clock.now();
     const cib = await withTimeout(readCib(client), this.clock);
     const trial = await withTimeout(pendingTrial(client), this.clock);
     const { root } = await upgradeConfigured(cib);
@@ -127,9 +129,13 @@ export class Feed {
     unpackConstraints(cluster);
     const scheduled = await withTimeout(pendingTransition(client, cluster, { explain: true }), this.clock);
     const waits = waitsOf(cluster, { isLive: true, program: 'pcs' });
+    const view = viewOf(cluster, await this.fencing(client), { trial, scheduled, idleAt: this.idleAt });
+    const isBusy = view.services.some(({ activity }) => activity !== undefined);
+    if (!isBusy && waits.length === 0) this.idleAt = readAt;
     this.waitTimer?.();
-    if (waits.some(({ since }) => since)) this.waitTimer = this.clock.after(WAIT_REFRESH_MS, () => this.changed());
-    return withWaits(viewOf(cluster, await this.fencing(client), { trial, scheduled }), waits);
+    if (isBusy || waits.some(({ since }) => since))
+      this.waitTimer = this.clock.after(WAIT_REFRESH_MS, () => this.changed());
+    return withWaits(view, waits);
   }
 
   private async connect(): Promise<LiveClient> {

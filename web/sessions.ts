@@ -20,13 +20,13 @@ export class Sessions {
     return secret;
   }
 
-  /** Returns the session's user, and resets its idle timeout. */
-  find(secret: string, now: number): User | undefined {
+  /** Returns the session's user, and with `isUse` resets its idle timeout. */
+  find(secret: string, now: number, isUse = true): User | undefined {
     const key = digest(secret);
     const found = this.known.get(key);
     this.known.delete(key);
     if (!found || now - found.used > this.idleTimeoutMs) return undefined;
-    found.used = now;
+    if (isUse) found.used = now;
     this.known.set(key, found);
     return found.user;
   }

@@ -126,7 +126,9 @@ class Site {
   };
 
   private sessionUser(request: IncomingMessage): User | undefined {
-    const user = this.sessions.find(this.cookie.secretOf(request), this.options.clock.now());
+    // The polls of a hidden tab must not keep its session.
+    const isUse = request.url?.endsWith('/state?hidden') !== true;
+    const user = this.sessions.find(this.cookie.secretOf(request), this.options.clock.now(), isUse);
     return user && this.options.refresh(user);
   }
 

@@ -7,7 +7,7 @@ import { viewOf } from '../../web/view/cluster.js';
 import { pcsLineOf } from '../../web/view/fixes.js';
 import { headlineOf } from '../../web/view/headline.js';
 import { withServices } from '../../web/view/older.js';
-import { pairs, primitive } from '../harness/cib.js';
+import { meta, pairs, primitive } from '../harness/cib.js';
 import { type Case, clusterOf, colocation, location, NODES, NOW } from '../harness/histories.js';
 
 const fencing = (state: string, secondsAgo: number) => ({
@@ -20,7 +20,7 @@ const fencing = (state: string, secondsAgo: number) => ({
   completedAt: NOW - 1000 * secondsAgo,
 });
 
-function view(each: Case, history: object[] = [], options = {}) {
+function view(each: Case, history: object[] = [], options = {}, idleAt = 0) {
   const cib = parseXml(
     clusterOf(each).replace(
       /<crm_config>|<crm_config\/>/,
@@ -28,8 +28,9 @@ function view(each: Case, history: object[] = [], options = {}) {
     ),
   );
   // The fence device has no history here.
-  const scheduled = schedule(cib, { now: NOW, explain: true });
-  const found = viewOf(unpackWithConstraints(cib, NOW) as never, history as never, { scheduled });
+  const hasFailed = history.some((each) => 'state' in each && each.state === 'failed');
+  const scheduled = hasFailed ? undefined : schedule(cib, { now: NOW, explain: true });
+  const found = viewOf(unpackWithConstraints(cib, NOW) as never, history as never, { scheduled, idleAt });
   return { ...found, services: found.services.filter(({ id }) => id !== 'power') };
 }
 
@@ -37,25 +38,37 @@ const THREE = ['a', 'b', 'c'].map((id) => primitive(id)).join('');
 const on = (node: string, ids = 'abc') => [...ids].map((id) => `${node} ${id} start old`);
 const NOWHERE = NODES.map((node) => location(`l-${node}`, 'b', node)).join('');
 
+const stopped = (id: string) => primitive(id, meta(id, { 'target-role': 'Stopped' }));
+
 const CASES: [string, ReturnType<typeof view>][] = [
   ['good: All services are running', view({ resources: THREE, history: on('n1') })],
   ['critical: n2 was lost; recovering a and 2 more', view({ resources: THREE, history: on('n2'), lost: 'n2' })],
   ['critical: n2 was lost; recovering a and 2 more', view({ resources: THREE }, [fencing('success', 3)])],
+  [
+    'busy: This site lacks ticket t for a',
+    view({ resources: THREE, constraints: '<rsc_ticket id="x" rsc="a" ticket="t"/>', history: on('n1', 'bc') }),
+  ],
+  ['busy: Starting a and 2 more', view({ resources: THREE }, [fencing('success', 30)], {}, NOW - 20_000)],
+  [
+    'critical: b is disabled; a is down',
+    view({ resources: primitive('a') + stopped('b'), constraints: colocation('a', 'b') }, [fencing('success', 3)]),
+  ],
+  [
+    'good: All enabled services are running',
+    view({ resources: `<group id="g">${primitive('a')}${stopped('b')}</group>`, history: on('n1', 'a') }),
+  ],
   ['busy: Starting a and 2 more', view({ resources: THREE }, [fencing('success', 3600)])],
   [
-    'critical: n2 could not be fenced; a and 2 more are waiting for it',
+    'critical: n2 could not be fenced; a and 2 more are unreachable',
     view({ resources: THREE, history: on('n2'), lost: 'n2' }, [fencing('failed', 3)]),
   ],
   [
     'busy: Moving a',
-    view(
-      {
-        resources: THREE,
-        constraints: location('cli-prefer-a', 'a', 'n2', 'INFINITY'),
-        history: ['n1 a stop', ...on('n1', 'bc')],
-      },
-      [fencing('success', 3)],
-    ),
+    view({
+      resources: THREE,
+      constraints: location('cli-prefer-a', 'a', 'n2', 'INFINITY'),
+      history: ['n1 a stop', ...on('n1', 'bc')],
+    }),
   ],
   [
     'critical: a failed on n1; recovering a',

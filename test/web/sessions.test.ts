@@ -9,3 +9,10 @@ t.test('a session expires after the configured time without use', async (t) => {
     [user, user, undefined],
   );
 });
+
+t.test('a look that is no use does not keep a session', async (t) => {
+  const sessions = new Sessions(10);
+  const secret = sessions.begin({ name: 'ann', groups: [] }, 0);
+  t.ok(sessions.find(secret, 9, false));
+  t.notOk(sessions.find(secret, 11));
+});

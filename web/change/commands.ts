@@ -87,6 +87,8 @@ export async function run(
 async function assertAllowed(words: readonly string[]): Promise<void> {
   const line = parseLine(translateLegacyLine(words) ?? words);
   const { command } = await routeOf(NOUNS, line.words);
+  if (line.words.join(' ') === 'status')
+    throw new CibError('EINVAL', 'The Status tab shows that. Here, use `status resources` or `status nodes`.');
   const options = [...line.given.keys()];
   const isEditing = ALLOWED_NOUNS.has(line.words[0] ?? '') && (!command || command.options?.includes('f'));
   if (isEditing && options.every((name) => ALLOWED_OPTIONS.has(name))) return;

@@ -32,3 +32,9 @@ export async function blockedMoves(client: CibClient, { base, cib }: Edits, now:
     return [`${id} would not move to ${node}`, reasons.join('; ')].filter(Boolean).join(': ');
   });
 }
+
+/** The pin and the bans that a passing move ends. @param moved the CIB with the move's own constraint */
+export function endedRelocations(cib: Element, moved: Element, resource: string): string[] {
+  const kept = new Set(locationsIn(moved).flatMap((each) => (movedResource(each) === resource ? [] : each.id)));
+  return locationsIn(cib).flatMap(({ id }) => (id === undefined || kept.has(id) ? [] : id));
+}

@@ -19,11 +19,11 @@ import {
 import { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { quoteWords } from '../../lib/command/quote.js';
 import { predict } from '../../lib/editing/impact.js';
-import { heldCopy } from '../../lib/editing/live.js';
+import { heldCopy, unmanagedPart } from '../../lib/editing/live.js';
 import { type Plan, planOfPreview } from '../../lib/editing/transaction.js';
 import { run, wordsOf } from './commands.js';
 import { editedBy } from './edits.js';
-import { blockedMoves } from './moves.js';
+import { blockedMoves, endedRelocations } from './moves.js';
 import { type ChangeRequest, isName, type OperationName } from './request.js';
 import { type Requester, settingsFor } from './review.js';
 
@@ -47,7 +47,13 @@ interface Operation {
   /** The arguments of `pcs`. */
   readonly words: readonly string[];
   /** Only an operation that crm and pcs can preview has an id. */
-  plan(client: LiveClient, cib: Element, requester: Requester): Promise<Partial<Pick<Plan, 'impact' | 'id'>>>;
+  plan(
+    client: LiveClient,
+    cib: Element,
+    requester: Requester,
+  ): Promise<
+    Partial<Pick<Plan, 'impact' | 'id'>> & { readonly remarks?: readonly string[]; readonly notes?: readonly string[] }
+  >;
 }
 
 const OPERATIONS: Readonly<Record<OperationName, (subject: string, node: string | undefined) => Operation>> = {
@@ -66,16 +72,20 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string, node: string 
   move: (resource, node) => ({
     words: ['resource', 'move', resource, ...(node === undefined ? [] : [node])],
     async plan(client, cib, requester) {
+      requireManaged(await clusterOf(cib, requester), resource);
       const lasting = ['resource', 'move-with-constraint', ...this.words.slice(2)];
       const { cib: moved } = await editedBy([quoteWords(lasting)], cib, requester.now);
       const blocked = await blockedMoves(client, { base: cib, cib: moved }, requester.now());
       if (blocked.length > 0) throw new CibError('EINVAL', blocked.join('\n'));
       await run([...this.words, '--dry-run'], client, requester.now).catch((error: unknown) => {
-        const needsConstraint =
-          error instanceof CibError && /will stay on the same node|is not running/.test(error.message);
-        throw needsConstraint ? new NeedsConstraint(error.message, quoteWords(lasting)) : error;
+        if (!(error instanceof CibError)) throw error;
+        if (/will stay on the same node|is not running/.test(error.message))
+          throw new NeedsConstraint(error.message, quoteWords(lasting));
+        throw new CibError(error.code, /would be refused: (.*)/.exec(error.message)?.[1] ?? error.message);
       });
-      return planOfCommand(lasting, client, requester);
+      const remarks = ['A location constraint makes the move, and is then removed.'];
+      const notes = endedRelocations(cib, moved, resource).map((id) => `the move also deletes the constraint ${id}`);
+      return { ...(await planOfCommand(lasting, client, requester)), remarks, notes };
     },
   }),
   fence: (node) => ({
@@ -95,7 +105,7 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string, node: string 
   restart: (resource) => ({
     words: ['resource', 'restart', resource],
     async plan(client, cib, requester) {
-      requireResource(await clusterOf(cib, requester), resource);
+      requireManaged(await clusterOf(cib, requester), resource);
       const stop = { ids: [resource], cib: heldCopy(cib, [resource]), cause: `${resource} is restarted` };
       return { impact: await predict(cib, cib, requester.now(), await client.installedScheduler?.(), undefined, stop) };
     },
@@ -143,6 +153,14 @@ function notFound(subject: string): never {
 /** A cloned primitive is found by its first instance. */
 const requireResource = (cluster: Cluster, id: string): Resource =>
   findResource(cluster, id) ?? findResource(cluster, `${id}:0`) ?? notFound(`resource ${id}`);
+
+function requireManaged(cluster: Cluster, id: string): void {
+  requireResource(cluster, id);
+  const part = unmanagedPart(cluster, id);
+  if (part === undefined) return;
+  const reason = cluster.options.maintenanceMode ? 'the cluster is in maintenance mode' : `${part} is unmanaged`;
+  throw new CibError('EAGAIN', `The cluster does not stop or start ${id} now: ${reason}.`);
+}
 
 /** Sets the transient attribute `terminate`, which makes the scheduler fence the node. */
 function requestFencing(cib: Element, node: string): void {

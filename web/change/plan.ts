@@ -3,7 +3,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { quoteWords } from '../../lib/command/quote.js';
-import { sectionsOf } from '../../lib/editing/impact.js';
+import { exposureSummary, sectionsOf } from '../../lib/editing/impact.js';
 import { readJournal, revisionOf, undoEdits } from '../../lib/editing/journal.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
@@ -129,13 +129,15 @@ async function planDraft(client: LiveClient, draft: Draft, planner: Planner): Pr
 async function planOperation(client: LiveClient, request: OperationRequest, requester: Requester): Promise<Plan> {
   const cib = await readCib(client);
   await checkOperation(client, cib, request);
-  const { impact, id } = await operationOf(request).plan(client, cib, requester);
+  const { impact, id, remarks = [], notes = [] } = await operationOf(request).plan(client, cib, requester);
   return {
     ...EMPTY_PLAN,
     commands: commandsOf(request),
     ...impact,
     sections: impact ? sectionsOf(impact) : [],
     isOperation: true,
+    remarks,
+    warnings: [...notes, ...(impact?.exposures ?? []).map(exposureSummary)],
     plan_id: id,
     digest: id ?? digestOf(impact?.effects),
   };

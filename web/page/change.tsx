@@ -76,7 +76,9 @@ function Preview({ request, close, replace }: PreviewProps) {
     if (!done.plan) return close(done);
     setPlan(done.plan);
     setForce(false);
-    setNotice('The cluster has changed since the preview. Updated impact:');
+    setNotice(
+      `The cluster${request.kind === 'draft' ? ' or the draft' : ''} has changed since the preview. Updated impact:`,
+    );
   });
   const stage = attempt(async () => {
     draft.set(await post<DraftSummary>('stage', { request }));

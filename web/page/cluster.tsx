@@ -46,6 +46,7 @@ export function ClusterPage({ user, initial, onLogout, open }: Props) {
   const closed = (applied?: Applied): void => {
     setRequest(undefined);
     setDone(applied);
+    if (applied && route.subject?.kind === 'new') location.hash = '#/cluster';
   };
   // Hide the previous change's notice, which could be mistaken for this one's result.
   const propose = useCallback((next: ChangeRequest): void => {

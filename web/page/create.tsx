@@ -90,7 +90,11 @@ function PlacementField({ groups, canPromote }: PlacementProps) {
           <input
             name="address"
             required
-            pattern="\s*[\da-fA-F.:]+(/\d{1,3})?\s*"
+            onInput={({ currentTarget: field }) =>
+              field.setCustomValidity(
+                isAddress(field.value) ? '' : 'Enter an address such as 192.0.2.10 or 192.0.2.10/24.',
+              )
+            }
             placeholder="192.0.2.10/24"
             autocomplete="off"
           />
@@ -98,6 +102,12 @@ function PlacementField({ groups, canPromote }: PlacementProps) {
       )}
     </>
   );
+}
+
+function isAddress(text: string): boolean {
+  const [, ip = '', prefix = '0'] = /^([\da-f.:]+)(?:\/(\d+))?$/i.exec(text.trim()) ?? [];
+  if (ip.includes(':')) return URL.canParse(`http://[${ip}]`) && Number(prefix) <= 128;
+  return /^\d+(?:\.\d+){3}$/.test(ip) && ip.split('.').every((part) => Number(part) <= 255) && Number(prefix) <= 32;
 }
 
 const WITH_ADDRESS = 'address';

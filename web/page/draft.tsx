@@ -43,6 +43,7 @@ export function DraftBar({ review }: { review(): void }) {
   const { summary, set } = useContext(Drafts);
   const [isDiscarding, setDiscarding] = useState(false);
   const [failure, setFailure] = useState('');
+  useEffect(() => setDiscarding(false), [JSON.stringify(summary)]);
   if (!summary || !isOpen(summary)) return null;
   const { name, changes, problem } = summary;
   const discard = (): void => {
@@ -59,7 +60,7 @@ export function DraftBar({ review }: { review(): void }) {
         )}
         <span class="problem lines">{problem ?? failure}</span>{' '}
         <span class="soft">
-          In the shell: <code>crm cib use {name}</code>
+          On the node that serves this page: <code>crm -c {name}</code>
         </span>
       </p>
       {isDiscarding ? (

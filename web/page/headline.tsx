@@ -1,4 +1,5 @@
 import type { Headline } from '../view/headline.js';
+import { isPartlyStopped } from '../view/problems.js';
 import type { ClusterView } from '../view/view.js';
 import { CommandButton } from './change.js';
 import { linkTo } from './route.js';
@@ -59,12 +60,12 @@ export const plural = (count: number, what: string): string => `${count} ${what}
 
 export function countsOf({ nodes, services }: ClusterView): string {
   const online = nodes.filter(({ state }) => state !== 'offline' && state !== 'unclean' && state !== 'pending').length;
-  const running = services.filter(({ state }) => state === 'running').length;
+  const running = services.filter((each) => each.state === 'running' && !isPartlyStopped(each)).length;
   const stopped = services.filter(({ state }) => state === 'stopped').length;
   return [
     `${online} of ${plural(nodes.length, 'node')} online`,
-    `${running} of ${plural(services.length - stopped, 'service')} running`,
-    ...(stopped > 0 ? [`${stopped} stopped`] : []),
+    `${running} of ${plural(services.length, 'service')} running`,
+    ...(stopped > 0 ? [`${stopped} disabled`] : []),
   ].join(' · ');
 }
 

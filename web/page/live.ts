@@ -32,7 +32,7 @@ export function applyUpdate(live: Live, update: Update): Live {
 function pollState(show: (state: State) => void, fail: () => void): () => void {
   let isOn = true;
   const timer = setInterval(() => {
-    get<State>('state').then(
+    get<State>('state?hidden').then(
       (state) => isOn && show(state),
       () => isOn && fail(),
     );

@@ -35,6 +35,13 @@ export function NodePanel({ view, node }: Props) {
           Fence
         </button>
       </div>
+      {view.events
+        .filter((event) => event.node === id)
+        .map(({ id: key, text, time }) => (
+          <p key={key} class="note warning">
+            {text} at {new Date(time).toLocaleString()}. <a href="#/incidents">Incidents</a> has the cause.
+          </p>
+        ))}
       <section>
         <h3>Active resources</h3>
         {active.length === 0 ? (

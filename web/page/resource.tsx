@@ -24,7 +24,10 @@ export function ResourcePanel({ view, resource }: Props) {
   const members = view.resources.filter(({ parent }) => parent === id);
   const constraints = view.constraints.filter(({ resources, members = [] }) => [...resources, ...members].includes(id));
   return (
-    <Panel title={id} subtitle={[agent ?? kind, ...(service ? [shownState(service)] : flags)].join(', ')}>
+    <Panel
+      title={id}
+      subtitle={[agent ?? kind, ...(service ? [shownState(service, service.holds)] : flags)].join(', ')}
+    >
       {service && service.holds.length > 0 && (
         <p>
           {service.holds.map((hold) => (
@@ -74,6 +77,8 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
   const isMoved = view.constraints.some(({ temporary, resources }) => temporary && resources.includes(id));
   const operation = (name: 'cleanup' | 'restart') => () => propose({ kind: 'operation', name, subject: id });
   const nodes = view.nodes.map((node) => node.id);
+  const serving = resource.places.filter(({ state }) => state === 'started' || state === 'promoted');
+  const others = nodes.filter((node) => !serving.some((place) => place.node === node));
   return (
     <div class="actions">
       {hasFailed && (
@@ -91,11 +96,13 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
           Restart
         </button>
       )}
-      <NodeChoice
-        label="Move to …"
-        nodes={nodes}
-        onSelect={(node) => propose({ kind: 'operation', name: 'move', subject: id, node })}
-      />
+      {!view.summary[0]?.isOlder && (
+        <NodeChoice
+          label="Move to …"
+          nodes={others}
+          onSelect={(node) => propose({ kind: 'operation', name: 'move', subject: id, node })}
+        />
+      )}
       <NodeChoice
         label="Pin to …"
         nodes={nodes}

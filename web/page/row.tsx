@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import { shownState } from '../../lib/status/rows/columns.js';
+import { PARTLY_STOPPED, shownState } from '../../lib/status/rows/columns.js';
 import { isInTrouble } from '../view/problems.js';
 import type { Place, ResourceView, ServiceView } from '../view/view.js';
 import { linkTo } from './route.js';
@@ -74,7 +74,8 @@ interface Condition {
 
 function stateOf(service: ServiceView): Condition {
   const { state, activity } = service;
-  const text = shownState(service);
+  const text = shownState(service, service.holds);
+  if (text === PARTLY_STOPPED) return { text, level: 'warning' };
   if (activity === 'recovering') return { text: activity, level: 'warning' };
   if (isInTrouble(service)) return { text, level: 'critical' };
   return { text, level: state === 'running' ? 'good' : state === 'stopped' ? 'off' : 'busy' };

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { applyTheme, currentTheme, nextTheme } from './theme.js';
 
-const LABELS = { auto: 'Auto', light: 'Light', dark: 'Dark' };
+const LABELS = { auto: 'Auto theme', light: 'Light theme', dark: 'Dark theme' };
 
 export function ThemeButton() {
   const [theme, setTheme] = useState(currentTheme);

@@ -30,11 +30,13 @@ import type { ClusterView, FailureView, FencingView, NodeState, NodeView, Pair, 
 /** Older fencing actions are in the logs. */
 const MAX_FENCING_ACTIONS = 50;
 
-/** A service that starts this soon after a fencing counts as recovering from it. */
+/** A service that starts later than this after a fencing does not count as recovering from it. */
 const RECOVERY_MS = 2 * 60_000;
 
 interface ViewOptions {
   readonly trial?: Trial | undefined;
+  /** When the cluster was last seen with nothing left to do. Any earlier fencing has been recovered from. */
+  readonly idleAt?: number;
   /** The transition of the same CIB, with a trace of the scores. */
   readonly scheduled?: Cluster | undefined;
 }
@@ -46,14 +48,15 @@ interface ViewOptions {
 export function viewOf(
   cluster: PresentCluster,
   history: readonly FencingAction[],
-  { trial, scheduled }: ViewOptions = {},
+  { trial, scheduled, idleAt = 0 }: ViewOptions = {},
 ): ClusterView {
   const secret = configuredSecrets();
   const hide = maskOfSecrets(cluster, secret);
   const failures = failureViews(cluster, hide);
   const fencing = history.slice(0, MAX_FENCING_ACTIONS).map((action) => fencingView(action, history));
   const fenced = fencing.filter(
-    ({ state, action, time = 0 }) => state === 'success' && action !== 'on' && cluster.run.now - time < RECOVERY_MS,
+    ({ state, action, time = 0 }) =>
+      state === 'success' && action !== 'on' && time > Math.max(idleAt, cluster.run.now - RECOVERY_MS),
   );
   return {
     summary: [{ ...summaryOf(cluster, secret), fenced: [...new Set(fenced.map(({ target }) => target))] }],

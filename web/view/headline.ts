@@ -1,6 +1,6 @@
 /** The state of the cluster in one line: the cause first, then what it does to the services. */
 import { firstOf } from '../../cib/order/lists.js';
-import { isInTrouble, type Problem, problemsOf } from './problems.js';
+import { isInTrouble, isPartlyStopped, type Problem, problemsOf } from './problems.js';
 import type { ClusterView, FailureView, Place, ResourceView, ServiceView } from './view.js';
 
 export interface Headline {
@@ -28,7 +28,7 @@ export function headlineOf(view: ClusterView): Headline {
   const rest = problems.filter((problem) => problem.text !== cause?.text);
   const outage = outageText(view.services.filter(isInTrouble));
   const isRecovery = cause?.isFault === true || view.services.some(({ activity }) => activity === 'recovering');
-  const work = cause?.blocksRecovery ? waitingText(byImportance(view)) : workText(byImportance(view), isRecovery);
+  const work = workText(byImportance(view), isRecovery);
   const effects = [outage, work].filter(Boolean);
   const first = view.services.find(isInTrouble);
   const subject = cause ?? (first && { resource: first.id });
@@ -44,26 +44,25 @@ export function headlineOf(view: ClusterView): Headline {
   }
   if (outage) return { level: 'critical', subject, rest, text: effects.join('; ') };
   if (work) return { level: isRecovery ? 'warning' : 'busy', rest, text: capitalised(work) };
-  return { level: 'good', rest, text: allRunning(view) };
+  const ticket = view.services.flatMap(({ holds }) => holds).find((hold) => hold.startsWith('ticket:'));
+  if (ticket === undefined) return { level: 'good', rest, text: allRunning(view) };
+  const waiting = namesOf(view.services.filter(({ holds }) => holds.includes(ticket)));
+  return { level: 'busy', rest, text: `This site lacks ticket ${ticket.slice('ticket:'.length)} for ${waiting}` };
 }
 
 function allRunning({ services }: ClusterView): string {
   if (services.length === 0) return 'No services are configured';
-  return `All ${services.some(({ state }) => state === 'stopped') ? 'enabled ' : ''}services are running`;
+  return `All ${services.some((each) => each.state === 'stopped' || isPartlyStopped(each)) ? 'enabled ' : ''}services are running`;
 }
 
-type Cause = Problem & { readonly isFault?: boolean };
-
-const isComingBack = ({ activity }: ServiceView): boolean => activity === 'recovering' || activity === 'starting';
-
-function causeIn({ summary, services, failures }: ClusterView, problems: readonly Problem[]): Cause | undefined {
+function causeIn({ summary, services, failures }: ClusterView, problems: readonly Problem[]): Problem | undefined {
   const [worst] = problems;
-  if (worst?.level === 'critical') return { ...worst, isFault: worst.node !== undefined };
+  if (worst?.level === 'critical') return worst;
   // The cluster recovers a lost node's services only after it has fenced the node.
   const fenced = summary[0]?.fenced ?? [];
-  if (fenced.length > 0 && services.some((each) => isComingBack(each) || isInTrouble(each)))
+  if (fenced.length > 0 && services.some(({ activity }) => activity !== undefined))
     return { level: 'critical', text: lostText(fenced), node: fenced[0] as string, isFault: true };
-  const failed = services.find(({ state, activity }) => state === 'failed' || activity === 'recovering');
+  const failed = services.find(isBrokenByFailure);
   const failure = failed && failures.filter(({ service }) => service === failed.id).sort(newestFirst)[0];
   if (failed && failure)
     return {
@@ -72,20 +71,27 @@ function causeIn({ summary, services, failures }: ClusterView, problems: readonl
       resource: failed.id,
       isFault: true,
     };
+  const needed = new Set(services.filter(isInTrouble).flatMap(({ holds }) => holds));
+  const disabled = services.find(({ id, holds }) => needed.has(`needs:${id}`) && holds.includes('stop'));
+  if (disabled) return { level: 'critical', text: `${disabled.id} is disabled`, resource: disabled.id };
   return problems.find(({ level, isCause }) => isCause || (level === 'warning' && !services.some(isInTrouble)));
 }
+
+const isBrokenByFailure = (service: ServiceView): boolean =>
+  service.state === 'failed' ||
+  service.activity === 'recovering' ||
+  (isInTrouble(service) && service.holds.some((hold) => hold.startsWith('threshold:')));
 
 const newestFirst = (a: FailureView, b: FailureView): number => (b.time ?? 0) - (a.time ?? 0);
 
 const lostText = (nodes: readonly string[]): string => `${nodes.join(', ')} ${nodes.length > 1 ? 'were' : 'was'} lost`;
 
-const OUTAGES = { down: 'down', failed: 'not recovering', unreachable: 'unreachable', degraded: 'degraded' } as const;
+const OUTAGES = ['down', 'failed', 'unreachable', 'degraded'];
 
 /** A service that needs another one comes after it. */
 function outageText(services: readonly ServiceView[]): string {
   const isDependent = ({ holds }: ServiceView): number => Number(holds.some((hold) => hold.startsWith('needs:')));
-  return Object.entries(OUTAGES)
-    .map(([state, word]) => ({ word, all: services.filter((each) => each.state === state) }))
+  return OUTAGES.map((word) => ({ word, all: services.filter(({ state }) => state === word) }))
     .filter(({ all }) => all.length > 0)
     .sort((a, b) => Number(a.all.every(isDependent)) - Number(b.all.every(isDependent)))
     .map(
@@ -93,11 +99,6 @@ function outageText(services: readonly ServiceView[]): string {
         `${namesOf(all.sort((a, b) => isDependent(a) - isDependent(b)))} ${all.length > 1 ? 'are' : 'is'} ${word}`,
     )
     .join('; ');
-}
-
-function waitingText(services: readonly ServiceView[]): string {
-  const waiting = services.filter(({ activity }) => activity !== undefined);
-  return waiting.length > 0 ? `${namesOf(waiting)} ${waiting.length > 1 ? 'are' : 'is'} waiting for it` : '';
 }
 
 /** A service that an operator moves comes first. Fence devices, and clones that still serve on some node, come last. */
@@ -119,6 +120,7 @@ function workText(services: readonly ServiceView[], isRecovery: boolean): string
     .find((all) => all.length > 0);
   if (!lead) return busy.length > 0 ? `changing ${namesOf(busy)}` : '';
   const others = busy.filter((each) => !lead.includes(each));
-  if (isRecovery) return `recovering ${namesOf(busy)}`;
+  const returning = busy.filter(({ activity }) => activity !== 'stopping');
+  if (isRecovery && returning.length > 0) return `recovering ${namesOf(returning)}`;
   return `${lead[0]?.activity} ${namesOf(lead)}${others.length > 0 ? `, with ${others.length} more changing` : ''}`;
 }

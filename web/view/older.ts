@@ -18,5 +18,5 @@ export function withServices(view: ClusterView): ClusterView {
       const isPartial = lacksPrimary || (state === 'stopped' && places.length > 0);
       return { id, state: isPartial ? 'degraded' : STATES[state], holds: flags };
     });
-  return { ...view, services, events: [] };
+  return { ...view, summary: view.summary.map((each) => ({ ...each, isOlder: true })), services, events: [] };
 }

@@ -1,3 +1,4 @@
+import { PARTLY_STOPPED, shownState } from '../../lib/status/rows/columns.js';
 import type { ClusterView, NodeView, ServiceView, WaitView } from './view.js';
 
 /** A condition that needs the operator's attention. */
@@ -7,7 +8,8 @@ export interface Problem {
   readonly advice?: string;
   /** It explains why services do not run, or are not recovered. */
   readonly isCause?: boolean;
-  readonly blocksRecovery?: boolean;
+  /** What the cluster does meanwhile is a recovery. */
+  readonly isFault?: boolean;
   /** The affected node or resource. */
   readonly node?: string;
   readonly resource?: string;
@@ -19,13 +21,24 @@ const LEVELS = ['critical', 'warning', 'notice'] as const;
 export function problemsOf(view: ClusterView): Problem[] {
   const waits = view.summary[0]?.waits ?? [];
   const nodes = view.nodes.filter(({ id, state }) => state !== 'pending' || !waits.some(({ node }) => node === id));
-  const found = [...clusterProblems(view), ...nodes.flatMap(nodeProblems), ...waits.map(waitProblem)];
+  const found = [
+    ...clusterProblems(view),
+    ...nodes.flatMap(nodeProblems),
+    ...waits.map(waitProblem),
+    ...view.services.filter(isPartlyStopped).map(partlyStopped),
+  ];
   const distinct = [...new Map(found.map((problem) => [problem.text, problem])).values()];
   return LEVELS.flatMap((level) => distinct.filter((problem) => problem.level === level));
 }
 
 /** Another problem already reports each of these states. */
 const REPORTED_WAITS = ['election', 'quorum', 'fencing'];
+
+const partlyStopped = ({ id }: ServiceView): Problem => ({
+  level: 'notice',
+  text: `${id} is partly stopped`,
+  resource: id,
+});
 
 const waitProblem = ({ kind, ...wait }: WaitView): Problem => ({
   level: REPORTED_WAITS.includes(kind) ? 'notice' : 'warning',
@@ -44,7 +57,7 @@ function* clusterProblems({ summary, fencing, nodes }: ClusterView): IterableIte
       yield {
         level: unclean.has(target) ? 'critical' : 'warning',
         text: `${target} could not be ${verb}`,
-        blocksRecovery: unclean.has(target),
+        isFault: unclean.has(target),
         node: target,
       };
   }
@@ -66,7 +79,12 @@ function* clusterProblems({ summary, fencing, nodes }: ClusterView): IterableIte
 function nodeProblems({ id, state, text, health, kind }: NodeView): Problem[] {
   if (state === 'unclean')
     return [
-      { level: 'critical', text: `${id} ${text.includes('(online)') ? 'must be fenced' : 'was lost'}`, node: id },
+      {
+        level: 'critical',
+        text: `${id} ${text.includes('(online)') ? 'must be fenced' : 'was lost'}`,
+        node: id,
+        isFault: true,
+      },
     ];
   if (state === 'offline')
     return [
@@ -89,3 +107,5 @@ function nodeProblems({ id, state, text, health, kind }: NodeView): Problem[] {
 /** It does not run as configured, and the cluster is not repairing it. */
 export const isInTrouble = ({ state, activity }: ServiceView): boolean =>
   activity === undefined && !['running', 'stopped', 'changing'].includes(state);
+
+export const isPartlyStopped = (service: ServiceView): boolean => shownState(service, service.holds) === PARTLY_STOPPED;

@@ -38,7 +38,8 @@ export function recentEvents(
 function fencingEvent({ id, target, state, time, action }: FencingView): EventView[] {
   if (time === undefined || action === 'on') return [];
   const text = state === 'success' ? `${target} was fenced` : `${target} could not be fenced`;
-  return [{ id, time, text, isFault: true, node: target }];
+  // The CIB has whole seconds, and the starts of the same second came after the fencing.
+  return [{ id, time: time - (time % 1000), text, isFault: true, node: target }];
 }
 
 function failureEvent(failure: FailureView): EventView[] {

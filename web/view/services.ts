@@ -58,12 +58,14 @@ function causeOf(
   const isByFailure = state === 'failed' || activity === 'recovering' || holds?.includes('threshold:');
   if (failure && (isByFailure || isSettled(state))) return failureText(failure);
   if (isSettled(state) || state === 'changing' || activity !== null) return '';
+  // The row of the dependency has the cause.
+  if (holds?.includes('needs:')) return '';
   const members = [...groupBy(primitivesIn([service]), ({ xml }) => xml.id)];
   const down = members.flatMap(([member, copies]) => (serviceState(copies) === 'down' ? (member ?? []) : []));
   const subject = scheduled && subjectNamed(scheduled, state === 'down' ? id : (down[0] ?? ''));
   const causes = subject ? causesOf(subject, undefined).slice(0, MAX_CAUSES).join('; ') : '';
   if (state === 'down') return causes;
   if (down.length > 0) return [`${firstOf(down, 2)} stopped`, causes].filter(Boolean).join(': ');
-  if (holds?.match(/needs:|threshold:/)) return '';
+  if (state !== 'degraded' || holds?.includes('threshold:')) return '';
   return promoted === null ? 'no promoted instance' : 'too few promoted instances';
 }

@@ -42,7 +42,9 @@ export interface Summary extends Entry {
   readonly options: readonly Pair[];
   /** The devices of each target and level. Absent from the view of an older pcsd. */
   readonly fencingLevels?: readonly Pair[];
-  /** The nodes that were fenced in the last minutes. */
+  /** Set in the browser for a cluster of a release before 0.7.0. */
+  readonly isOlder?: boolean;
+  /** The nodes from whose fencing the cluster may still be recovering. */
   readonly fenced?: readonly string[];
   /** What the cluster has been waiting for, if anything. */
   readonly waits?: readonly WaitView[];

@@ -140,6 +140,8 @@ function currentLocation(resource: Resource, promotedOnly: boolean): { current: 
     if (promotedOnly || promoted.count > 0) ({ node, count } = promoted);
   }
   if (count <= 1) return { current: node, count };
-  if (!isClone(instance)) throw new CibError('multiple');
-  return { current: undefined, count };
+  if (isClone(instance)) return { current: undefined, count };
+  // An unmanaged group lists its node once for each member.
+  if (new Set(instance.activeNodes).size > 1) throw new CibError('multiple');
+  return { current: node, count: 1 };
 }

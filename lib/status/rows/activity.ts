@@ -2,9 +2,11 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { ResourceChange, Verb } from '../../../cib/cluster/model/graph.js';
-import { cloneOf, outermost } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, cloneOf, outermost } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
 import { historyIdOn, instancesWithin, isPendingEntry } from '../../../cib/cluster/placement/instances.js';
+import { serviceOf, wantedRole } from '../../../cib/cluster/placement/services.js';
 import { int } from '../../../cib/number/int.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
@@ -12,8 +14,10 @@ import type { Row, SERVICE_ACTIVITIES } from './columns.js';
 
 export type Activity = (typeof SERVICE_ACTIVITIES)[number];
 
-/** The CIB does not say why a service has stopped. A failure or stop this recent counts as the reason. */
+/** The CIB does not say why a service starts. A stop this recent counts as part of the same activity. */
 const RECENT_MS = 10 * 60_000;
+/** A stop this soon after a failure on its node is the recovery from that. */
+const REACTION_MS = 2 * 60_000;
 
 const ARRIVALS: ReadonlySet<Verb> = new Set([
   'Start',
@@ -55,36 +59,46 @@ export function activityOf(
   if (destinations.size === 0) {
     if (running.length === 0 && changes.length === 0) return null;
     if (!isBroken) return 'stopping';
-    // A clone only sheds an instance. Any other service is stopped for good, which is no recovery.
-    return isCloned(primitives) && instances.some(({ state }) => state === 'active') ? 'recovering' : null;
+    return servesWithout(primitives) ? 'recovering' : null;
   }
-  const now = primitives[0]?.cluster.run.now ?? 0;
-  const hasFailed = failures.some(({ time }) => time !== null && now - Date.parse(time) < RECENT_MS);
-  if (hasFailed || isBroken) return 'recovering';
-  const origins = [
-    ...changes.flatMap(({ change, origin }) => (change === 'Start' || change === 'Promote' ? [] : (origin ?? []))),
-    ...operations.flatMap(({ task, node }) => (isDeparture(task) ? node : [])),
-  ];
-  if (origins.some((node) => !destinations.has(node))) return 'moving';
-  return arrivals.some(({ change }) => change === 'Restart') ? 'restarting' : 'starting';
+  const [departure] = operations.filter(({ task }) => isDeparture(task)).sort((a, b) => b.time - a.time);
+  const followsFailure = failures.some(
+    ({ node, time }) => node === departure?.node && Math.abs(departure.time - Date.parse(time ?? '')) < REACTION_MS,
+  );
+  if (followsFailure || isBroken) return 'recovering';
+  const leaving = changes.flatMap(({ change, origin }) =>
+    change === 'Start' || change === 'Promote' ? [] : (origin ?? []),
+  );
+  if ([...leaving, ...(departure ? [departure.node] : [])].some((node) => !destinations.has(node))) return 'moving';
+  return leaving.length > 0 || running.some(({ task }) => task === 'stop') ? 'restarting' : 'starting';
 }
 
-const isCloned = ([first]: readonly Primitive[]): boolean => first !== undefined && cloneOf(first) !== undefined;
+/** Whether a service survives the stop of its broken instances, as a clone or bundle can. */
+function servesWithout(primitives: readonly Primitive[]): boolean {
+  const serving = primitives.filter((each) => serviceOf(each) !== undefined);
+  const isReplicated = serving.some((each) => cloneOf(each) ?? bundleOf(each));
+  const needsPrimary = serving.some((each) => wantedRole(each) === Role.promoted);
+  const survivors = serving.flatMap(instancesWithin).filter(({ state }) => state === 'active');
+  return isReplicated && survivors.some(({ isPromoted }) => isPromoted || !needsPrimary);
+}
 
 const isDeparture = (task: string): boolean => task === 'stop' || task === 'demote' || task === 'migrate_to';
 const isArrival = (task: string): boolean => task === 'start' || task === 'promote' || task === 'migrate_from';
 
 /** The pending and the recent changes of role that the nodes have recorded. */
-function recentOperations(primitives: readonly Primitive[]): { task: string; node: string; isPending: boolean }[] {
+function recentOperations(
+  primitives: readonly Primitive[],
+): { task: string; node: string; isPending: boolean; time: number }[] {
   return primitives.flatMap((primitive) => {
     const { nodes, history, run } = primitive.cluster;
     return nodes.flatMap((node) =>
       (history.get(node.name)?.get(historyIdOn(primitive, node))?.elements('lrm_rsc_op') ?? []).flatMap((entry) => {
         const task = entry.get('operation') ?? '';
         const isPending = isPendingEntry(entry) && node.online;
-        const isRecent = run.now - 1000 * int(entry.get('last-rc-change'), 0) < RECENT_MS;
+        const time = 1000 * int(entry.get('last-rc-change'), 0);
+        const isRecent = run.now - time < RECENT_MS;
         const counts = (isDeparture(task) || isArrival(task)) && (isPending || isRecent);
-        return counts ? { task, node: node.name, isPending } : [];
+        return counts ? { task, node: node.name, isPending, time } : [];
       }),
     );
   });

@@ -18,11 +18,19 @@ export const SERVICE_STATES = ['failed', 'unreachable', 'down', 'degraded', 'cha
 
 export const SERVICE_ACTIVITIES = ['recovering', 'moving', 'restarting', 'starting', 'stopping'] as const;
 
+interface ServiceFacts {
+  readonly state: string;
+  readonly activity?: string | null | undefined;
+}
+
 /** For people. An activity replaces the state, unless that is a failure. */
-export function shownState({ state, activity }: { readonly state: string; readonly activity?: string | null }): string {
-  if (!activity) return state;
+export function shownState({ state, activity }: ServiceFacts, holds: readonly string[]): string {
+  if (!activity) return state === 'running' && holds.some((hold) => hold.startsWith('stop:')) ? PARTLY_STOPPED : state;
   return state === 'failed' || state === 'unreachable' ? `${state}, ${activity}` : activity;
 }
+
+/** It runs as configured, but a member is disabled. */
+export const PARTLY_STOPPED = 'partly stopped';
 
 /** Scripts address columns by position, so add new ones only at the end. */
 export const COLUMNS = {

@@ -44,21 +44,27 @@ export function needsIn(cluster: Cluster): Needs {
     gaps(service) {
       const vacant = vacantNodes(service);
       if (vacant.length === 0) return [];
-      const { requiredBy, providersOf, copiesOf } = indexed();
-      const colocations = requiredBy(service.id).filter(
-        ({ kind, dependentRole }) => kind === 'colocation' && dependentRole === undefined,
-      );
-      return colocations.flatMap((need) => {
-        const provided = new Set(providersOf(need).map(({ node }) => node));
-        const lacking = vacant.filter((node) => !provided.has(node));
-        const copies = copiesOf(need.needs);
-        const routine = bansOn(copies).filter(({ isRoutine, isOfPromotion }) => isRoutine && !isOfPromotion);
-        const isLimited = need.role !== undefined || !copies.some(hasStoppedInstance);
-        const isByDesign = isLimited || lacking.every((name) => routine.some(({ node }) => node === name));
+      const index = indexed();
+      return index.colocationsOf(service.id).flatMap((need) => {
+        const lacking = vacant.filter((node) => !index.providersOf(need).some((each) => each.node === node));
+        const isByDesign = lacking.every((node) => isKeptOff(index, need, node, new Set([service.id])));
         return lacking.length > 0 ? { needs: need.needs, isByDesign } : [];
       });
     },
   };
+}
+
+/** Whether the configuration keeps a dependency off a node: by its own limit or ban, or by that of its dependencies. */
+function isKeptOff(index: ReturnType<typeof indexOf>, need: Dependency, node: string, seen: Set<string>): boolean {
+  if (seen.has(need.needs) || index.providersOf(need).some((each) => each.node === node)) return false;
+  seen.add(need.needs);
+  const copies = index.copiesOf(need.needs);
+  return (
+    need.role !== undefined ||
+    !copies.some(hasStoppedInstance) ||
+    bansOn(copies).some((ban) => ban.node === node && ban.isRoutine && !ban.isOfPromotion) ||
+    index.colocationsOf(need.needs).some((next) => isKeptOff(index, next, node, seen))
+  );
 }
 
 function indexOf(cluster: Cluster) {
@@ -68,9 +74,12 @@ function indexOf(cluster: Cluster) {
     ({ xml }) => xml.id,
   );
   const copiesOf = (id: string): Resource[] => copies.get(id) ?? [];
+  const requiredBy = (id: string): Dependency[] => relationsOf(id).needs.filter(isRequired);
   return {
     copiesOf,
-    requiredBy: (id: string): Dependency[] => relationsOf(id).needs.filter(isRequired),
+    requiredBy,
+    colocationsOf: (id: string): Dependency[] =>
+      requiredBy(id).filter(({ kind, dependentRole }) => kind === 'colocation' && dependentRole === undefined),
     providersOf: ({ needs, role }: Dependency): Instance[] =>
       copiesOf(needs)
         .flatMap(instancesWithin)

@@ -1,6 +1,10 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPendingEntry } from '../../../cib/cluster/placement/instances.js';
 import { isLasting } from '../../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
+import { readDelays } from '../../../cib/document/blocks.js';
+import { isHeld, isRemovalHold, withoutHolds } from '../../../cib/merge/holds.js';
+import { int } from '../../../cib/number/int.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { needsIn } from './needs.js';
@@ -8,7 +12,7 @@ import { conditionOf, isSettled } from './services.js';
 
 /**
  * The transition that tells what the cluster is doing to its services. There is none if all are settled, for a shadow
- * copy, on which nothing acts, or for a user whose ACLs may hide what blocks an action.
+ * copy, on which nothing acts, while fencing fails, or for a user whose ACLs may hide what blocks an action.
  * @param cluster with its constraints unpacked
  */
 export async function pendingTransition(
@@ -18,11 +22,25 @@ export async function pendingTransition(
 ): Promise<Cluster | undefined> {
   const needs = needsIn(cluster);
   const isIdle = cluster.resources.every((top) => isSettled(conditionOf([top], needs).state));
-  if (isIdle || client.backend === 'shadow') return undefined;
+  if (isIdle || client.backend === 'shadow' || hasFencingFailed(cluster)) return undefined;
   const live = liveSource(client);
   if (live && (await (await import('../../clients/cib/guard.js')).isSubjectToAcls(live))) return undefined;
   const { schedule } = await import('../../scheduler/schedule.js');
-  return schedule(withoutJoining(cluster), { now: cluster.run.now, noCounts: true, ...options });
+  return schedule(withoutRestarts(cluster, withoutJoining(cluster)), {
+    now: cluster.run.now,
+    noCounts: true,
+    ...options,
+  });
+}
+
+function hasFencingFailed({ cib, dc, nodes }: Cluster): boolean {
+  const state = dc && cib.child('status')?.child('node_state', dc.id);
+  return readDelays(state ? [state] : []).some(
+    (delay) =>
+      delay.kind === 'fencing' &&
+      delay.failures > 0 &&
+      nodes.some(({ name, unclean }) => unclean && delay.nodes.includes(name)),
+  );
 }
 
 /** A node that joins blocks all starts for a moment, as a fenced one often does during the recovery from its loss. */
@@ -44,4 +62,19 @@ function withoutJoining(cluster: Cluster): Element {
       .set('join', 'down')
       .set('expected', 'down');
   return cib;
+}
+
+/** A restart releases its hold as soon as the stops have ended. After this long, its command has been killed. */
+const RELEASE_MS = 15_000;
+
+/** What a restart stops is about to start again. */
+function withoutRestarts({ history, run }: Cluster, cib: Element): Element {
+  const isFresh = (entry: Element): boolean =>
+    entry.get('operation') === 'stop' &&
+    (isPendingEntry(entry) ||
+      run.now - 1000 * int(entry.get('last-rc-change'), 0) - int(entry.get('exec-time'), 0) < RELEASE_MS);
+  const isStopping = [...history.values()].some((resources) =>
+    [...resources.values()].some((each) => each.elements('lrm_rsc_op').some(isFresh)),
+  );
+  return isStopping ? withoutHolds(cib, (pair) => isHeld(pair) && !isRemovalHold(pair)) : cib;
 }

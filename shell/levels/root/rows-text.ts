@@ -42,7 +42,7 @@ export function rowsTable(all: readonly string[], rows: Rows, paint: Paint): str
 export function servicesTable(rows: readonly Row<'services'>[], paint: Paint): string {
   const compact = rows.map((row) => ({
     ...row,
-    state: shownState(row),
+    state: shownState(row, row.holds?.split(',') ?? []),
     holds: row.holds && summarisedHolds(row.holds.split(',')).join(','),
   }));
   return rowsTable(['id', 'state', 'nodes', 'promoted', 'failures', 'holds'], compact, paint);

@@ -102,3 +102,30 @@ t.test('a move that cannot happen names the constraint, and leaves nothing', asy
   await client.close();
   t.equal(stored(), CIB);
 });
+
+t.test('in maintenance mode, a move and a restart say so, and a group can be pinned', async (t) => {
+  const { shell, open } = await setUp(t);
+  for (const line of ['configure group g a b', 'configure property maintenance-mode=true', 'configure commit'])
+    await shell.run(line);
+  const preview = async (line: string) => plan(await open(), { kind: 'commands', lines: [line] }, planner);
+  for (const line of ['resource move g n3', 'resource restart g'])
+    t.match((await preview(line)).problem, /is in maintenance mode/, line);
+  t.match(await preview('resource move-with-constraint g n3'), {
+    problem: undefined,
+    errors: [/^g would not move to n3/],
+  });
+});
+
+t.test('the preview of a move names the ban and the pin that it ends', async (t) => {
+  const { shell, open } = await setUp(t);
+  for (const line of [
+    'resource ban b n3',
+    'resource move b n1 force',
+    'configure rsc_defaults resource-stickiness=100',
+    'configure commit',
+  ])
+    await shell.run(line);
+  const { problem, warnings } = await plan(await open(), { kind: 'commands', lines: ['resource move b n3'] }, planner);
+  t.equal(problem, undefined);
+  t.match(warnings?.join('\n'), /deletes the constraint cli-ban-b-on-n3\n.*deletes the constraint cli-prefer-b/);
+});

@@ -1,5 +1,6 @@
 /** The table of services, on histories that are written out by hand. */
 import t from 'tap';
+import { delaysValue, WAIT_ATTRIBUTE } from '../../../cib/document/blocks.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serviceGraph } from '../../../shell/graph/services.js';
 import { dependencyTree } from '../../../shell/graph/tree.js';
@@ -101,6 +102,20 @@ const CASES: [string, Case, string][] = [
     },
     'dbs running ban-promoted:n3,ban-promoted:n2 -',
   ],
+  [
+    'a lost primary without a successor',
+    { resources: clone('db', { promotable: 'true' }), history: ['n2 db promote old', ...everywhere('db')], lost: 'n2' },
+    'dbs unreachable - -',
+  ],
+  [
+    'a dependency of a dependency that has its own nodes',
+    {
+      resources: STACK.resources + clone('top'),
+      history: [...STACK.history, 'n1 top start old'],
+      constraints: fsBans('only') + colocation('tops', 'apps').replace('"c"', '"c2"'),
+    },
+    'tops running needs:apps -',
+  ],
   ['a dependency that was banned', { ...STACK, constraints: fsBans('cli-ban-fss') }, 'apps degraded needs:fss -'],
   ['a dependency that has its own nodes', { ...STACK, constraints: fsBans('only') }, 'apps running needs:fss -'],
 ];
@@ -129,4 +144,48 @@ t.test('an optional order does not choose the root of the tree', async (t) => {
   const constraints = `${colocation('a', 'proxys')}<rsc_order id="o" first="a" then="proxys" kind="Optional"/>`;
   const cib = parseXml(clusterOf({ resources: A + clone('proxy'), constraints }));
   t.match(dependencyTree(await serviceGraph(cib, NOW)), /^proxys/);
+});
+
+t.test(
+  'a dependant of a resource that is being restarted is not left down, unless the restart was killed',
+  async (t) => {
+    const held =
+      '<meta_attributes id="m"><nvpair id="r.held-for-restart-4-was-unset" name="target-role" value="STOPPED"/></meta_attributes>';
+    for (const [history, activity] of [
+      [['n1 b stop pending', 'n1 a stop'], 'starting'],
+      [['n1 b stop', 'n1 a stop'], 'starting'],
+      [['n1 b stop old', 'n1 a stop old'], '-'],
+    ] as const) {
+      const constraints = colocation('a', 'b') + location('home', 'b', 'n1', '100');
+      const { run, output } = bench(t.testdir(), {
+        cib: clusterOf({ resources: A + primitive('b', held), constraints, history: [...history] }),
+        now: NOW,
+      });
+      await run('get services a');
+      t.equal(output().trim().split('\t').at(-1), activity, `${history}`);
+    }
+  },
+);
+
+t.test('a terminal does not call a group with a disabled member running', async (t) => {
+  const resources = `<group id="g">${A}${primitive('b', meta('b', { 'target-role': 'Stopped' }))}</group>`;
+  const { run, output } = bench(t.testdir(), {
+    cib: clusterOf({ resources, history: ['n1 a start old'] }),
+    now: NOW,
+    rows: 40,
+    answers: [],
+  });
+  await run('get services g');
+  t.match(output(), /g +partly stopped +n1/);
+});
+
+t.test('nothing is recovering while fencing fails', async (t) => {
+  const lost = clusterOf({ resources: A, history: ['n2 a start old'], lost: 'n2' });
+  const notice = delaysValue([{ kind: 'fencing', since: NOW / 1000, failures: 1, maxFailures: 10, nodes: ['n2'] }]);
+  const { run, output } = bench(t.testdir(), {
+    cib: lost.replace('<node_state id="n1"', `$& ${WAIT_ATTRIBUTE}="${notice}"`),
+    now: NOW,
+  });
+  await run('get services a');
+  t.match(output(), /^a\tunreachable\t.*\t-\n$/);
 });
