@@ -57,8 +57,9 @@ const PASSING_ERRORS: ReadonlySet<CibError['code']> = new Set([
   'diff_failed',
 ] as const);
 
+/** A DC that awaits its own fencing counts, because it stays DC if no other node can take over. */
 export const canDecide = ({ dc, quorate, options }: Cluster): boolean =>
-  isReachable(dc) && (quorate || options.noQuorumPolicy === 'ignore');
+  dc?.online === true && (quorate || options.noQuorumPolicy === 'ignore');
 
 /** Whether the cluster can act, and knows where its resources run. */
 export const canAct = (cluster: Cluster): boolean =>

@@ -136,6 +136,19 @@ for (const [name, statements] of Object.entries({
     t.has(state, { hasFailedRollback: false, trial: undefined });
   });
 
+t.test('the rollback does not wait forever for the fencing of the DC', async (t) => {
+  const stage = await Stage.start(t);
+  const { site } = stage;
+  await stage.tryOut(t, `${EXTRA}\nclone extras extra`);
+  site.switchFaults.failing = 1;
+  site.fault = (_, { resource, action }) => resource === 'extra' && action === 'stop';
+  await stage.crm('resource stop extras');
+  await stage.pass(240_000);
+  const { configuration, ...state } = await stage.state();
+  t.notMatch(configuration, /extra/);
+  t.has(state, { hasFailedRollback: false, trial: undefined });
+});
+
 t.test('a job that is repeated before the cancelled one has ended waits for its rollback', async (t) => {
   const stage = await Stage.start(t);
   const line = 'configure set data.params.state edited';
