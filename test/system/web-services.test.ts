@@ -210,7 +210,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
   await t.test("on a phone, a failure has its cause and the agent's output, and a verdict is in front", async (t) => {
     await sh(`crm -w resource param chat set state '/missing/${MARKUP}'`);
     await page.getByRole('link', { name: 'Status' }).click();
-    await headline('chat is down');
+    await headline(/^chat failed on node\d; chat is down/);
     await page.setViewportSize(PHONE);
     t.match(await page.locator('tbody tr').first().innerText(), /chat.*down.*start of chat failed/s);
     t.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), 'it fits');
