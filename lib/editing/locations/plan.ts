@@ -142,6 +142,6 @@ function currentLocation(resource: Resource, promotedOnly: boolean): { current: 
   if (count <= 1) return { current: node, count };
   if (isClone(instance)) return { current: undefined, count };
   // An unmanaged group lists its node once for each member.
-  if (new Set(instance.activeNodes).size > 1) throw new CibError('multiple');
+  if (resource.promotable || new Set(instance.activeNodes).size > 1) throw new CibError('multiple');
   return { current: node, count: 1 };
 }

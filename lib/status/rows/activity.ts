@@ -16,7 +16,7 @@ export type Activity = (typeof SERVICE_ACTIVITIES)[number];
 
 /** The CIB does not say why a service starts. A stop this recent counts as part of the same activity. */
 const RECENT_MS = 10 * 60_000;
-/** A stop this soon after a failure on its node is the recovery from that. */
+/** An operation this soon after a failure on its node is the recovery from that. */
 const REACTION_MS = 2 * 60_000;
 
 const ARRIVALS: ReadonlySet<Verb> = new Set([
@@ -49,7 +49,7 @@ export function activityOf(
 ): Activity | null {
   const instances = primitives.flatMap(instancesWithin);
   const arrivals = changes.filter(({ change }) => ARRIVALS.has(change));
-  const operations = recentOperations(primitives);
+  const operations = recentOperations(primitives).sort((a, b) => b.time - a.time);
   const running = operations.filter(({ isPending }) => isPending);
   const destinations = new Set([
     ...arrivals.map(({ destination, origin }) => destination ?? origin),
@@ -61,10 +61,13 @@ export function activityOf(
     if (!isBroken) return 'stopping';
     return servesWithout(primitives) ? 'recovering' : null;
   }
-  const [departure] = operations.filter(({ task }) => isDeparture(task)).sort((a, b) => b.time - a.time);
-  const followsFailure = failures.some(
-    ({ node, time }) => node === departure?.node && Math.abs(departure.time - Date.parse(time ?? '')) < REACTION_MS,
-  );
+  const departure = operations.find(({ task }) => isDeparture(task));
+  const followsFailure = failures.some(({ node, time }) => {
+    const failedAt = Date.parse(time ?? '');
+    // A start on the same node replaces the record of the stop.
+    const reaction = departure && departure.time >= failedAt ? departure : operations[0];
+    return node === reaction?.node && Math.abs(reaction.time - failedAt) < REACTION_MS;
+  });
   if (followsFailure || isBroken) return 'recovering';
   const leaving = changes.flatMap(({ change, origin }) =>
     change === 'Start' || change === 'Promote' ? [] : (origin ?? []),

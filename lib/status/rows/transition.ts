@@ -70,7 +70,7 @@ const RELEASE_MS = 15_000;
 /** What a restart stops is about to start again. */
 function withoutRestarts({ history, run }: Cluster, cib: Element): Element {
   const isFresh = (entry: Element): boolean =>
-    entry.get('operation') === 'stop' &&
+    ['stop', 'demote'].includes(entry.get('operation') ?? '') &&
     (isPendingEntry(entry) ||
       run.now - 1000 * int(entry.get('last-rc-change'), 0) - int(entry.get('exec-time'), 0) < RELEASE_MS);
   const isStopping = [...history.values()].some((resources) =>

@@ -154,6 +154,7 @@ t.test(
     for (const [history, activity] of [
       [['n1 b stop pending', 'n1 a stop'], 'starting'],
       [['n1 b stop', 'n1 a stop'], 'starting'],
+      [['n1 b demote pending', 'n1 a stop old'], 'starting'],
       [['n1 b stop old', 'n1 a stop old'], '-'],
     ] as const) {
       const constraints = colocation('a', 'b') + location('home', 'b', 'n1', '100');
@@ -188,4 +189,30 @@ t.test('nothing is recovering while fencing fails', async (t) => {
   });
   await run('get services a');
   t.match(output(), /^a\tunreachable\t.*\t-\n$/);
+});
+
+t.test('a recovery in place lasts until the last member has started', async (t) => {
+  const failure = `<lrm_rsc_op id="a_last_failure_0" operation_key="a_monitor_10000" operation="monitor" on_node="n1" call-id="3"
+    rc-code="7" op-status="0" interval="10000" transition-key="1:1:0:u" transition-magic="0:7;1:1:0:u" last-rc-change="${NOW / 1000 - 5}"/>`;
+  const cib = clusterOf({
+    resources: `<group id="g">${A}${primitive('b')}</group>`,
+    history: ['n1 a start', 'n1 b start pending'],
+  });
+  const { run, output } = bench(t.testdir(), {
+    cib: cib.replace('<lrm_rsc_op id="a_last_0"', `${failure}$&`),
+    now: NOW,
+  });
+  await run('get services g');
+  t.match(output(), /^g\tchanging\t.*\trecovering\n$/);
+});
+
+t.test('a clone with two primaries is not moved, since either could be meant', async (t) => {
+  const cib = clusterOf({
+    resources: clone('db', { promotable: 'true', 'promoted-max': 2 }),
+    history: ['n1 db promote old', 'n2 db promote old', ...everywhere('db')],
+    scores: NODES,
+  });
+  const { run, output } = bench(t.testdir(), { cib, now: NOW });
+  await run('resource move dbs n3');
+  t.match(output(), 'multiple nodes');
 });
