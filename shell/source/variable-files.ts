@@ -1,7 +1,7 @@
 /** Reads the `.env` files of `--vars`, and the values of `--var`. */
 import { CibError, fromFileError, throwAll } from '../../cib/result/error.js';
 import { readText } from '../../lib/os/fs/text.js';
-import { usesIn, VARIABLE_NAME, type Variables } from '../grammar/variables.js';
+import { VARIABLE_NAME, type Variables } from '../grammar/variables.js';
 
 const QUOTED = /'[^']*'|"(?:\\"|[^"])*"|`[^`]*`/;
 /** A shell would keep a `#` inside a word, but dotenv would cut the value short there. */
@@ -19,17 +19,8 @@ function problemOf(line: string): string {
   return `invalid value of ${name}: ${advice}`;
 }
 
-type Warn = (text: string) => void;
-
-/** A shell would replace `${NAME}`, except in single quotes. */
-const hasReference = (entry: string, value: string): boolean =>
-  !/^[^=]*=\s*'/.test(entry) && usesIn(value).some(({ name }) => name !== undefined);
-
-const notReplaced = (name: string): string =>
-  `the value of ${name} refers to a variable, which is not replaced: write it out, or use single quotes for literal text`;
-
 /** @throws CibError for the lines that dotenv would silently skip or misread */
-export async function parseVariables(text: string, file: string, warn?: Warn): Promise<Variables> {
+export async function parseVariables(text: string, file: string): Promise<Variables> {
   const { default: dotenv } = await import('dotenv');
   const variables = new Map<string, string>();
   const errors: CibError[] = [];
@@ -37,11 +28,7 @@ export async function parseVariables(text: string, file: string, warn?: Warn): P
   let line = 1;
   for (const { 0: entry, 1: name, groups } of clean.matchAll(ENTRY)) {
     if (groups?.['invalid']) errors.push(new CibError('EINVAL', problemOf(entry), { file, line }));
-    else if (name) {
-      const value = dotenv.parse(`value${entry.slice(entry.indexOf('='))}`)['value'] ?? '';
-      if (hasReference(entry, value)) warn?.(`${file}:${line}: ${notReplaced(name)}`);
-      variables.set(name, value);
-    }
+    else if (name) variables.set(name, dotenv.parse(`value${entry.slice(entry.indexOf('='))}`)['value'] ?? '');
     line += entry.split('\n').length - 1;
   }
   throwAll(errors);
@@ -59,12 +46,11 @@ const GIVEN_VALUE = new RegExp(`^(${VARIABLE_NAME.source})=(.*)$`, 's');
 export async function readVariables(
   files: readonly string[],
   given: readonly string[] = [],
-  warn?: Warn,
 ): Promise<Variables | undefined> {
   const variables = new Map<string, string>();
   for (const file of [...files, ...given.filter((word) => !GIVEN_VALUE.test(word))]) {
     const text = await readText(file).catch((error) => Promise.reject(fromFileError(error, file)));
-    for (const [name, value] of await parseVariables(text, file, warn)) variables.set(name, value);
+    for (const [name, value] of await parseVariables(text, file)) variables.set(name, value);
   }
   for (const word of given) {
     const [, name, value = ''] = GIVEN_VALUE.exec(word) ?? [];

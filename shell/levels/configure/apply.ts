@@ -134,7 +134,7 @@ async function applyFiles(
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
-  const variables = await readVariables(variableFiles, givenVariables, (text) => session.say('warning', text));
+  const variables = await readVariables(variableFiles, givenVariables);
   for (const file of files) if (!texts.has(file)) texts.set(file, contentOf(file));
   const sources = await Promise.all(
     files.map(async (file) => ({ file, text: (await texts.get(file)) ?? '', variables })),

@@ -81,8 +81,7 @@ export const CHECK = command({
     const { readVariables } = await import('../../source/variable-files.js');
     const offline = session.fork();
     if (options.snapshot) offline.env['CIB_file'] = options.snapshot;
-    const variables = await readVariables(options.vars, options.var, (text) => session.say('warning', text));
-    const findings = await checkFiles(offline, words, variables);
+    const findings = await checkFiles(offline, words, await readVariables(options.vars, options.var));
     const failed = findings.some(({ severity }) => severity === 'error' || (options.strict && severity === 'warning'));
     if (session.options.format !== 'text') return { value: findings, failed, reason: 'invalid' };
     session.console.out(findingsText(findings, session));

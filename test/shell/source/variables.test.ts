@@ -46,17 +46,6 @@ t.test('variables expand to at most 32 MiB in a file', async (t) => {
     }
 });
 
-t.test('a value that a shell would expand gets a warning', async (t) => {
-  const { run, output } = start(t, {
-    'a.crm': `primitive a Web params state=\${A}${NO_FENCING}`,
-    'a.env': 'A=${BASE}/www\nB="x ${A}"\nC=\'${A}\'\nD=1 # ${A}\n',
-  });
-  for (const line of ['check --vars ./a.env ./a.crm', 'configure apply ./a.crm --vars ./a.env']) {
-    t.ok(await run(line));
-    t.same(output().match(/a\.env:\d: the value of \w/g), ['a.env:1: the value of A', 'a.env:2: the value of B']);
-  }
-});
-
 t.test('apply takes the later value, and is idempotent', async (t) => {
   const { run, output, saved } = start(t, {
     'a.crm': `primitive a Web params state=\${S}${NO_FENCING}`,
