@@ -57,7 +57,7 @@ function merged(
 }
 
 const causesOf = (effects: readonly Effect[]): string[] =>
-  effects.flatMap(({ causes, reason }) => causes ?? reason ?? []);
+  effects.flatMap(({ causes, cause, reason }) => causes ?? cause ?? reason ?? []);
 
 function foldMembers(effects: readonly Effect[], groups: GroupIndex): Effect[] {
   const keyOf = (effect: Effect): string | undefined => {

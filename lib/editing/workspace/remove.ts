@@ -72,8 +72,12 @@ export function removeObjects(
     }
     found.push(object);
   }
+  // A tag that goes too needs no word about its members.
+  const unlessGone: Remark = (text, object) => {
+    if (!object || !toRemove.has(object.element) || text !== lostReferences(object)) remark(text, object);
+  };
   // Remove containers first, which moves their members to the top level.
-  for (const object of inDisplayOrder(found).reverse()) removeWithEmptyParents(editor, object, remark);
+  for (const object of inDisplayOrder(found).reverse()) removeWithEmptyParents(editor, object, unlessGone);
 }
 
 /** Remove the orders and colocations that an edit has reduced to one unordered set, which constrains nothing. */

@@ -100,7 +100,7 @@ t.test('no output has a password', async (t) => {
     t.equal(response.status, 200, path);
     t.notMatch(await response.text(), PASSWORD, path);
   }
-  for (const line of ['resource config a', 'resource clone a']) {
+  for (const line of ['resource config a', 'resource delete a']) {
     const body = JSON.stringify({ request: { kind: 'commands', lines: [line] } });
     const plan = await (await fetch(`${origin}/page/plan`, { method: 'POST', headers, body })).text();
     t.match(plan, '******', `${line} shows the placeholder`);

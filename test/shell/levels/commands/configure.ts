@@ -106,7 +106,7 @@ export const CONFIGURE_ROWS: LevelRows = {
     delete: [
       {
         run: 'configure delete vip',
-        prints: '',
+        prints: 'INFO: tag:both updated: its references to deleted objects were removed\n',
         changes: ['- resources <primitive id="vip">', '- both <obj_ref id="vip">'],
       },
       { run: 'configure delete nope', fails: true, prints: 'ERROR: object nope does not exist\n' },
@@ -189,6 +189,7 @@ export const CONFIGURE_ROWS: LevelRows = {
       { run: 'configure validate-all vip', prints: '' },
       {
         run: ['configure set vip.ip ""', 'configure validate-all vip'],
+        bench: { options: { force: true } },
         fails: true,
         prints: 'ERROR: no address\n',
         changes: ['vip-params-ip value: 10.0.0.1 → '],
