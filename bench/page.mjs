@@ -60,8 +60,8 @@ try {
     };
     loads.push(await millisecondsOf(load));
     await sh(`crm resource stop g${run}`);
-    const isShown = `[...document.querySelectorAll('tr:has(.chip) .name')].some((each) => each.textContent === 'g${run}')`;
-    changes.push(await millisecondsOf(() => page.waitForFunction(isShown)));
+    const held = page.locator(`tr:has(.chip) a[href="#/resource/g${run}"]`);
+    changes.push(await millisecondsOf(() => held.waitFor()));
     await sh('crm_resource --wait');
   }
   report('usable', loads);

@@ -137,7 +137,9 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     await lab('kill', 'node3');
     await headline(/^node3 was lost; recovering/);
     await keepPicture(page, 'failover');
-    await page.waitForFunction('document.title.includes("node3 was lost")');
+    await page.waitForFunction(() =>
+      (globalThis as { document?: { title: string } }).document?.title.includes('node3 was lost'),
+    );
     await page.setViewportSize(PHONE);
     await keepPicture(page, 'phone');
     await page.setViewportSize(DESKTOP);
