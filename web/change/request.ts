@@ -1,3 +1,4 @@
+import { isFullRevision } from '../../cib/operations/revision.js';
 import type { Impact, PlanSection } from '../../lib/editing/impact.js';
 import type { Outcome } from '../../lib/outcome/outcome.js';
 
@@ -66,8 +67,7 @@ export interface Progress {
   readonly lines: readonly string[];
 }
 
-export const isRevision = (value: unknown): value is string =>
-  typeof value === 'string' && /^\d+\.\d+\.\d+$/.test(value);
+export const isRevision = (value: unknown): value is string => typeof value === 'string' && isFullRevision(value);
 
 /** It cannot be taken for an option. */
 export const isName = (value: unknown): value is string => typeof value === 'string' && /^[\w.]/.test(value);

@@ -1,6 +1,6 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { ResourceLogs } from '../../lib/history/live/resource-logs.js';
-import { get } from './request.js';
+import { useQuery } from './query.js';
 
 interface Props {
   readonly resource: string;
@@ -11,20 +11,9 @@ interface Props {
 /** The failed operations with their output, as `crm resource logs` shows them. They are read on request. */
 export function Logs({ resource, revision }: Props) {
   const [isOpen, setOpen] = useState(false);
-  const [found, setFound] = useState<ResourceLogs | string>();
-  useEffect(() => {
-    let isCurrent = isOpen;
-    const show = (answer: ResourceLogs | string): void => {
-      if (isCurrent) setFound(answer);
-    };
-    if (isOpen)
-      get<ResourceLogs>(`logs?resource=${encodeURIComponent(resource)}`).then(show, (error: Error) =>
-        show(error.message),
-      );
-    return () => {
-      isCurrent = false;
-    };
-  }, [resource, revision, isOpen]);
+  const found = useQuery<ResourceLogs>(isOpen ? `logs?resource=${encodeURIComponent(resource)}` : undefined, [
+    revision,
+  ]);
   return (
     <details class="logs" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>Logs</summary>

@@ -1,9 +1,8 @@
-import { useEffect, useState } from 'preact/hooks';
 import type { Explanation, Link, NodeAccount } from '../../lib/scheduler/explain/explanation.js';
 import { outputHeading } from '../../lib/scheduler/explain/output-text.js';
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
-import { get } from './request.js';
+import { useQuery } from './query.js';
 
 interface Props {
   readonly resource: string;
@@ -13,17 +12,7 @@ interface Props {
 
 /** Explains a resource's placement. */
 export function Why({ resource, view }: Props) {
-  const [found, setFound] = useState<Explanation | string>();
-  useEffect(() => {
-    let isCurrent = true;
-    const show = (answer: Explanation | string): void => {
-      if (isCurrent) setFound(answer);
-    };
-    get<Explanation>(`why?resource=${encodeURIComponent(resource)}`).then(show, (error: Error) => show(error.message));
-    return () => {
-      isCurrent = false;
-    };
-  }, [resource, view.resources, view.summary]);
+  const found = useQuery<Explanation>(`why?resource=${encodeURIComponent(resource)}`, [view.resources, view.summary]);
   if (found === undefined) return <p class="soft">Analyzing the placement …</p>;
   if (typeof found === 'string') return <p class="problem">{found}</p>;
   const { runs, causes, obstacles, chain, nodes } = found;

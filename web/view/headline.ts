@@ -1,7 +1,9 @@
 /** The state of the cluster in one line: the cause first, then what it does to the services. */
 import { firstOf } from '../../cib/order/lists.js';
+import { hasSubject, holdText, subjectsOf } from '../../lib/status/rows/hold.js';
+import { newestFirst } from './order.js';
 import { isInTrouble, isPartlyStopped, type Problem, problemsOf } from './problems.js';
-import type { ClusterView, FailureView, Place, ResourceView, ServiceView } from './view.js';
+import type { ClusterView, Place, ResourceView, ServiceView } from './view.js';
 
 export interface Headline {
   readonly level: 'critical' | 'warning' | 'busy' | 'good';
@@ -44,10 +46,15 @@ export function headlineOf(view: ClusterView): Headline {
   }
   if (outage) return { level: 'critical', subject, rest, text: effects.join('; ') };
   if (work) return { level: isRecovery ? 'warning' : 'busy', rest, text: capitalised(work) };
-  const ticket = view.services.flatMap(({ holds }) => holds).find((hold) => hold.startsWith('ticket:'));
-  if (ticket === undefined) return { level: 'good', rest, text: allRunning(view) };
-  const waiting = namesOf(view.services.filter(({ holds }) => holds.includes(ticket)));
-  return { level: 'busy', rest, text: `This site lacks ticket ${ticket.slice('ticket:'.length)} for ${waiting}` };
+  const ticket = missingTicketText(view.services);
+  return ticket === undefined ? { level: 'good', rest, text: allRunning(view) } : { level: 'busy', rest, text: ticket };
+}
+
+function missingTicketText(services: readonly ServiceView[]): string | undefined {
+  const [ticket] = services.flatMap(({ holds }) => subjectsOf(holds, 'ticket'));
+  if (ticket === undefined) return undefined;
+  const waiting = services.filter(({ holds }) => subjectsOf(holds, 'ticket').includes(ticket));
+  return `This site lacks ticket ${ticket} for ${namesOf(waiting)}`;
 }
 
 function allRunning({ services }: ClusterView): string {
@@ -71,8 +78,8 @@ function causeIn({ summary, services, failures }: ClusterView, problems: readonl
       resource: failed.id,
       isFault: true,
     };
-  const needed = new Set(services.filter(isInTrouble).flatMap(({ holds }) => holds));
-  const disabled = services.find(({ id, holds }) => needed.has(`needs:${id}`) && holds.includes('stop'));
+  const needed = new Set(services.filter(isInTrouble).flatMap(({ holds }) => subjectsOf(holds, 'needs')));
+  const disabled = services.find(({ id, holds }) => needed.has(id) && holds.includes(holdText('stop')));
   if (disabled) return { level: 'critical', text: `${disabled.id} is disabled`, resource: disabled.id };
   return problems.find(({ level, isCause }) => isCause || (level === 'warning' && !services.some(isInTrouble)));
 }
@@ -80,9 +87,7 @@ function causeIn({ summary, services, failures }: ClusterView, problems: readonl
 const isBrokenByFailure = (service: ServiceView): boolean =>
   service.state === 'failed' ||
   service.activity === 'recovering' ||
-  (isInTrouble(service) && service.holds.some((hold) => hold.startsWith('threshold:')));
-
-const newestFirst = (a: FailureView, b: FailureView): number => (b.time ?? 0) - (a.time ?? 0);
+  (isInTrouble(service) && hasSubject(service.holds, 'threshold'));
 
 const lostText = (nodes: readonly string[]): string => `${nodes.join(', ')} ${nodes.length > 1 ? 'were' : 'was'} lost`;
 
@@ -90,7 +95,7 @@ const OUTAGES = ['down', 'failed', 'unreachable', 'degraded'];
 
 /** A service that needs another one comes after it. */
 function outageText(services: readonly ServiceView[]): string {
-  const isDependent = ({ holds }: ServiceView): number => Number(holds.some((hold) => hold.startsWith('needs:')));
+  const isDependent = ({ holds }: ServiceView): number => Number(hasSubject(holds, 'needs'));
   return OUTAGES.map((word) => ({ word, all: services.filter(({ state }) => state === word) }))
     .filter(({ all }) => all.length > 0)
     .sort((a, b) => Number(a.all.every(isDependent)) - Number(b.all.every(isDependent)))
@@ -108,7 +113,7 @@ function byImportance({ services, resources }: ClusterView): ServiceView[] {
     agent?.startsWith('stonith:') || (places.length > 1 && !lacksPrimary && places.some(isServing));
   const minor = new Set(resources.filter(isMinor).map(({ id }) => id));
   const rankOf = ({ id, activity, holds }: ServiceView): number =>
-    activity === 'moving' && holds.some((hold) => hold.startsWith('move:')) ? 0 : minor.has(id) ? 2 : 1;
+    activity === 'moving' && hasSubject(holds, 'move') ? 0 : minor.has(id) ? 2 : 1;
   return services.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 

@@ -77,6 +77,7 @@ function* clusterProblems({ summary, fencing, nodes }: ClusterView): IterableIte
 }
 
 function nodeProblems({ id, state, text, health, kind }: NodeView): Problem[] {
+  // Only the text says that an unclean node still answers, since the views of 0.6.0 have no field for that.
   if (state === 'unclean')
     return [
       {

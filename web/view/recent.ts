@@ -1,10 +1,11 @@
 /** Recent events, from the CIB and the fencing history. So every node lists the same ones, also after a reload. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
-import { historyIdOn } from '../../cib/cluster/placement/instances.js';
+import { operationsOn } from '../../cib/cluster/placement/instances.js';
 import { int } from '../../cib/number/int.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { primitivesIn } from '../../lib/status/rows/services.js';
+import { newestFirst } from './order.js';
 import { failureText } from './services.js';
 import type { EventView, FailureView, FencingView } from './view.js';
 
@@ -22,8 +23,6 @@ const VERBS: Readonly<Record<string, string>> = {
   demote: 'demoted on',
   stop: 'stopped on',
 };
-
-const newestFirst = (a: { readonly time: number }, b: { readonly time: number }): number => b.time - a.time;
 
 export function recentEvents(
   cluster: Cluster,
@@ -56,11 +55,10 @@ interface ServiceAction {
 
 /** On each node, the last successful change of role of any part of a service. A move's start implies its stop. */
 function lastActions(service: Resource): ServiceAction[] {
-  const { nodes, history } = service.cluster;
   const primitives = primitivesIn([service]);
-  const actions = nodes.flatMap((node) => {
+  const actions = service.cluster.nodes.flatMap((node) => {
     const entries = primitives
-      .flatMap((each) => history.get(node.name)?.get(historyIdOn(each, node))?.elements('lrm_rsc_op') ?? [])
+      .flatMap((each) => operationsOn(each, node))
       .filter((entry) => entry.get('rc-code') === '0' && Object.hasOwn(VERBS, entry.get('operation') ?? ''));
     const last = entries.sort((a, b) => int(b.get('call-id'), 0) - int(a.get('call-id'), 0))[0];
     const task = last?.get('operation') ?? '';

@@ -46,11 +46,14 @@ export function hostOf(node: Node, when: 'current' | 'assigned'): Node {
 export const historyIdOn = ({ cluster, id, historyId = id }: Resource, { name }: Node): string =>
   cluster.history.get(name)?.has(historyId) ? historyId : withoutInstance(historyId);
 
+/** The operations of a primitive that a node has recorded. */
+export const operationsOn = (primitive: Resource, node: Node): readonly Element[] =>
+  primitive.cluster.history.get(node.name)?.get(historyIdOn(primitive, node))?.elements('lrm_rsc_op') ?? [];
+
 /** The model keeps only the first pending operation, which may be a monitor or on another node. */
 function pendingChange(primitive: Primitive, node: Node): string | undefined {
   if (primitive.pendingAction === undefined) return undefined;
-  const history = primitive.cluster.history.get(node.name)?.get(historyIdOn(primitive, node));
-  return history?.elements('lrm_rsc_op').find(isPendingRoleChange)?.get('operation');
+  return operationsOn(primitive, node).find(isPendingRoleChange)?.get('operation');
 }
 
 function stateOn(primitive: Primitive, node: Node): InstanceState {

@@ -15,7 +15,10 @@ export const unstoredError = ({ adminEpoch, epoch, numUpdates }: Version): CibEr
 /** The quorum was lost before a majority had stored the change. */
 export const doubtfulError = (): CibError => new CibError('no_quorum', MAY_ROLL_BACK_MESSAGE);
 
-/** Whether a write that failed with this error is in effect, or may be, because its reply was lost. */
+/**
+ * Whether a write that failed with this error is in effect, or may be, because its reply was lost.
+ * A daemon's error arrives as code and message, and only the message tells `doubtfulError` from a refusal.
+ */
 export const mayBeInEffect = (error: unknown): boolean =>
   error instanceof CibError &&
   (['cib_save', 'ECOMM', 'ENOTCONN'].includes(error.code) || error.message === MAY_ROLL_BACK_MESSAGE);

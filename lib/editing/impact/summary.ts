@@ -4,7 +4,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { withoutEach } from '../../../cib/order/lists.js';
 import { stopCause } from '../../scheduler/explain/stop.js';
-import { stallOf } from '../../scheduler/graph/stall.js';
+import { stalledResources } from '../../scheduler/graph/stall.js';
 import type { Effect } from './impact.js';
 
 /** Actions that do not interrupt a service. */
@@ -28,7 +28,7 @@ export const keyOf = ({ what, subject, from, to, blocked }: Effect): string =>
   [what, subject, from, to, blocked].join('\u0000');
 
 export function effectsOf(cluster: Cluster): Effect[] {
-  const stalled = new Set([...(stallOf(cluster)?.actions ?? [])].map(({ resource }) => resource?.id));
+  const stalled = stalledResources(cluster);
   return cluster.changes
     .map(effectOf)
     .map((effect) => {

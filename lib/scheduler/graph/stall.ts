@@ -19,6 +19,10 @@ export function stallOf({ graph }: Cluster): Stall | undefined {
   return stalls.get(graph);
 }
 
+/** The ids of the resources that have an action which waits for ever. */
+export const stalledResources = (cluster: Cluster): ReadonlySet<string> =>
+  new Set([...(stallOf(cluster)?.actions ?? [])].flatMap(({ resource }) => resource?.id ?? []));
+
 function findStall({ synapses }: Graph): Stall | undefined {
   const waiting = new Map(synapses.map(({ action, inputs }) => [action, inputs.length]));
   const dependants = new Map<number, Action[]>();

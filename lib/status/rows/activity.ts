@@ -5,11 +5,11 @@ import type { ResourceChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { bundleOf, cloneOf, outermost } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
-import { historyIdOn, instancesWithin, isPendingEntry } from '../../../cib/cluster/placement/instances.js';
+import { instancesWithin, isPendingEntry, operationsOn } from '../../../cib/cluster/placement/instances.js';
 import { serviceOf, wantedRole } from '../../../cib/cluster/placement/services.js';
 import { int } from '../../../cib/number/int.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { stallOf } from '../../scheduler/graph/stall.js';
+import { stalledResources } from '../../scheduler/graph/stall.js';
 import type { Row, SERVICE_ACTIVITIES } from './columns.js';
 
 export type Activity = (typeof SERVICE_ACTIVITIES)[number];
@@ -31,7 +31,7 @@ const ARRIVALS: ReadonlySet<Verb> = new Set([
 
 /** The runnable changes of a calculated transition, by top-level resource. */
 export function changesByService(scheduled: Cluster): ReadonlyMap<string, readonly ResourceChange[]> {
-  const stalled = new Set([...(stallOf(scheduled)?.actions ?? [])].map(({ resource }) => resource?.id));
+  const stalled = stalledResources(scheduled);
   const runnable = scheduled.changes
     .filter((change) => change.kind === 'resource')
     .filter(({ blocked, resource }) => !blocked && !stalled.has(resource));
@@ -61,14 +61,8 @@ export function activityOf(
     if (!isBroken) return 'stopping';
     return servesWithout(primitives) ? 'recovering' : null;
   }
+  if (isBroken || followsFailure(operations, failures)) return 'recovering';
   const departure = operations.find(({ task }) => isDeparture(task));
-  const followsFailure = failures.some(({ node, time }) => {
-    const failedAt = Date.parse(time ?? '');
-    // A start on the same node replaces the record of the stop.
-    const reaction = departure && departure.time >= failedAt ? departure : operations[0];
-    return node === reaction?.node && Math.abs(reaction.time - failedAt) < REACTION_MS;
-  });
-  if (followsFailure || isBroken) return 'recovering';
   const leaving = changes.flatMap(({ change, origin }) =>
     change === 'Start' || change === 'Promote' ? [] : (origin ?? []),
   );
@@ -88,14 +82,30 @@ function servesWithout(primitives: readonly Primitive[]): boolean {
 const isDeparture = (task: string): boolean => task === 'stop' || task === 'demote' || task === 'migrate_to';
 const isArrival = (task: string): boolean => task === 'start' || task === 'promote' || task === 'migrate_from';
 
+interface RoleChange {
+  readonly task: string;
+  readonly node: string;
+  readonly isPending: boolean;
+  readonly time: number;
+}
+
+/** @param operations newest first */
+function followsFailure(operations: readonly RoleChange[], failures: readonly Row<'failures'>[]): boolean {
+  const departure = operations.find(({ task }) => isDeparture(task));
+  return failures.some(({ node, time }) => {
+    const failedAt = Date.parse(time ?? '');
+    // A start on the same node replaces the record of the stop.
+    const reaction = departure && departure.time >= failedAt ? departure : operations[0];
+    return node === reaction?.node && Math.abs(reaction.time - failedAt) < REACTION_MS;
+  });
+}
+
 /** The pending and the recent changes of role that the nodes have recorded. */
-function recentOperations(
-  primitives: readonly Primitive[],
-): { task: string; node: string; isPending: boolean; time: number }[] {
+function recentOperations(primitives: readonly Primitive[]): RoleChange[] {
   return primitives.flatMap((primitive) => {
-    const { nodes, history, run } = primitive.cluster;
+    const { nodes, run } = primitive.cluster;
     return nodes.flatMap((node) =>
-      (history.get(node.name)?.get(historyIdOn(primitive, node))?.elements('lrm_rsc_op') ?? []).flatMap((entry) => {
+      operationsOn(primitive, node).flatMap((entry) => {
         const task = entry.get('operation') ?? '';
         const isPending = isPendingEntry(entry) && node.online;
         const time = 1000 * int(entry.get('last-rc-change'), 0);

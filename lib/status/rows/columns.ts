@@ -1,4 +1,5 @@
 /** The columns of `crm get`. They give the type of a row, its JSON schema, the order of the text and the help. */
+import { hasSubject } from './hold.js';
 
 export interface Column {
   readonly type: 'text' | 'number' | 'flag';
@@ -25,7 +26,7 @@ interface ServiceFacts {
 
 /** For people. An activity replaces the state, unless that is a failure. */
 export function shownState({ state, activity }: ServiceFacts, holds: readonly string[]): string {
-  if (!activity) return state === 'running' && holds.some((hold) => hold.startsWith('stop:')) ? PARTLY_STOPPED : state;
+  if (!activity) return state === 'running' && hasSubject(holds, 'stop') ? PARTLY_STOPPED : state;
   return state === 'failed' || state === 'unreachable' ? `${state}, ${activity}` : activity;
 }
 

@@ -6,9 +6,9 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { governorsOf } from '../../../cib/cluster/placement/services.js';
 import { isDisabled, targetRole } from '../../../cib/cluster/target-role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import { groupBy } from '../../../cib/order/lists.js';
 import { isRelocation, MOVE_PREFIX } from '../../../cib/references/relocation.js';
 import { hasReachedThreshold } from '../../scheduler/assignment/criteria.js';
+import { holdText, isBanKind, kindOfHold, type SettingHold } from './hold.js';
 
 /** The resources whose constraints apply to some part of these. */
 export const familyOf = (resources: readonly Resource[]): Resource[] => [
@@ -33,21 +33,22 @@ export interface Ban {
   readonly isRoutine: boolean;
 }
 
+type Location = Resource['locations'][number];
+
+const bansOf = ({ id, nodes, role }: Location): Ban[] =>
+  nodes
+    .filter(({ score }) => score <= -INFINITY_SCORE)
+    .map(({ node }) => ({
+      node: node.name,
+      isOfPromotion: role === Role.promoted,
+      isRoutine: !isRelocation({ id }),
+    }));
+
 /** The bans that are in effect now. */
 export const bansOn = (resources: readonly Resource[]): Ban[] =>
-  familyOf(resources)
-    .flatMap(({ locations }) => locations)
-    .flatMap(({ id, nodes, role }) =>
-      nodes
-        .filter(({ score }) => score <= -INFINITY_SCORE)
-        .map(({ node }) => ({
-          node: node.name,
-          isOfPromotion: role === Role.promoted,
-          isRoutine: !isRelocation({ id }),
-        })),
-    );
+  familyOf(resources).flatMap(({ locations }) => locations.flatMap(bansOf));
 
-const HOLDS: Readonly<Record<string, (primitive: Primitive) => boolean>> = {
+const HOLDS: Readonly<Record<SettingHold, (primitive: Primitive) => boolean>> = {
   stop: (each) => targetRole(each) === Role.stopped,
   demote: (each) => isDisabled(each) && targetRole(each) === Role.unpromoted,
   maintenance: ({ maintenance }) => maintenance,
@@ -55,39 +56,32 @@ const HOLDS: Readonly<Record<string, (primitive: Primitive) => boolean>> = {
   unmanaged: ({ managed, maintenance, blocked }) => !managed && !maintenance && !blocked,
 };
 
+function locationHolds(location: Location): string[] {
+  const bans = bansOf(location).map(({ node, isOfPromotion }) =>
+    holdText(isOfPromotion ? 'ban-promoted' : 'ban', node),
+  );
+  const targets = location.id.startsWith(MOVE_PREFIX) ? location.nodes.filter(({ score }) => score > 0) : [];
+  return [...bans, ...targets.map(({ node }) => holdText('move', node.name))];
+}
+
 /** @param resources one resource, or all its instances in a clone */
 export function holdsOn(resources: readonly Resource[]): string[] {
   const family = familyOf(resources);
   const primitives = family.filter(isPrimitive).filter(({ removed }) => !removed);
-  const holds = Object.entries(HOLDS).flatMap(([name, applies]) => {
-    const held = primitives.filter(applies);
-    return held.map((each) => (held.length === primitives.length ? name : `${name}:${printableId(each)}`));
+  const holds = (Object.keys(HOLDS) as SettingHold[]).flatMap((kind) => {
+    const held = primitives.filter(HOLDS[kind]);
+    return held.map((each) => holdText(kind, held.length === primitives.length ? undefined : printableId(each)));
   });
-  if (resources[0]?.cluster.options.stopAll) holds.push('stop-all-resources');
-  holds.push(...thresholdNodes(primitives).map((node) => `threshold:${node}`));
+  if (resources[0]?.cluster.options.stopAll) holds.push(holdText('stop-all-resources'));
+  holds.push(...thresholdNodes(primitives).map((node) => holdText('threshold', node)));
   for (const { locations, tickets } of family) {
-    for (const { id, nodes, role } of locations)
-      for (const { node, score } of nodes) {
-        if (score <= -INFINITY_SCORE) holds.push(`${role === Role.promoted ? 'ban-promoted' : 'ban'}:${node.name}`);
-        else if (score > 0 && id.startsWith(MOVE_PREFIX)) holds.push(`move:${node.name}`);
-      }
-    for (const { ticket } of tickets) if (!ticket.granted || ticket.standby) holds.push(`ticket:${ticket.id}`);
+    holds.push(...locations.flatMap(locationHolds));
+    for (const { ticket } of tickets) if (!ticket.granted || ticket.standby) holds.push(holdText('ticket', ticket.id));
   }
   return [...new Set(holds)];
 }
 
-const kindOf = (hold: string): string => hold.split(':')[0] as string;
-const isBanHold = (hold: string): boolean => kindOf(hold).startsWith('ban');
-
 /** Whether a healthy service has a hold that somebody should end. A routine ban is part of its design. */
-export const isHeld = (service: Resource, holds: readonly string[]): boolean =>
-  holds.some((hold) => !isBanHold(hold) && kindOf(hold) !== 'needs') ||
+export const awaitsRelease = (service: Resource, holds: readonly string[]): boolean =>
+  holds.some((hold) => !isBanKind(kindOfHold(hold)) && kindOfHold(hold) !== 'needs') ||
   (holds.length > 0 && bansOn([service]).some(({ isRoutine }) => !isRoutine));
-
-const MAX_NAMED_BANS = 2;
-
-/** For people: more bans than a few become `ban:21 nodes`. */
-export const summarisedHolds = (holds: readonly string[]): string[] =>
-  [...groupBy(holds, kindOf)].flatMap(([kind, all]) =>
-    isBanHold(kind) && all.length > MAX_NAMED_BANS ? `${kind}:${all.length} nodes` : all,
-  );

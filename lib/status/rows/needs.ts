@@ -26,10 +26,16 @@ const isPromotion = (role: string | undefined): boolean => role === 'Promoted' |
 const isRequired = ({ mandatory, kind, role }: Dependency): boolean =>
   mandatory && kind !== 'ticket' && kind !== 'anti-colocation' && role !== 'stop' && role !== 'demote';
 
-/** The dependency graph is built on first use. */
+type Index = ReturnType<typeof indexOf>;
+
+const indexes = new WeakMap<Cluster, Index>();
+
+/** A cluster's dependency graph is built once, on first use. */
 export function needsIn(cluster: Cluster): Needs {
-  let index: ReturnType<typeof indexOf> | undefined;
-  const indexed = (): ReturnType<typeof indexOf> => (index ??= indexOf(cluster));
+  const indexed = (): Index => {
+    if (!indexes.has(cluster)) indexes.set(cluster, indexOf(cluster));
+    return indexes.get(cluster) as Index;
+  };
   return {
     missing(id, { forPromotion }) {
       const { requiredBy, providersOf } = indexed();
@@ -55,7 +61,7 @@ export function needsIn(cluster: Cluster): Needs {
 }
 
 /** Whether the configuration keeps a dependency off a node: by its own limit or ban, or by that of its dependencies. */
-function isKeptOff(index: ReturnType<typeof indexOf>, need: Dependency, node: string, seen: Set<string>): boolean {
+function isKeptOff(index: Index, need: Dependency, node: string, seen: Set<string>): boolean {
   if (seen.has(need.needs) || index.providersOf(need).some((each) => each.node === node)) return false;
   seen.add(need.needs);
   const copies = index.copiesOf(need.needs);

@@ -9,7 +9,8 @@ import { promotedOf, serviceOf, wantedRole } from '../../../cib/cluster/placemen
 import { groupBy } from '../../../cib/order/lists.js';
 import { activityOf, changesByService } from './activity.js';
 import { type Row, SERVICE_STATES } from './columns.js';
-import { bansOn, holdsOn, isHeld, thresholdNodes } from './holds.js';
+import { holdsInColumn, holdText } from './hold.js';
+import { awaitsRelease, bansOn, holdsOn, thresholdNodes } from './holds.js';
 import { type Needs, needsIn } from './needs.js';
 import { type RowSelection, selects } from './selection.js';
 
@@ -75,8 +76,14 @@ export function conditionOf(copies: readonly Resource[], needs: Needs): { state:
   const gaps = own === 'down' ? [] : needs.gaps(first);
   return {
     state: gaps.some(({ isByDesign }) => !isByDesign) ? 'degraded' : own,
-    needs: [...new Set([...missing, ...gaps.map((gap) => gap.needs)])].map((id) => `needs:${id}`),
+    needs: [...new Set([...missing, ...gaps.map((gap) => gap.needs)])].map((id) => holdText('needs', id)),
   };
+}
+
+/** Whether each service runs as configured, or is stopped on purpose. */
+export function areAllSettled(cluster: Cluster): boolean {
+  const needs = needsIn(cluster);
+  return cluster.resources.every((top) => isSettled(conditionOf([top], needs).state));
 }
 
 export const isSettled = (state: string): boolean => state === 'running' || state === 'stopped';
@@ -85,7 +92,7 @@ export const isSettled = (state: string): boolean => state === 'running' || stat
 function rankOf(service: Resource, { state, failures, holds, activity }: Row<'services'>): number {
   const unsettled = SERVICE_STATES.indexOf('stopped');
   if (!isSettled(state)) return SERVICE_STATES.indexOf(state as ServiceState) + (activity === null ? 0 : unsettled);
-  return 2 * unsettled + (failures > 0 ? 0 : isHeld(service, holds?.split(',') ?? []) ? 1 : 2);
+  return 2 * unsettled + (failures > 0 ? 0 : awaitsRelease(service, holdsInColumn(holds)) ? 1 : 2);
 }
 
 /**

@@ -3,12 +3,11 @@ import { isPendingEntry } from '../../../cib/cluster/placement/instances.js';
 import { isLasting } from '../../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import { readDelays } from '../../../cib/document/blocks.js';
-import { isHeld, isRemovalHold, withoutHolds } from '../../../cib/merge/holds.js';
+import { holdsIn, isHeld, isRemovalHold, withoutHolds } from '../../../cib/merge/holds.js';
 import { int } from '../../../cib/number/int.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
-import { needsIn } from './needs.js';
-import { conditionOf, isSettled } from './services.js';
+import { areAllSettled } from './services.js';
 
 /**
  * The transition that tells what the cluster is doing to its services. There is none if all are settled, for a shadow
@@ -20,9 +19,7 @@ export async function pendingTransition(
   cluster: Cluster,
   options: { readonly explain?: boolean } = {},
 ): Promise<Cluster | undefined> {
-  const needs = needsIn(cluster);
-  const isIdle = cluster.resources.every((top) => isSettled(conditionOf([top], needs).state));
-  if (isIdle || client.backend === 'shadow' || hasFencingFailed(cluster)) return undefined;
+  if (client.backend === 'shadow' || areAllSettled(cluster) || hasFencingFailed(cluster)) return undefined;
   const live = liveSource(client);
   if (live && (await (await import('../../clients/cib/guard.js')).isSubjectToAcls(live))) return undefined;
   const { schedule } = await import('../../scheduler/schedule.js');
@@ -69,6 +66,8 @@ const RELEASE_MS = 15_000;
 
 /** What a restart stops is about to start again. */
 function withoutRestarts({ history, run }: Cluster, cib: Element): Element {
+  const isOfRestart = (pair: Element): boolean => isHeld(pair) && !isRemovalHold(pair);
+  if (!holdsIn(cib).some(isOfRestart)) return cib;
   const isFresh = (entry: Element): boolean =>
     ['stop', 'demote'].includes(entry.get('operation') ?? '') &&
     (isPendingEntry(entry) ||
@@ -76,5 +75,5 @@ function withoutRestarts({ history, run }: Cluster, cib: Element): Element {
   const isStopping = [...history.values()].some((resources) =>
     [...resources.values()].some((each) => each.elements('lrm_rsc_op').some(isFresh)),
   );
-  return isStopping ? withoutHolds(cib, (pair) => isHeld(pair) && !isRemovalHold(pair)) : cib;
+  return isStopping ? withoutHolds(cib, isOfRestart) : cib;
 }

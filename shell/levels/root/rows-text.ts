@@ -1,7 +1,7 @@
 /** The rows of `get` as text. */
 import { scoreText } from '../../../cib/number/score.js';
 import { type Cell, type Row, shownState } from '../../../lib/status/rows/columns.js';
-import { summarisedHolds } from '../../../lib/status/rows/holds.js';
+import { holdsInColumn, summarisedHolds } from '../../../lib/status/rows/hold.js';
 import type { Paint } from '../../syntax/paint.js';
 
 export type Rows = readonly Readonly<Record<string, Cell>>[];
@@ -42,8 +42,8 @@ export function rowsTable(all: readonly string[], rows: Rows, paint: Paint): str
 export function servicesTable(rows: readonly Row<'services'>[], paint: Paint): string {
   const compact = rows.map((row) => ({
     ...row,
-    state: shownState(row, row.holds?.split(',') ?? []),
-    holds: row.holds && summarisedHolds(row.holds.split(',')).join(','),
+    state: shownState(row, holdsInColumn(row.holds)),
+    holds: row.holds && summarisedHolds(holdsInColumn(row.holds)).join(','),
   }));
   return rowsTable(['id', 'state', 'nodes', 'promoted', 'failures', 'holds'], compact, paint);
 }
