@@ -73,6 +73,7 @@ async function executeOrPreview(session: Session, line: Line): Promise<LineResul
   if (line.options?.dryRun && !session.previews && !onlyReports(effectOfLine(session, line)))
     return (await import('./dry-run/line.js')).dryRunOf(session, (other) => executeLine(other, line));
   const result = await executeLine(session, line);
+  if (session.line > 0) await session.previews?.endStep(`line ${session.line}`, session.options, session.now);
   if (!session.previews || session.line > 0) return result;
   return (await import('./dry-run/report.js')).reportDryRun(session, result);
 }

@@ -6,4 +6,6 @@ export { ChangeComparison, installedChanges } from './impact/installed.js';
 export { predict, predictTransition, scheduleConfigured } from './impact/predict.js';
 export { editedCopy } from './impact/preview.js';
 export { type PlanLine, type PlanSection, sectionsOf } from './impact/sections.js';
+export { ImpactSequence } from './impact/sequence.js';
 export { effectOf } from './impact/summary.js';
+export { objectionToInterruptions } from './plan/safeguards.js';

@@ -15,7 +15,7 @@ import type { Edits } from './workspace/merge.js';
 import type { Workspace } from './workspace/workspace.js';
 
 export { Diff, type SecretChange, secretChangeText } from './plan/diff.js';
-export { admit, EMPTY_PLAN_ID, errorOf, type Plan, PlanRefused } from './plan/plan.js';
+export { admit, EMPTY_PLAN_ID, errorOf, type Objection, type Plan, PlanRefused } from './plan/plan.js';
 export { checkPreconditions, type Preconditions, revisionText } from './plan/preconditions.js';
 export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';

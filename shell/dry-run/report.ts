@@ -1,7 +1,6 @@
 /** The result of a dry run: what its commands did to the copies, and what the cluster would do about it. */
 
 import { isSameConfiguration } from '../../cib/merge/configuration.js';
-import { liveSource } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { emptyPlan, errorOf, type Plan, planOfPreview, statusChanges } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
@@ -34,16 +33,15 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   // If a copy was edited and then committed, the cluster's changes say it all.
   const [shadow = '', copy] = changed.find(([name]) => name === '') ?? changed[0] ?? [];
   const plan = await (copy ? planOfCopy(session, copy, shadow) : emptyPlan(session.options));
-  for (const text of plan.warnings) session.say('warning', text);
-  const isSum = isScript && copy !== undefined && copy.writes > 1;
-  if (isSum && liveSource(copy)) {
-    const risk = 'the cluster acts on each, and may interrupt more';
-    session.say('warning', `the script commits ${copy.writes} times, but the plan is for their sum: ${risk}`);
-  }
+  if (isScript) await previews.endStep('the end of the script', session.options, session.now);
+  const { commits } = previews;
+  const steps = await commits?.judge(plan.impact, session.options);
+  for (const text of [...plan.warnings, ...(steps?.warnings ?? [])]) session.say('warning', text);
+  const isSum = commits !== undefined && commits.count > 1;
   // --if-plan admits one commit.
   const preview = await previewOf(isSum ? { ...plan, id: undefined } : plan);
   await show(session, PREVIEW, { value: { ...preview, ...(plan.diff && shadow !== '' && { shadow }) } });
-  const refusal = plan.refusal ?? plan.objection;
+  const refusal = plan.refusal ?? steps?.objection ?? plan.objection;
   const problem = refusal && errorOf(refusal);
   session.answer?.failWith(problem);
   if (problem) session.say('error', `the change would be refused: ${problem.message}`);

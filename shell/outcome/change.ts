@@ -62,7 +62,7 @@ export function isGuarded(session: Session, isShadow: boolean): boolean {
   return safeguardOf(isLeftToCommit ? { options: session.lineOptions ?? {} } : session) !== undefined;
 }
 
-/** Those that the line's next commit must pass. A dry run applies them to its sum, and a rehearsal to all requests. */
+/** Those that the line's next commit must pass. A dry run applies them at its end, and a rehearsal to all requests. */
 export function safeguardsOf(session: Session, isShadow: boolean): Safeguards {
   const { options, previews, change } = session;
   if (previews || change.written?.rehearsal || !isGuarded(session, isShadow)) return {};
@@ -98,7 +98,7 @@ export function reportingOf({ options, editor }: Session): 'follow' | 'wait' | '
   return editor && options.format === 'text' ? 'prompt' : undefined;
 }
 
-/** Whether a commit needs more than to be written. A dry run applies the safeguards to its sum. */
+/** Whether a commit needs more than to be written. A dry run applies the safeguards at its end. */
 export const isObserved = (session: Session, { backend }: Pick<CibClient, 'backend'>): boolean =>
   !session.previews &&
   (isGuarded(session, backend === 'shadow') || (backend === 'live' && reportingOf(session) !== undefined));

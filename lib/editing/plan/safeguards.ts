@@ -29,7 +29,7 @@ function toId(ifPlan: string | undefined, planId: () => PlanId): Objection | und
   return { code: 'ESTALE', message: `--if-plan: ${problem ?? `the plan is now ${id}, not ${wanted}${hint}`}` };
 }
 
-function toInterruptions({ impact, restriction }: Forecast): Objection | undefined {
+export function objectionToInterruptions({ impact, restriction }: Omit<Forecast, 'identity'>): Objection | undefined {
   if (!impact) return undefined;
   const objection = (text: string): Objection => ({ code: 'ECANCELED', message: `--no-interrupt: the change ${text}` });
   const names = [...new Set(possibleInterruptions(impact).map(({ subject }) => withoutInstance(subject)))];
@@ -40,7 +40,7 @@ function toInterruptions({ impact, restriction }: Forecast): Objection | undefin
 }
 
 export const objectionTo = (forecast: Forecast, { ifPlan, noInterrupt }: Safeguards): Objection | undefined =>
-  toId(ifPlan, forecast.identity.planId) ?? (noInterrupt ? toInterruptions(forecast) : undefined);
+  toId(ifPlan, forecast.identity.planId) ?? (noInterrupt ? objectionToInterruptions(forecast) : undefined);
 
 /** Whether a plan is what remains of an admitted one, once the commit has stopped the resources that it removes. */
 export function isRestOf(admitted: Forecast, rest: Forecast): boolean {

@@ -2,7 +2,6 @@
 
 import assert from 'node:assert';
 import t from 'tap';
-import { reportDryRun } from '../../../../../shell/dry-run/report.js';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
 import { crmShadow } from '../../../../../tools/crm_shadow.js';
 import { invoke } from '../../../../harness/invoke.js';
@@ -123,15 +122,6 @@ t.test('nor edits that it only planned', async (t) => {
   await session.close();
   t.match(output(), /\+ meta priority=7[\s\S]*not committed, because `commit` did not follow `plan`/);
   t.equal(await whole(), before);
-});
-
-t.test("a script's dry run admits that it plans only the sum of its commits", async (t) => {
-  const { run, session, output } = bench(home, { env, options: { dryRun: true } });
-  session.messages.line = 1;
-  await run('resource stop web', 'resource start web');
-  await reportDryRun(session, { ok: true, status: 0 });
-  await session.close();
-  t.match(output(), /WARNING: the script commits 2 times/);
 });
 
 t.test('a dry run fails without the right to change the status', async (t) => {
