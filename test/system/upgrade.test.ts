@@ -10,6 +10,7 @@ import { runStages, type Stage } from '../harness/debian/scenario.js';
 import { acknowledged, whileWriting } from '../harness/debian/writer.js';
 
 const PAGE = 'upgrade-and-backup';
+const OLDER = 'older-upgrade-notes';
 const { max: VERSION } = PROTOCOL_VERSIONS;
 
 const RESOURCES = `primitive vip IPaddr2 params ip=192.168.1.100 cidr_netmask=24 op monitor interval=10s
@@ -76,10 +77,10 @@ const STAGES: Record<string, Stage> = {
     const history = await hosts.run('node1', 'crm_attribute -n era -v released; crm cib log');
     t.match(history, 'era');
     await unnoticed(t, hosts, async () => {
-      t.match(await followManual(hosts, PAGE, 'Upgrade from release 0.1.0'), 'node1 + node2 + node3');
+      t.match(await followManual(hosts, OLDER, 'Upgrade from release 0.1.0'), 'node1 + node2 + node3');
       await followManual(hosts, PAGE, 'Go back');
       t.match(await status(hosts), /(runs 0\.1\.0 \(protocol 0\).*){3}/s);
-      await followManual(hosts, PAGE, 'Upgrade from release 0.1.0');
+      await followManual(hosts, OLDER, 'Upgrade from release 0.1.0');
     });
     t.match(await status(hosts), `works at protocol version ${VERSION}`);
     t.match(await hosts.run('node1', 'crm cib log 10000'), 'era -v released');

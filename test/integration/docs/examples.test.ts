@@ -30,6 +30,7 @@ const PAGES = [
   'docs/failover-tests.md',
   'docs/fencing-and-quorum.md',
   'docs/first-cluster.md',
+  'docs/grammar.md',
   'docs/health.md',
   'docs/labs.md',
   'docs/live-tests.md',

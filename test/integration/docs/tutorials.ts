@@ -14,6 +14,7 @@ export const TUTORIALS = [
   'docs/concepts.md',
   'docs/configuration.md',
   'docs/crm-and-pcs.md',
+  'docs/grammar.md',
   'docs/operations.md',
   'docs/remote-nodes.md',
   'docs/secrets.md',
