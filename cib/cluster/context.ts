@@ -100,8 +100,22 @@ export function addPairs(
   blocks: string,
   criteria: RuleCriteria = NO_CRITERIA,
 ): void {
-  if (!parent || !hasBlock(parent, blocks)) return;
-  noteNextChange(cluster, addNvpairs(values, parent, blocks, ruleContext(cluster, criteria)));
+  if (!parent) return;
+  const holder = parent.children.length > MANY_CHILDREN ? withoutMembers(cluster, parent) : parent;
+  if (!hasBlock(holder, blocks)) return;
+  noteNextChange(cluster, addNvpairs(values, holder, blocks, ruleContext(cluster, criteria)));
+}
+
+const MANY_CHILDREN = 64;
+
+/** Each member of a group reads the group's sets, and would search all members for them. */
+function withoutMembers({ runCache }: Cluster, group: Element): Pick<Element, 'children'> {
+  let found = runCache.withoutMembers.get(group);
+  if (!found) {
+    found = { children: group.children.filter((child) => child.kind !== 'element' || child.name !== 'primitive') };
+    runCache.withoutMembers.set(group, found);
+  }
+  return found;
 }
 
 /** Like `addPairs`, but returns a new map. */
@@ -116,7 +130,7 @@ export function pairsOf(
   return values;
 }
 
-function hasBlock({ children }: Element, name: string): boolean {
+function hasBlock({ children }: Pick<Element, 'children'>, name: string): boolean {
   for (let i = 0; i < children.length; i++) {
     const child = children[i] as (typeof children)[number];
     if (child.kind === 'element' && child.name === name) return true;

@@ -38,7 +38,7 @@ export function unpackNvpairs(
  */
 export function addNvpairs(
   values: Map<string, string>,
-  parent: Element,
+  parent: Pick<Element, 'children'>,
   elementName: string,
   context: RuleContext,
   options: UnpackOptions = {},

@@ -1,7 +1,7 @@
 import { OP_DEFAULTS, PRIMITIVE } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import type { ParseContext } from './kind.js';
-import { ConfigurationPrinter } from './printer.js';
+import { ConfigurationPrinter, mayBeTextOf } from './printer.js';
 import { vocabularyOf } from './vocabulary.js';
 
 /** Caches provider lookups, which read directories. A configuration may name one agent thousands of times. */
@@ -30,9 +30,10 @@ export const parseContextFor = (
   },
   currentTexts() {
     let printer: ConfigurationPrinter | undefined;
-    return (kind, id) => {
+    return (kind, id, statement) => {
       const object = workspace.findAs(kind, id);
       if (!object) return undefined;
+      if (!printer && !mayBeTextOf(object, statement, workspace.nodes.length)) return undefined;
       printer ??= new ConfigurationPrinter(workspace.cib);
       return printer.textOf(object);
     };

@@ -15,8 +15,8 @@ export interface ParseContext {
   isOperationDefaults(id: string): boolean;
   /** The existing primitive with this id. The caller must not modify it. */
   primitive?(id: string): Element | undefined;
-  /** Returns a function that looks up the current crm syntax of an object. */
-  currentTexts?(): (kind: ObjectKind, id: string) => string | undefined;
+  /** Returns a function that looks up the current crm syntax of an object, unless that cannot be the statement. */
+  currentTexts?(): (kind: ObjectKind, id: string, statement: string) => string | undefined;
   /** The statement is a command, not part of a file, so an option without a value is an error. */
   readonly typed?: boolean;
 }

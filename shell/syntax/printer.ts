@@ -191,6 +191,16 @@ export class ConfigurationPrinter {
   }
 }
 
+/**
+ * A quick test that needs no printer, whose cost follows the size of the CIB. The other objects decide only whether an
+ * object is printed as XML, and whether its parts show their ids, which begin with `$`.
+ */
+export function mayBeTextOf({ kind, element }: ConfiguredObject, statement: string, nodeCount: number): boolean {
+  if (statement.startsWith('xml') || statement.includes('$')) return true;
+  const options: PrintOptions = { paint: PLAIN, isReferredTo: () => false, nodeCount };
+  return syntaxOf(kind).write(normalized(element), options)?.join(' ').trim() === statement;
+}
+
 function collectReferences(element: Element, found: Set<string>): void {
   const { name } = element;
   const reference = element.get(name === 'acl_permission' ? 'reference' : name === 'obj_ref' ? 'id' : 'id-ref');

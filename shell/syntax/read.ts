@@ -144,7 +144,8 @@ export function parseStatements(
       for (const [at, comment] of statement.comments.entries()) element.insert(new Comment(storedComment(comment)), at);
       // Levels without a target also apply to the nodes that the text adds.
       const hasNewTargets = kind === FENCING_TOPOLOGY && nodes().length > context.nodes().length;
-      const isUnchanged = !hasNewTargets && isSameText(statement, currentText?.(kind, idOf(kind, element)));
+      const isUnchanged =
+        !hasNewTargets && isSameText(statement, currentText?.(kind, idOf(kind, element), statement.line.text));
       drafts.push({ kind, element, ...place, isUnchanged });
       if (kind === PRIMITIVE) primitives.set(element.id, element);
     } catch (error) {

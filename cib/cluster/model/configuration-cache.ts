@@ -34,6 +34,8 @@ export class ConfigurationCache {
   readonly expanded = new WeakMap<Element, Element>();
   readonly meta = new WeakMap<Element, InheritedPairs>();
   readonly parameters = new WeakMap<Element, InheritedPairs>();
+  /** The other children of large groups. */
+  readonly withoutMembers = new WeakMap<Element, Pick<Element, 'children'>>();
   /** Configured operations, by their `operations` element. */
   readonly operations = new WeakMap<Element, readonly OperationConfig[]>();
   /** Meta-attributes of operations, by the configuration of the resource. */
