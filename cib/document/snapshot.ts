@@ -13,13 +13,16 @@ export interface Snapshot {
   readonly agents: ReadonlyMap<string, string>;
   /** The installed agents whose metadata it lacks. Release 0.5.0 did not record them. */
   readonly omitted: readonly string[] | undefined;
+  /** The names of systemd's unit files, including templates. Releases up to 0.6.0 did not record them. */
+  readonly units?: readonly string[] | undefined;
   /** The quorum votes as JSON; undefined if they could not be read. */
   readonly votes: string | undefined;
 }
 
-export function snapshotElement({ agents, omitted, votes }: Snapshot): Element {
+export function snapshotElement({ agents, omitted, units, votes }: Snapshot): Element {
   const element = new Element(SNAPSHOT_ELEMENT, { format: FORMAT, ...(votes !== undefined && { votes }) });
   if (omitted) element.set('omitted', omitted.join(' '));
+  if (units) element.set('units', units.join(' '));
   for (const [name, metadata] of agents) element.append(new Element('agent', { name, metadata }));
   return element;
 }
@@ -37,5 +40,10 @@ export function snapshotIn(cib: Element): Snapshot | undefined {
   const agents = element
     .elements('agent')
     .map((agent) => [agent.get('name') ?? '', agent.get('metadata') ?? ''] as const);
-  return { agents: new Map(agents), omitted: element.get('omitted')?.split(' '), votes: element.get('votes') };
+  return {
+    agents: new Map(agents),
+    omitted: element.get('omitted')?.split(' '),
+    units: element.get('units')?.split(' '),
+    votes: element.get('votes'),
+  };
 }

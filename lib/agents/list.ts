@@ -115,12 +115,21 @@ export const initScript = (type: string): string => resolve(INIT_DIRECTORY, type
 /** The full unit name. The default suffix is `.service`. */
 export const unitName = (name: string): string => (UNIT.test(name) ? name : `${name}.service`);
 
-/** The file of a systemd unit. An instance without its own file uses the template's file. */
+/** An instance without its own file uses the template's file. */
+export const unitFileNames = (name: string): string[] => [
+  ...new Set([unitName(name), unitName(name).replace(/@.*(?=\.)/, '@')]),
+];
+
+/** The names of all unit files, including templates. */
+export const unitFiles = (directories: readonly string[] = UNIT_DIRECTORIES): string[] =>
+  [...new Set(directories.flatMap(entries))].filter((name) => UNIT.test(name)).sort();
+
+/** The file of a systemd unit. */
 export function unitFile(name: string, directories: readonly string[] = UNIT_DIRECTORIES): string | undefined {
   if (name.includes('/')) return undefined;
-  const file = unitName(name);
-  const names = new Set([file, file.replace(/@.*(?=\.)/, '@')]);
-  return [...names].flatMap((each) => directories.map((directory) => join(directory, each))).find(isFile);
+  return unitFileNames(name)
+    .flatMap((each) => directories.map((directory) => join(directory, each)))
+    .find(isFile);
 }
 
 function fenceAgents(env: Environment): string[] {
@@ -133,7 +142,7 @@ function fenceAgents(env: Environment): string[] {
 function units(): string[] {
   if (!isDirectory(SYSTEMD_RUNTIME_DIRECTORY)) return [];
   const found = new Set<string>();
-  for (const name of UNIT_DIRECTORIES.flatMap(entries)) {
+  for (const name of unitFiles()) {
     const [, base = '', kind] = UNIT.exec(name) ?? [];
     if (base !== '' && !base.endsWith('@')) found.add(kind === 'service' ? base : name);
   }

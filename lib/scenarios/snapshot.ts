@@ -1,12 +1,12 @@
 import { unpack } from '../../cib/cluster/unpack.js';
 import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
-import { SNAPSHOT_ELEMENT, snapshotElement } from '../../cib/document/snapshot.js';
+import { SNAPSHOT_ELEMENT, snapshotElement, snapshotIn } from '../../cib/document/snapshot.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
 import { resourceView, sectionIn } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
-import { installedAgents } from '../agents/list.js';
+import { installedAgents, unitFiles } from '../agents/list.js';
 import { readMetadata } from '../agents/read.js';
 import { configuredSecrets } from '../command/crm-conf.js';
 import { maskedCib } from '../editing/objects.js';
@@ -47,10 +47,12 @@ export async function takeSnapshot(
   const installed = installedAgents(env);
   const agents = await metadataOfAll([...configured, ...(onlyConfigured ? [] : installed)], env, progress);
   const omitted = onlyConfigured ? installed.map(agentText).filter((name) => !agents.has(name)) : [];
+  const source = snapshotIn(output);
+  const units = source ? source.units : unitFiles();
   const { cib, count } = await maskedCib(output, configuredSecrets(env, obscurePattern), now);
   const status = cib.child('status') ?? cib.append(new Element('status'));
   status.child(SNAPSHOT_ELEMENT)?.remove();
-  status.append(snapshotElement({ agents, omitted, votes: votes && JSON.stringify(votes) }));
+  status.append(snapshotElement({ agents, omitted, units, votes: votes && JSON.stringify(votes) }));
   const missing = new Set(configured.map(agentText).filter((name) => !agents.has(name)));
   const warnings = [
     ...[...missing].map(

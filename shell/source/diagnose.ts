@@ -1,19 +1,24 @@
 /** All that a commit of source files would report, each finding at its place. `check` and `lsp` share this. */
 
+import { dcVersionOf } from '../../cib/document/release.js';
 import { CibError, errorsIn } from '../../cib/result/error.js';
+import { configuredPrimitives, type ResourceView } from '../../cib/view/view.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { ignoredAdvice } from '../../lib/command/crm-conf.js';
 import { nearest } from '../../lib/command/suggest.js';
 import { blocks, type CheckFinding, defaultChecks } from '../../lib/editing/checks.js';
+import { PROPERTY } from '../../lib/editing/objects.js';
 import { Transaction } from '../../lib/editing/transaction.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import { Blame, isInheritable } from './blame.js';
 import { byPlace, type Diagnostic, diagnosticAt, diagnosticOf } from './diagnostic.js';
 import type { Entries, Source } from './entries.js';
 import { keyOf, type Loaded, load } from './load.js';
+import { parameterMistakes } from './parameters.js';
 import { pointAt } from './places.js';
 import { punctuationMistakes } from './punctuation.js';
 import { restatedOptions } from './restated.js';
+import { STAND_IN_TYPE } from './stand-ins.js';
 import type { Surroundings } from './surroundings.js';
 import { uncheckedAgents } from './unchecked.js';
 import { unreplacedVariables } from './unreplaced.js';
@@ -45,16 +50,20 @@ const NO_CLUSTER: CibClient = {
 export const isTestFile = (file: string): boolean => /\.test$/i.test(file);
 
 /** The files make one configuration, except those with failover tests, of which only the syntax is checked. */
-export async function diagnose(sources: readonly Source[], surroundings: Surroundings): Promise<Diagnosis> {
+export async function diagnose(sources: readonly Source[], given: Surroundings): Promise<Diagnosis> {
   const configuration = sources.filter(({ file }) => !isTestFile(file));
-  const loaded = await load(configuration, surroundings);
+  const alone = await load(configuration, given);
+  const surroundings = given.ofPart && isPart(alone) ? given.ofPart : given;
+  const loaded = surroundings === given ? alone : await load(configuration, surroundings);
   const { entries, workspace } = loaded;
   const found = [
+    surroundings === given ? [] : [{ ...pointAt(configuration[0]?.file ?? ''), ...PARTIAL }],
     loadErrors(loaded),
     restatedOptions(entries, ignoredAdvice(surroundings.env)),
     configuration.flatMap(punctuationMistakes),
     configuration.flatMap(unreplacedVariables),
     await uncheckedAgents(entries, workspace, surroundings),
+    await parameterMistakes(entries, workspace, surroundings.env),
   ];
   // The scheduler needs a valid configuration, so the statements that violate the schema are left out next time.
   const skipped = new Set<string>();
@@ -70,6 +79,20 @@ export async function diagnose(sources: readonly Source[], surroundings: Surroun
   );
   return { diagnostics: [...unique.values()].sort(byPlace), entries, workspace };
 }
+
+/** A whole configuration has a fence device, or a property that does without one. */
+function isPart({ entries, workspace }: Loaded): boolean {
+  const fences = ({ isFenceDevice, agent }: ResourceView): boolean => isFenceDevice && agent?.type !== STAND_IN_TYPE;
+  const hasProperties = entries.all.some(({ kind }) => kind === PROPERTY);
+  return entries.all.length > 0 && !hasProperties && !configuredPrimitives(workspace.cib).some(fences);
+}
+
+const PARTIAL = {
+  severity: 'note',
+  code: 'files-partial',
+  message:
+    "the files have no property or fence device, so they are checked with the snapshot's other objects; `apply` keeps those only with a selector",
+} as const;
 
 function loadErrors({ errors, entries, workspace }: Loaded): Diagnostic[] {
   const ids = errors.length > 0 ? workspace.objects.map(({ id }) => id) : [];
@@ -99,6 +122,7 @@ async function verify(
   const { violations, findings, notes = [] } = await transaction.verify();
   const blame = new Blame(entries);
   const refused = new Set(errors.flatMap(({ place }) => entries.at(place.file, place.line ?? 0) ?? []));
+  const knowsRelease = dcVersionOf(deployed ?? workspace.base) !== undefined;
   const inherited = new Set<string>();
   const place = (finding: CheckFinding, isViolation: boolean): Diagnostic[] => {
     if (finding.code === 'node-unknown' && !knowsNodes) return [];
@@ -117,7 +141,8 @@ async function verify(
       inherited.add(key);
     }
     const problem = {
-      severity: blocks(finding, settings) ? 'error' : finding.level,
+      severity:
+        finding.dependsOnRelease && !knowsRelease ? 'note' : blocks(finding, settings) ? 'error' : finding.level,
       code: finding.code,
       message: finding.text,
     } as const;

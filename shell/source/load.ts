@@ -6,6 +6,7 @@ import { idOf, NODE, objectKey, type PlacedDraft } from '../../lib/editing/objec
 import { Workspace } from '../../lib/editing/workspace.js';
 import { adviseIntervals, findMetadata } from '../agents/complete.js';
 import { Entries, type Entry, type Source } from './entries.js';
+import { adoptReferencedIds } from './kept-ids.js';
 import { StandIns } from './stand-ins.js';
 import type { Surroundings } from './surroundings.js';
 
@@ -28,13 +29,14 @@ const SOME_NODE = ['node'];
 /** @param skipped the statements to replace by stand-ins, by `keyOf` */
 export async function load(
   sources: readonly Source[],
-  { base, covered, context, env }: Surroundings,
+  { base, covered, context, env, deployed }: Surroundings,
   skipped: ReadonlySet<string> = new Set(),
 ): Promise<Loaded> {
   const declaresNodes = sources.some(({ text }) => /^[^\S\r\n]*(?:node\s|(?:xml\s+)?<node\s)/im.test(text));
   const mayKnowNodes = declaresNodes || context.nodes().length > 0;
   const entries = new Entries(sources, mayKnowNodes ? context : { ...context, nodes: () => SOME_NODE });
   const drafts = entries.drafts.filter((draft) => !skipped.has(keyOf(draft)));
+  if (deployed) adoptReferencedIds(drafts, deployed);
   const [workspace, standIns, errors] = [new Workspace(base), new StandIns(), [...entries.errors]];
   for (const { element } of drafts)
     await adviseIntervals(element, (resource) => findMetadata(resource, { env }), workspace);

@@ -2,10 +2,11 @@
 
 import { emptyCib } from '../../cib/document/empty.js';
 import { sectionIn } from '../../cib/view/view.js';
-import type { Element } from '../../cib/xml/element.js';
+import { Element } from '../../cib/xml/element.js';
 import { snapshotAgents } from '../../lib/agents/snapshot.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
 import { openCib } from '../../lib/clients/cib/open.js';
+import { withStatus } from '../../lib/editing/impact.js';
 import { Workspace } from '../../lib/editing/workspace.js';
 import type { Environment } from '../../lib/os/environment.js';
 import type { Session } from '../session.js';
@@ -18,6 +19,8 @@ export interface Surroundings {
   readonly covered: ReadonlySet<string>;
   /** The CIB of the snapshot, if there is one. */
   readonly deployed?: Element;
+  /** With a snapshot: its whole configuration, for files that are only a part of it. */
+  readonly ofPart?: Surroundings;
   readonly context: ParseContext;
   /** Selects the installed agents, or those of a snapshot. */
   readonly env: Environment;
@@ -47,5 +50,8 @@ export async function emptySurroundings(session: Session): Promise<Surroundings>
     // Its attributes may refer to objects that the files lack.
     sectionIn(base, 'nodes')?.append(node.cloneShallow());
   }
-  return { ...(await surroundingsIn(session, base)), ...(snapshotAgents(session.env) && { deployed: cib }) };
+  const empty = await surroundingsIn(session, base);
+  if (!snapshotAgents(session.env)) return empty;
+  const whole = await surroundingsIn(session, withStatus(cib, new Element('status')).clone());
+  return { ...empty, deployed: cib, ofPart: { ...whole, deployed: cib } };
 }

@@ -2,7 +2,7 @@ import { snapshotIn } from '../../cib/document/snapshot.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
 import { resourcesIn, resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import { installedAgents, providers } from '../../lib/agents/list.js';
+import { installedAgents, providers, unitFileNames } from '../../lib/agents/list.js';
 import { findAgent } from '../../lib/agents/read.js';
 import { editDistance, nearest } from '../../lib/command/suggest.js';
 import { agentOf, checkObjects, defaultChecks, nearestAgent } from '../../lib/editing/checks.js';
@@ -54,18 +54,20 @@ export async function uncheckedAgents(
 }
 
 /**
- * An agent that the cluster already uses may be on other nodes only. A snapshot never has all instances of a unit, and
- * may have no services other than those in use.
+ * An agent that the cluster already uses may be on other nodes only. An older snapshot does not list the
+ * templates of units, and may have no services other than those in use.
  */
 function wouldBeInSnapshot(agent: AgentName, deployed: Element, env: Environment): boolean {
   const { standard, type } = agent;
-  const omitted = snapshotIn(deployed)?.omitted;
+  const { omitted, units } = snapshotIn(deployed) ?? {};
   const used = new Set(
     resourcesIn(deployed)
       .flatMap((each) => agentOf(each) ?? [])
       .map(agentText),
   );
   if (used.has(agentText(agent)) || omitted?.includes(agentText(agent))) return false;
+  if (units && (standard === 'systemd' || standard === 'service'))
+    return !unitFileNames(type).some((name) => units.includes(name));
   const unused = installedAgents(env).filter((each) => !used.has(agentText(each)));
   // An older snapshot of only the agents in use does not say which others are installed.
   if (standard === 'ocf' || standard === 'stonith') return omitted !== undefined || unused.length > 0;

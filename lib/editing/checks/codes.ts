@@ -17,6 +17,11 @@ export const CODES = {
   'definition-duplicate': ['error', 'An object is defined twice, or two files give an option different values.'],
   'statement-invalid': ['error', 'A statement cannot be added to the configuration.'],
   'agent-not-checked': ['note', "An agent's metadata is not available. A warning if an agent has a similar name."],
+  'secret-in-file': ['note', 'A file has a password in clear text.'],
+  'files-partial': [
+    'note',
+    "Files without a property or fence device are checked as a part of the snapshot's configuration.",
+  ],
   'node-named-as-command': ['error', 'At the prompt, a line such as `node standby n1` would define a node.'],
 
   // The schema
@@ -83,8 +88,14 @@ export const CODES = {
   // Settings
   'attribute-unknown': ['warning', 'The cluster has no such property, meta attribute or option of an operation.'],
   'attribute-misplaced': ['warning', 'A meta attribute is in a list where the cluster does not read it.'],
-  'attribute-overridden': ['warning', 'A setting has no effect, because another one takes precedence.'],
-  'value-invalid': ['warning', 'A value does not fit its option. An error at the prompt, and for `max-fail-ignore`.'],
+  'attribute-overridden': [
+    'warning',
+    "A setting has no effect, because another one takes precedence. A note in `check` if that depends on Pacemaker's release.",
+  ],
+  'value-invalid': [
+    'warning',
+    "A value does not fit its option, or in `check` its agent's parameter. An error at the prompt, and for `max-fail-ignore`.",
+  ],
   'duration-invalid': ['error', "An operation's interval, timeout or start delay is not a duration."],
   'duration-misread': ['warning', 'The cluster reads only a part of a duration: `1m30s` means one minute.'],
   'rule-never-holds': ['warning', 'No date satisfies a condition, such as `hours=22-4` or `weekdays=0`.'],

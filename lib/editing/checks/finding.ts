@@ -25,6 +25,8 @@ export interface CheckFinding extends Culprit {
   readonly hint?: string | undefined;
   /** A later statement may supply what is missing. */
   readonly isIncomplete?: boolean;
+  /** It does not hold for Pacemaker 2. */
+  readonly dependsOnRelease?: boolean;
 
   /** It blocks a commit, regardless of its level and the check mode. */
   readonly serious?: boolean;

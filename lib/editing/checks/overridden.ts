@@ -35,14 +35,16 @@ const overriddenOptions = (cib: Element): Override[] => [
   ...overridesIn(sectionIn(cib, 'op_defaults'), 'meta_attributes'),
 ];
 
-function ruleFindings(object: string, [{ name, rule }, { set }]: Override): CheckFinding[] {
+function ruleFindings(object: string, [{ name, rule, set: own }, { set }]: Override): CheckFinding[] {
   if (!rule) return [];
   const remedy =
     set.id === 'cib-bootstrap-options'
       ? 'move that value to a set with a lower score'
       : 'give the set with the rule a higher score';
   const problem = `its rule never sets ${name}, because ${set.id} takes precedence and has no rule: ${remedy}`;
-  return [{ ...findingOn(object, 'attribute-overridden', problem), object, word: name, after: ['rule'] }];
+  const isTie = set.id !== 'cib-bootstrap-options' && (own.get('score') ?? '0') === (set.get('score') ?? '0');
+  const found = { ...findingOn(object, 'attribute-overridden', problem), object, word: name, after: ['rule'] };
+  return [isTie ? { ...found, dependsOnRelease: true } : found];
 }
 
 /** Of properties and defaults, where a change of one set can override another. */

@@ -4,7 +4,7 @@ import { posixPattern } from '../../../cib/posix/pattern.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { namesOf, targetsOf } from '../../../cib/references/names.js';
 import { MAX_ERRORS } from '../../../cib/result/error.js';
-import { resourceView } from '../../../cib/view/view.js';
+import { configuredPrimitives, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
@@ -14,8 +14,9 @@ import { type CheckFinding, didYouMean, finding, findingOn } from './finding.js'
 import type { ObjectScope } from './scope.js';
 
 /** Report references to missing objects, or to objects of the wrong kind. */
-export function checkReferences({ id, element }: ConfiguredObject, { workspace }: ObjectScope): CheckFinding[] {
-  if (element.name === 'fencing-topology') return checkTopology(workspace, id, element);
+export function checkReferences({ id, element }: ConfiguredObject, scope: ObjectScope): CheckFinding[] {
+  const { workspace } = scope;
+  if (element.name === 'fencing-topology') return checkTopology(scope, id, element);
   if (element.name === 'tag') return checkTag(workspace, id, element);
   if (!isConstraint(element)) return [];
   return [
@@ -141,17 +142,21 @@ function checkSubject(workspace: Workspace, id: string, constraint: Element, res
     : [];
 }
 
-function checkTopology(workspace: Workspace, id: string, topology: Element): CheckFinding[] {
+function checkTopology({ workspace, settings }: ObjectScope, id: string, topology: Element): CheckFinding[] {
   const levels = topology.elements('fencing-level');
   const targets = levels.flatMap((level) => level.get('target') ?? []);
   const devices = levels.flatMap(targetsOf);
+  const isDeployed = (device: string): boolean =>
+    settings.deployed !== undefined && configuredPrimitives(settings.deployed).some((each) => each.id === device);
   return [
     ...targets
       .filter((target) => !workspace.isNode(target))
       .map((target) => onWord(id, 'node-unknown', target, `target ${target} not a node`)),
     ...devices.flatMap((device) => {
       const found = workspace.findResource(device)?.element;
-      if (!found) return [missing(id, 'resource', device, idsIn(workspace))];
+      // `apply` refuses to delete a device that a level names.
+      const level = !found && isDeployed(device) ? 'error' : 'warning';
+      if (!found) return [{ ...missing(id, 'resource', device, idsIn(workspace)), level } as const];
       const fences = found.name === 'primitive' && resourceView(found).isFenceDevice;
       return fences ? [] : [onWord(id, 'level-device-invalid', device, `${device} not a stonith resource`)];
     }),

@@ -78,7 +78,7 @@ const CASES: readonly (readonly [text: string, ...findings: string[]])[] = [
     'W referenced node b-2',
   ],
   // Valid, but not what the author meant.
-  ['primitive a Web description=Bob’s params «s»tate=“/x” password="“y”"', 'W typographic quotes'],
+  ['primitive a Web description=Bob’s params «s»tate=“/x” «password»="“y”"', 'W typographic quotes', 'N in clear text'],
   [
     'primitive «a» Web\nclone c a meta promotable=true\nprimitive b Web\norder o Mandatory: c:promote «b»',
     'N primary-unmonitored',
@@ -100,9 +100,12 @@ const CASES: readonly (readonly [text: string, ...findings: string[]])[] = [
     'W Monday',
   ],
   ['primitive a Web\nlocation l a rule 1: date in start=2090-01-05 end=«2090-01-03»', 'W ends before'],
-  ['rsc_defaults day: rule date gt 2001-01-01 «priority»=2\nrsc_defaults priority=1', 'W never sets'],
+  ['rsc_defaults day: rule date gt 2001-01-01 «priority»=2\nrsc_defaults priority=1', 'N never sets'],
   ['rsc_defaults priority=1\nrsc_defaults day: rule date gt 2001-01-01 priority=2'],
   ['primitive a Web params 1: rule #uname eq n «state»=x params 2: state=y', 'W never sets'],
+  ['primitive a Web params port=«abc»', 'W port must be an integer'],
+  ['primitive a Web params port=10s\nprimitive b Web params port=listen\nprimitive c Web params port=lrm://'],
+  ['primitive a Web params «password»=MadeUp1\nprimitive b Web params password=lrm://', 'N in clear text'],
   ['rsc_defaults one: «priority»=2\nrsc_defaults two: priority=1', 'N option-repeated'],
   ['property «batch-limit»=2\nproperty batch-limit=3\nproperty batch-limit=3', 'N line 2'],
 ];

@@ -14,6 +14,7 @@ import { checkNodeNamedAsCommand } from '../../../../shell/levels/configure/mist
 import { parseContextFor } from '../../../../shell/syntax/context.js';
 import { readText } from '../../../../shell/syntax/read.js';
 import { cibWith, pairs, primitive } from '../../../harness/cib.js';
+import { CHECKOUT } from '../../../harness/examples.js';
 import { withAgent } from '../../../shell/source/fixtures.js';
 import { cibOf } from '../../scheduler/placed.js';
 
@@ -66,6 +67,13 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'definition-duplicate': file(PAIR + PAIR),
   'statement-invalid': file(`${PAIR}group g a; group h a`),
   'agent-not-checked': file('primitive a ocf:other:Thing'),
+  'secret-in-file': file('primitive a Web params password=MadeUp1'),
+  async 'files-partial'(directory) {
+    writeFileSync(join(directory, 'a.crm'), 'primitive a Web');
+    const { run, output } = withAgent(directory, JSON_OUTPUT);
+    await run(`check --snapshot ${join(CHECKOUT, 'test/golden/snapshot-1.xml')} ${directory}/a.crm`);
+    return output();
+  },
   async 'node-named-as-command'() {
     const { objects } = new Workspace(parseXml(cibWith({ nodes: '<node id="standby" uname="standby"/>' })));
     return JSON.stringify(await Promise.all(objects.map(checkNodeNamedAsCommand)));

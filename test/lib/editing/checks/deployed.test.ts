@@ -89,7 +89,7 @@ const FILES: readonly (readonly [text: string, found: string])[] = [
   ['primitive a Web params rule #uname eq n1 state=x params state=y', ''],
   ['rsc_defaults day: rule date gt 2001-01-01 priority=2\nrsc_defaults priority=1', ''],
   ['primitive a ocf:example:billing', 'warning agent-missing'],
-  ['primitive a systemd:scrub@pool', 'note agent-not-checked'],
+  ['primitive a systemd:no-such-unit@pool', 'warning agent-missing'],
   ['primitive a ocf:example:billing\nproperty symmetric-cluster=false', 'note agent-not-checked'],
   ['primitive old ocf:remote:Only params password=lrm://', 'note agent-not-checked'],
 ];
