@@ -51,10 +51,12 @@ const ATTRIBUTE_TOOLS = new Set(['crm_attribute', 'crm_master']);
 
 async function main(): Promise<number> {
   // A compiled executable reports its own path in argv[1]; argv0 has the invoked name.
-  let [name, args] = [basename(process.env['METRONOME_ARGV0'] ?? process.argv0), process.argv.slice(2)];
+  let name = basename(process.env['METRONOME_ARGV0'] ?? process.argv0);
+  let args = process.argv.slice(2);
   if (OWN_NAMES.has(name) || name === 'node' || name === 'bun') {
     const [first = '', ...rest] = args;
-    [name, args] = [basename(first), rest];
+    name = basename(first);
+    args = rest;
   }
   // The name of crm in metronome-tools, which installs beside crmsh.
   if (name === 'mcrm') name = 'crm';

@@ -79,7 +79,8 @@ async function writeReport() {
   for (const node of NODES) mkdirSync(join(directory, node, 'pengine'), { recursive: true });
   for (let number = 0; number <= COMMITS; number++) {
     let now = Date.UTC(2026, 0, 1) + number * COMMIT_INTERVAL_MS;
-    const [comment, input] = [`change ${number}`, `pe-input-${number}.bz2`];
+    const comment = `change ${number}`;
+    const input = `pe-input-${number}.bz2`;
     const author = { user: 'root', client: 'crm', comment, changed: number > 0 ? [commit(cib, number)] : [] };
     log('node1', now, { kind: 'configuration', version: `0.${number + 1}.0`, ...author });
     writeFileSync(join(directory, 'node1', 'pengine', input), await compressed(serializePretty(cib), input));

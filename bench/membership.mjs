@@ -58,7 +58,8 @@ async function rate({ members, state }, senders) {
     own.proceed();
   }
   await pause(SECOND / 4);
-  const [before, begun] = [state.heard, performance.now()];
+  const before = state.heard;
+  const begun = performance.now();
   await pause(SECOND);
   const result = ((state.heard - before) / (performance.now() - begun)) * SECOND;
   for (const { own } of members) own.proceed = () => {};
@@ -104,7 +105,9 @@ function memory(pid) {
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 
 async function compare(title, ours, theirs, measure, digits = 1) {
-  const [mine, others, ratios] = [[], [], []];
+  const mine = [];
+  const others = [];
+  const ratios = [];
   for (let run = 0; run < RUNS; run++) {
     mine.push(await measure(...ours));
     others.push(await measure(...theirs));
@@ -125,7 +128,8 @@ if (inNamespace(['corosync'])) {
   await compare('messages/s, one sender', ours, theirs, (_, group) => rate(group, 1), 0);
   await compare('messages/s, all nodes sending', ours, theirs, (_, group) => rate(group, 3), 0);
   await compare('ms message latency', ours, theirs, (_, group) => latency(group), 2);
-  const [mine, other] = [memory(embedded.processOf(1)), memory(corosync.processOf(1))];
+  const mine = memory(embedded.processOf(1));
+  const other = memory(corosync.processOf(1));
   for (const [title, name] of [
     ['MB resident', 'resident'],
     ['MB private', 'own'],

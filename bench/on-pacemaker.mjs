@@ -13,7 +13,8 @@ const { buildPackages, waitForNodes } = await import('../dist/js/test/harness/de
 const { DebianHosts, withDebianHosts } = await import('../dist/js/test/harness/debian/hosts.js');
 const { corosyncConf, PACKAGES } = await import('../dist/js/test/harness/debian/pacemaker.js');
 
-const [resources, runs] = [Number(process.env.RESOURCES ?? 300), Number(process.env.RUNS ?? 7)];
+const resources = Number(process.env.RESOURCES ?? 300);
+const runs = Number(process.env.RUNS ?? 7);
 const median = (list) => list.toSorted((a, b) => a - b)[list.length >> 1];
 
 const CASES = {

@@ -107,7 +107,8 @@ const measure = async (count) => ({
 
 try {
   const count = Number(values.resources);
-  const [small, large] = [await measure(count), await measure(10 * count)];
+  const small = await measure(count);
+  const large = await measure(10 * count);
   console.log(
     `seconds at ${count} (goals: 0.5 of CPU, 0.2 for lsp) and ${10 * count} resources, their ratio (goal: 13)`,
   );

@@ -46,7 +46,8 @@ function pair(title, command, goal, extra) {
   if (!existsSync(join(values.peer, command[0])))
     return console.log(`${title.padEnd(34)} upstream tool is not installed`);
   const ratios = [];
-  const [mine, theirs] = [[], []];
+  const mine = [];
+  const theirs = [];
   for (let i = -2; i < runs; i++) {
     const a = time(ours, command, extra);
     const b = time(values.peer, command, extra);

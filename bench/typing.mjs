@@ -92,7 +92,8 @@ async function measureKeys(bin) {
       await type(before.replace('RUN', `v${run}`), before.endsWith('\t') ? /typing narrows/ : /\S/);
       // As a person does, pause before the key: the echo of the line is not its answer.
       await new Promise((resolve) => setTimeout(resolve, 200));
-      const [cpu, wall] = [shellCpu(), performance.now()];
+      const cpu = shellCpu();
+      const wall = performance.now();
       await type(key, new RegExp(answer));
       samples.push({ wall: performance.now() - wall, cpu: shellCpu() - cpu });
       await type('\x03', prompt);

@@ -123,7 +123,8 @@ function failUsage(problem: string): never {
 }
 
 function interpret(args: Args<OptionName>): CommandLine {
-  const [cib, display] = [args.value('cib'), args.value('display')];
+  const cib = args.value('cib');
+  const display = args.value('display');
   // An unset variable in a script must not select the live cluster.
   if (cib?.trim() === '') throw new UsageError('Empty value not allowed for -c/--cib');
   if (cib?.startsWith('-')) throw new UsageError(`Invalid value '${cib}' for -c/--cib: expected a shadow copy`);

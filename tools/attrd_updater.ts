@@ -58,7 +58,8 @@ type Name = keyof typeof OPTIONS;
 
 /** The attribute name or pattern; undefined for --refresh, which applies to all attributes. */
 function subject(args: Args<Name>, command: Name): string | undefined {
-  const [name, pattern] = [args.value('name'), args.value('pattern')];
+  const name = args.value('name');
+  const pattern = args.value('pattern');
   if (pattern === undefined) {
     if (name === undefined && command !== 'refresh') {
       throw new UsageError('Command requires --name or --pattern argument');

@@ -185,8 +185,14 @@ async function load(engine: Administration, file: string, map: MapName, context:
 
 /** The bit width of each integer type. */
 const WIDTHS: Readonly<Partial<Record<MapType, number>>> = {
-  ...{ i8: 8, i16: 16, i32: 32, i64: 64 },
-  ...{ u8: 8, u16: 16, u32: 32, u64: 64 },
+  i8: 8,
+  i16: 16,
+  i32: 32,
+  i64: 64,
+  u8: 8,
+  u16: 16,
+  u32: 32,
+  u64: 64,
 };
 
 /** @throws CibError `EINVAL` */

@@ -69,7 +69,8 @@ async function run(
   args: Args<keyof typeof OPTIONS>,
   context: Context,
 ): Promise<CommandResult<Value>> {
-  const [votes, expected] = [args.value('votes'), args.value('expected')];
+  const votes = args.value('votes');
+  const expected = args.value('expected');
   if (votes !== undefined) await engine.setVotes(Number(args.value('node') ?? engine.self), Number(votes));
   if (expected !== undefined) await engine.expectVotes(Number(expected));
   if (args.has('forget-device')) await engine.forgetDevice();
@@ -87,11 +88,9 @@ async function run(
 }
 
 async function inspect(engine: Administration, args: Args<keyof typeof OPTIONS>, { now }: Context): Promise<Value> {
-  const [status, names, provider] = [
-    await engine.quorum(),
-    await nodeNames(engine),
-    await engine.get('quorum.provider'),
-  ];
+  const status = await engine.quorum();
+  const names = await nodeNames(engine);
+  const provider = await engine.get('quorum.provider');
   if (!provider && status.members.length === 0)
     throw new CibError('EINVAL', 'Corosync quorum is not configured: quorum.provider is not set');
   const members: Member[] = [];

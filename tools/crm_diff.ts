@@ -143,7 +143,8 @@ export const crmDiff = command({
       throw new UsageError('-u/--no-version incompatible with -c/--cib');
     }
     const patching = args.has('patch');
-    const [from, to] = [originalOf(args), otherOf(args)];
+    const from = originalOf(args);
+    const to = otherOf(args);
     const original = await load(from, 'original', context);
     const other = await load(to, patching ? 'patch' : 'new', context);
     return patching ? patched(original, other, args, context) : difference(original, other, args, context);

@@ -304,7 +304,8 @@ async function verifiedCommit(run: Run, client: CibClient): Promise<Transaction>
     import('../lib/editing/transaction.js'),
     import('../lib/editing/checks.js'),
   ]);
-  const [shadow, checks] = [await run.readWithBase(), defaultChecks(run.context.env)];
+  const shadow = await run.readWithBase();
+  const checks = defaultChecks(run.context.env);
   if (run.args.has('force') && !run.args.has('merge')) return replacement(run, client, shadow, checks);
   return new Transaction(client, mergeOf(await Branch.require(shadow, client)), settingsFor(run, checks));
 }

@@ -90,7 +90,9 @@ async function isRunning(args: Options, context: Context): Promise<CommandResult
 
 /** Answer the list calls, which need no executor. */
 function listNames(args: Options, { env }: Context): string[] | undefined {
-  const [call, standard, type] = [args.value('api-call'), args.value('class'), args.value('type')];
+  const call = args.value('api-call');
+  const standard = args.value('class');
+  const type = args.value('type');
   if (call === 'list_ocf_providers') return type === undefined ? providers(env) : providersOf(type, env);
   if (call !== 'list_agents') return undefined;
   const wanted = standard === undefined ? ['ocf', 'service', 'lsb', 'systemd', 'stonith'] : [standard];

@@ -29,7 +29,8 @@ export async function capture(
   embedder: Embedder,
   run: (makeContext: MakeContext, streams: Streams) => Promise<number>,
 ): Promise<ToolRun> {
-  let [output, errorOutput] = ['', ''];
+  let output = '';
+  let errorOutput = '';
   const write = (text: string): void => {
     output += text;
   };

@@ -31,7 +31,9 @@ const FAULTS = {
 /** By the executable, so that the nodes run what is shipped. */
 const crm = ({ layout }, words, input) =>
   execFileSync(at('dist', 'bin', 'crm'), ['lab', ...words.split(' ')], {
-    ...{ input, stdio: ['pipe', 'ignore', 'pipe'], encoding: 'utf8' },
+    input,
+    stdio: ['pipe', 'ignore', 'pipe'],
+    encoding: 'utf8',
     env: { ...process.env, METRONOME_LAB: layout.directory },
   });
 

@@ -1,6 +1,7 @@
 /** `lib/clients/daemon-stream.ts` on Bun's sockets, because `node:net` would use half of a tool's 8 ms budget. */
 export async function connectTo(path) {
-  let [data, closed] = [(_chunk) => {}, () => {}];
+  let data = (_chunk) => {};
+  let closed = () => {};
   /** Unsent chunks. */
   const sendQueue = [];
   let ending = false;
@@ -33,7 +34,8 @@ export async function connectTo(path) {
   }
   return {
     listen(onData, onClosed) {
-      [data, closed] = [onData, onClosed];
+      data = onData;
+      closed = onClosed;
     },
     write(chunk) {
       sendQueue.push(chunk);

@@ -34,7 +34,8 @@ function fetchLocked(name) {
 /** The scheduler must calculate the same transition under emulation as the native executable does. */
 function smokeTest(native, { arch, executable }) {
   const { machine, pageSizes } = TARGETS[arch];
-  const [emulator, libraries] = [`qemu-${machine}`, `/usr/${machine}-linux-gnu`];
+  const emulator = `qemu-${machine}`;
+  const libraries = `/usr/${machine}-linux-gnu`;
   if (spawnSync(emulator, ['--version']).error || !existsSync(libraries)) {
     console.error(`Skipping the ${arch} smoke test: it needs ${emulator} and the C library in ${libraries}`);
     return;

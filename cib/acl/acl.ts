@@ -96,7 +96,9 @@ function parsePermission(element: Element, report: (finding: AclFinding) => void
 export function selector(element: Element): string | undefined {
   const xpath = element.get('xpath');
   if (xpath !== undefined) return xpath;
-  const [type, reference, attribute] = [element.get('object-type'), element.get('reference'), element.get('attribute')];
+  const type = element.get('object-type');
+  const reference = element.get('reference');
+  const attribute = element.get('attribute');
   if (type === undefined && reference === undefined) return undefined;
   const conditions = [
     ...(reference === undefined ? [] : [`@id='${reference}'`]),

@@ -90,7 +90,8 @@ function* blockedPromotions({ resources }: Cluster): IterableIterator<Block> {
   for (const clone of unbundled.filter(({ promotable }) => promotable))
     for (const instance of clone.children.filter(mayHidePromotion))
       for (const { id, activeNodes } of [...within(instance)].filter(({ mayBePromoted }) => mayBePromoted)) {
-        const [resource, node] = [withoutInstance(id), activeNodes[0]?.name];
+        const resource = withoutInstance(id);
+        const node = activeNodes[0]?.name;
         yield {
           kind: 'promotion',
           resource,

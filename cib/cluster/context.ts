@@ -141,7 +141,9 @@ function hasBlock({ children }: Pick<Element, 'children'>, name: string): boolea
 /** Computes a value from the configuration, and reports whether later runs may reuse it. */
 export function evaluate<T>(cluster: Cluster, of: () => T): { readonly value: T; readonly cacheable: boolean } {
   const { ruleInputsUsed, log } = cluster;
-  const [time, node, lines] = [ruleInputsUsed.time, ruleInputsUsed.node, log.length];
+  const time = ruleInputsUsed.time;
+  const node = ruleInputsUsed.node;
+  const lines = log.length;
   const value = of();
   return { value, cacheable: ruleInputsUsed.time === time && ruleInputsUsed.node === node && log.length === lines };
 }

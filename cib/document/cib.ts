@@ -167,7 +167,8 @@ const TREE_WALK_THRESHOLD = 50;
 /** Negative if `a` precedes `b`. An ancestor precedes its descendants. */
 export function inDocumentOrder(a: Element, b: Element): number {
   if (a === b) return 0;
-  const [chainA, chainB] = [chainTo(a), chainTo(b)];
+  const chainA = chainTo(a);
+  const chainB = chainTo(b);
   let i = 0;
   while (i < chainA.length && i < chainB.length && chainA[i] === chainB[i]) i++;
   if (i === chainA.length || i === chainB.length) return chainA.length - chainB.length;

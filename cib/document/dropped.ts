@@ -71,6 +71,7 @@ export function droppedWarnings(dropped: readonly DroppedChange[]): string[] {
           `  Run 'crm cib ${remedyOf(changes[0])} REVISION' on that node, or 'crm cib dismiss REVISION|all'`,
         ]
       : [];
-  const [configurations, changes] = [dropped.filter(({ scope }) => scope), dropped.filter(({ scope }) => !scope)];
+  const configurations = dropped.filter(({ scope }) => scope);
+  const changes = dropped.filter(({ scope }) => !scope);
   return [...section('Configurations', configurations), ...section('Configuration changes', changes)];
 }

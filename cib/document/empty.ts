@@ -31,7 +31,8 @@ export function isNewerFeatureSet(version: string, than = FEATURE_SET): boolean 
   if (version === than) return false;
   const [theirs, ours] = [version, than].map((text) => text.split('.').map((part) => Number.parseInt(part, 10) || 0));
   for (let i = 0; i < Math.max(theirs!.length, ours!.length); i++) {
-    const [a = 0, b = 0] = [theirs![i], ours![i]];
+    const a = theirs![i] ?? 0;
+    const b = ours![i] ?? 0;
     if (a !== b) return a > b;
   }
   return false;

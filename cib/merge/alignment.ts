@@ -286,6 +286,7 @@ function resolveDoubts(matches: Matches): void {
 }
 
 export const isRenamed = (unit: Unit, side: Side): boolean => {
-  const [before, after] = [unit.element('base'), unit.element(side)];
+  const before = unit.element('base');
+  const after = unit.element(side);
   return unit.isObject && before !== undefined && after !== undefined && nameOf(before) !== nameOf(after);
 };

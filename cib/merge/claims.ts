@@ -27,7 +27,8 @@ const scopeOfPair = (pair: Unit, side: Version): string =>
  * The key that must be unique within a unit's parent. For an nvpair, the scope is all unconditional sets of its owner.
  */
 const identityClaim: Claim = ({ alignment }, unit, side) => {
-  const [element, parent] = [unit.element(side), unit[side]?.parent];
+  const element = unit.element(side);
+  const parent = unit[side]?.parent;
   if (!element || !parent) return undefined;
   const reader = alignment.readers[side];
   const claim = unit.rule.claim?.(element, reader);
@@ -50,7 +51,8 @@ export function separateClaims(decisions: Decisions, draft: Draft): void {
         units.find(
           (unit) => claimOf(decisions, unit, side) === claim && claimOf(decisions, unit, otherSide(side)) !== claim,
         );
-      const [mine, theirs] = [onlyOn('mine'), onlyOn('theirs')];
+      const mine = onlyOn('mine');
+      const theirs = onlyOn('theirs');
       if (mine && theirs)
         resolveCollision(
           decisions,
@@ -137,7 +139,8 @@ function resolveCollision(
   hasThirdDefinition: boolean,
 ): void {
   const readers = decisions.alignment.canonicalReaders;
-  const [mine, theirs] = [units.mine.element('mine') as Element, units.theirs.element('theirs') as Element];
+  const mine = units.mine.element('mine') as Element;
+  const theirs = units.theirs.element('theirs') as Element;
   const isReferredTo = decisions.alignment.referrersOf('mine', units.mine).size > 0;
   if (
     !units.mine.isObject &&

@@ -3,7 +3,8 @@ import { type Element, equal } from '../xml/element.js';
 
 /** Whether two CIBs differ only in status, version and last writer. */
 export function isSameConfiguration(before: Element, after: Element): boolean {
-  const [left, right] = [before.child('configuration'), after.child('configuration')];
+  const left = before.child('configuration');
+  const right = after.child('configuration');
   const names = new Set([...before.attributeNames(), ...after.attributeNames()]);
   for (const name of names) if (!BOOKKEEPING.has(name) && before.get(name) !== after.get(name)) return false;
   return left !== undefined && right !== undefined && (left === right || equal(left, right));

@@ -42,7 +42,8 @@ export function mergeConstraint(decisions: Decisions, unit: Unit): boolean {
 
 /** Whether a side changed a constraint only by deleting resources of its sets. */
 export function onlyLostMembers(alignment: Alignment, unit: Unit, side: Side): boolean {
-  const [base, edited] = [unit.element('base'), unit.element(side)];
+  const base = unit.element('base');
+  const edited = unit.element(side);
   if (!base || !edited || !isConstraint(unit) || edited.id !== base.id) return false;
   const isGone = (id: string): boolean => !alignment.ownerOf('base', id)?.[side];
   if (!membersIn(base).some(({ id = '' }) => isGone(id))) return false;
@@ -94,7 +95,8 @@ function mergeMoveIntoContainer(decisions: Decisions, unit: Unit, mover: Side): 
     const target = kind === 'reference' ? alignment.ownerOf('base', id) : undefined;
     return target?.isObject ? (containers.get(target) ?? target).key : id;
   });
-  const [before, after] = [unit.element('base') as Element, unit.element(mover) as Element];
+  const before = unit.element('base') as Element;
+  const after = unit.element(mover) as Element;
   if (redirected.meaning(before) !== alignment.readers[mover].meaning(after)) return false;
   decisions.choose(unit, VALUE, writer);
   decisions.redirected.set(unit, containers);

@@ -107,7 +107,8 @@ export class Draft {
 
   private buildParts(unit: Unit): Element {
     const { decisions } = this;
-    const [mine, theirs] = [unit.element('mine'), unit.element('theirs')];
+    const mine = unit.element('mine');
+    const theirs = unit.element('theirs');
     const element = new Element((unit.element(decisions.sideOf(unit, ELEMENT)) ?? theirs ?? (mine as Element)).name);
     for (const attribute of new Set([...(theirs?.attributeNames() ?? []), ...(mine?.attributeNames() ?? [])])) {
       const side = this.copyAttribute(unit, element, attribute);

@@ -49,7 +49,8 @@ const NODE_ATTRIBUTES = byName(['standby', 'maintenance'].map((name) => ({ name,
 
 /** Undefined for an agent's parameter: only the agent knows its type. */
 function settingOf(pair: Element): Setting | undefined {
-  const [name = '', set] = [pair.get('name'), pair.parent];
+  const name = pair.get('name') ?? '';
+  const set = pair.parent;
   if (set?.name === 'cluster_property_set') return PROPERTIES.get(name);
   if (set?.name === 'meta_attributes') return META.get(name);
   return set?.name === 'instance_attributes' && set.parent?.name === 'node' ? NODE_ATTRIBUTES.get(name) : undefined;

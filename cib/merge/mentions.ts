@@ -45,7 +45,8 @@ export function decidePatterns(decisions: Decisions): void {
       .filter((unit) => PATTERNS.some(({ attribute }) => isNew(unit, attribute)) && decisions.isWanted(unit))
       .map((unit) => unit.element(writer) as Element);
     for (const object of patterns.length > 0 ? alignment.units : []) {
-      const [from, to] = [object.element(writer), object.element(renamer)];
+      const from = object.element(writer);
+      const to = object.element(renamer);
       if (!from?.id || !to?.id || from.parent?.name !== 'resources' || from.name === 'template') continue;
       if (!isRenamed(object, renamer) || isRenamed(object, writer) || decisions.chosenSide(object, NAME)) continue;
       const rename = renamerFor(object, writer, to.id);

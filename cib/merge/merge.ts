@@ -73,7 +73,8 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
 function rebaseRename(decisions: Decisions, draft: Draft, [before, after]: Rename): Rename[] {
   if (before === undefined) return [[before, after]];
   const unit = decisions.alignment.ownerOf('base', before);
-  const [theirs, merged] = [unit?.element('theirs')?.id, unit && draft.element(unit)?.id];
+  const theirs = unit?.element('theirs')?.id;
+  const merged = unit && draft.element(unit)?.id;
   if (!unit?.isObject || theirs === undefined) return [];
   const isReplaced = after === undefined && unit.mine !== undefined && decisions.takenFrom(unit) !== 'theirs';
   if (isReplaced) return [[theirs, undefined]];

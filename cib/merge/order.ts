@@ -24,7 +24,8 @@ export function mergeOrder<T>({ base, mine, theirs }: Orders<T>, wanted: Readonl
 
 /** Whether both sides inserted an item at the same position, which makes their order ambiguous. */
 export function insertAtOnePlace<T>(merged: readonly T[], { mine, theirs }: Orders<T>): boolean {
-  const [inMine, inTheirs] = [new Set(mine), new Set(theirs)];
+  const inMine = new Set(mine);
+  const inTheirs = new Set(theirs);
   const ownerOf = (item: T): number => Number(inMine.has(item)) - Number(inTheirs.has(item));
   return merged.some((item, at) => at > 0 && ownerOf(item) * ownerOf(merged[at - 1] as T) < 0);
 }
@@ -37,7 +38,8 @@ export function insertsAmongMoved<T>({ base, mine, theirs }: Orders<T>): boolean
 }
 
 function isPermuted<T>(before: readonly T[], after: readonly T[]): boolean {
-  const [old, kept] = [new Set(before), new Set(after)];
+  const old = new Set(before);
+  const kept = new Set(after);
   const common = after.filter((item) => old.has(item));
   return before.filter((item) => kept.has(item)).some((item, at) => item !== common[at]);
 }

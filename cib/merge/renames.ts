@@ -51,9 +51,11 @@ function applyRecordedRenames(pairing: Pairing<Element>, recorded: Renames): Set
   if (recorded.length === 0) return settled;
   const byName = (objects: readonly Element[]): Map<string | undefined, Element> =>
     new Map(objects.filter(canBeRenamed).map((object) => [nameOf(object), object]));
-  const [before, after] = [byName(pairing.removed), byName(pairing.added)];
+  const before = byName(pairing.removed);
+  const after = byName(pairing.added);
   for (const [from, to] of recorded) {
-    const [earlier, later] = [before.get(from), after.get(to)];
+    const earlier = before.get(from);
+    const later = after.get(to);
     before.delete(from);
     after.delete(to);
     if (earlier && later && labelOf(earlier) === labelOf(later)) pairing.pair(earlier, later);

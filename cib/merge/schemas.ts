@@ -13,7 +13,8 @@ const schemaOf = (cib: Element): string | undefined => cib.get('validate-with');
  * edits.
  */
 export function withCommonSchema(cibs: Versions<Element>): Versions<Element> {
-  const [mine, theirs] = [schemaOf(cibs.mine), schemaOf(cibs.theirs)];
+  const mine = schemaOf(cibs.mine);
+  const theirs = schemaOf(cibs.theirs);
   const newest = compareSchemas(mine, theirs) > 0 ? mine : theirs;
   const areNumbered = Object.values(cibs).every((cib) => versionOf(schemaOf(cib)) !== undefined);
   if (!areNumbered || compareSchemas(newest, schemaOf(cibs.base)) <= 0) return cibs;

@@ -66,7 +66,8 @@ function replaceMatches(change: UpdateContext, xpath: string): void {
 const ABSENT: VersionTriple = [-1, -1, -1];
 
 function replaceAll({ cib, editor }: UpdateContext, input: Element): void {
-  const [ours, theirs] = [versionOf(cib.root, ABSENT), versionOf(input, ABSENT)];
+  const ours = versionOf(cib.root, ABSENT);
+  const theirs = versionOf(input, ABSENT);
   for (const [i, part] of ours.entries()) {
     const other = theirs[i] as number;
     if (other < part) throw new CibError('old_data');

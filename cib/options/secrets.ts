@@ -74,7 +74,8 @@ function labelledParts(
   const parts: SecretPart[] = [];
   let end = 0;
   for (const { 0: head, 1: name, 2: option = '', index } of value.matchAll(labels)) {
-    const [label, start] = [name ?? option, index + head.length];
+    const label = name ?? option;
+    const start = index + head.length;
     if (index < end || !isSecret(label, index)) continue;
     const quoted = matchAt(QUOTED, value, start);
     const separator = value.endsWith('; ', index) ? ';' : value.charAt(index - 1);
@@ -121,7 +122,8 @@ export function replaceSecretParts(
   replace: (part: SecretPart) => string,
   isMessage = false,
 ): string {
-  let [result, end] = ['', 0];
+  let result = '';
+  let end = 0;
   for (const part of secretParts(name, value, isMessage)) {
     result += value.slice(end, part.start) + replace(part);
     end = endOf(part);

@@ -79,7 +79,8 @@ function checkVersion(root: Element, source: VersionTriple | undefined, target: 
   const to = target ?? [current[0], current[1], current[2] + 1];
   const place = `${from.join('.')} to ${to.join('.')}, document is ${current.join('.')}`;
   for (let i = 0; i < 3; i++) {
-    const [have, want] = [current[i] as number, from[i] as number];
+    const have = current[i] as number;
+    const want = from[i] as number;
     if (have < want) throw new CibError('diff_failed', `document is too old for the patchset (${place})`);
     if (have > want) throw new CibError('old_data', `document is newer than the patchset (${place})`);
   }

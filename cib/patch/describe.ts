@@ -24,7 +24,8 @@ export function describePatchset(patch: Patchset | Element): string[] {
     changes,
   } = patch instanceof Element ? readPatchset(patch) : patch;
   const lines: string[] = [];
-  const [from, to] = [source.join('.'), target.join('.')];
+  const from = source.join('.');
+  const to = target.join('.');
   if (from !== to) lines.push(`Diff: --- ${from} 2`, `Diff: +++ ${to} ${digest ?? '(no digest)'}`);
   else if (to !== UNKNOWN_VERSION.join('.')) lines.push(`Local-only Change: ${to}`);
   for (const change of changes) lines.push(...describeChange(change));

@@ -17,7 +17,8 @@ export const BOOKKEEPING: ReadonlySet<string> = new Set([
  * @throws CibError `diff_failed` if the patchset no longer applies
  */
 export function rebase(current: Element, { changes }: Patchset): Patchset {
-  const [rootChanges, otherChanges] = [changes.filter(modifiesRoot), changes.filter((change) => !modifiesRoot(change))];
+  const rootChanges = changes.filter(modifiesRoot);
+  const otherChanges = changes.filter((change) => !modifiesRoot(change));
   const wanted = applyPatch(current.clone(), { changes: otherChanges });
   for (const { name, value } of rootChanges.flatMap((change) =>
     change.operation === 'modify' ? change.attributes : [],

@@ -33,7 +33,8 @@ const BOUNDS: Readonly<Record<string, string>> = { '*': '{0,}', '+': '{1,}', '?'
  * @throws RangeError if the program would be too large
  */
 export function compile(tokens: readonly string[]): Program {
-  let [at, groups] = [0, 0];
+  let at = 0;
+  let groups = 0;
   const group = (): Instruction[] => {
     const slot = 2 * groups++;
     return [{ kind: 'save', slot }, ...branches(), { kind: 'save', slot: slot + 1 }];
@@ -90,13 +91,17 @@ export function run({ code, groups, hasBackReferences }: Program, text: string):
     slots[2 * group + 1] === -1 ? undefined : text.slice(slots[2 * group], slots[2 * group + 1]);
   const none = new Array<number>(2 * groups).fill(-1);
   const pending: [next: number, at: number, slots: readonly number[]][] = [];
-  let [best, end]: [readonly number[], number] = [none, -1];
+  let best: readonly number[] = none;
+  let end: number = -1;
   for (let start = 0; pending.length > 0 || (end < 0 && start <= text.length); ) {
     let [next, at, slots] = pending.pop() ?? [0, start++, none];
     for (; at >= 0; next++) {
       const step = code[next];
       if (!step) {
-        if (at > end) [best, end] = [slots, at];
+        if (at > end) {
+          best = slots;
+          end = at;
+        }
         break;
       }
       if (step.kind === 'jump') next += step.offset - 1;

@@ -52,7 +52,8 @@ export function applyRewrites(tree: Tree, rewrites: readonly Rewrite[]): void {
  */
 export function renameRelocation(tree: Tree, constraint: Element, written: Element, rename: Renamer): Rewrite[] {
   if (constraint.name !== 'rsc_location' || !isRelocation(constraint)) return [];
-  const [resource, node] = [written.get('rsc') ?? '', nodeOfLocation(written) ?? ''];
+  const resource = written.get('rsc') ?? '';
+  const node = nodeOfLocation(written) ?? '';
   const parts = [...constraint.walk()].flatMap((part) => {
     const from = part.id ?? '';
     const to = renamedId(from, [resource, rename(resource, 'id')], [node, rename(node, 'node')]);

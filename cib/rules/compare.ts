@@ -19,7 +19,8 @@ export function compareValues(
   if (type === 'string') return compareText(a, b);
   if (type === 'version') return compareVersions(a, b);
   const read = type === 'integer' ? integer : double;
-  const [left, right] = [read(a), read(b)];
+  const left = read(a);
+  const right = read(b);
   if (left === undefined || right === undefined) {
     const message = `Comparing '${a}' and '${b}' as strings because invalid as ${type}s`;
     report?.({ level: 'warning', source: 'pcmk__cmp_by_type', message, minor: true });
@@ -37,7 +38,8 @@ function compareText(a: string, b: string): number {
 
 /** Compares dotted version numbers part by part. Missing parts count as 0, and trailing text is ignored. */
 export function compareVersions(a: string, b: string): number {
-  const [left, right] = [versionParts(a), versionParts(b)];
+  const left = versionParts(a);
+  const right = versionParts(b);
   for (let i = 0; i < Math.max(left.length, right.length); i++) {
     const difference = (left[i] ?? 0n) - (right[i] ?? 0n);
     if (difference !== 0n) return difference < 0n ? -1 : 1;

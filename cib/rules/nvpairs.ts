@@ -76,7 +76,8 @@ export function sortedBlocks(
   );
   // The sort is stable, so the later set wins a tie.
   return blocks.reverse().sort((a, b) => {
-    const [left, right] = [ranks.get(a) as number, ranks.get(b) as number];
+    const left = ranks.get(a) as number;
+    const right = ranks.get(b) as number;
     return left === right ? 0 : left < right ? 1 : -1;
   });
 }

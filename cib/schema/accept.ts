@@ -76,7 +76,8 @@ class Compiler {
 
   /** Whether the range includes the current version. Narrows `from` and `to` to the versions with the same answer. */
   private exists({ from, to }: Range): boolean {
-    const [first, last] = [from === undefined ? 0 : versionIndex(from), to === undefined ? Infinity : versionIndex(to)];
+    const first = from === undefined ? 0 : versionIndex(from);
+    const last = to === undefined ? Infinity : versionIndex(to);
     if (this.version < first) this.to = Math.min(this.to, first - 1);
     else if (this.version > last) this.from = Math.max(this.from, last + 1);
     else {
@@ -118,7 +119,9 @@ class Compiler {
   }
 
   private content(patterns: readonly Pattern[], version: number): Content {
-    [this.version, this.from, this.to] = [version, 0, Number.POSITIVE_INFINITY];
+    this.version = version;
+    this.from = 0;
+    this.to = Number.POSITIVE_INFINITY;
     const state = this.list('group', patterns);
     return { state, from: this.from, to: this.to };
   }

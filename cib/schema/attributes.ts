@@ -7,7 +7,8 @@ import type { Version } from './versions.js';
 export function allowedAttributes(version: Version, element: string): string[] | undefined {
   const names = new Set<string>();
   const seen = { inside: new Set<unknown>(), outside: new Set<unknown>() };
-  let [isKnown, isOpen] = [false, false];
+  let isKnown = false;
+  let isOpen = false;
   const visit = (pattern: Pattern, isInside: boolean): void => {
     const visited = isInside ? seen.inside : seen.outside;
     if (pattern.kind === 'ranged') {

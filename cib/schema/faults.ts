@@ -31,7 +31,8 @@ const valueIn = (value: Value, version: Version): Value =>
 
 /** Retired options, which the schemas exclude by name, count as valid here. */
 function accepts(given: Value, text: string, version: Version): boolean {
-  const [value, word] = [valueIn(given, version), text.trim()];
+  const value = valueIn(given, version);
+  const word = text.trim();
   if (value.kind === 'words')
     return wordsIn(value.words, version).includes(word) || (value.or !== undefined && DATATYPES[value.or].test(word));
   if (value.kind !== 'type') return true;

@@ -91,7 +91,8 @@ export function toUtc(date: DateTime): DateTime {
 
 /** Negative if `a` is earlier than `b`, positive if it is later, 0 if they are the same point in time. */
 export function compare(a: DateTime, b: DateTime): number {
-  const [left, right] = [toUtc(a), toUtc(b)];
+  const left = toUtc(a);
+  const right = toUtc(b);
   return left.year - right.year || left.day - right.day || left.second - right.second;
 }
 

@@ -6,7 +6,8 @@ export const secondsLeft = (deadline: number, now: number): number => Math.max(0
 export function timeLeft(deadline: number, now: number): string {
   const seconds = secondsLeft(deadline, now);
   if (seconds === 0) return 'overdue';
-  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
+  const hours = Math.floor(seconds / 3600);
+  const minutes = Math.floor(seconds / 60) % 60;
   if (hours > 0) return `${hours}h ${minutes}m left`;
   return minutes > 0 ? `${minutes}m ${seconds % 60}s left` : `${seconds}s left`;
 }

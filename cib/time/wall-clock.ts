@@ -13,7 +13,8 @@ export const wallClock = (time: number): Date => new Date(time + offsetAt(time))
 
 /** The inverse of `wallClock`. A time that a change of the clocks repeats or skips has the earlier offset. */
 export function fromWallClock(clock: number): number {
-  const [before, after] = [offsetAt(clock - DAY_MS), offsetAt(clock + DAY_MS)];
+  const before = offsetAt(clock - DAY_MS);
+  const after = offsetAt(clock + DAY_MS);
   return clock - ([before, after].find((offset) => offsetAt(clock - offset) === offset) ?? before);
 }
 

@@ -33,13 +33,15 @@ export function parsePosixZone(text: string): Zone | undefined {
   const abbreviations = new Map([[standard, unquoted(name)]]);
   if (summerName === undefined) return Object.assign(() => standard, { abbreviations });
   const summer = summerWest === undefined ? standard + 3600 : -seconds(summerWest);
-  const [begins, ends] = [parseTransition(from), parseTransition(to)];
+  const begins = parseTransition(from);
+  const ends = parseTransition(to);
   if (!begins || !ends) return undefined;
   abbreviations.set(summer, unquoted(summerName));
   const offsetAt: Zone = (time) => {
     const year = yearOf(time + standard);
     const inYear = time - (daysBeforeYear(year) - EPOCH_DAYS) * DAY;
-    const [start, end] = [begins(year) - standard, ends(year) - summer];
+    const start = begins(year) - standard;
+    const end = ends(year) - summer;
     const isSummer = start < end ? inYear >= start && inYear < end : inYear >= start || inYear < end;
     return isSummer ? summer : standard;
   };
@@ -60,7 +62,9 @@ function parseTransition(text: string): Transition | undefined {
   if (whole === undefined) return undefined;
   const time = at === undefined ? 7200 : seconds(at);
   if (month !== undefined) {
-    const [inMonth, nth, on] = [Number(month), Number(week), Number(weekday)];
+    const inMonth = Number(month);
+    const nth = Number(week);
+    const on = Number(weekday);
     if (inMonth < 1 || inMonth > 12 || nth < 1 || nth > 5 || on > 6) return undefined;
     return (year) => nthWeekday(year, inMonth, nth, on) * DAY + time;
   }

@@ -32,7 +32,8 @@ export function overrideKey(operation: Element): string {
 }
 
 export function operationsOf(element: Element, template: Element | undefined, scope: Element): OperationView[] {
-  const [own, inherited] = [element.child('operations'), template?.child('operations')];
+  const own = element.child('operations');
+  const inherited = template?.child('operations');
   const reference = (own ?? inherited)?.get('id-ref');
   const listed = (holder: Element | undefined): Element[] => holder?.elements('op') ?? [];
   const all =

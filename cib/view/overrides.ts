@@ -58,7 +58,8 @@ export const remainsOf = (owner: Element, kind: string, name: string, matters = 
 
 /** Like `overridesOf`, for a set that the user named. Ignores its rule, and checks only higher-precedence sets. */
 export function overridesOfSet(set: Element, values: Iterable<readonly [name: string, value: string]>): string[] {
-  const [owner, kind] = [set.parent as Element, set.name];
+  const owner = set.parent as Element;
+  const kind = set.name;
   // A script may set thousands of names in one set, so read that set only if another has one of these names.
   const others = owner.cloneShallow();
   for (const each of owner.elements(kind)) if (each !== set) others.children.push(each);

@@ -87,7 +87,8 @@ export class ResourceView {
     const source = this.template ?? this.element;
     const type = source.get('type');
     if (type === undefined) return undefined;
-    const [standard, provider] = [source.get('class') ?? '', source.get('provider')];
+    const standard = source.get('class') ?? '';
+    const provider = source.get('provider');
     return provider === undefined ? { standard, type } : { standard, provider, type };
   }
 

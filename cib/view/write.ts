@@ -128,7 +128,8 @@ function setAbove(owner: Element, weaker: Element, make: Maker): Element {
   if (existing) return existing;
   const set = make.set();
   if (score > 0) set.set('score', weaker.get('score') as string);
-  const [reference, first] = [sets[at], sets[0]];
+  const reference = sets[at];
+  const first = sets[0];
   const position = reference ? positionOf(reference) + 1 : first ? positionOf(first) : make.position;
   return (make.writer ?? DIRECT).insert(owner, set, position);
 }

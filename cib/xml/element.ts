@@ -208,7 +208,8 @@ export function equal(a: Node, b: Node, ordered = false): boolean {
   if (a.kind !== 'element' || b.kind !== 'element') return (a as Text | Comment).text === (b as Text | Comment).text;
   if (a.name !== b.name || a.flat.length !== b.flat.length || a.children.length !== b.children.length) return false;
   for (let i = 0; i < a.flat.length; i += 2) {
-    const [name, value] = [a.flat[i] as string, a.flat[i + 1]];
+    const name = a.flat[i] as string;
+    const value = a.flat[i + 1];
     if (ordered ? b.flat[i] !== name || b.flat[i + 1] !== value : b.get(name) !== value) return false;
   }
   return a.children.every((child, i) => equal(child, b.children[i] as Node, ordered));

@@ -31,13 +31,16 @@ export class RepeatedTag {
     this.name = name;
     this.flat = flat.slice();
     this.valueIndex = valueIndex;
-    let [head, tail] = [`<${name}`, ''];
+    let head = `<${name}`;
+    let tail = '';
     for (let i = 0; i < flat.length; i += 2) {
       const before = ` ${flat[i]}="`;
       const value = escapeAttribute(flat[i + 1] as string);
       if (i + 1 < valueIndex) head += `${before}${value}"`;
-      else if (i + 1 === valueIndex) [head, tail] = [head + before, '"'];
-      else tail += `${before}${value}"`;
+      else if (i + 1 === valueIndex) {
+        head = head + before;
+        tail = '"';
+      } else tail += `${before}${value}"`;
     }
     this.head = flattened(head);
     this.tail = flattened(tail);

@@ -53,7 +53,11 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     // Connect to the CIB first, so that the peers' values can be written at once.
     if (!standAlone) await connectWithRetry(() => section.watch(watcher), systemClock);
     const driver = await AttributesDriver.start({
-      ...{ membership, log, standAlone, clock: systemClock, pid: process.pid },
+      membership,
+      log,
+      standAlone,
+      clock: systemClock,
+      pid: process.pid,
       isRespawned: env['PCMK_respawned'] === 'true',
       findRemote: async (node) => (standAlone ? undefined : section.findRemote(node)),
       write: async (write) => {

@@ -33,7 +33,8 @@ export function describeTrial(
 
 /** The elements with an id that the trial created or changed, and that still exist. */
 function changedElements(cib: Element, pending: PendingConfirmation): Set<Element> {
-  const [changed, created] = [new Set<string>(), new Set<string>()];
+  const changed = new Set<string>();
+  const created = new Set<string>();
   for (const { operation, path } of inverseOf(pending).changes) {
     const id = /\[@id='([^']*)'\][^[]*$/.exec(path)?.[1];
     if (id !== undefined) (operation === 'delete' && path.endsWith(']') ? created : changed).add(id);

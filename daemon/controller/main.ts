@@ -38,7 +38,13 @@ export const runController = (args: readonly string[]): Promise<number> =>
     const copy = CopyStore.of(env);
     const hasSbd = (): boolean => (copy ? copy.cluster.hasWatchdog : findSbd(env) !== undefined);
     const driver = await startController({
-      ...{ env, lifetime, clock, log, runDirectory, files: localSystem.files, boot: nodeBootId(env) },
+      env,
+      lifetime,
+      clock,
+      log,
+      runDirectory,
+      files: localSystem.files,
+      boot: nodeBootId(env),
       eventLog: { file: events, clock: systemClock },
       uuid: () => crypto.randomUUID(),
       openMembership: () => openMembership(env, clock),

@@ -62,7 +62,11 @@ export async function startController(host: StartupHost): Promise<ControllerDriv
   const markOf = (name: string) => openMark(host.files, `${host.runDirectory}/${name}`, log);
   const run = env['METRONOME_RUN'];
   const starting = ControllerDriver.start({
-    ...{ ...host, membership, cib, executor, isRespawned },
+    ...host,
+    membership,
+    cib,
+    executor,
+    isRespawned,
     ...(boot !== undefined && { fencedMark: markOf(`fenced-${boot}`) }),
     ...(run !== undefined && { startedMark: markOf(`started-${run}`) }),
     isAutomaticStart: env[AUTOMATIC_START] === 'true',

@@ -93,7 +93,8 @@ export class DirectorDriver {
     this.onConfigure(configuration);
     const before = this.configuration?.others ?? [];
     const { others } = configuration;
-    [this.text, this.configuration] = [text, configuration];
+    this.text = text;
+    this.configuration = configuration;
     for (const warning of [...configuration.warnings, ...this.engine.warnings(wholeTable(configuration))])
       this.log(warning);
     await this.writer.read((table) => this.running.post({ kind: 'configured', configuration, table }));

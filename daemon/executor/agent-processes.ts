@@ -66,7 +66,8 @@ function actionOf(pid: number, env: Environment): ResourceAction | undefined {
 }
 
 function agentOf(file: string, variables: ReadonlyMap<string, string>): AgentReference | undefined {
-  const [type, provider] = [variables.get('OCF_RESOURCE_TYPE'), variables.get('OCF_RESOURCE_PROVIDER')];
+  const type = variables.get('OCF_RESOURCE_TYPE');
+  const provider = variables.get('OCF_RESOURCE_PROVIDER');
   const directory = basename(dirname(file));
   if (type === undefined) return directory === 'init.d' ? { standard: 'lsb', type: basename(file) } : undefined;
   return basename(file) === type && directory === provider ? { standard: 'ocf', provider, type } : undefined;

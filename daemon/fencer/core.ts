@@ -228,7 +228,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       return;
     }
     const operation: Operation = {
-      ...{ id, target, action, boot, client, origin: node, timeout: toSeconds(timeout) },
+      id,
+      target,
+      action,
+      boot,
+      client,
+      origin: node,
+      timeout: toSeconds(timeout),
       delay: delay < 0 ? -1 : toSeconds(delay),
     };
     this.clients.set(id, { ticket, hadQuorum: request.hadQuorum });
@@ -249,7 +255,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.log('notice', `Received manual confirmation that ${target} has been fenced`);
     this.clients.set(id, { ticket });
     const { node: origin } = this.settings;
-    const action = { ...{ id, target, origin, client, action: 'off' as const }, state: 'success' as const };
+    const action = { id, target, origin, client, action: 'off' as const, state: 'success' as const };
     const end = { status: 'done' as const, delegate: HUMAN, completedAt: this.settings.now() };
     this.send({ kind: 'finished', action: { ...action, ...end } });
   }
@@ -443,7 +449,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const { id, target, client, origin, delegate } = action;
     const entry = this.history.get(id);
     if (entry && entry.action.state !== 'pending') return;
-    const operation = { ...{ id, target, client, origin, action: action.action }, timeout: 0, delay: 0 };
+    const operation = { id, target, client, origin, action: action.action, timeout: 0, delay: 0 };
     if (entry) entry.action = action;
     else this.history.add({ operation, owner: origin, mergedInto: undefined, action });
     const isOurs = origin === this.settings.node;

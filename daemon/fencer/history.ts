@@ -18,7 +18,11 @@ const MAX_ENTRIES = 500;
 const isPending = ({ action }: Entry): boolean => action.state === 'pending';
 
 export const pendingAction = ({ id, target, action, origin, client, boot }: Operation): FencingAction => ({
-  ...{ id, target, action, origin, client },
+  id,
+  target,
+  action,
+  origin,
+  client,
   ...(boot !== undefined && { boot }),
   state: 'pending',
 });

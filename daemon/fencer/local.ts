@@ -337,7 +337,12 @@ export class LocalDevices {
       return;
     }
     this.output.effect({
-      ...{ kind: 'run', run, device: device.id, agent: device.agent, action, target: command.target },
+      kind: 'run',
+      run,
+      device: device.id,
+      agent: device.agent,
+      action,
+      target: command.target,
       parameters,
       ...(device.traits.takesNodeId && { takesNodeId: true }),
       ...(command.isUnfencing && { isUnfencing: true }),
@@ -433,7 +438,10 @@ export class LocalDevices {
     };
     const actions = action === 'reboot' ? (['reboot', 'off', 'on'] as const) : [action];
     return {
-      ...{ id, isVerified: device.isVerified, supportsOn: supports(device, 'on'), unfences: unfences(device) },
+      id,
+      isVerified: device.isVerified,
+      supportsOn: supports(device, 'on'),
+      unfences: unfences(device),
       staysOff: agentAction(device, 'reboot') === 'off',
       actions: Object.fromEntries(actions.map((name) => [name, settingsFor(name)])),
     };

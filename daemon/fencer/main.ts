@@ -35,7 +35,13 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     const membership = await connectWithRetry(() => openMembership({ ...env, ...engine }, clock), clock);
     const { run, describe } = hostFenceAgents(env, log, records);
     const driver = await FencerDriver.start({
-      ...{ membership, clock, log, run, describe, random: Math.random, uuid: () => crypto.randomUUID() },
+      membership,
+      clock,
+      log,
+      run,
+      describe,
+      random: Math.random,
+      uuid: () => crypto.randomUUID(),
       followsCib: !standAlone,
       boot: nodeBootId(env),
       panic: () => panic(log),

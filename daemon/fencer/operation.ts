@@ -152,7 +152,10 @@ export class OwnedOperation {
     const result = `Query result ${this.replied.size} of ${this.host.peers().length} from ${node}`;
     this.log('info', `${result} for ${target}/${this.plan.action} (${count})`);
     const answer: Answer = {
-      ...{ node, devices: new Map(devices.map((device) => [device.id, device])), used: new Set(), isTried: false },
+      node,
+      devices: new Map(devices.map((device) => [device.id, device])),
+      used: new Set(),
+      isTried: false,
     };
     if (devices.length > 0) {
       this.answers = [...this.answers, answer].sort((a, b) => b.devices.size - a.devices.size);
@@ -325,7 +328,7 @@ export class OwnedOperation {
     // The total timeout covers only `off`, and slow devices must not leave the target off.
     if (this.plan.phase === 'on') this.totalDeadline = (this.totalDeadline ?? now) + peerTimeout * 1000;
     const timeout = device === undefined ? base : deviceTimeout(answer, device, current, false);
-    this.host.order({ ...{ id, to: answer.node, target, action, timeout, delay }, ...(device && { device }) });
+    this.host.order({ id, to: answer.node, target, action, timeout, delay, ...(device && { device }) });
   }
 
   private awaitSelfFencing(timeout: number, now: number): void {

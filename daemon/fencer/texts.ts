@@ -51,7 +51,10 @@ export function endEvent(
   output: string | undefined,
 ): ClusterEvent {
   return {
-    ...{ kind: 'fenced', target, action, succeeded: state === 'success' },
+    kind: 'fenced',
+    target,
+    action,
+    succeeded: state === 'success',
     delegate,
     device,
     client,

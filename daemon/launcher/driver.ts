@@ -55,7 +55,8 @@ export class LauncherDriver {
       post({ kind: 'cluster', isConnected });
       this.sbd?.changed();
     });
-    const [state, isQuorate] = [() => launcher.state, () => cluster.isQuorate];
+    const state = () => launcher.state;
+    const isQuorate = () => cluster.isQuorate;
     this.sbd = host.openSbd({ env, clock, log, node, state, isQuorate, post });
     const awaitsSbd = await this.sbd.attach({ isResumed: hasSurvivors(host) });
     this.processes = new DaemonProcesses(host, post);

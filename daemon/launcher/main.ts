@@ -33,7 +33,13 @@ export async function runLauncher(version: string): Promise<number> {
   env[AUTOMATIC_START] = String(await isAutomaticStart(env));
   const status = await new Promise<number>((resolve, reject) => {
     const driver = new LauncherDriver({
-      ...{ env, clock, log, runDirectory, system: localSystem, boot: bootId(), exit: resolve },
+      env,
+      clock,
+      log,
+      runDirectory,
+      system: localSystem,
+      boot: bootId(),
+      exit: resolve,
       uuid: () => crypto.randomUUID(),
       spawn: (name, environment, ended) => startDaemon(name, ended, { environment }).pid,
       openMembership: () => openMembership(env, clock),

@@ -18,7 +18,8 @@ import { tlsSettings } from './tls.js';
 
 /** The host's certificate, generated on first use. */
 async function loadCertificate(host: PcsdHost): Promise<Certificate> {
-  const [certificate, key] = [host.read(PATHS.certificate), host.read(PATHS.key)];
+  const certificate = host.read(PATHS.certificate);
+  const key = host.read(PATHS.key);
   if (certificate && key) return { certificate: certificate.toString('utf8'), key: key.toString('utf8') };
   const generated = await selfSigned(hostname(), host.now());
   host.write(PATHS.key, generated.key, 0o600);

@@ -104,7 +104,11 @@ async function respond(
   const handler = Object.hasOwn(handlers, name) ? handlers[name] : undefined;
   if (!handler) return { status: 404, body: 'Not found' };
   return handler({
-    ...{ request, response, path, host, logIn },
+    request,
+    response,
+    path,
+    host,
+    logIn,
     query: new URLSearchParams(query.join('?')),
     address: request.socket.remoteAddress ?? '',
     localUser: identify?.(request.socket),

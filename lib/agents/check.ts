@@ -135,7 +135,8 @@ function checkTimeout(
       : undefined);
   const advice = advised(metadata, name, 'timeout', name === 'monitor' ? selectorOf(op) : {});
   if (given === undefined || advice === undefined) return [];
-  const [givenMs, advisedMs] = [millisecondsOf(given), millisecondsOf(advice)];
+  const givenMs = millisecondsOf(given);
+  const advisedMs = millisecondsOf(advice);
   if (givenMs === undefined || advisedMs === undefined || givenMs >= advisedMs) return [];
   const what = own === undefined ? 'default timeout' : 'specified timeout';
   return [onOption(name, 'timeout', own, `${what} ${given} for ${name} is smaller than the advised ${advice}`)];

@@ -28,7 +28,9 @@ function parameterOf(element: Element): Parameter[] {
   const deprecated = mark !== undefined || element.get('deprecated') === '1';
   const replacements = mark?.elements('replaced-with') ?? [];
   const uniqueGroup = element.get('unique-group');
-  const [obsoletes, type, initial] = [element.get('obsoletes'), content?.get('type'), content?.get('default')];
+  const obsoletes = element.get('obsoletes');
+  const type = content?.get('type');
+  const initial = content?.get('default');
   return [
     {
       name,

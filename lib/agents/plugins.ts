@@ -54,7 +54,8 @@ export async function pluginMetadata(name: string, file: string, env: Environmen
   if (!name.startsWith(`${PROGRAMS}/`)) return run('stonith', ['-t', name, '-m'], env);
   const parameters = (await run(file, ['getinfo-xml'], env)).trim();
   const info = async (query: string) => (await run(file, [query], env).catch(() => '')).trim();
-  const [short, long] = [await info('getinfo-devid'), await info('getinfo-devdescr')];
+  const short = await info('getinfo-devid');
+  const long = await info('getinfo-devdescr');
   return `<?xml version="1.0"?>
 <resource-agent name="${escapeText(name)}">
 <version>1.0</version>

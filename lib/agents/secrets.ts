@@ -196,7 +196,8 @@ const checksumFileOf = (file: string): string => `${file}.sign`;
 const read = (file: string): string | undefined => readIfReadable(file)?.replace(/(?<![ \t-\r])[ \t-\r]+$/, '');
 
 function readPair(file: string): SecretReading {
-  const [checksum, value] = [read(checksumFileOf(file)), read(file)];
+  const checksum = read(checksumFileOf(file));
+  const value = read(file);
   return value !== undefined && checksumOf(value) === checksum ? { value, checksum } : { checksum };
 }
 

@@ -128,7 +128,10 @@ async function sendToAttributeManager({ client, request, place, node }: Job, con
     const attributes = await context.attributes();
     const { command, name, pattern, value = '', setName, utilization, wait } = request;
     const change = {
-      ...{ name: name ?? pattern ?? '', pattern: name === undefined, node, remote: place.remote },
+      name: name ?? pattern ?? '',
+      pattern: name === undefined,
+      node,
+      remote: place.remote,
       value: command === 'delete' ? undefined : value,
       set: { id: setName, ...(utilization && { type: 'utilization' as const }) },
     };

@@ -31,7 +31,8 @@ export async function nodeNames(engine: Administration): Promise<ReadonlyMap<num
   for (const key of await engine.keys('nodelist.node.')) {
     const [, place] = /^(nodelist\.node\.\d+)\.nodeid$/.exec(key) ?? [];
     if (place === undefined) continue;
-    const [id, name] = [await engine.get(key), await engine.get(`${place}.name`)];
+    const id = await engine.get(key);
+    const name = await engine.get(`${place}.name`);
     if (id && name) names.set(Number(id.value), name.value);
   }
   return names;

@@ -42,7 +42,8 @@ export function readUserValues(env: Environment): Values {
 }
 
 export function writeUserValues(env: Environment, values: Values): void {
-  const [file, logins] = [rootFile(env), values.get(LOGINS)];
+  const file = rootFile(env);
+  const logins = values.get(LOGINS);
   let own = values;
   if (file !== undefined && logins !== undefined) {
     writeValues(file, readValues(file).set(LOGINS, logins));

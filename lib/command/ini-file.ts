@@ -21,7 +21,8 @@ export function readValues(file: string): Values {
     if (line === '' || /^[#;]/.test(line)) continue;
     const header = /^\[([^\]]+)\]$/.exec(line);
     if (header) {
-      [section, last] = [header[1] as string, undefined];
+      section = header[1] as string;
+      last = undefined;
       continue;
     }
     if (section === undefined) throw fail('File contains no section headers.');

@@ -16,7 +16,10 @@ export function nearest(word: string, candidates: readonly string[]): string | u
   for (const candidate of candidates) {
     if (Math.abs(candidate.length - word.length) >= least) continue;
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
-    if (distance < least) [best, least] = [candidate, distance];
+    if (distance < least) {
+      best = candidate;
+      least = distance;
+    }
   }
   return best;
 }
@@ -42,11 +45,9 @@ export function nearestQualified(word: string, candidates: readonly string[]): s
 /** Optimal string alignment: insertions, deletions, substitutions and swaps of neighbours. */
 export function editDistance(a: string, b: string): number {
   const row = (length: number) => new Array<number>(length).fill(0);
-  let [before, previous, current] = [
-    row(b.length + 1),
-    Array.from({ length: b.length + 1 }, (_, j) => j),
-    row(b.length + 1),
-  ];
+  let before = row(b.length + 1);
+  let previous = Array.from({ length: b.length + 1 }, (_, j) => j);
+  let current = row(b.length + 1);
   for (let i = 1; i <= a.length; i++) {
     current[0] = i;
     for (let j = 1; j <= b.length; j++) {

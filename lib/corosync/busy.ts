@@ -1,5 +1,6 @@
 /** The total retry time exceeds the 30 seconds that a quorum device may take to vote. */
-const [RETRY_INTERVAL_MS, MAX_ATTEMPTS] = [500, 80];
+const RETRY_INTERVAL_MS = 500;
+const MAX_ATTEMPTS = 80;
 
 /**
  * Retries a Corosync tool during a membership change, which lasts until the nodes and the quorum device agree.

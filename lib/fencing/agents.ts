@@ -98,7 +98,9 @@ function outcomeOf(ended: ProgramEnd, stderr: string): Omit<DeviceResult, 'outpu
 
 const LEGACY_TRAITS: AgentTraits = {
   actions: ['on', 'off', 'reboot', 'list', 'status', 'monitor'],
-  ...{ unfences: false, onTarget: [], targetParameter: undefined },
+  unfences: false,
+  onTarget: [],
+  targetParameter: undefined,
 };
 
 /** The exit reason: the last line of the agent's stderr. */

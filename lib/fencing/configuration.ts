@@ -116,8 +116,10 @@ function parseLevel(level: Element): FencingLevel[] {
 }
 
 function parseTarget(level: Element): LevelTarget | undefined {
-  const [name, pattern] = [level.get('target'), level.get('target-pattern')];
-  const [attribute, value] = [level.get('target-attribute'), level.get('target-value')];
+  const name = level.get('target');
+  const pattern = level.get('target-pattern');
+  const attribute = level.get('target-attribute');
+  const value = level.get('target-value');
   if (name !== undefined) return { kind: 'name', name };
   if (pattern !== undefined) return { kind: 'pattern', pattern };
   if (attribute === undefined || value === undefined) return undefined;

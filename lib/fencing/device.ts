@@ -66,7 +66,11 @@ export function makeDevice(registered: FencingDevice, traits: AgentTraits): Devi
     ...registered,
     traits,
     aliases: readAliases(registered.parameters['pcmk_host_map']),
-    ...{ isVerified: false, listed: undefined, hasListFailed: false, inCib: false, byClient: false },
+    isVerified: false,
+    listed: undefined,
+    hasListFailed: false,
+    inCib: false,
+    byClient: false,
   };
 }
 

@@ -71,7 +71,8 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
     return showPlan(engine, await guardedPlan(engine, operation, lock));
   }
   const begun: Step[] = [];
-  let [isLocked, hasFailed] = [false, false];
+  let isLocked = false;
+  let hasFailed = false;
   await engine.interruption.during(async () => {
     try {
       await lock.waitFor(operation.nodes, operation.lockTimeoutSeconds ?? 0);

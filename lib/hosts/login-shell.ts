@@ -51,10 +51,12 @@ export const hasStarted = ({ stdout }: RawResult): boolean => stdout.includes(BE
 
 /** Extracts the script's result from the ssh result. Undefined if the script did not finish. */
 export function markedResult({ stdout, stderr }: RawResult): RawResult | undefined {
-  const [begin, end] = [stdout.indexOf(BEGIN), stdout.lastIndexOf(END)];
+  const begin = stdout.indexOf(BEGIN);
+  const end = stdout.lastIndexOf(END);
   const status = /^(\d+);/.exec(stdout.toString('latin1', end + END.length))?.[1];
   if (begin < 0 || end < begin || status === undefined) return undefined;
-  const [errorBegin, errorEnd] = [stderr.indexOf(BEGIN), stderr.lastIndexOf(END)];
+  const errorBegin = stderr.indexOf(BEGIN);
+  const errorEnd = stderr.lastIndexOf(END);
   // A startup file has redirected stderr, perhaps into the data.
   if (errorBegin < 0 || errorEnd < errorBegin) return undefined;
   return {

@@ -22,6 +22,7 @@ export async function currentCib(
   fallback = nodes[0],
 ): Promise<{ cib: Element | undefined; isLive: boolean; source: string | undefined }> {
   const live = await liveNode(engine, nodes);
-  const [source, isLive] = [live ?? fallback, live !== undefined];
+  const source = live ?? fallback;
+  const isLive = live !== undefined;
   return { cib: source === undefined ? undefined : await engine.hosts.readCib(source, isLive), isLive, source };
 }

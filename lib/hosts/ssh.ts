@@ -240,7 +240,8 @@ function execute(
   input: string | Uint8Array = '',
 ): Promise<RawResult> {
   return new Promise((resolve) => {
-    const [out, err]: [Buffer[], Buffer[]] = [[], []];
+    const out: Buffer[] = [];
+    const err: Buffer[] = [];
     const child = spawn(program, args, { env: env as NodeJS.ProcessEnv, stdio: ['pipe', 'pipe', 'pipe'] });
     child.stdout.on('data', (chunk: Buffer) => out.push(chunk));
     child.stderr.on('data', (chunk: Buffer) => err.push(chunk));

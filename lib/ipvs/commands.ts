@@ -112,7 +112,8 @@ export function changeOf(args: Args): TableChange {
 export function serviceOf(args: Args): ServiceId | undefined {
   const option = args.last('tcp-service', 'udp-service', 'sctp-service', 'fwmark-service');
   if (!option) return undefined;
-  const [protocol, text] = [PROTOCOLS[option.name], option.value ?? ''];
+  const protocol = PROTOCOLS[option.name];
+  const text = option.value ?? '';
   if (protocol !== 'fwm') {
     const { address, port = 0 } = readEndpoint(text);
     return { protocol, family: isIP(address) as 4 | 6, address, port };
@@ -122,7 +123,8 @@ export function serviceOf(args: Args): ServiceId | undefined {
 }
 
 function readSettings(args: Args): Omit<VirtualServer, keyof ServiceId | 'servers'> {
-  const [netmask, flags] = [args.value('netmask'), args.value('sched-flags')];
+  const netmask = args.value('netmask');
+  const flags = args.value('sched-flags');
   return {
     scheduler: args.value('scheduler') ?? DEFAULTS.scheduler,
     ...(args.has('persistent') && { persistent: readNumber(args, 'persistent', DEFAULTS.persistent) }),

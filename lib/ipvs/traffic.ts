@@ -52,14 +52,19 @@ export function readTraffic(
   for (const service of table) {
     const servers = service.servers.map((server): Traffic => {
       const name = names(service, server);
-      const [into, out] = [counters.get(`${name}/in`) ?? NONE, counters.get(`${name}/out`) ?? NONE];
+      const into = counters.get(`${name}/in`) ?? NONE;
+      const out = counters.get(`${name}/out`) ?? NONE;
       // A local server replies from the virtual address
       const from = isLocal(server.address) ? service : server;
       const current = connections.get([service.address, service.port, from.address, from.port].join(' '));
       const stats: Traffic = {
         connections: counters.get(name)?.packets ?? 0,
-        ...{ active: current?.active ?? 0, inactive: current?.inactive ?? 0 },
-        ...{ inPackets: into.packets, inBytes: into.bytes, outPackets: out.packets, outBytes: out.bytes },
+        active: current?.active ?? 0,
+        inactive: current?.inactive ?? 0,
+        inPackets: into.packets,
+        inBytes: into.bytes,
+        outPackets: out.packets,
+        outBytes: out.bytes,
       };
       traffic.set(trafficKey(service, server), stats);
       return stats;
@@ -67,9 +72,12 @@ export function readTraffic(
     const sum = (select: (one: Traffic) => number) => servers.reduce((total, one) => total + select(one), 0);
     traffic.set(trafficKey(service), {
       connections: counters.get(names(service))?.packets ?? 0,
-      ...{ active: sum((one) => one.active), inactive: sum((one) => one.inactive) },
-      ...{ inPackets: sum((one) => one.inPackets), inBytes: sum((one) => one.inBytes) },
-      ...{ outPackets: sum((one) => one.outPackets), outBytes: sum((one) => one.outBytes) },
+      active: sum((one) => one.active),
+      inactive: sum((one) => one.inactive),
+      inPackets: sum((one) => one.inPackets),
+      inBytes: sum((one) => one.inBytes),
+      outPackets: sum((one) => one.outPackets),
+      outBytes: sum((one) => one.outBytes),
     });
   }
   return Object.fromEntries(traffic);

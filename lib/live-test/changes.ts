@@ -58,7 +58,8 @@ function changedSettings(before: Element, after: Element): string[] {
         .filter(({ name }) => name === 'nvpair' || name === 'rsc_location')
         .map((each) => [each.id ?? '', serialize(each)]),
     );
-  const [old, now] = [settingsIn(before), settingsIn(after)];
+  const old = settingsIn(before);
+  const now = settingsIn(after);
   return [...new Set([...old.keys(), ...now.keys()])].filter((id) => old.get(id) !== now.get(id));
 }
 

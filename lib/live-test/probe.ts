@@ -60,7 +60,8 @@ export function probeResult(samples: readonly Sample[]): ProbeResult {
     const before = samples[at - 1];
     if (!first.problem || before?.problem) return [];
     const next = samples.findIndex(({ problem }, index) => index > at && !problem);
-    const [last, after] = [samples.at(next < 0 ? -1 : next - 1) as Sample, samples[next]];
+    const last = samples.at(next < 0 ? -1 : next - 1) as Sample;
+    const after = samples[next];
     return {
       start: timeText(first.start),
       atLeast: Math.max(0, last.start - first.end) / 1000,

@@ -57,7 +57,8 @@ export function statusProblems(cluster: Cluster): string[] {
 function failCounts(cluster: Cluster): Map<string, { readonly count: number; readonly bans: boolean }> {
   const entries = primitivesOf(cluster).flatMap((primitive) =>
     cluster.nodes.map((node) => {
-      const [count, threshold] = [failures(primitive, node).failCount, primitive.migrationThreshold];
+      const count = failures(primitive, node).failCount;
+      const threshold = primitive.migrationThreshold;
       return [
         `${recordedId(primitive)} failed on ${node.name}`,
         { count, bans: threshold > 0 && count >= threshold },

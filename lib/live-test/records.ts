@@ -35,8 +35,18 @@ export function instancesIn(cluster: Cluster): Pick<Facts, 'active' | 'blocked'>
 }
 
 export const unloggedOperation = (resource: string, action: string, node: string, at: number): Operation => ({
-  ...{ kind: 'action', at, time: timeText(at), node, program: 'crm' },
-  ...{ resource, action, interval: 0, target: node, took: 0, result: 'ok', failed: false },
+  kind: 'action',
+  at,
+  time: timeText(at),
+  node,
+  program: 'crm',
+  resource,
+  action,
+  interval: 0,
+  target: node,
+  took: 0,
+  result: 'ok',
+  failed: false,
 });
 
 /** What runs at a time, as probes that find it. The logs need not reach back to its start. */

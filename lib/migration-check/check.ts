@@ -62,7 +62,8 @@ export async function checkMigration(request: CheckRequest): Promise<MigrationCh
     return { input, time: new Date(now).toISOString(), ...disagreement };
   });
   const agree = results.filter(({ kind }) => kind === 'agrees').length;
-  const [total, differ] = [results.length, differences.length];
+  const total = results.length;
+  const differ = differences.length;
   const cluster = dcVersionOf(source.cib);
   const findings = [
     ...configurationFindings(source.cib),

@@ -72,7 +72,8 @@ let current: { readonly passwd: string; readonly group: string; readonly account
 
 /** Do not cache the result: accounts can change while a daemon runs. Local accounts are found without NSS. */
 export function systemAccounts(): Accounts {
-  const [passwd, group] = [readFileSync('/etc/passwd', 'utf8'), readFileSync('/etc/group', 'utf8')];
+  const passwd = readFileSync('/etc/passwd', 'utf8');
+  const group = readFileSync('/etc/group', 'utf8');
   if (current?.passwd !== passwd || current.group !== group)
     current = { passwd, group, accounts: withNameService(readAccounts(passwd, group), cachingNameService()) };
   return current.accounts;

@@ -187,7 +187,10 @@ export class Follower {
       .map(resultOf);
     return {
       ...this.summary(failures.length > 0 ? 'failed' : 'unknown'),
-      ...{ failures, deviations: [], earlierFailures: [], unrelatedFailures: [] },
+      failures,
+      deviations: [],
+      earlierFailures: [],
+      unrelatedFailures: [],
       problems: [`cannot read the cluster's state: ${message}`],
     };
   }

@@ -32,7 +32,8 @@ function disturbancesOf({ before, cib, epoch }: Expectation, cluster: Cluster): 
   const [then, now] = [before, cluster].map(({ nodes }) =>
     nodes.filter((node) => !isRemote(node) && isReachable(node)).map(({ name }) => name),
   ) as [string[], string[]];
-  const [written, current] = [cib.child('configuration'), cluster.cib.child('configuration')];
+  const written = cib.child('configuration');
+  const current = cluster.cib.child('configuration');
   const isAsWritten = Number(cluster.cib.get('epoch')) <= epoch && written && current && equal(written, current);
   // On Pacemaker, a cleanup sets this property.
   const isCleanup = new Set([before, cluster].map(({ options }) => options.text.get('last-lrm-refresh'))).size > 1;

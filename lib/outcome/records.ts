@@ -37,8 +37,10 @@ export interface OperationRecord extends ActionResult {
 const PROBE_RESULTS: readonly number[] = [Exit.ok, Exit.notRunning, Exit.runningPromoted];
 
 export function recordOf(entry: Element, historyId: string, node: string): OperationRecord {
-  const [status, exit] = [Number(entry.get('op-status')), effectiveExit(Number(entry.get('rc-code')))];
-  const [task = '', interval] = [entry.get('operation'), intervalOf(entry)];
+  const status = Number(entry.get('op-status'));
+  const exit = effectiveExit(Number(entry.get('rc-code')));
+  const task = entry.get('operation') ?? '';
+  const interval = intervalOf(entry);
   const isProbe = task === 'monitor' && interval === 0;
   const hasEnded = status !== Execution.pending && status !== Execution.cancelled;
   const isExpected = isProbe ? PROBE_RESULTS.includes(exit) : exit === expectedExit(entry);
@@ -46,7 +48,12 @@ export function recordOf(entry: Element, historyId: string, node: string): Opera
   const request = `${node} ${historyKey(entry)} ${transitionKey}`;
   const result = [status === Execution.done ? exitText(exit) : executionText(status), entry.get('exit-reason')];
   return {
-    ...{ resource: withoutInstance(historyId), historyId, node, interval, request, hasEnded },
+    resource: withoutInstance(historyId),
+    historyId,
+    node,
+    interval,
+    request,
+    hasEnded,
     action: isProbe ? 'probe' : task,
     took: Number(entry.get('exec-time')) || 0,
     failed: hasEnded && (status !== Execution.done || !isExpected),
@@ -59,7 +66,13 @@ export function recordOf(entry: Element, historyId: string, node: string): Opera
 }
 
 export const resultOf = ({ resource, node, action, interval, took, failed, result }: ActionResult): ActionResult => ({
-  ...{ resource, node, action, interval, took, failed, result },
+  resource,
+  node,
+  action,
+  interval,
+  took,
+  failed,
+  result,
 });
 
 /** @param node and `historyId` are those of the element's ancestors */

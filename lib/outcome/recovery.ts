@@ -136,7 +136,9 @@ async function clean({ context, expected }: Follower, failure: OperationRecord, 
   const node = findNode(cluster, name);
   const remote = node !== undefined && isRemote(node);
   const updates = ['fail-count', 'last-failure'].map((prefix) => ({
-    ...{ name: attributeName(failure, prefix), node: name, remote },
+    name: attributeName(failure, prefix),
+    node: name,
+    remote,
     value: attributeOf(expected.before, failure, prefix),
   }));
   const route = (node && findRoute(node)) ?? { node: name };

@@ -102,9 +102,11 @@ function interruptionsOf(start: Outcome, outcome: Outcome, isOnReturn: boolean):
     for (const [name, instances] of servicesOf(cluster))
       if (instances.length > 0 && servingOf(instances).every(({ id }) => affected.has(id))) interrupted.add(name);
   }
-  const [before, after] = [servicesOf(start.cluster), servicesOf(outcome.cluster)];
+  const before = servicesOf(start.cluster);
+  const after = servicesOf(outcome.cluster);
   return [...interrupted].map((service) => {
-    const [from, to] = [servingOf(before.get(service) ?? []), servingOf(after.get(service) ?? [])];
+    const from = servingOf(before.get(service) ?? []);
+    const to = servingOf(after.get(service) ?? []);
     const isPromotion = to.some(({ isPromoted }) => isPromoted);
     return { service, isPromotion, from: from.map(({ node }) => node), to: to.map(({ node }) => node), isOnReturn };
   });
@@ -118,7 +120,8 @@ export function planText(turns: readonly PlannedTurn[]): string[] {
 }
 
 function interruptionText({ service, isPromotion, from, to }: Interruption): string {
-  const [source, target] = [from.join(', '), to.join(', ')];
+  const source = from.join(', ');
+  const target = to.join(', ');
   if (to.length === 0) return `${service} stops on ${source}`;
   if (to.every((node) => from.includes(node))) return `${service} restarts on ${target}`;
   return isPromotion

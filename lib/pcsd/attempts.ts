@@ -10,7 +10,8 @@ export type Attempts = ReadonlyMap<string, Failures>;
 
 /** Failures without a delay: users mistype, and many nodes may share one address. */
 const FREE_FAILURES = 5;
-const [FIRST_DELAY_MS, MAX_DELAY_MS] = [1000, 300_000];
+const FIRST_DELAY_MS = 1000;
+const MAX_DELAY_MS = 300_000;
 const MAX_ADDRESSES = 10_000;
 
 /** IPv6 addresses count by /64 prefix, because a client usually controls the whole prefix. */

@@ -32,7 +32,8 @@ const SERVICES = ['pcsd', 'metronome', 'login'];
 
 async function authenticate(user: string, password: string): Promise<boolean> {
   const native = await loadNative();
-  const [pam, libc] = [native.load('libpam.so.0'), native.load('libc.so.6')];
+  const pam = native.load('libpam.so.0');
+  const libc = native.load('libc.so.6');
   native.struct('pam_message', { msg_style: 'int', msg: 'const char *' });
   const response = native.struct('pam_response', { resp: 'void *', resp_retcode: 'int' });
   const converse = native.proto('int pam_converse(int count, void *messages, void *responses, void *data)');

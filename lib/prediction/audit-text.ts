@@ -95,7 +95,8 @@ export function consequenceText(consequence: Consequence): string {
 
 export function auditSummary(consequences: readonly Consequence[], faults: readonly string[] = []): string {
   if (consequences.length === 0) return 'No failure was simulated: no node is online, or no resource is active.\n';
-  const [harmful, pinned] = [consequences.filter(causesOutage).length, consequences.filter(harmsOnlyPinned).length];
+  const harmful = consequences.filter(causesOutage).length;
+  const pinned = consequences.filter(harmsOnlyPinned).length;
   const count = `${consequences.length} ${consequences.length === 1 ? 'failure' : 'failures'} simulated`;
   const doubled = consequences.filter(({ twice }) => twice.length > 0).length;
   const verdicts = [

@@ -163,7 +163,8 @@ function resolveCrash(
         .map((node) => ({ primitive, node: hostOf(node, 'current').name })),
     )
     .filter(({ node }) => named?.includes(node) ?? true);
-  const [name, nodes] = [referenceText(resource), active.map(({ node }) => node)];
+  const name = referenceText(resource);
+  const nodes = active.map(({ node }) => node);
   if (active.length === 0)
     throw new StepFailure(`${name} is not running${named ? ` on ${named.join(', ')}` : ''}`, resource.id);
   if (active.length > 1 && !named)

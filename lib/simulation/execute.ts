@@ -27,7 +27,8 @@ export function execute({ synapses }: Graph, perform: (synapse: Synapse) => Acti
   let begun: boolean[] = [];
   for (let fired = true, hasDeferred = false; fired || hasDeferred; ) {
     const defers: boolean = isParallel && fired;
-    [fired, hasDeferred] = [false, false];
+    fired = false;
+    hasDeferred = false;
     for (let i = 0; i < synapses.length; i++) {
       const synapse = synapses[i] as Synapse;
       if (done[i] || (waiting[i] as number) > 0) continue;

@@ -74,7 +74,8 @@ export function layOut({ vertices, edges }: Component): Layout {
   const routes = edges.map(({ from, to }) => {
     const { x, y, points } = graph.edge(key(from), key(to));
     const inner: Point[] = points.slice(1, -1);
-    const [start, end] = [sideOf(graph.node(key(from)), inner[0]), sideOf(graph.node(key(to)), inner.at(-1))];
+    const start = sideOf(graph.node(key(from)), inner[0]);
+    const end = sideOf(graph.node(key(to)), inner.at(-1));
     return { x, y, points: [start, ...inner, end] };
   });
   return { width, height, boxes: vertices.map(({ id }) => graph.node(key(id))), routes };

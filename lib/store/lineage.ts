@@ -39,7 +39,8 @@ export const withFoundation = (changes: Changes, time: number, epoch: number): C
 
 /** Undefined before the first change with quorum, and if an older release made that. */
 export function foundationOf({ lastChanges }: Lineage): { time: number; epoch: number } | undefined {
-  const [time, epoch] = [lastChanges[FOUNDED_AT], lastChanges[FOUNDED_ON]];
+  const time = lastChanges[FOUNDED_AT];
+  const epoch = lastChanges[FOUNDED_ON];
   return time === undefined || epoch === undefined ? undefined : { time, epoch };
 }
 

@@ -67,7 +67,8 @@ export async function findMetadata(
 
 /** As `findMetadata`, but reports an error if it is missing. */
 async function metadataOf(resource: Element, session: Session): Promise<AgentMetadata | undefined> {
-  const [{ agent }, metadata] = [resourceView(resource), await findMetadata(resource, session)];
+  const { agent } = resourceView(resource);
+  const metadata = await findMetadata(resource, session);
   // At the prompt, the check of the statement or its commit reports this, with a suggestion.
   if (agent && !metadata && !session.prompter && !(await session.preferences()).isOn('core.ignore_missing_metadata'))
     session.say('error', `${agentText(agent)}: got no meta-data, does this RA exist?`);

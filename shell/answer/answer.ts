@@ -69,7 +69,8 @@ export class Answer {
 
   /** @param compact print a single line, as in JSON Lines */
   json(code: number, ok: boolean, compact: boolean): string {
-    const [errors, remarks] = [this.errors(), this.remarks()];
+    const errors = this.errors();
+    const remarks = this.remarks();
     const result = this.value ?? (this.elements.length > 0 ? asData(this.elements) : undefined);
     const findings = [...this.messages.filter(({ code }) => code !== undefined), ...this.errorFindings];
     const document = {
@@ -86,7 +87,8 @@ export class Answer {
   }
 
   xml(code: number, ok: boolean): string {
-    const [errors, remarks] = [this.errors(), this.remarks()];
+    const errors = this.errors();
+    const remarks = this.remarks();
     const root = new Element('pacemaker-result', {
       'api-version': API_VERSION,
       request: toXmlText(this.hide(this.request)),

@@ -68,7 +68,8 @@ function describe(step: Step, element: Element): void {
   parameter.longdesc = textOf(element, 'longdesc');
   parameter.shortdesc = textOf(element, 'shortdesc').trim();
   const content = element.child('content');
-  const [type, example] = [content?.get('type'), content?.get('default')];
+  const type = content?.get('type');
+  const example = content?.get('default');
   if (type !== undefined) parameter.type = type;
   if (example !== undefined) parameter.example = example;
   const options = content?.elements('option') ?? [];

@@ -57,7 +57,8 @@ export function described(candidate: Candidate, workspace: Workspace | undefined
     return about === undefined ? candidate : { ...candidate, about, rank: 'keyword' };
   }
   const { kind, element } = object;
-  const [{ agent }, detail] = [resourceView(element), element.get('description')];
+  const { agent } = resourceView(element);
+  const detail = element.get('description');
   const about = agent?.standard ? agentText(agent) : kind.name;
   return { ...candidate, about, ...(detail !== undefined && { detail }) };
 }

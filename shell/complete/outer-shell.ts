@@ -59,10 +59,13 @@ export function typedLine(line: string, env: Environment): TypedLine {
     .map((text) => /^(CIB_(?:file|shadow\w*))=(.*)/s.exec(unquoted(text)));
   const quoted = all.slice(program + 1);
   const texts = quoted.map(unquoted);
-  const [previous = '', last = ''] = [quoted.at(-2), quoted.at(-1)];
+  const previous = quoted.at(-2) ?? '';
+  const last = quoted.at(-1) ?? '';
   const isRedirection = REDIRECTION.test(last) || REDIRECTION.exec(previous)?.[0] === previous;
   return {
-    ...{ before: texts.slice(0, -1), word: texts.at(-1) as string, quoted },
+    before: texts.slice(0, -1),
+    word: texts.at(-1) as string,
+    quoted,
     env: { ...env, ...Object.fromEntries(assignments.flatMap((match) => (match ? [match.slice(1)] : []))) },
     redirection: isRedirection ? unquoted(expanded(last.replace(REDIRECTION, ''), env)) : undefined,
   };

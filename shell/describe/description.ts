@@ -179,7 +179,8 @@ function describeSet(id: string, views: readonly ResourceView[], cluster: Cluste
 export function describeMembers(id: string, kind: string, ids: readonly string[], cluster: Cluster): Description {
   const viewsById = new Map(resourcesIn(cluster.cib).map((each) => [each.id, each]));
   const members = ids.map((member) => {
-    const [view, node] = [viewsById.get(member), cluster.nodesById.get(member)];
+    const view = viewsById.get(member);
+    const node = cluster.nodesById.get(member);
     const primitives = primitivesIn((view && partsOf(cluster, view).get(member)) ?? []);
     return { id: member, primitives, state: view ? serviceState(primitives) : node ? nodeState(node) : 'configured' };
   });

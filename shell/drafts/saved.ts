@@ -46,7 +46,8 @@ async function keyOf(session: Session, file: string): Promise<string | undefined
 }
 
 export async function rememberSaved(session: Session, file: string, saved: SavedFile): Promise<void> {
-  const [key, workspace] = [await keyOf(session, file), await session.workspace()];
+  const key = await keyOf(session, file);
+  const workspace = await session.workspace();
   if (key === undefined) return;
   recent.set(workspace, (recent.get(workspace) ?? new Map()).set(key, saved));
   const record = stateFile('saved', key, session.env);
@@ -95,7 +96,8 @@ export async function findSaved(
   session: Session,
   file: string,
 ): Promise<{ readonly saved: SavedFile; readonly isRecent: boolean } | undefined> {
-  const [key, workspace] = [await keyOf(session, file), await session.workspace()];
+  const key = await keyOf(session, file);
+  const workspace = await session.workspace();
   if (key === undefined) return undefined;
   const cached = recent.get(workspace)?.get(key);
   const saved = readRecord(stateFile('saved', key, session.env)) ?? cached;

@@ -47,7 +47,8 @@ export const many = <T>(grammar: Grammar<T>, min: 0 | 1 = 0): Grammar<T[]> => ({
     const values: T[] = [];
     const { at, expected } = reader;
     while (!reader.done || values.length < min) values.push(grammar.read(reader, session));
-    const [known, given] = [expected.length, reader.words.slice(at).map(({ text }) => text)];
+    const known = expected.length;
+    const given = reader.words.slice(at).map(({ text }) => text);
     recordCompletions(grammar, reader, session);
     expected.push(...expected.splice(known).map((expectation) => except(expectation, given)));
     return values;

@@ -41,7 +41,8 @@ export function checkExpansion(text: string, variables: Variables | undefined): 
 /** @param lookUp returns undefined to keep the text */
 export const replaceUses = (text: string, lookUp: (name: string, offset: number) => string | undefined): string =>
   text.replace(USE, (all: string, dollars: string, name: string | undefined, offset: number) => {
-    const [literal, rest] = ['$'.repeat(dollars.length >> 1), all.slice(dollars.length)];
+    const literal = '$'.repeat(dollars.length >> 1);
+    const rest = all.slice(dollars.length);
     return literal + (dollars.length % 2 === 0 ? rest : ((name && lookUp(name, offset)) ?? `$${rest}`));
   });
 

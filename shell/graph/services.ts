@@ -51,7 +51,8 @@ export async function serviceGraph(cib: Element, now: number): Promise<ServiceGr
     kind === 'ticket' ? `ticket ${needs}` : (serviceOf.get(needs) ?? needs);
   const between = dependencies.filter((each) => sourceOf(each) !== targetOf(each));
   const links = [...groupBy(between, (each) => `${sourceOf(each)} ${targetOf(each)}`).values()].map((all): Link => {
-    const [from, to] = [sourceOf(all[0] as Dependency), targetOf(all[0] as Dependency)];
+    const from = sourceOf(all[0] as Dependency);
+    const to = targetOf(all[0] as Dependency);
     const labels = [...new Set(all.map((each) => labelOf(each, from, to)))];
     const needs = all.filter(({ kind }) => kind !== 'anti-colocation');
     return { from, to, labels, avoids: needs.length === 0, isOptional: !needs.some(({ mandatory }) => mandatory) };

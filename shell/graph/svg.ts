@@ -35,7 +35,9 @@ const caption = (lines: readonly string[], { x, y }: Route): string[] =>
   });
 
 function box({ id, members }: Service, { x, y, width, height }: Box): string[] {
-  const [left, top, room] = [x - width / 2, y - height / 2, width - 2 * BOX.padding];
+  const left = x - width / 2;
+  const top = y - height / 2;
+  const room = width - 2 * BOX.padding;
   const texts = [id, ...members].map((text, at) => {
     const weight = at === 0 ? ' font-weight="bold"' : '';
     const squeezed =

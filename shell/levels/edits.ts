@@ -62,7 +62,8 @@ async function immediately(
     session.change.findings = [...(session.change.findings ?? []), ...findings.map(({ text }) => text)];
   };
   const isShadow = Boolean(session.env['CIB_shadow']);
-  const [confirmWithin, impactOf] = [trialTime(session, isShadow), isShadow ? impactInShadow(session) : undefined];
+  const confirmWithin = trialTime(session, isShadow);
+  const impactOf = isShadow ? impactInShadow(session) : undefined;
   const { now, env } = session;
   const secret = await secretNames(session);
   return [{ now, env, secret, checks, acceptsErrors: force, withoutQuorum, confirmWithin, impactOf }, { verified }];
@@ -82,7 +83,8 @@ export async function commitNow(session: Session, edits: Edits, options: Immedia
 export async function committingCib(session: Session): Promise<CibClient> {
   const { committingClient } = await import('../../lib/editing/transaction.js');
   await beforeRequests(session);
-  const [client, [settings, reviewer]] = [await session.cib(), await immediately(session, {})];
+  const client = await session.cib();
+  const [settings, reviewer] = await immediately(session, {});
   return committingClient(client, () => settings, await observing(session, client, reviewer));
 }
 

@@ -94,7 +94,8 @@ const handleOf = (calls: Calls, source: Source): Cluster => ({
   },
   async xpath(expression, options = {}) {
     checkOptions(options, VARIABLE_OPTIONS);
-    const [text, variables] = [textOf(expression, 'expression'), variablesOf(options.vars)];
+    const text = textOf(expression, 'expression');
+    const variables = variablesOf(options.vars);
     return query(calls, options, async (session) => {
       const { matchesIn } = await import('./xpath.js');
       return matchesIn(session, await queryCib(await session.cib()), text, variables);

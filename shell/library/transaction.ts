@@ -110,7 +110,8 @@ class StagedEdits implements Transaction {
 
   async update(statements: string, options: VariableOptions = {}): Promise<Remarks> {
     checkOptions(options, VARIABLE_OPTIONS);
-    const [text, variables] = [documentOf(statements), variablesOf(options.vars)];
+    const text = documentOf(statements);
+    const variables = variablesOf(options.vars);
     return this.#edit(options, async (session, workspace) => {
       const { applyText } = await import('../levels/configure/load.js');
       await applyText(session, workspace, { method: 'update', xml: false, file: FILE_NAME, variables }, text, false);
@@ -119,7 +120,8 @@ class StagedEdits implements Transaction {
 
   async apply(statements: string, options: Options<'apply'> = {}): Promise<Remarks> {
     checkOptions(options, { ...VARIABLE_OPTIONS, selectors: 'names', keepOperations: 'flag' });
-    const [text, variables] = [documentOf(statements), variablesOf(options.vars)];
+    const text = documentOf(statements);
+    const variables = variablesOf(options.vars);
     const { selectors, keepOperations = false } = options;
     return this.#edit(options, async (session, workspace) => {
       const { readDesired, selectDeletable, stageDesired } = await import('../levels/configure/desired.js');

@@ -38,7 +38,8 @@ export async function completionsAt(
 ): Promise<CompletionList> {
   const lines = linesIn(text).slice(0, position.line + 1);
   const whole = lines.pop() ?? '';
-  const [current, rest] = [whole.slice(0, position.character), whole.slice(position.character)];
+  const current = whole.slice(0, position.character);
+  const rest = whole.slice(position.character);
   const names = variableItems(sources[0]?.variables, current, rest, position);
   if (names) return { isIncomplete: false, items: names };
   const earlier = lines.slice(lines.findLastIndex((line) => !line.trimEnd().endsWith('\\')) + 1);
@@ -117,7 +118,8 @@ async function paragraphsOn(
   words: readonly Word[],
   at: number,
 ): Promise<(string | undefined)[]> {
-  const [command, word] = [commandOf(words[0]?.text ?? ''), words[at] as Word];
+  const command = commandOf(words[0]?.text ?? '');
+  const word = words[at] as Word;
   if (!command) return [];
   if (at === 0) return [command.summary, `${command.name} ${command.grammar.usage}`, command.help];
   const namesAgent = at === 2 && ['primitive', 'rsc_template'].includes(command.name) && !word.text.startsWith('@');

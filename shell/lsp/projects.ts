@@ -102,7 +102,8 @@ export class Projects {
   /** Diagnoses the files again only if one of them has changed. */
   async current(file: string): Promise<Project> {
     const key = this.keyOf(file);
-    const [sources, values] = [await this.read(this.filesOf(file)), await this.variableFiles.current()];
+    const sources = await this.read(this.filesOf(file));
+    const values = await this.variableFiles.current();
     const inputs = [
       JSON.stringify([[...(values.variables ?? [])], values.errors.map(({ located }) => located)]),
       ...sources.flatMap((each) => [each.file, each.text]),

@@ -64,7 +64,8 @@ export async function serve(
   { paths = [], variableFiles = [] }: ServerOptions = {},
 ): Promise<boolean> {
   for (const path of paths) onFile(path, () => statSync(path));
-  const [named, variables] = [paths.map((path) => absolute(path)), await VariableFiles.open(variableFiles)];
+  const named = paths.map((path) => absolute(path));
+  const variables = await VariableFiles.open(variableFiles);
   const projects = new Projects(session, await emptySurroundings(session), named, variables);
   const logError = (error: unknown): void =>
     session.console.err(`crm lsp: ${error instanceof Error ? error.stack : error}\n`);
@@ -72,7 +73,8 @@ export async function serve(
   return new Promise<boolean>((resolve) => {
     // The library's own watchdog would end the process.
     const watchdog = { shutdownReceived: false, initialize: () => {}, exit: () => resolve(watchdog.shutdownReceived) };
-    const [reader, writer] = [new StreamMessageReader(input), new StreamMessageWriter(output)];
+    const reader = new StreamMessageReader(input);
+    const writer = new StreamMessageWriter(output);
     // Its timer for incomplete messages would keep the process alive.
     reader.partialMessageTimeout = 0;
     const connection = createConnection((log) => createProtocolConnection(reader, writer, log), watchdog);
@@ -160,7 +162,8 @@ function answerOnText(connection: Connection, projects: Projects, tokenizer: Tok
 
 /** @throws CibError for a syntax error */
 function formatEdits(text: string, file: string): TextEdit[] {
-  const [newText, lines] = [formatText(text, file), linesIn(text)];
+  const newText = formatText(text, file);
+  const lines = linesIn(text);
   const end = { line: lines.length - 1, character: lines.at(-1)?.length ?? 0 };
   return newText === text ? [] : [{ range: { start: { line: 0, character: 0 }, end }, newText }];
 }

@@ -25,7 +25,8 @@ export class Tokenizer {
 
   async tokensOf({ session, entries, sources }: Project, file: string): Promise<SemanticTokens> {
     const highlighter = new Highlighter(session, new NameCache(session));
-    const [before, after] = [this.known.get(file), new Map<string, readonly Span[]>()];
+    const before = this.known.get(file);
+    const after = new Map<string, readonly Span[]>();
     const lines = linesIn(sources.find((source) => source.file === file)?.text ?? '');
     const tokens: Token[] = [];
     for (const entry of entries.in(file)) {

@@ -22,7 +22,8 @@ import { admitPlan } from './safeguards.js';
 
 /** @throws CibError if the user has asked to follow the change or to wait for it, and that is not possible */
 export async function openLog(session: Session): Promise<void> {
-  const [{ change }, reporting] = [session, reportingOf(session)];
+  const { change } = session;
+  const reporting = reportingOf(session);
   if (change.log || reporting === undefined) return;
   if (session.options.probe !== undefined && session.env['CIB_user'])
     throw new CibError('EACCES', '--probe runs a program, so CIB_user cannot limit it');

@@ -14,7 +14,8 @@ import { followerContext, paintedLines, showPlan } from './reporting.js';
 const FOREGROUND_MS = 5000;
 
 export async function followAtPrompt(session: Session, change: LineChange): Promise<void> {
-  const [{ log, written = {} }, { editor, console }] = [change, session];
+  const { log, written = {} } = change;
+  const { editor, console } = session;
   if (!log || !editor) return;
   // The output of a piped command is not on the screen yet.
   let isInFront = console.aside === undefined;

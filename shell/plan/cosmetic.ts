@@ -24,7 +24,8 @@ export function revertCosmeticChanges(before: Element, after: Element): void {
   const names = inFormerOrder(before.attributeNames(), after.attributeNames());
   const values = names.flatMap((name) => [name, after.get(name) as string]);
   after.flat.splice(0, after.flat.length, ...values);
-  const [old, current] = [childrenOf(before), childrenOf(after)];
+  const old = childrenOf(before);
+  const current = childrenOf(after);
   for (const [key, node] of current) {
     const was = old.get(key);
     if (node.kind === 'element' && was?.kind === 'element') revertCosmeticChanges(was, node);

@@ -157,7 +157,8 @@ export const hasMaintained = (object: Element, ownerOf: Ownership): boolean => p
  */
 export function keepMaintained(current: Element, desired: Element, ownerOf: Ownership): string[] {
   const keyOf = (pair: Element): string => `${pair.parent?.name} ${nameOf(pair)}`;
-  const [present, declared] = [pairsIn(current), pairsIn(desired)];
+  const present = pairsIn(current);
+  const declared = pairsIn(desired);
   const presentValues = new Map<string, (string | undefined)[]>();
   for (const pair of present) addTo(presentValues, keyOf(pair), pair.get('value'));
   const declaredKeys = new Set(declared.map(keyOf));

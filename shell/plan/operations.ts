@@ -149,7 +149,8 @@ export function reconcileOperations(current: Element, desired: Element, keeps: b
  */
 function lostOperations(current: Element, desired: Element, withSurvivors: boolean): string[] {
   const byId = (cib: Element) => new Map(resourcesIn(cib).map((each) => [each.id, each]));
-  const [present, wanted] = [byId(current), byId(desired)];
+  const present = byId(current);
+  const wanted = byId(desired);
   const created = groupBy(
     [...wanted.values()].filter(({ id }) => !present.has(id)),
     likeness,
@@ -213,7 +214,8 @@ const isInherited = ({ inheritedBy }: Owner, element: Element, name: string): bo
 
 /** Replace the desired pairs of a name with the present ones. */
 function carry({ current, desired, kind }: Owner, name: string): void {
-  const [present, stated] = [plainPairs(current, kind, name), plainPairs(desired, kind, name)];
+  const present = plainPairs(current, kind, name);
+  const stated = plainPairs(desired, kind, name);
   if (present.length === stated.length && present.every((pair, at) => equal(pair, stated[at] as Element))) return;
   for (const pair of stated) {
     const set = pair.parent as Element;

@@ -41,7 +41,8 @@ const MAX_DIFF_LINES = 200;
 
 /** The lines that only one side has; all lines if the common ones were reordered. */
 function roughDiff(previous: readonly string[], next: readonly string[]) {
-  const [old, current] = [new Set(previous), new Set(next)];
+  const old = new Set(previous);
+  const current = new Set(next);
   const isOrdered = sameOrder(
     previous.filter((line) => current.has(line)),
     next.filter((line) => old.has(line)),
@@ -133,7 +134,8 @@ function reordering(old: ConfigurationPrinter, sets: readonly ConfiguredObject[]
     const keys = new Set(others.map(objectKey));
     return objects.filter((object) => keys.has(objectKey(object))).map(({ id }) => id);
   };
-  const [previous, next] = [idsIn(old.objects, sets), idsIn(sets, old.objects)];
+  const previous = idsIn(old.objects, sets);
+  const next = idsIn(sets, old.objects);
   const id = next.find((each, at) => each !== previous[at]);
   const lines = [`- # order of the sets: ${previous.join(' ')}`, `+ # order of the sets: ${next.join(' ')}`];
   return id === undefined ? [] : [{ change: 'update', kind: (sets[0] as ConfiguredObject).kind.name, id, lines }];

@@ -35,7 +35,8 @@ export function restored(
   root.children.push(...withoutStaleHolds(past, current).elements('configuration'));
   const cib = editable(current, root);
   const now = new Configuration(current);
-  const [known, possible] = [knownState(now), possibleState(now)];
+  const known = knownState(now);
+  const possible = possibleState(now);
   const ownerOf: Ownership = (pair) =>
     known(pair) || clusterState(pair) || (possible(pair) && isByTool(pair)) ? 'agent' : undefined;
   const kept = [
@@ -54,9 +55,11 @@ const membersOf = (configuration: Configuration): Element[] =>
 
 /** A node that has left must not come back, because it would be fenced. One that has joined stays. */
 function keepMembers(now: Configuration, cib: Element): string[] {
-  const [present, past] = [membersOf(now), membersOf(new Configuration(cib))];
+  const present = membersOf(now);
+  const past = membersOf(new Configuration(cib));
   const isIn = (nodes: readonly Element[], node: Element): boolean => nodes.some(({ id }) => id === node.id);
-  const [left, joined] = [past.filter((node) => !isIn(present, node)), present.filter((node) => !isIn(past, node))];
+  const left = past.filter((node) => !isIn(present, node));
+  const joined = present.filter((node) => !isIn(past, node));
   for (const node of left) node.remove();
   for (const node of joined) sectionIn(cib, 'nodes')?.append(node.clone());
   for (const node of present)
@@ -68,7 +71,8 @@ function keepMembers(now: Configuration, cib: Element): string[] {
 
 /** A resource that comes back has no newer state, so it gets its earlier constraints. */
 function keepAgentConstraints(now: Configuration, cib: Element, renames: Renames): string[] {
-  const [section, then] = [sectionIn(cib, 'constraints'), new Configuration(cib)];
+  const section = sectionIn(cib, 'constraints');
+  const then = new Configuration(cib);
   const pastIds = new Map(now.objects.map(({ id }) => [id, renames.find(([from]) => from === id)?.[1] ?? id]));
   const surviving = new Set(pastIds.values());
   const past = (section?.elements() ?? []).filter(

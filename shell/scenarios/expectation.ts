@@ -27,7 +27,9 @@ const AFTER_RESOURCE = ['started', 'promoted', 'unpromoted', 'stopped', 'restart
 /** @returns undefined, with no word read, for any other expectation */
 function readAboutCluster(reader: Reader): ClusterExpectation | undefined {
   const words = reader.words.slice(reader.at).map(({ text }) => text.toLowerCase());
-  const [first = '', second, last = ''] = [words[0], words[1], words.at(-1)];
+  const first = words[0] ?? '';
+  const second = words[1];
+  const last = words.at(-1) ?? '';
   if (acceptPhrase(reader, 'no quorum')) return { kind: 'quorum', is: false };
   if (acceptPhrase(reader, 'no failures'))
     return {

@@ -67,7 +67,8 @@ export class Entries {
   /** The last entry that starts at or before a line. */
   at(file: string | undefined, line: number): Entry | undefined {
     const entries = this.in(file ?? '');
-    let [low, high] = [0, entries.length];
+    let low = 0;
+    let high = entries.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((entries[middle] as Entry).line <= line) low = middle + 1;
@@ -104,7 +105,8 @@ export class Entries {
 
 /** The numbers of the lines that a statement spans. */
 export function linesOf({ line }: Statement): number[] {
-  const [first, last] = [line.place(0).line, line.place(line.text.length).line];
+  const first = line.place(0).line;
+  const last = line.place(line.text.length).line;
   return Array.from({ length: last - first + 1 }, (_, at) => first + at);
 }
 

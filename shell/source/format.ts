@@ -21,7 +21,8 @@ export function formatText(text: string, file?: string): string {
   const errors: CibError[] = [];
   let previous: number | undefined;
   for (const statement of statements) {
-    const [first, last] = [statement.place(0).line, statement.place(statement.text.length - 1).line];
+    const first = statement.place(0).line;
+    const last = statement.place(statement.text.length - 1).line;
     if (previous !== undefined && first > previous + 1) lines.push('');
     previous = last;
     try {

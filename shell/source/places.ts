@@ -32,13 +32,15 @@ export const pointAt = (file: string, line = 1, column = 1): Place => ({
 
 export function placeOf({ file, line, statement }: Entry, { start, end }: Span): Place {
   if (!statement) return pointAt(file, line);
-  const [first, last] = [statement.line.place(start), statement.line.place(Math.max(start, end - 1))];
+  const first = statement.line.place(start);
+  const last = statement.line.place(Math.max(start, end - 1));
   return { file, ...first, endLine: last.line, endColumn: last.column + (end > start ? 1 : 0) };
 }
 
 /** The inverse of `place`: the offset of the first character at or after a position. */
 export function offsetOf(logical: LogicalLine, line: number, column: number): number {
-  let [low, high] = [0, logical.text.length];
+  let low = 0;
+  let high = logical.text.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     const place = logical.place(middle);
@@ -106,6 +108,7 @@ export function culpritSpan(entry: Entry, { word, after = [] }: Culprit): Span |
 /** Whether the span is a word, a name or a value, as opposed to a part of a value. */
 function standsAlone(text: string, words: readonly Word[], { start, end }: Span): boolean {
   const word = words.find((each) => each.start <= start && end <= each.end);
-  const [before, behind] = [text.slice(word?.start, start), text.slice(end, word?.end)];
+  const before = text.slice(word?.start, start);
+  const behind = text.slice(end, word?.end);
   return /^(?:[^=]*|[^=]*=["']?)$/.test(before) && (!before.includes('=') || /^["']?$/.test(behind));
 }

@@ -17,7 +17,8 @@ export function restatedOptions(entries: Entries, ignored: readonly string[]): D
     const set = idOf(kind, element);
     if (kind.defaultId === undefined || isIgnored(ignored, code, set)) return [];
     return element.elements().flatMap((pair) => {
-      const [word, value] = [pair.get('name'), canonicalValue(pair, 'value')];
+      const word = pair.get('name');
+      const value = canonicalValue(pair, 'value');
       const key = JSON.stringify([file, set, word]);
       const earlier = stated.get(key);
       stated.set(key, { value, line });

@@ -69,10 +69,12 @@ function mergingJoints({ text, joints }: LogicalLine): Joint[] {
     );
   });
   if (suspects.length === 0 || /^xml\s/i.test(text)) return [];
-  let [scanned, quote] = [0, ''];
+  let scanned = 0;
+  let quote = '';
   return suspects.filter(({ offset, isIndented }) => {
     const word = scanWords(quote + text.slice(scanned, offset)).at(-1);
-    [scanned, quote] = [offset, word?.open ?? ''];
+    scanned = offset;
+    quote = word?.open ?? '';
     return quote === '' && (isIndented || word?.text.includes('='));
   });
 }

@@ -35,7 +35,8 @@ function structureKey(element: Element): string | undefined {
   const { flat, children } = element;
   let text = element.name;
   for (let i = 0; i < flat.length; i += 2) {
-    const [name, value] = [flat[i] as string, flat[i + 1] as string];
+    const name = flat[i] as string;
+    const value = flat[i + 1] as string;
     if (name === 'id-ref') return undefined;
     text += isPassedThrough(element, name, value) ? `\u0001${name}` : `\u0001${name}\u0002${value}`;
   }

@@ -36,7 +36,8 @@ export const ALERT_SETS: SetWords = { attributes: 'instance_attributes', meta: '
 
 export function writePair(nvpair: Element, { paint, isReferredTo }: PrintOptions): string {
   const reference = nvpair.get('id-ref');
-  const [name, value] = [nvpair.get('name'), nvpair.get('value')];
+  const name = nvpair.get('name');
+  const value = nvpair.get('value');
   if (reference === undefined) {
     const { id = '' } = nvpair;
     return (isReferredTo(id) ? `$${id}:` : '') + pair(name ?? '', value, paint);
@@ -116,7 +117,8 @@ function nvpair(attributes: Readonly<Record<string, string | undefined>>): Eleme
 const ROLE_SETS = ['meta_attributes', 'op', 'rsc_defaults', 'op_defaults'];
 
 function normalizeRole(pair: Element, { vocabulary }: ParseContext): void {
-  const [name, value] = [pair.get('name'), pair.get('value')];
+  const name = pair.get('name');
+  const value = pair.get('value');
   if (value !== undefined && (name === 'role' || name === 'target-role'))
     pair.set('value', roleName(value, vocabulary));
 }
@@ -137,7 +139,8 @@ function readPair(reader: Reader, nonEmpty: boolean, bare: boolean): Element | u
   const equals = next.indexOf('=');
   if (equals > 0) {
     reader.any(NO_COMPLETION);
-    const [name, value] = [next.slice(0, equals), next.slice(equals + 1)];
+    const name = next.slice(0, equals);
+    const value = next.slice(equals + 1);
     if (nonEmpty && value === '') reader.fail(`Empty value for ${name} is not allowed`, reader.at - 1);
     return nvpair({ name, value });
   }

@@ -11,7 +11,8 @@ import { description, type PrintOptions, pair } from './text.js';
 /** Lines for an `operations` element: its id if it has one, then the operations. */
 export function writeOperations(operations: Element, printOptions: PrintOptions): string[] {
   const { paint } = printOptions;
-  const [id, reference] = [operations.get('id'), operations.get('id-ref')];
+  const id = operations.get('id');
+  const reference = operations.get('id-ref');
   let names = id ? pair('$id', id, paint) : '';
   if (reference) names += ` ${pair('$id-ref', reference, paint)}`;
   const lines = names ? [`${paint.keyword('operations')} ${names}`] : [];

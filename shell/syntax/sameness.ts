@@ -17,7 +17,8 @@ export function sameMeaning(a: Node, b: Node, resolve: Resolve): boolean {
   // Fast path: the order is nearly always the same, so sorting is rarely needed.
   if (left.every((child, i) => sameMeaning(child, right[i] as Node, resolve))) return true;
   if (a.name === 'resource_set') return false;
-  const [sortedLeft, sortedRight] = [sortedByKey(left), sortedByKey(right)];
+  const sortedLeft = sortedByKey(left);
+  const sortedRight = sortedByKey(right);
   return sortedLeft.every((child, i) => sameMeaning(child, sortedRight[i] as Node, resolve));
 }
 
@@ -38,7 +39,8 @@ function resolved(nodes: readonly Node[], resolve: Resolve): readonly Node[] {
 function sortedByKey(nodes: readonly Node[]): readonly Node[] {
   const keys = new Map(nodes.map((node) => [node, keyOf(node)]));
   return [...nodes].sort((a, b) => {
-    const [left, right] = [keys.get(a) as string, keys.get(b) as string];
+    const left = keys.get(a) as string;
+    const right = keys.get(b) as string;
     return left < right ? -1 : left > right ? 1 : 0;
   });
 }

@@ -14,7 +14,8 @@ export function generate(configuration: string): Generated {
   const values = new Map<string, string | undefined>();
   const pieces: string[][][] = [[]];
   let state = 'start' as State;
-  let [prefix, required] = ['', false];
+  let prefix = '';
+  let required = false;
   for (const [index, raw] of configuration.split('\n').entries()) {
     if (raw.startsWith('#')) continue;
     const line = raw.trim();

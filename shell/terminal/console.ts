@@ -10,7 +10,8 @@ import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';
 
 /** A console on the standard streams. Prompts and editors require both stdin and stdout to be terminals. */
 export function processConsole(env: Environment, display: Display | undefined): Console {
-  const [input, output] = [isTerminal(0), isTerminal(1)];
+  const input = isTerminal(0);
+  const output = isTerminal(1);
   const errors = isTerminal(2);
   const base: Console = {
     out: (text) => writeAll(1, text),

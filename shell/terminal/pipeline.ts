@@ -30,7 +30,8 @@ const XPATH_OPERAND = /^\s*(\.?\/\/|\(|id\(|(\.?\/)?(cib\b|\*|[\w-]+::))/;
 export async function pipelineOf(session: Session, line: string, isResource?: IsResource): Promise<Pipeline> {
   for (const { 0: token, index } of line.matchAll(BARS)) {
     if (token !== '|') continue;
-    const [before, after] = [line.slice(0, index), line.slice(index + 1)];
+    const before = line.slice(0, index);
+    const after = line.slice(index + 1);
     const route = await routeOf(session, before, isResource);
     const target = await targetOf(route.level, route.line);
     const { command, words } = target;

@@ -48,7 +48,8 @@ export async function routeOf(session: Session, line: string, isResource?: IsRes
 async function routeOfCommand(session: Session, line: string, isResource?: IsResource): Promise<Route> {
   const { stack } = session;
   const at = (depth: number, text: string): Route => ({ depth, level: stack[depth - 1] as Level, line: text });
-  const [here, root] = [at(stack.length, line), stack[0] as Level];
+  const here = at(stack.length, line);
+  const root = stack[0] as Level;
   const [first, second] = scanWords(line);
   if (!first || first.text.startsWith('#')) return here;
   const isAbsolute = first.text === 'crm' && second !== undefined;
@@ -109,7 +110,8 @@ async function routeOfCommand(session: Session, line: string, isResource?: IsRes
 
 /** Run a line by its route. Afterwards the session is where it was, unless the line names a level. */
 export async function runRouted(session: Session, route: Route): Promise<LineResult> {
-  const [{ stack }, { depth, line, enters, inferred, isUnstaged }] = [session, route];
+  const { stack } = session;
+  const { depth, line, enters, inferred, isUnstaged } = route;
   const question = `\`${inferred}\` is not staged: it takes effect at once. Do you want to run it?`;
   if (isUnstaged && !(await isHarmless(session, route)) && !(await session.ask(question))) {
     if (/^resource (param|meta|utilization)|^node (attribute|utilization)/.test(inferred ?? ''))

@@ -87,7 +87,10 @@ export class Viewport {
     else if (name === 'ctrl-u') this.typed = '';
     else if (name !== 'enter') this.typed = typed + text;
     else {
-      if (typed !== '') [this.search, this.matchedLine] = [typed, undefined];
+      if (typed !== '') {
+        this.search = typed;
+        this.matchedLine = undefined;
+      }
       this.typed = undefined;
       this.find(true);
     }
@@ -106,7 +109,8 @@ export class Viewport {
   /** Wraps around at either end. */
   private find(isForward: boolean): void {
     const { rows, matchedLine } = this;
-    const [matches, first] = [this.matches(), rows[this.top]?.line ?? 0];
+    const matches = this.matches();
+    const first = rows[this.top]?.line ?? 0;
     const found = isForward
       ? (matches.find((line) => line > (matchedLine ?? first - 1)) ?? matches[0])
       : (matches.findLast((line) => line < (matchedLine ?? first)) ?? matches.at(-1));

@@ -59,7 +59,9 @@ const CASES: Record<string, Case> = {
     ...warning(0, 'db has a fail count on n2'),
   },
   ClusterOperationNearTimeout: {
-    ...{ metric: 'operation_duration_seconds', labels: START, values: [15, 16, 1] },
+    metric: 'operation_duration_seconds',
+    labels: START,
+    values: [15, 16, 1],
     ...warning(0, 'start of db took most of its timeout'),
   },
   ClusterNodeFenced: { ...fencing('success'), ...warning(0, 'n2 was fenced') },

@@ -6,7 +6,8 @@ import { Site } from './site.js';
 
 /** Alice and Anna are in Paris, Bob is in Berlin. */
 const HOSTS = { alice: '10.8.0.1', anna: '10.8.0.2', bob: '10.8.0.3', arbitrator: '10.8.0.9' };
-const [PARIS, BERLIN] = ['10.8.0.101', '10.8.0.102'];
+const PARIS = '10.8.0.101';
+const BERLIN = '10.8.0.102';
 const CLUSTERS = `--clusters paris=${PARIS},berlin=${BERLIN}`;
 const SITES = ['alice', 'bob'];
 

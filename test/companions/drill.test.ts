@@ -20,8 +20,14 @@ const mount = (id: string, directory: string, device = 'none') =>
 const web = (id: string) => resource(id, 'apache', { configfile: '/run/missing/httpd.conf' });
 
 const REPLICATED = {
-  ...{ pgctl: '/bin/true', psql: '/bin/true', pgdba: 'root', pgdata: '/run', tmpdir: '/run/pgsql' },
-  ...{ rep_mode: 'sync', node_list: 'n1 n2', master_ip: '127.0.0.9' },
+  pgctl: '/bin/true',
+  psql: '/bin/true',
+  pgdba: 'root',
+  pgdata: '/run',
+  tmpdir: '/run/pgsql',
+  rep_mode: 'sync',
+  node_list: 'n1 n2',
+  master_ip: '127.0.0.9',
 };
 
 const RESOURCES = [

@@ -15,7 +15,8 @@ const RULES = join(repository(import.meta.dirname), 'docs', 'alerts.yml');
 const NODES = ['node1', 'node2', 'node3'];
 const WAIT_TIMEOUT_MS = 60_000;
 const addressOf = (node: string): string => `127.0.0.1:${9660 + Number(node.at(-1))}`;
-const [BALANCER, PROMETHEUS] = ['127.0.0.1:9670', '127.0.0.1:9671'];
+const BALANCER = '127.0.0.1:9670';
+const PROMETHEUS = '127.0.0.1:9671';
 
 const get = (address: string, path: string, init?: RequestInit) =>
   fetch(`http://${address}${path}`, init).then(
@@ -132,7 +133,8 @@ if (inNamespace(['promtool', 'prometheus', 'haproxy']))
     const slowClosed = once(slow, 'close');
 
     // Two nodes were primary at once if one answers 200 both before and after the other.
-    let [isWatching, rounds] = [true, 0];
+    let isWatching = true;
+    let rounds = 0;
     const overlaps: string[] = [];
     const watching = NODES.map(async (node) => {
       for (; isWatching; await pause(20)) {

@@ -63,7 +63,9 @@ async function outages(t: Test, count: number): Promise<void> {
     t.same(cluster.holders('cache'), cluster.nodes, 'it is back');
   }
 
-  let [isOver, fewest, most] = [false, count, 0];
+  let isOver = false;
+  let fewest = count;
+  let most = 0;
   const watch = (async () => {
     for (; !isOver; await sleep(10)) {
       fewest = Math.min(fewest, cluster.holders('cache').length);

@@ -110,10 +110,8 @@ async function compare(tool, seed) {
   const dice = new Dice(seed);
   const input = join(values.inputs, dice.pick(inputs));
   const words = MAKERS[tool](dice, namesOf(parseXml(readFileSync(input, 'utf8'))));
-  const [theirs, ours] = [
-    masked(await run(values.ref, 'run', tool, words, input)),
-    masked(await run(values.ours, 'run', tool, words, input)),
-  ];
+  const theirs = masked(await run(values.ref, 'run', tool, words, input));
+  const ours = masked(await run(values.ours, 'run', tool, words, input));
   const total = totals[tool];
   // Where the reference crashes there is nothing to compare with; 139 is what a shell makes of it
   if (/^SIG|^139$/.test(theirs.status) || theirs.stderr.includes('Triggered fatal assertion')) return;

@@ -31,7 +31,8 @@ async function dispatch(line: string, world: World): Promise<Ran> {
 }
 
 async function crm(line: string, force: boolean, { env = {}, now }: World): Promise<Ran> {
-  const [out, err]: [string[], string[]] = [[], []];
+  const out: string[] = [];
+  const err: string[] = [];
   const session = new Session(
     { ...env },
     { out: (text) => out.push(text), err: (text) => err.push(text), paint: PLAIN, color: false },

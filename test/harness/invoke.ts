@@ -50,7 +50,8 @@ export async function inWorld(
   world: World,
   run: (make: MakeContext, streams: Streams) => Promise<number>,
 ): Promise<Ran> {
-  let [stdout, stderr] = ['', ''];
+  let stdout = '';
+  let stderr = '';
   const out = (text: string): void => {
     stdout += text;
   };

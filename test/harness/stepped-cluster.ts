@@ -218,7 +218,8 @@ export class SteppedCluster {
     this.isRecorded = false;
     this.inFlight = ready.map((synapse) => {
       const { task, resource, node: host } = synapse.action;
-      const [id = '', node = ''] = [resource?.xml.id, host?.name];
+      const id = resource?.xml.id ?? '';
+      const node = host?.name ?? '';
       if (task === 'start') {
         this.onStart?.(id);
         this.running.add(`${id}@${node}`);

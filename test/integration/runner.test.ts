@@ -59,7 +59,8 @@ t.test('--verbose shows the comments of a file that passes', async (t) => {
 });
 
 t.test('shards divide the files by time, and skip the check of commands', async (t) => {
-  const [first, second] = [npmTest('--all --shard 1/2'), npmTest('--all --shard=2/2')];
+  const first = npmTest('--all --shard 1/2');
+  const second = npmTest('--all --shard=2/2');
   t.strictSame(first.ran, ['lint', 'system/slow', 'cib/unit quick']);
   t.strictSame(second.ran, ['integration/middle', 'simulator/seeded', 'shell/both']);
   t.match(first, { status: 0, output: 'skipped 1: the check of commands needs a whole run' });

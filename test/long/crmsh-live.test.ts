@@ -108,7 +108,8 @@ await once(probe, 'listening');
 const { port } = probe.address() as AddressInfo;
 await once(probe.close(), 'close');
 
-const [ocf, far] = [join(env.METRONOME_LAB, 'ocf'), join(directory, 'far')];
+const ocf = join(env.METRONOME_LAB, 'ocf');
+const far = join(directory, 'far');
 for (const path of [join(ocf, 'resource.d/test'), far]) mkdirSync(path, { recursive: true });
 writeFileSync(join(ocf, 'resource.d/test/Spy'), AGENT, { mode: 0o755 });
 writeFileSync(env.PCMK_authkey_location, randomBytes(64), { mode: 0o600 });

@@ -14,10 +14,8 @@ const primaryOf = async (stage: Stage): Promise<string> =>
 async function checkWhy(t: Test, stage: Stage, expected: Partial<Interruption>, down: number, up: number) {
   const why: Interruption = JSON.parse(await stage.run('crm -o json history why database 2> /dev/null')).result;
   t.match(why, { change: 'demotion', partial: false, ...expected });
-  const [seconds, { atLeast = Number.NaN, atMost = Number.POSITIVE_INFINITY } = {}] = [
-    (up - down) / 1000,
-    why.downtime,
-  ];
+  const seconds = (up - down) / 1000;
+  const { atLeast = Number.NaN, atMost = Number.POSITIVE_INFINITY } = why.downtime ?? {};
   t.ok(
     atLeast - TOLERANCE_SECONDS <= seconds && seconds <= atMost + TOLERANCE_SECONDS,
     `${atLeast}, ${seconds}, ${atMost}`,
@@ -33,7 +31,8 @@ t.test('outages that no monitor finds', async (t) => {
     ['kill', 'restart'],
   ] as const) {
     await t.test(`all nodes ${verb} and start: the promotion is reported, not a move of standbys`, async (t) => {
-      const [from, since] = [await primaryOf(stage), Date.now()];
+      const from = await primaryOf(stage);
+      const since = Date.now();
       await Promise.all(NODES.map((node) => stage.lab(verb, node)));
       const killed = Date.now();
       for (const node of NODES) await stage.lab('start', node);
@@ -62,7 +61,8 @@ t.test('outages that no monitor finds', async (t) => {
   });
 
   await t.test('the predicted fencing time leaves out the wait for the loss of a live node', async (t) => {
-    const [requested, off] = [Date.now(), stage.poweredOff('node2')];
+    const requested = Date.now();
+    const off = stage.poweredOff('node2');
     await stage.run('stonith_admin --reboot node2');
     const deviceSeconds = ((await off) - requested) / 1000;
     await stage.waitForIdle();

@@ -8,7 +8,8 @@ import { DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { POSTGRESQL_PACKAGES, setUpPostgresql, waitForReplication } from '../harness/debian/postgresql.js';
 
 const PACKAGES = [...POSTGRESQL_PACKAGES, 'apache2'];
-const [OPERATOR, FAILING] = ['node2', 'node3'];
+const OPERATOR = 'node2';
+const FAILING = 'node3';
 const APACHE = 'ocf:heartbeat:apache params configfile=/etc/apache2/apache2.conf';
 const TYPO_FILE = '/etc/apache2/conf-enabled/typo.conf';
 const APACHE_TYPO = {

@@ -25,7 +25,8 @@ import { drawLayout } from './prediction/layouts.js';
 import { drawSteps } from './prediction/scenarios.js';
 
 const INPUTS = join(CONFORMANCE, 'xml');
-const [MAX_NODES, MAX_PRIMITIVES] = [5, 40];
+const MAX_NODES = 5;
+const MAX_PRIMITIVES = 40;
 const NOW = Date.UTC(2026, 0, 1);
 const directory = t.testdir();
 const total = { scenarios: 0, inputs: 0, events: 0, missed: 0, falseAlarms: 0, otherNode: 0, skipped: 0 };

@@ -72,7 +72,8 @@ function isPlacedAsPredicted(
 ): boolean {
   const shifts = [...moved, ...promoted.map((shift) => ({ ...shift, resource: `${shift.resource}:Promoted` }))];
   return [...before].every(([name, nodes]) => {
-    const [real, shrunk] = [after.get(name), fewer.find(({ resource }) => resource === name)];
+    const real = after.get(name);
+    const shrunk = fewer.find(({ resource }) => resource === name);
     if (!real) return true;
     if (shrunk) return shrunk.after === real.length;
     const shift = shifts.find(({ resource }) => resource === name);

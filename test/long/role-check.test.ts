@@ -12,7 +12,8 @@ import { disableThrottling } from '../harness/debian/outages.js';
 import { futurePackage } from '../harness/debian/releases.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
-const [BALANCER_PORT, ECHO_PORT] = [5000, 5432];
+const BALANCER_PORT = 5000;
+const ECHO_PORT = 5432;
 const CHECK_INTERVAL_MS = 100;
 
 /** Its probe outlasts two of HAProxy's checks. */

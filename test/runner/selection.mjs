@@ -77,7 +77,8 @@ export function findTests(suites, filters, tier) {
       const source = readFileSync(file, 'utf8');
       const suite = suites.findLast(({ includes }) => includes(path, source));
       if (!suite || (tier && suite === SUITES.system && !isInTier(tier, file))) return [];
-      const [name, variant] = [nameOf(file), suite.variant?.(path)];
+      const name = nameOf(file);
+      const variant = suite.variant?.(path);
       const id = variant ? `${name} (${variant})` : name;
       return { file, name, id, suite, seconds: times[id] ?? UNRECORDED_SECONDS };
     });

@@ -80,7 +80,8 @@ export function bench(
   const file = join(directory, 'cib.xml');
   let passed = 0;
   writeFileSync(file, cib);
-  let [printed, toStdout] = ['', ''];
+  let printed = '';
+  let toStdout = '';
   const write = (text: string) => {
     printed += text;
   };
@@ -144,12 +145,14 @@ export function bench(
     file,
     output() {
       const text = printed;
-      [printed, toStdout] = ['', ''];
+      printed = '';
+      toStdout = '';
       return text;
     },
     stdout() {
       const text = toStdout;
-      [printed, toStdout] = ['', ''];
+      printed = '';
+      toStdout = '';
       return text;
     },
     async run(...lines) {

@@ -43,16 +43,14 @@ export class FakeAttributes {
     const { clock } = host;
     return new FakeAttributes(
       await AttributesDriver.start({
-        ...{
-          membership,
-          clock,
-          pid,
-          isRespawned,
-          write,
-          log: () => {},
-          standAlone: false,
-          findRemote: async () => undefined,
-        },
+        membership,
+        clock,
+        pid,
+        isRespawned,
+        write,
+        log: () => {},
+        standAlone: false,
+        findRemote: async () => undefined,
       }),
     );
   }

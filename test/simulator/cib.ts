@@ -54,7 +54,8 @@ export class SharedCib {
   }
 
   connect(host: Host, membership: Membership): LiveClient {
-    const [there, back] = [new Lane(host, this.random), new Lane(host, this.random)];
+    const there = new Lane(host, this.random);
+    const back = new Lane(host, this.random);
     // First the CIB manager has to start, and to agree with those who are there
     there.hold(this.random.between(0, 1000));
     membership.onView(() => there.hold(this.random.between(0, 500)));

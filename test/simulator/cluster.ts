@@ -197,8 +197,13 @@ export class SimulatedCluster {
       onEvent: (listener) => void this.fencingListeners.push({ host, listener }),
       onClosed: () => {},
       close: () => {},
-      ...{ confirm: missing, forgetHistory: missing, register: missing, deregister: missing },
-      ...{ registerLevel: missing, deregisterLevel: missing, run: missing },
+      confirm: missing,
+      forgetHistory: missing,
+      register: missing,
+      deregister: missing,
+      registerLevel: missing,
+      deregisterLevel: missing,
+      run: missing,
     };
   }
 

@@ -6,7 +6,8 @@ const SEEDS = 30;
 const FACTS = ['status 0', 'status 3', 'killed', 'lost node', 'lost DC', 'slow', 'second job', 'by the cluster'];
 
 t.test('a deploy that succeeds stays, and any other leaves the services running', async (t) => {
-  const [home, seen] = [t.testdir(), new Set<string>()];
+  const home = t.testdir();
+  const seen = new Set<string>();
   for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(SEEDS); seed++) {
     const played = playDeploy(seed, home).then((facts) => facts.map((fact) => seen.add(fact)));
     await t.resolves(played, `SEED=${seed}`);

@@ -12,7 +12,8 @@ const NAMES = NODES.map(({ name }) => name);
 const SEEDS = simulationSeeds(40);
 const EVENTS = 25;
 const DEVICES = ['left', 'right', 'other'].map((id) => ({
-  ...{ id, agent: 'fence_simulated' },
+  id,
+  agent: 'fence_simulated',
   parameters: { pcmk_host_list: NAMES.join(' '), ...(id === 'other' && { pcmk_delay_max: '5' }) },
 }));
 

@@ -14,7 +14,9 @@ import type { Random } from './random.js';
 
 export const TRAITS: AgentTraits = {
   actions: ['on', 'off', 'reboot', 'list', 'status', 'monitor'],
-  ...{ unfences: false, onTarget: [], targetParameter: 'port' },
+  unfences: false,
+  onTarget: [],
+  targetParameter: 'port',
 };
 
 /** How often simulated fence devices misbehave. */
@@ -91,7 +93,10 @@ export class FakeFencer {
     more: Partial<FencerHost> = {},
   ): Promise<FakeFencer> {
     const driver = await FencerDriver.start({
-      ...{ membership, clock: host.clock, log: () => {}, panic: () => {} },
+      membership,
+      clock: host.clock,
+      log: () => {},
+      panic: () => {},
       random: () => random.next(),
       uuid: () => `${random.next()}`.slice(2),
       run: (run) => power.run(run, host),

@@ -5,7 +5,8 @@ import { judgeOutcome } from './stack/outcomes.js';
 const SEEDS = 24;
 
 t.test("a verdict agrees with what the agents did, and a rollback loses nobody else's change", async (t) => {
-  const [home, seen] = [t.testdir(), new Set<string>()];
+  const home = t.testdir();
+  const seen = new Set<string>();
   for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(SEEDS); seed++) {
     const judged = judgeOutcome(seed, home).then((facts) => facts.map((fact) => seen.add(fact)));
     await t.resolves(judged, `SEED=${seed}`);

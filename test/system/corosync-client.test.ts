@@ -28,7 +28,8 @@ if (inNamespace(['corosync'])) {
   });
   t.test('a group is joined though Corosync is busy at first', async (t) => {
     const nodes = await (shared as Promise<CorosyncNodes>);
-    const [membership, libraries] = [await nodes.connect(1), await loadLibraries()];
+    const membership = await nodes.connect(1);
+    const libraries = await loadLibraries();
     t.teardown(() => membership.close());
     const { cpgJoin } = libraries;
     const busyOnce = (_handle: bigint, _name: unknown, done: (error: null, status: number) => void) => {

@@ -7,7 +7,8 @@ import { runCommandLine } from '../harness/command-line.js';
 import { onlineCib } from '../harness/stepped-cluster.js';
 
 const HOME = t.testdir();
-const [CIB_FILE, FILE] = [join(HOME, 'cib.xml'), join(HOME, 'input')];
+const CIB_FILE = join(HOME, 'cib.xml');
+const FILE = join(HOME, 'input');
 const clone = (id: string, promotable = 'true') =>
   `<clone id="${id}">${meta(id, { promotable })}${primitive('db')}</clone>`;
 

@@ -10,7 +10,8 @@ const NEW =
 
 t.test('applying a diff yields the new document', async (t) => {
   const dir = t.testdir({ 'old.xml': OLD, 'new.xml': NEW, 'broken.xml': '<cib>' });
-  const [before, after] = [join(dir, 'old.xml'), join(dir, 'new.xml')];
+  const before = join(dir, 'old.xml');
+  const after = join(dir, 'new.xml');
   const made = await invoke(crmDiff, ['--original', before, '--new', after]);
   t.match(made, { code: 1, stderr: '', stdout: /^<diff format="2">\n {2}<version>\n(.*\n)*<\/diff>\n$/ });
   for (const argv of [

@@ -28,8 +28,10 @@ t.test('an empty remote-node names no guest node', async (t) => {
 });
 
 t.test('nodes', async (t) => {
-  const [one, two] = ['cluster node: one (1)\n', 'cluster node: two (2)\n'];
-  const [guest, far] = ['guest node: guest (guest)\n', 'remote node: far (far)\n'];
+  const one = 'cluster node: one (1)\n';
+  const two = 'cluster node: two (2)\n';
+  const guest = 'guest node: guest (guest)\n';
+  const far = 'remote node: far (far)\n';
   const cases: [string, string][] = [
     ['-N', one + two + guest + far],
     ['--nodes', one + two + guest + far],

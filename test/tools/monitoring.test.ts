@@ -6,7 +6,9 @@ import { crmMon } from '../../tools/crm_mon/main.js';
 import { primitive } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 
-const [TEXT, FLAG, NUMBER] = [/./, /^(?:true|false)$/, /^\d+$/];
+const TEXT = /./;
+const FLAG = /^(?:true|false)$/;
+const NUMBER = /^\d+$/;
 const names = (text: string, value: RegExp): [string, RegExp][] => text.split(' ').map((name) => [name, value]);
 
 const RESOURCE = [

@@ -81,7 +81,8 @@ function gitDirectory({ repository }) {
 /** @param {Source} source */
 function missingSource(source) {
   const { repository, commit } = source;
-  const [directory, url] = [gitDirectory(source), `${UPSTREAM}/${repository}`];
+  const directory = gitDirectory(source);
+  const url = `${UPSTREAM}/${repository}`;
   /** @param {string[]} args */
   const succeeds = (...args) => spawnSync('git', ['--git-dir', directory, ...args]).status === 0;
   if (!succeeds('rev-parse')) return [`No clone of ${repository}. Run: git clone --bare ${url} '${directory}'`];

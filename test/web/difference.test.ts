@@ -19,10 +19,8 @@ t.test('a difference transforms one view into the other', async (t) => {
 });
 
 t.test('a difference contains only the changed entries', async (t) => {
-  const [a, b] = [
-    { id: 'a', state: 1 },
-    { id: 'b', state: 1 },
-  ];
+  const a = { id: 'a', state: 1 };
+  const b = { id: 'b', state: 1 };
   const before = { nodes: [a, b], resources: [a] } as unknown as ClusterView;
   const after = { nodes: [a, { ...b, state: 2 }], resources: [a] } as unknown as ClusterView;
   t.same(difference(before, after), { nodes: { entries: [{ id: 'b', state: 2 }] } });

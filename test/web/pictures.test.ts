@@ -69,7 +69,8 @@ t.test('a node on which the migration-threshold is reached is marked', async (t)
 });
 
 t.test('a crowded lane keeps its failures', async (t) => {
-  const [start, end] = [new Date(0).toISOString(), new Date(1000).toISOString()];
+  const start = new Date(0).toISOString();
+  const end = new Date(1000).toISOString();
   const step = (failed: boolean): Step => ({ kind: 'operation', node: 'n1', text: '', start, end, failed });
   const { rows, hidden } = laneOf([...Array.from({ length: 20 }, () => step(false)), step(true)]);
   t.same([rows.length, hidden, rows[0]?.[0]?.failed], [5, 16, true]);

@@ -13,7 +13,8 @@ import type { Name } from './options.js';
  * @throws UsageError if none is given; CibError `bad_input` if it cannot be read or parsed
  */
 export async function readInput(args: Args<Name>, context: Context, orXpath: boolean): Promise<Element> {
-  const [file, text] = [args.value('xml-file'), args.value('xml-text')];
+  const file = args.value('xml-file');
+  const text = args.value('xml-text');
   if (file === undefined && text === undefined && !args.has('xml-pipe')) {
     const either = orXpath ? 'either --xpath or ' : '';
     throw new UsageError(`The supplied command requires ${either}input via --xml-file, --xml-text, or --xml-pipe`);

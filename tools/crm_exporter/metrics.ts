@@ -122,7 +122,8 @@ function addOperations(metrics: Metrics, primitive: Primitive, node: Node): void
   const resource = withoutInstance(id);
   const histories = cluster.history.get(node.name);
   for (const entry of (histories?.get(historyId) ?? histories?.get(resource))?.elements('lrm_rsc_op') ?? []) {
-    const [operation = '', ms] = [entry.get('operation'), Number(entry.get('exec-time'))];
+    const operation = entry.get('operation') ?? '';
+    const ms = Number(entry.get('exec-time'));
     if (!(ms >= 0) || entry.get('op-status') === '-1' || entry.id?.endsWith('_last_failure_0')) continue;
     const intervalMs = Number(entry.get('interval')) || 0;
     const meta = metaOf(primitive, node, operation, intervalMs, findConfig(primitive, operation, intervalMs));

@@ -104,7 +104,8 @@ export function recordedState({ history }: Cluster, node: string, id: string): R
     .filter((entry) => !isPendingEntry(entry))
     .sort((a, b) => Number(b.get('call-id')) - Number(a.get('call-id')));
   if (!last) return 'unknown';
-  const [operation, state] = [last.get('operation'), STATE_BY_EXIT.get(last.get('rc-code'))];
+  const operation = last.get('operation');
+  const state = STATE_BY_EXIT.get(last.get('rc-code'));
   if (!state || last.get('op-status') !== DONE || operation === 'stop' || operation === 'migrate_to') return 'down';
   return operation === 'promote' ? 'promoted' : state;
 }

@@ -120,7 +120,8 @@ export function helpText(screen: Screen): string {
 }
 
 function isOn(key: string, { sections, show }: Screen): boolean {
-  const [section, detail] = [SECTIONS[key], DETAILS[key]];
+  const section = SECTIONS[key];
+  const detail = DETAILS[key];
   if (section) return sections.has(section);
   if (detail) return show[detail] === true;
   if (key === 'R') return show.cloneDetail === true;

@@ -10,8 +10,11 @@ export interface Terminal {
 }
 
 const CTRL_C = '\u0003';
-const [SAVE, RESTORE] = ['\u001b[?1049h\u001b[?25l', '\u001b[?25h\u001b[?1049l'];
-const [HOME, CLEAR_LINE, CLEAR_BELOW] = ['\u001b[H', '\u001b[K', '\u001b[J'];
+const SAVE = '\u001b[?1049h\u001b[?25l';
+const RESTORE = '\u001b[?25h\u001b[?1049l';
+const HOME = '\u001b[H';
+const CLEAR_LINE = '\u001b[K';
+const CLEAR_BELOW = '\u001b[J';
 
 /** Truncate text to the size of the screen. */
 export function fitToScreen(text: string, rows: number, columns: number): string[] {

@@ -99,7 +99,8 @@ export async function collectStatus(
 export function unknownFilters({ cluster, view }: Status, args: Args<Name>, context: Context): string[] {
   const problem = (kind: 'node' | 'resource', selected: Names, names: Iterable<string>): string[] => {
     if (selected.length > 0) return [];
-    const [given, known] = [args.value(kind) ?? '', [...names, ...cluster.tags.keys()]];
+    const given = args.value(kind) ?? '';
+    const known = [...names, ...cluster.tags.keys()];
     // A script may apply one filter to many files. It gets Pacemaker's exact output, unless the name looks mistyped.
     if (isFile(args, context) && !context.terminal && nearest(given, known) === undefined) return [];
     return [unknownIdText([kind], given, known)];

@@ -16,8 +16,13 @@ export interface Listing {
 }
 
 const NO_TRAFFIC: Traffic = {
-  ...{ connections: 0, active: 0, inactive: 0 },
-  ...{ inPackets: 0, outPackets: 0, inBytes: 0, outBytes: 0 },
+  connections: 0,
+  active: 0,
+  inactive: 0,
+  inPackets: 0,
+  outPackets: 0,
+  inBytes: 0,
+  outBytes: 0,
 };
 
 /** The increase of each counter between two samples. */

@@ -83,7 +83,8 @@ function StepList({ steps }: { readonly steps: readonly Step[] }) {
 
 function StepBar({ step, axis }: { readonly step: Step; readonly axis: Axis }) {
   const { kind, text, failed } = step;
-  const [start, end] = [Date.parse(step.start), Date.parse(step.end)];
+  const start = Date.parse(step.start);
+  const end = Date.parse(step.end);
   const title = `${text}: ${secondsText((end - start) / 1000)}${failed ? ', failed' : ''}`;
   return (
     <span class={`span ${failed ? 'failed' : kind}`} style={extent(axis, start, end)} title={title}>

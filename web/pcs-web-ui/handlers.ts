@@ -40,8 +40,13 @@ export interface SiteServices {
 /** The directories in which distributions install pcs-web-ui. */
 const DIRECTORIES = ['/usr/share/pcsd/public/ui', '/usr/lib/pcsd/public/ui'];
 const TYPES: Readonly<Record<string, string>> = {
-  ...{ '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.json': 'application/json' },
-  ...{ '.png': 'image/png', '.svg': 'image/svg+xml', '.woff2': 'font/woff2' },
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.json': 'application/json',
+  '.png': 'image/png',
+  '.svg': 'image/svg+xml',
+  '.woff2': 'font/woff2',
 };
 
 const UNAUTHORIZED: HttpResponse = { status: 401, body: '{"notauthorized":"true"}' };

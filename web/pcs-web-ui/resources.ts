@@ -27,7 +27,11 @@ function entriesOf(instances: readonly Resource[], parent: string | null): Resou
   if (!first) return [];
   const id = first.xml.id ?? first.id;
   const base = {
-    ...{ id, parent_id: parent, class_type: first.kind, error_list: [], warning_list: [] },
+    id,
+    parent_id: parent,
+    class_type: first.kind,
+    error_list: [],
+    warning_list: [],
     meta_attr: pairsIn(first.originalXml, 'meta_attributes'),
     disabled: isDisabled(first),
   };
@@ -64,7 +68,11 @@ function primitive(first: Primitive, instances: readonly Primitive[]) {
         ? 'failed'
         : 'blocked';
   return {
-    ...{ class: agent.class, type: agent.type, agentname: agentText(first), stonith: isFencing, status },
+    class: agent.class,
+    type: agent.type,
+    agentname: agentText(first),
+    stonith: isFencing,
+    status,
     provider: isFencing ? null : (agent.provider ?? null),
     instance_attr: pairsIn(originalXml, 'instance_attributes'),
     utilization: pairsIn(originalXml, 'utilization'),
@@ -79,9 +87,17 @@ function primitive(first: Primitive, instances: readonly Primitive[]) {
 function instanceStatus(instance: Primitive): readonly object[] {
   const { id, managed, failed, role, activeNodes, removed, failureIgnored, pendingAction, blocked } = instance;
   const status = {
-    ...{ id, managed, failed, blocked, resource_agent: agentText(instance), role: roleName(role) },
-    ...{ active: activeNodes.length > 0, orphaned: removed, failure_ignored: failureIgnored },
-    ...{ nodes_running_on: activeNodes.length, pending: pendingAction ?? null },
+    id,
+    managed,
+    failed,
+    blocked,
+    resource_agent: agentText(instance),
+    role: roleName(role),
+    active: activeNodes.length > 0,
+    orphaned: removed,
+    failure_ignored: failureIgnored,
+    nodes_running_on: activeNodes.length,
+    pending: pendingAction ?? null,
     target_role: instance.meta.get('target-role') ?? null,
   };
   const places = activeNodes.map((node) => ({ ...status, node: { name: node.name, id: node.id, cached: false } }));

@@ -162,7 +162,8 @@ function failureViews(cluster: PresentCluster, hide: TextMask): FailureView[] {
 function failureView(operation: Element, hide: TextMask): FailureView[] {
   const key = parseOperationKey(historyKey(operation));
   if (!key) return [];
-  const [node, reason] = [operation.get('uname') ?? '', operation.get('exit-reason') ?? ''];
+  const node = operation.get('uname') ?? '';
+  const reason = operation.get('exit-reason') ?? '';
   const seconds = int(operation.get('last-rc-change'), 0);
   return [
     {

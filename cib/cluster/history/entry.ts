@@ -22,7 +22,8 @@ export function entryIds({ resource, task, interval, failed, attributes }: Recor
   const key = `${resource}_${task}_${interval}`;
   // A migration also determines the state on another node, so the next operation must not replace it.
   if (task === 'migrate_to' || task === 'migrate_from') return [key];
-  const [last, lastFailure] = [`${resource}_last_0`, `${resource}_last_failure_0`];
+  const last = `${resource}_last_0`;
+  const lastFailure = `${resource}_last_failure_0`;
   if (failed) return interval === 0 ? [lastFailure, last] : [lastFailure];
   return [interval > 0 ? key : last];
 }

@@ -6,7 +6,8 @@ export type RecordedState = 'active' | 'stopped' | undefined;
  * instance was started under its numbered name while the clone was unique.
  */
 export function instanceName(plain: string, numbered: string, stateOf: (name: string) => RecordedState): string {
-  const [plainState, numberedState] = [stateOf(plain), stateOf(numbered)];
+  const plainState = stateOf(plain);
+  const numberedState = stateOf(numbered);
   if (numberedState === undefined) return plain;
   if (plainState === undefined) return numbered;
   return plainState === 'stopped' && numberedState === 'active' ? numbered : plain;

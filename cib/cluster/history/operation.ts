@@ -155,7 +155,10 @@ function thirdNumber(text: string): number | undefined {
   return undefined;
 }
 
-const [BLANK, ZERO, NINE, COLON] = [32, 48, 57, 58];
+const BLANK = 32;
+const ZERO = 48;
+const NINE = 57;
+const COLON = 58;
 
 /** Whether an entry's operation completed with this exit status. */
 export const endedWith = (xml: Element, exit: number): boolean =>

@@ -33,7 +33,8 @@ export const MIGRATION_SOURCE = 'migration-source';
  * differ, so with safeguards enabled, transition numbers take precedence over timestamps.
  */
 export function followsMigration(entry: Element, migrationStep: Element, cluster: Cluster): boolean {
-  const [ours, theirs] = [transitionOf(entry), transitionOf(migrationStep)];
+  const ours = transitionOf(entry);
+  const theirs = transitionOf(migrationStep);
   if (
     !cluster.safeguards ||
     isSameNode(entry, migrationStep) ||
@@ -55,7 +56,8 @@ export function currentTerm(cib: Element): string | undefined {
 }
 
 function isSameNode(a: Element, b: Element): boolean {
-  const [nodeA, nodeB] = [a.get('on_node'), b.get('on_node')];
+  const nodeA = a.get('on_node');
+  const nodeB = b.get('on_node');
   return nodeA === nodeB || nodeA?.toLowerCase() === nodeB?.toLowerCase();
 }
 

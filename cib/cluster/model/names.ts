@@ -6,7 +6,8 @@ export function compareNames(a: string, b: string): number {
     const x = a.charCodeAt(i);
     const y = b.charCodeAt(j);
     if (isDigit(x) && isDigit(y)) {
-      const [left, right] = [endOfNumber(a, i), endOfNumber(b, j)];
+      const left = endOfNumber(a, i);
+      const right = endOfNumber(b, j);
       const difference = Number(a.slice(i, left)) - Number(b.slice(j, right)) || left - i - (right - j);
       if (difference !== 0) return difference;
       i = left;

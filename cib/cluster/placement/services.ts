@@ -69,11 +69,13 @@ export const outagesIn = ({ down, unpromoted }: Outages): string[] => [...down, 
 
 /** The services that do not reach the role which `target-role` and tickets allow them. */
 export function outagesOf(cluster: Cluster, placement: Placement): Outages {
-  const [down, unpromoted] = [new Set<string>(), new Set<string>()];
+  const down = new Set<string>();
+  const unpromoted = new Set<string>();
   for (const primitive of primitivesOf(cluster)) {
     const service = serviceOf(primitive);
     if (service === undefined || primitive.removed || !servesClients(primitive)) continue;
-    const [instances = [], wanted] = [placement.get(service), wantedRole(primitive)];
+    const instances = placement.get(service) ?? [];
+    const wanted = wantedRole(primitive);
     if (instances.length === 0 && wanted !== Role.stopped) down.add(service);
     else if (wanted === Role.promoted && promotedOf(instances).length === 0) unpromoted.add(service);
   }
@@ -81,7 +83,8 @@ export function outagesOf(cluster: Cluster, placement: Placement): Outages {
 }
 
 export function wantedRole(primitive: Primitive): Role {
-  const [governors, group] = [governorsOf(primitive), groupOf(primitive)];
+  const governors = governorsOf(primitive);
+  const group = groupOf(primitive);
   // A primitive's target-role is inherited from its containers, or overrides theirs.
   const members: readonly Resource[] = group?.children ?? [primitive];
   const needed = group?.ordered || group?.colocated ? members.slice(0, members.indexOf(primitive) + 1) : [primitive];

@@ -21,7 +21,8 @@ export function* nodeWaits(cluster: Cluster, delays: readonly DelayNotice[], pro
       delays.find(({ kind, nodes }) => kind === wanted && nodes.includes(node.name));
     // A guest node is fenced by an operation on its container.
     if (node.kind === 'guest' || notice('dc-deadtime')) continue;
-    const [fencing, unfencing] = [notice('fencing'), notice('unfencing')];
+    const fencing = notice('fencing');
+    const unfencing = notice('unfencing');
     // The DC keeps its count of failures after the need for fencing has passed.
     const isFenced = fencing !== undefined && (fencing.failures === 0 || node.pending);
     if (isFenced || (node.unclean && cluster.options.fencingEnabled)) yield fencingWait(cluster, node, fencing);

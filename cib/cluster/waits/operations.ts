@@ -46,7 +46,8 @@ const ON_FAILURE: Readonly<Record<string, string>> = {
 };
 
 function waitFor(primitive: Primitive, node: Node, entry: Element): Wait | undefined {
-  const [name, interval] = [entry.get('operation') ?? '', intervalOf(entry)];
+  const name = entry.get('operation') ?? '';
+  const interval = intervalOf(entry);
   const meta = operationMeta(primitive, node, name, interval, findConfig(primitive, name, interval));
   const delayMs = int(meta.get('start-delay'), 0);
   if (interval > 0 && delayMs > MAX_AWAITED_START_DELAY_MS) return undefined;

@@ -29,7 +29,8 @@ function sorted(element: Element, rewriter: Rewriter): Element {
 
 /** `cib-bootstrap-options` first, then by score; equal ones stay in order. */
 function byPrecedence(a: Element, b: Element): number {
-  const [ranksA, ranksB] = [ranks(a), ranks(b)];
+  const ranksA = ranks(a);
+  const ranksB = ranks(b);
   for (let i = 0; i < ranksA.length; i++) {
     const difference = (ranksB[i] as number) - (ranksA[i] as number);
     if (difference !== 0 && !Number.isNaN(difference)) return difference;

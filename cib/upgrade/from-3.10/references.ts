@@ -111,7 +111,8 @@ function disableIfDangling(permission: Element, byId: ReadonlyMap<string, unknow
 }
 
 function warnOfXpaths(root: Element, provenance: Provenance, report: ReportChange): void {
-  let [hasXpath, hasChange] = [false, false];
+  let hasXpath = false;
+  let hasChange = false;
   for (const element of root.walk()) {
     hasXpath ||= element.name === 'acl_permission' && element.has('xpath');
     hasChange ||= provenance.isChanged(element);

@@ -73,7 +73,8 @@ function isUnsupportedMeta(pair: Element): boolean {
 }
 
 function reportDroppedMeta(pair: Element, report: ReportChange): void {
-  const [name, set] = [pair.get('name') ?? '', pair.parent?.id ?? ''];
+  const name = pair.get('name') ?? '';
+  const set = pair.parent?.id ?? '';
   const advice = `Consider setting ${unsupportedMeta(pair)?.instead}`;
   report('warning', `Dropping ${name} meta-attribute from ${set} because it is no longer supported. ${advice}`);
 }

@@ -7,7 +7,8 @@ export type Comparison = '=' | '!=' | '<' | '<=' | '>' | '>=';
 export function compare(tree: Tree, operator: Comparison, left: Value, right: Value): boolean {
   if (operator === '=' || operator === '!=') return compareEquality(tree, operator === '=', left, right);
   const [lower, upper] = operator.startsWith('<') ? [left, right] : [right, left];
-  const [low, high] = [boundOf(tree, lower, upper, 'min'), boundOf(tree, upper, lower, 'max')];
+  const low = boundOf(tree, lower, upper, 'min');
+  const high = boundOf(tree, upper, lower, 'max');
   return operator.endsWith('=') ? low <= high : low < high;
 }
 

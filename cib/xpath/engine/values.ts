@@ -41,7 +41,8 @@ export interface Numbers {
 }
 
 function collectNumbers(values: readonly number[]): Numbers {
-  let [min, max] = [Number.NaN, Number.NaN];
+  let min = Number.NaN;
+  let max = Number.NaN;
   for (const value of values) {
     if (value < min || Number.isNaN(min)) min = value;
     if (value > max || Number.isNaN(max)) max = value;

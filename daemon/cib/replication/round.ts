@@ -114,7 +114,8 @@ export class Round<Update> {
     const { sender, statusSender, statusRestorer } = state.winner;
     if (!statusSender) return { document: part, restoresStatus: statusRestorer === this.self };
     documents.set(from, part);
-    const [document, running] = [documents.get(sender), documents.get(statusSender)];
+    const document = documents.get(sender);
+    const running = documents.get(statusSender);
     if (!document || !running) return undefined;
     documents.clear();
     return { document, running: running.text };

@@ -28,7 +28,8 @@ export interface Candidate {
 }
 
 function compareVersions(a: string, b: string): number {
-  const [left, right] = [a.split('.').map(Number), b.split('.').map(Number)];
+  const left = a.split('.').map(Number);
+  const right = b.split('.').map(Number);
   for (let at = 0; at < Math.max(left.length, right.length); at++) {
     const difference = (left[at] ?? 0) - (right[at] ?? 0);
     if (difference !== 0) return difference;

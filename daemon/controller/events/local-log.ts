@@ -33,7 +33,8 @@ export class LocalEventLog {
 
   async read(after: EventCursor | undefined, ageMs: number, waits: boolean): Promise<EventReplies['events-read']> {
     const { path, clock, changes } = this;
-    const [from, deadline] = [clock.now() - ageMs, clock.monotonic() + (waits ? LONG_POLL_MS : 0)];
+    const from = clock.now() - ageMs;
+    const deadline = clock.monotonic() + (waits ? LONG_POLL_MS : 0);
     if (this.readers++ === 0) this.watch();
     try {
       const cursor = after ?? (await this.inTurn(() => cursorAt(path, from, () => clock.now())));

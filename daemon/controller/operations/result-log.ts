@@ -46,7 +46,14 @@ function eventOf(result: ActionResult, target: string, outcome: string): Cluster
     actionLabel(action, interval) === 'probe' && result.status === 'done' && HEALTHY.includes(result.exitStatus);
   const failed = !isFound && hasFailed(result, expected);
   return {
-    ...{ kind: 'action', resource, action, interval, target, result: outcome, failed, took },
+    kind: 'action',
+    resource,
+    action,
+    interval,
+    target,
+    result: outcome,
+    failed,
+    took,
     ...(exitReason !== '' && { reason: exitReason }),
     ...(failed && output !== '' && { output: output.trimEnd() }),
     ...(failed && { changedAt: lastChangeOf(result) }),

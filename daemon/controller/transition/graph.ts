@@ -148,7 +148,8 @@ function readAction(element: Element): GraphAction {
   const parameters = readParameters(element.child('attributes'));
   const meta = (name: string): number => Math.max(0, int(parameters[`CRM_meta_${name}`], 0));
   const task = element.get('operation') ?? '';
-  const [nodeId, name] = [element.get('on_node_uuid'), element.get('on_node')];
+  const nodeId = element.get('on_node_uuid');
+  const name = element.get('on_node');
   const primitive = element.child('primitive');
   // The scheduler cannot apply `pcmk_monitor_timeout`, because a recurring monitor's timeout is part of its digest.
   const isDeviceMonitor = task === 'monitor' && primitive?.get('class') === 'stonith';

@@ -19,7 +19,8 @@ export const observe = (patch: Element): Observation[] => patch.elements('change
 const changed = (reason: string, path: string): Observation[] => [{ kind: 'changed', reason, path }];
 
 function observeChange(change: Element): Observation[] {
-  const [operation, path] = [change.get('operation'), change.get('path')];
+  const operation = change.get('operation');
+  const path = change.get('path');
   if (operation === undefined || path === undefined) return [];
   // The order of resources affects their placement.
   if (operation === 'move' && !path.startsWith('/cib/configuration/resources')) return [];

@@ -34,8 +34,10 @@ export async function checkSip(check: Check, signal: AbortSignal): Promise<strin
   return status;
 }
 
-const [ACCESS_REQUEST, ACCESS_ACCEPT] = [1, 2];
-const [USER_NAME, USER_PASSWORD] = [1, 2];
+const ACCESS_REQUEST = 1;
+const ACCESS_ACCEPT = 2;
+const USER_NAME = 1;
+const USER_PASSWORD = 2;
 
 /** Log in by RADIUS (RFC 2865). */
 export async function checkRadius(check: Check, signal: AbortSignal): Promise<string> {

@@ -59,7 +59,8 @@ function readAnswers(message: Buffer): string[] {
   let at = readName(message, HEADER_LENGTH).end + 4;
   for (let left = message.readUInt16BE(6); left > 0; left--) {
     const { end } = readName(message, at);
-    const [type, data] = [message.readUInt16BE(end), end + 10];
+    const type = message.readUInt16BE(end);
+    const data = end + 10;
     at = data + message.readUInt16BE(data - 2);
     if (type === TYPE.address) found.push(message.subarray(data, at).join('.'));
     if (type === TYPE.pointer) found.push(readName(message, data).labels.join('.'));

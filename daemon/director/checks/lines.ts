@@ -98,7 +98,8 @@ const redis: LineCheck = async (connection, { login, password, request, receive 
 /** A reply (RESP 2) as `redis-cli --raw` shows it: lists with a line for each item. @throws if it is an error */
 async function redisReply(connection: Conversation): Promise<string> {
   const line = await connection.expect(/^[+:$*]/);
-  const [kind, rest] = [line[0], line.slice(1)];
+  const kind = line[0];
+  const rest = line.slice(1);
   if (kind === '+' || kind === ':') return rest;
   const length = Number(rest);
   if (kind === '$') return length < 0 ? '' : (await connection.bytes(length + 2)).toString('utf8', 0, length);
@@ -135,8 +136,18 @@ export function sipRequest(
 }
 
 const LINE_CHECKS: Readonly<Partial<Record<Protocol, LineCheck>>> = {
-  ...{ smtp, submission: smtp, pop, pops: pop, imap, imaps: imap },
-  ...{ nntp, ftp, simpletcp, tcp: simpletcp, redis, sip },
+  smtp,
+  submission: smtp,
+  pop,
+  pops: pop,
+  imap,
+  imaps: imap,
+  nntp,
+  ftp,
+  simpletcp,
+  tcp: simpletcp,
+  redis,
+  sip,
 };
 const SECURE: ReadonlySet<Protocol> = new Set(['pops', 'imaps']);
 

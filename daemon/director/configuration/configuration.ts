@@ -74,8 +74,14 @@ export interface Configuration {
 
 const SECOND = 1000;
 const DEFAULT = {
-  ...{ interval: 10, connect: 5, negotiate: 30, failures: 1, attempts: 1 },
-  ...{ log: '/var/log/ldirectord.log', scheduler: 'wrr', command: '/bin/true' },
+  interval: 10,
+  connect: 5,
+  negotiate: 30,
+  failures: 1,
+  attempts: 1,
+  log: '/var/log/ldirectord.log',
+  scheduler: 'wrr',
+  command: '/bin/true',
 } as const;
 
 type Shared = ParsedValues<typeof SHARED>;

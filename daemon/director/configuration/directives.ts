@@ -7,9 +7,30 @@ export type CheckType = (typeof CHECK_TYPES)[number];
 
 /** The protocols of negotiate checks, with their default ports. */
 export const SERVICE_PORTS = {
-  ...{ ftp: 21, smtp: 25, dns: 53, http: 80, pop: 110, nntp: 119, imap: 143, ldap: 389, https: 443, submission: 587 },
-  ...{ ldaps: 636, imaps: 993, pops: 995, oracle: 1521, radius: 1812, http_proxy: 3128, mysql: 3306, sip: 5060 },
-  ...{ pgsql: 5432, redis: 6379, simpletcp: 0, tcp: 0, udp: 0, none: 0 },
+  ftp: 21,
+  smtp: 25,
+  dns: 53,
+  http: 80,
+  pop: 110,
+  nntp: 119,
+  imap: 143,
+  ldap: 389,
+  https: 443,
+  submission: 587,
+  ldaps: 636,
+  imaps: 993,
+  pops: 995,
+  oracle: 1521,
+  radius: 1812,
+  http_proxy: 3128,
+  mysql: 3306,
+  sip: 5060,
+  pgsql: 5432,
+  redis: 6379,
+  simpletcp: 0,
+  tcp: 0,
+  udp: 0,
+  none: 0,
 } as const;
 export type Protocol = keyof typeof SERVICE_PORTS;
 

@@ -106,7 +106,8 @@ const MAX_RANGE_SIZE = 4096;
 function range(first: string, last: string): string[] {
   if (isIP(first) === 6) throw invalid('address ranges require IPv4');
   const number = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-  const [from, to] = [number(first), number(last)];
+  const from = number(first);
+  const to = number(last);
   if (from > to || to - from >= MAX_RANGE_SIZE) throw invalid(`invalid address range ${first} to ${last}`);
   return Array.from({ length: to - from + 1 }, (_, i) =>
     [24, 16, 8, 0].map((shift) => ((from + i) / 2 ** shift) & 255).join('.'),

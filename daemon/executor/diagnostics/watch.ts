@@ -68,7 +68,9 @@ function watchWhileRunning(
   { clock, log }: WatchOptions,
 ): () => void {
   const began = clock.monotonic();
-  let [logged, count, hasEnded] = ['', 0, false];
+  let logged = '';
+  let count = 0;
+  let hasEnded = false;
   const checkAfter = (delay: number): (() => void) =>
     clock.after(delay, async () => {
       await source.refresh(false).catch(() => {});

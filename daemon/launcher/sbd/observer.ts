@@ -8,7 +8,8 @@ import { type NodeHealth, nodeHealthIn, UNKNOWN } from '../../../lib/clients/sbd
 import type { Clock } from '../../../lib/os/time/clock.js';
 
 /** The pause between two reads of a CIB that keeps changing. */
-const [MIN_PAUSE_MS, MAX_PAUSE_MS] = [100, 1000];
+const MIN_PAUSE_MS = 100;
+const MAX_PAUSE_MS = 1000;
 /** Within those bounds, the pause is this multiple of the last read's duration. */
 const PAUSE_FACTOR = 9;
 

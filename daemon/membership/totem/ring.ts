@@ -401,7 +401,8 @@ export class Ring implements Machine<RingEvent, RingEffect> {
    * processor does not shorten the successor's time to reply.
    */
   private probeSuccessor(): void {
-    const [{ silence, tokenRetransmit, join }, next] = [this.settings, this.sender.next as NodeId];
+    const { silence, tokenRetransmit, join } = this.settings;
+    const next = this.sender.next as NodeId;
     if (++this.unansweredProbes * join >= silence - tokenRetransmit) {
       this.gather(this.consensus.with([], [next]), `node ${next} did not acknowledge the token`);
       return;

@@ -127,7 +127,8 @@ const MAX_COMMENT_LENGTH = 500;
 
 /** `crm configure` and `configure commit` make `crm configure commit`. */
 function joinCommand(command: string, subcommand: string): string {
-  const [words, more] = [command.split(' '), subcommand.split(' ')];
+  const words = command.split(' ');
+  const more = subcommand.split(' ');
   return [...words, ...more.slice(words.at(-1) === more[0] ? 1 : 0)].join(' ');
 }
 

@@ -20,7 +20,8 @@ export async function pendingTrial(client: CibClient): Promise<Trial | undefined
 export async function pendingTrialContent(client: CibClient): Promise<(Trial & TrialContent) | undefined> {
   const reply = await queryTrial(client, false);
   if (!reply) return undefined;
-  const [after, inverse] = [reply.child('cib'), reply.child('diff')];
+  const after = reply.child('cib');
+  const inverse = reply.child('diff');
   if (!after || !inverse) return { ...parseTrial(reply), changedIds: reply.elements().map(({ id = '' }) => id) };
   after.remove();
   const status = reply.child('status');

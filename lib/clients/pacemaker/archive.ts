@@ -84,7 +84,8 @@ function patchBetween(before: Element, after: Element): string {
 }
 
 function entryOf(before: Element, after: Element): JournalEntry {
-  const [from, to] = [readVersion(before), readVersion(after)];
+  const from = readVersion(before);
+  const to = readVersion(after);
   const missing = from.adminEpoch === to.adminEpoch ? to.epoch - from.epoch - 1 : 0;
   const node = after.get('update-origin');
   return {

@@ -116,7 +116,12 @@ export function pacemakerFencer(commands: Commands): Fencer {
       parseFenceEvent,
     );
   const completedAction = (target: string, action: FencingActionName): FencingAction => ({
-    ...{ id: '', target, action, state: 'success', origin: '', client: 'stonith_admin' },
+    id: '',
+    target,
+    action,
+    state: 'success',
+    origin: '',
+    client: 'stonith_admin',
     completedAt: Date.now(),
   });
   const seconds = (ms: number | undefined): number | undefined =>

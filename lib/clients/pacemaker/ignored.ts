@@ -42,7 +42,9 @@ export interface IgnoredSetting {
 }
 
 function asIgnoredSetting(pair: Element, version: string | undefined): IgnoredSetting | undefined {
-  const [set, name, value] = [pair.parent?.name, pair.get('name'), pair.get('value')?.toLowerCase()];
+  const set = pair.parent?.name;
+  const name = pair.get('name');
+  const value = pair.get('value')?.toLowerCase();
   const isOurs = set === 'cluster_property_set' ? OWN_OPTIONS.has(name) : name === MAX_FAIL_IGNORE;
   if (isOurs) return { pair, reason: `${name} needs metronome's daemons` };
   const setting = SETTINGS.find((each) => each.name === name && each.set === set && (each.value ?? value) === value);

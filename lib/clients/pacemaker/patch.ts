@@ -14,7 +14,8 @@ const FIRST_PUBLISHED_FEATURE_SET = '3.15.1';
 
 /** Every node applies a patch by itself, so all of them have to accept it. */
 function acceptsEpochsAlone(cib: Element): boolean {
-  const [status, own] = [cib.child('status'), cib.get('crm_feature_set')];
+  const status = cib.child('status');
+  const own = cib.get('crm_feature_set');
   if (own === undefined) return false;
   const pairs = [...(status?.walk() ?? [])].filter((each) => each.get('name') === '#feature-set');
   // No `#feature-set` is visible: either the release predates it, or ACLs hide it and the versions are unknown.

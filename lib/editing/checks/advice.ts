@@ -187,7 +187,8 @@ const isColocated = (resource: Resource, other: Resource): boolean =>
 /** Whether `resource` may run on every node where `other` may. If not, the suggested fix could stop a resource. */
 function canFollow(resource: Resource, other: Resource): boolean {
   const isBound = resource.cluster.colocations.some(({ dependent, primary, score }) => {
-    const [topDependent, topPrimary] = [topResource(dependent), topResource(primary)];
+    const topDependent = topResource(dependent);
+    const topPrimary = topResource(primary);
     if (score <= -INFINITY_SCORE) return topDependent === resource || topPrimary === resource;
     return score >= INFINITY_SCORE && topDependent === resource && topPrimary !== resource && topPrimary !== other;
   });
@@ -214,7 +215,8 @@ function* uncolocatedAddresses(cluster: Cluster): Iterable<Advice> {
     if (!/(?:^|_)promoted?(?:_0)?$/.test(firstTask) || !hasAddress || !['primitive', 'group'].includes(top.xml.name))
       continue;
     if (followsRole(cluster, top, topResource(firstResource)) || !canFollow(top, topResource(firstResource))) continue;
-    const [resource, clone] = [idOf(top), idOf(topResource(firstResource))];
+    const resource = idOf(top);
+    const clone = idOf(topResource(firstResource));
     const id = freeId(`${resource}-with-${clone}`, new Set([...cluster.cib.walk()].flatMap((each) => each.id ?? [])));
     yield {
       code: 'address-not-colocated',

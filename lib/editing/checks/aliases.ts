@@ -36,7 +36,8 @@ export function checkAliases({ element: set, id }: ConfiguredObject): CheckFindi
 /** Warn about the properties that a change adds under an old name, if the cluster's DC knows the new one. */
 export function deprecatedNames(base: Element, cib: Element): CheckFinding[] {
   if (isOlder(dcVersionOf(base) ?? '0', RENAMING_RELEASE)) return [];
-  const [before, after] = [clusterOptions(base), clusterOptions(cib)];
+  const before = clusterOptions(base);
+  const after = clusterOptions(cib);
   return after.all.flatMap(({ name, set }) => {
     const current = after.currentName(name);
     // Setup writes old names, which every release reads. Changing their values is no reason for a warning.

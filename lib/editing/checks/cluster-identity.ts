@@ -15,7 +15,8 @@ const clusterNameOf = (cib: Element): string | undefined => clusterOptions(cib).
 
 export async function identityFindings(scope: Scope): Promise<CheckFinding[]> {
   const { workspace, client } = scope;
-  const [before, after] = [nodesIn(workspace.base), nodesIn(workspace.cib)];
+  const before = nodesIn(workspace.base);
+  const after = nodesIn(workspace.cib);
   const byId = new Map(before.map((node) => [node.id, node]));
   const changed = after.filter((node) => !byId.has(node.id) || nameOf(byId.get(node.id) as Element) !== nameOf(node));
   const isOfCluster = (client.original ?? client).backend !== 'file' || isOnSnapshot(scope);
@@ -63,14 +64,13 @@ const MIN_FOREIGN_NODES = 2;
 
 function otherName(scope: Scope, before: readonly Element[], changed: readonly Element[]): CheckFinding[] {
   const { workspace, settings } = scope;
-  const [actual, stated] = [
-    clusterNameOf(deployedCib(scope)),
-    settings.statedClusterName ?? clusterNameOf(workspace.cib),
-  ];
+  const actual = clusterNameOf(deployedCib(scope));
+  const stated = settings.statedClusterName ?? clusterNameOf(workspace.cib);
   if (!actual || !stated || actual === stated) return [];
   const known = new Set(before.map(nameOf));
   const foreign = changed.filter((node) => node.get('type') !== 'remote' && !known.has(nameOf(node)));
-  const [problem, place] = [`this cluster is ${actual}, not ${stated}`, { word: stated, after: ['cluster-name'] }];
+  const problem = `this cluster is ${actual}, not ${stated}`;
+  const place = { word: stated, after: ['cluster-name'] };
   if (foreign.length >= MIN_FOREIGN_NODES) {
     const text = `${problem}, and has no node ${foreign[0]?.get('uname')}: the configuration is that of another cluster`;
     return [refusedIfInService({ ...finding('cluster-foreign', text), ...place }, scope)];

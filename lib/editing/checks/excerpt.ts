@@ -54,7 +54,8 @@ export function excerptOf({ base, cib, renames }: Edits): Edits | undefined {
  * else outside the lists differs.
  */
 function changedOutsideLists(base: Element, cib: Element): Element[] | undefined {
-  const [before, after] = [sectionsOf(base), sectionsOf(cib)];
+  const before = sectionsOf(base);
+  const after = sectionsOf(cib);
   const hasSameRoot = ['validate-with', 'crm_feature_set'].every((name) => base.get(name) === cib.get(name));
   if (!hasSameRoot || before.length !== after.length) return undefined;
   const changed: Element[] = [];
@@ -134,7 +135,8 @@ const shapeOf = (elements: readonly Element[]): string =>
 
 /** Adds the entries that the kept ones and `referrers` depend on, at any depth. */
 function addTargets(kept: Set<Element>, entries: readonly Element[], referrers: readonly Element[]): void {
-  const [present, sought] = [new Set<string>(), new Set<string>()];
+  const present = new Set<string>();
+  const sought = new Set<string>();
   const templates = new Set([...kept].flatMap(({ name, id = '' }) => (name === 'template' ? id : [])));
   let owners: Map<string, Element[]> | undefined;
   const pending = new Set([...kept, ...referrers]);
@@ -158,7 +160,8 @@ function addTargets(kept: Set<Element>, entries: readonly Element[], referrers: 
 function ownersIn(entries: readonly Element[]): Map<string, Element[]> {
   const owners = new Map<string, Element[]>();
   const visit = (part: Element, entry: Element): void => {
-    const [id, template] = [ownId(part), part.get('template')];
+    const id = ownId(part);
+    const template = part.get('template');
     if (id !== undefined) addTo(owners, id, entry);
     if (template !== undefined) addTo(owners, template, entry);
     for (const child of part.children) if (child.kind === 'element') visit(child, entry);

@@ -8,7 +8,8 @@ export function checkFailIgnore({ id, element }: ConfiguredObject): CheckFinding
     (each) => each.name === 'nvpair' && each.get('name') === MAX_FAIL_IGNORE && enclosingObject(each)?.id === id,
   );
   return pairs.flatMap((pair) => {
-    const [set, value = ''] = [pair.parent, pair.get('value')];
+    const set = pair.parent;
+    const value = pair.get('value') ?? '';
     if (set?.name !== 'meta_attributes' || !['op', 'op_defaults'].includes(set.parent?.name ?? '')) {
       const hint = `write 'op monitor ... op_meta ${MAX_FAIL_IGNORE}=${value}'`;
       return {

@@ -42,7 +42,8 @@ function checkPairs(id: string, set: Element): CheckFinding[] {
   const { parent } = set;
   const isOfOperation = parent?.name === 'op' || parent?.name === 'op_defaults';
   for (const pair of set.elements('nvpair')) {
-    const [name, value = ''] = [pair.get('name'), pair.get('value')];
+    const name = pair.get('name');
+    const value = pair.get('value') ?? '';
     if (name === undefined) continue;
     if ((values.get(name) ?? value) !== value)
       findings.push({

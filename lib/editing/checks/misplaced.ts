@@ -39,7 +39,8 @@ export async function checkMisplaced(
   const metadata = await Promise.all(agents.map((agent) => settings.agents.metadata(agent)));
   const declared = new Set(metadata.flatMap((each) => each?.parameters ?? []).map(({ name }) => name));
   return pairs.flatMap((pair) => {
-    const [name = '', place] = [pair.get('name'), placeOf(pair)];
+    const name = pair.get('name') ?? '';
+    const place = placeOf(pair);
     if (declared.has(name)) return [];
     const remedy = place === 'op_defaults' ? 'set it in `rsc_defaults`' : 'put it after `meta`';
     const problem = `${name} has no effect in ${place}, because it is a meta attribute of a resource: ${remedy}`;

@@ -44,7 +44,8 @@ export function replacementOf(pair: Element): string | undefined {
   const isProperty = pair.parent?.name === 'cluster_property_set';
   const renewed = pair.cloneShallow();
   if (isProperty && upgradeOption(renewed)) return `use \`property ${renewed.get('name')}=${renewed.get('value')}\``;
-  const [name = '', value = ''] = [pair.get('name'), pair.get('value')];
+  const name = pair.get('name') ?? '';
+  const value = pair.get('value') ?? '';
   const found = find(isProperty ? CLUSTER_OPTIONS : RESOURCE_META, name, value);
   if (found?.level) return 'use a bundle';
   if (found?.as === undefined) return found?.advice;

@@ -45,7 +45,9 @@ export function unreportedTypos({ objects, reported }: Scope): Typo[] {
 }
 
 function checkPair(subject: string, pair: Element): Typo[] {
-  const [name, value, set] = [pair.get('name'), pair.get('value'), pair.parent as Element];
+  const name = pair.get('name');
+  const value = pair.get('value');
+  const set = pair.parent as Element;
   if (name === undefined || isRefused(pair)) return [];
   if (value === undefined) {
     // The agent's metadata decides for a parameter.

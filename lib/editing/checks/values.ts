@@ -50,7 +50,8 @@ export function schemaFaults(cib: Element, part = cib.child('configuration')): C
 
 function wordOf(fault: Fault): Culprit {
   const { element, name } = fault;
-  const [value, owner] = [element.get(name), element.name === 'op' ? element.get('name') : undefined];
+  const value = element.get(name);
+  const owner = element.name === 'op' ? element.get('name') : undefined;
   if (fault.problem === 'value')
     return { word: value, after: [owner, name], replacement: nearest(value ?? '', fault.words) };
   if (fault.problem !== 'unknown') return { word: name, after: [owner] };

@@ -72,7 +72,8 @@ export async function isClearByExcerpt(
   const excerpt = isKnown(edits.cib.get('validate-with')) && excerptOf(edits);
   if (!excerpt || (await violationsIn(excerpt)).length > 0) return false;
   const { base, cib, renames } = excerpt;
-  const [workspace, changes] = [Workspace.resumed(base, cib, [], renames), changedObjects(base, cib, renames)];
+  const workspace = Workspace.resumed(base, cib, [], renames);
+  const changes = changedObjects(base, cib, renames);
   const objects = affectedBy(changes, workspace);
   const scope: Scope = {
     workspace,

@@ -106,9 +106,11 @@ function affectedBy(changes: readonly ObjectChange[], before: Configuration): Co
 /** @param sources report only the facts that come from these, before or after */
 function differences(before: Iterable<Fact>, after: Iterable<Fact>, sources?: readonly string[]): Difference[] {
   const byLabel = (facts: Iterable<Fact>): Map<string, Fact> => new Map([...facts].map((fact) => [fact.label, fact]));
-  const [old, now] = [byLabel(before), byLabel(after)];
+  const old = byLabel(before);
+  const now = byLabel(after);
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((label) => {
-    const [was, is] = [old.get(label), now.get(label)];
+    const was = old.get(label);
+    const is = now.get(label);
     if (was?.value === is?.value || sources?.every((id) => id !== was?.source && id !== is?.source)) return [];
     return { label, change: was && is ? 'changes' : was ? 'no longer applies' : 'now applies' };
   });
@@ -199,7 +201,9 @@ function accessEffects([oldRole, role]: Versions, affected: readonly Versions[])
       return ignoreCibError(error);
     }
   };
-  const [old, unedited, now] = [marksOf(oldRole, oldRole), marksOf(oldRole, role), marksOf(role, role)];
+  const old = marksOf(oldRole, oldRole);
+  const unedited = marksOf(oldRole, role);
+  const now = marksOf(role, role);
   if (!old || !unedited || !now) return [];
   const keyOf = (part: Element): string => `${part.name} ${part.id} ${part.get('id-ref')}`;
   return affected.flatMap(([{ element: earlier }, { element: subject }]) => {
@@ -207,7 +211,8 @@ function accessEffects([oldRole, role]: Versions, affected: readonly Versions[])
     return [...earlier.walk()].flatMap((part): SideEffect[] => {
       const twin = part === earlier ? subject : twins.get(keyOf(part));
       if (!twin || enclosingObject(part)?.element !== earlier) return [];
-      const [from, to] = [permissionOn(old, part), permissionOn(now, twin)];
+      const from = permissionOn(old, part);
+      const to = permissionOn(now, twin);
       if (from === to || from === permissionOn(unedited, twin)) return [];
       const isLost = to === undefined || from === 'deny' || (from === 'write' && to === 'read');
       const label = `the ${isLost ? from : to} permission of role ${role.id}`;

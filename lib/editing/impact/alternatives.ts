@@ -110,7 +110,8 @@ export function doubtsAbout(
   const planned = new Set(effects.map((effect) => nameIn(course.commit.after, effect)));
   const promoted = course.transitions.flatMap(({ operations }) => operations.filter(({ task }) => task === 'promote'));
   const contested = promoted.flatMap(({ primitive }) => {
-    const [name, clone = ''] = [nameOf(primitive), cloneOf(primitive)?.id];
+    const name = nameOf(primitive);
+    const clone = cloneOf(primitive)?.id ?? '';
     const nodes = promotedIn(course, name).join();
     const differs = others.some((other) => promotedIn(other, name).join() !== nodes);
     return differs && planned.has(name) && !unscored.includes(clone) ? clone : [];

@@ -81,7 +81,9 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
   const replaced = new Set<string>();
   const added = new Map<string, Effect[]>();
   for (const name of new Set([...lines.keys(), ...laterLines.keys()])) {
-    const [own = [], real = [], planned = []] = [lines.get(name), net.get(name), direct.get(name)];
+    const own = lines.get(name) ?? [];
+    const real = net.get(name) ?? [];
+    const planned = direct.get(name) ?? [];
     const missing = without(real, planned);
     const isKept = without(planned, real).length === 0 && missing.every(isRoleChange) && namesAllNodes(own, planned);
     if (!isKept) replaced.add(name);

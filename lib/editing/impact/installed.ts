@@ -29,7 +29,8 @@ export async function installedChanges(
 }
 
 function changeOf(action: Element): TransitionChange {
-  const [node, reason] = [action.get('node'), action.get('reason')];
+  const node = action.get('node');
+  const reason = action.get('reason');
   if (action.name === 'node_action') return { kind: 'node', task: action.get('task') ?? '', node, reason };
   const change = (action.get('action') ?? '').replace(/^./, (first) => first.toUpperCase()) as Verb;
   const roleOf = (name: string | undefined): Role => (PROMOTED.includes(name ?? '') ? Role.promoted : Role.started);
@@ -68,7 +69,8 @@ export class ChangeComparison {
     if (part.kind === 'node' || whole.kind === 'node' || part.change === whole.change) return false;
     if (this.nameOf(part.resource) !== this.nameOf(whole.resource) || part.blocked !== whole.blocked) return false;
     const endsPromoted = whole.change !== 'Stop' && whole.nextRole === Role.promoted;
-    const [source, target] = [whole.origin, whole.destination ?? whole.origin];
+    const source = whole.origin;
+    const target = whole.destination ?? whole.origin;
     if (part.change === 'Promote') return endsPromoted && target === (part.destination ?? part.origin);
     const leavesRole = whole.role === Role.promoted && (!endsPromoted || target !== source);
     return part.change === 'Demote' && leavesRole && source === part.origin;

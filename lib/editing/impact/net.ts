@@ -76,7 +76,8 @@ function effectsOfSteps(steps: readonly Step[]): Effect[] {
 
 function roleChange(trace: Trace): Effect[] {
   const tasks = trace.tasks.filter((task) => !task.startsWith('reload'));
-  const [wasPromoted, isPromoted] = [tasks[0] === 'demote', tasks.at(-1) === 'promote'];
+  const wasPromoted = tasks[0] === 'demote';
+  const isPromoted = tasks.at(-1) === 'promote';
   if (wasPromoted && isPromoted)
     return tasks.includes('stop') ? [] : [effect('Demote', trace, trace), effect('Promote', trace, trace)];
   if (isPromoted) return [effect('Promote', trace.wasActive ? trace : undefined, trace)];

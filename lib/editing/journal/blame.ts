@@ -54,7 +54,8 @@ export function blame(object: Element, { cib, entries }: Journal): Blamed[] {
 }
 
 function lineOf(part: Element): Blamed {
-  const [name, value] = [part.get('name'), part.get('value')];
+  const name = part.get('name');
+  const value = part.get('value');
   return {
     element: part.name,
     id: part.id as string,

@@ -106,7 +106,8 @@ export async function dismissNotices(
 ): Promise<{ dropped: number; failed: number }> {
   const idsOf = (found: readonly { id: string; revision: string }[]): string[] =>
     found.filter((each) => revision === 'all' || isNamed(each, revision)).map(({ id }) => id);
-  const [dropped, failed] = [idsOf(await droppedChanges(client)), idsOf(await failedRollbacks(client))];
+  const dropped = idsOf(await droppedChanges(client));
+  const failed = idsOf(await failedRollbacks(client));
   if (dropped.length + failed.length === 0 && revision !== 'all') {
     throw new CibError('ENXIO', `No dropped change or failed rollback has revision '${revision}'; see 'crm status'`);
   }

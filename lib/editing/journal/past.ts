@@ -48,7 +48,8 @@ export function configurationAt({ cib: current, entries }: Journal, revision: st
 export function renamesAcross({ cib, entries }: Journal, from: string, to = revisionIn(cib)): Renames {
   const position = (revision: string): number =>
     revision === revisionIn(cib) ? entries.length : indexOf(entries, revision) + 1;
-  const [start, end] = [position(from), position(to)];
+  const start = position(from);
+  const end = position(to);
   return start <= end ? renamesIn(entries.slice(start, end)) : invertRenames(renamesIn(entries.slice(end, start)));
 }
 

@@ -100,7 +100,8 @@ async function planRestart(client: CibClient, now: Date, request: RestartRequest
   const { cluster: held } = await foresee(client, heldCib, now.getTime());
   // Resources that would stop without the restart are not expected to start again.
   const { cluster: unheld } = await foresee(client, cib, now.getTime());
-  const [without, during] = [activeResources(unheld), activeResources(held)];
+  const without = activeResources(unheld);
+  const during = activeResources(held);
   const stopping = [...activeResources(before).keys()].filter(
     (id) => (during.get(id)?.nodes.size ?? 0) < (without.get(id)?.nodes.size ?? 0),
   );
@@ -115,7 +116,8 @@ function notStopped({ ids, on }: Plan, cluster: Cluster): string[] {
 }
 
 function startProblems({ ids, affected, before }: Plan, cluster: Cluster): Problem[] {
-  const [then, now] = [activeResources(before), activeResources(cluster)];
+  const then = activeResources(before);
+  const now = activeResources(cluster);
   return affected.flatMap((id) => {
     const presence = now.get(id);
     const countBefore = then.get(id)?.nodes.size ?? 1;

@@ -122,7 +122,8 @@ export interface IdleOptions {
  */
 export async function waitForIdle(client: CibClient, waiter: Waiter, options: IdleOptions = {}): Promise<Cluster> {
   const isPacemaker = await runsPacemaker(client);
-  const [leaderless, quiet] = [new Stopwatch(waiter), new Stopwatch(waiter)];
+  const leaderless = new Stopwatch(waiter);
+  const quiet = new Stopwatch(waiter);
   let dc: string | undefined;
   const { andUntil = () => true } = options;
   return waitUntil(client, waiter, async (read) => {
@@ -182,7 +183,10 @@ export class Stopwatch {
   /** @returns milliseconds; 0 for undefined */
   since(value: string | undefined): number {
     const now = this.clock.now().getTime();
-    if (value === undefined || value !== this.value) [this.value, this.start] = [value, now];
+    if (value === undefined || value !== this.value) {
+      this.value = value;
+      this.start = now;
+    }
     return now - this.start;
   }
 }

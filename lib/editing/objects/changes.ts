@@ -37,7 +37,8 @@ export function changedObjects(
   const alignment = alignmentOf(before, after, renames);
   const changes = alignment.units.flatMap((unit): ObjectChange[] => {
     if (unit.isUntouched) return [];
-    const [earlier, later] = [objectIn(unit, 'base'), objectIn(unit, 'mine')];
+    const earlier = objectIn(unit, 'base');
+    const later = objectIn(unit, 'mine');
     const deletion = earlier ? [{ ...earlier, change: 'delete', earlier } as const] : [];
     if (!earlier || !later || (isRenamed(unit, 'mine') && unit.doubts?.mine === 'possible')) {
       return later ? [{ ...later, change: 'create' }, ...deletion] : deletion;

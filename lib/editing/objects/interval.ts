@@ -6,6 +6,7 @@ export const isInterval = (text: string): boolean => tryInterval(text) !== undef
 
 /** `10`, `10s` and `10000ms` are the same. */
 export function sameInterval(a: string, b: string): boolean {
-  const [left, right] = [tryInterval(a), tryInterval(b)];
+  const left = tryInterval(a);
+  const right = tryInterval(b);
   return left === undefined || right === undefined ? a === b : left === right;
 }

@@ -102,7 +102,8 @@ export function keepMasks(snapshot: Element, objects: readonly Element[]): strin
   const owners = new Set<string>();
   const keysOf = (predicate: (name: string, value: string) => boolean) =>
     new Set(fieldsOf(snapshot, predicate).map(keyOf));
-  const [whole, partial] = [keysOf((_, value) => value === HIDDEN), keysOf(hasMaskedPart)];
+  const whole = keysOf((_, value) => value === HIDDEN);
+  const partial = keysOf(hasMaskedPart);
   for (const field of objects.flatMap((object) => fieldsOf(object, (_, value) => value !== ''))) {
     const { name, value, set } = field;
     const key = keyOf(field);

@@ -18,7 +18,8 @@ const sourceOf = ({ backend }: CibClient): Base['source'] => (backend === 'live'
 
 /** Create or reset a shadow copy from a CIB that was read through `client`. */
 export function createShadow(store: ShadowStore, client: CibClient, cib: Element, now: Date): Promise<void> {
-  const [author, caller] = [ownName(), store.env.SUDO_USER?.replace(/\p{C}/gu, '')];
+  const author = ownName();
+  const caller = store.env.SUDO_USER?.replace(/\p{C}/gu, '');
   const sudoUser = caller === author ? undefined : caller;
   const base = { cib, author, sudoUser, created: now.toISOString(), source: sourceOf(client), wasEdited: false };
   return store.write(serializePretty(cib), base);

@@ -49,7 +49,8 @@ export function otherCluster(base: Element, current: Element): string | undefine
   if (name && ownName && name !== ownName) return `it is from cluster ${name}, and this is ${ownName}`;
   const nodesOf = (cib: Element): string[] =>
     sectionEntries(cib, 'nodes', 'node').flatMap((node) => node.get('uname')?.toLowerCase() ?? []);
-  const [nodes, own] = [nodesOf(base), nodesOf(current)];
+  const nodes = nodesOf(base);
+  const own = nodesOf(current);
   if (nodes.length === 0 || own.length === 0 || nodes.some((node) => own.includes(node))) return undefined;
   return `it is from another cluster, with the nodes ${nodes.join(', ')}`;
 }

@@ -100,7 +100,8 @@ export class Reconciler {
       );
       return merged.discarded;
     };
-    const [mine, theirs] = [await lostWith('mine'), await lostWith('theirs')];
+    const mine = await lostWith('mine');
+    const theirs = await lostWith('theirs');
     const onlyIn = (some: readonly Discarded[], others: readonly Discarded[]): Discarded[] =>
       some.filter(({ text }) => others.every((other) => other.text !== text));
     const discards = { mine: onlyIn(mine.theirs, theirs.theirs), theirs: onlyIn(theirs.mine, mine.mine) };

@@ -90,7 +90,8 @@ function ownersOf(cib: Element, ids: ReadonlySet<string>): ConfiguredObject[] {
 function outcomeOf(trial: Change, change: LaterChange, touched: readonly ConfiguredObject[]): string {
   const reverted = revertChange(trial.before, trial.after, change.after, change.recorded?.after);
   const keysIn = (cib: Element): Set<string> => new Set(objectsOf(cib).map(objectKey));
-  const [existing, remaining] = [keysIn(change.after), keysIn(reverted.cib)];
+  const existing = keysIn(change.after);
+  const remaining = keysIn(reverted.cib);
   const lost = touched.filter((object) => existing.has(objectKey(object)) && !remaining.has(objectKey(object)));
   const without = revertChange(trial.before, trial.after, change.before, change.recorded?.before);
   const added = (list: 'removed' | 'kept'): string[] => {

@@ -58,7 +58,9 @@ function setOtherNames(editor: ConfigurationEditor, set: Element, draft: Element
  * unchanged.
  */
 function setPair(editor: ConfigurationEditor, set: Element, given: Element, done = new Set<Element>()): void {
-  const [name, value, reference] = [nameOf(given), given.get('value'), given.get('id-ref')];
+  const name = nameOf(given);
+  const value = given.get('value');
+  const reference = given.get('id-ref');
   const isFree = (pair: Element): boolean =>
     !done.has(pair) && nameOf(pair) === name && pair.get('id-ref') === reference;
   const first = editor.pairIn(set, name ?? '');
@@ -83,7 +85,8 @@ function setPair(editor: ConfigurationEditor, set: Element, given: Element, done
 
 /** Attributes go into the node's set that has the same rule and score, or into a new one. */
 export function addToNode(editor: ConfigurationEditor, { element: node, id }: ConfiguredObject, draft: Element): void {
-  const [name = id, given = name] = [node.get('uname'), draft.get('uname')];
+  const name = node.get('uname') ?? id;
+  const given = draft.get('uname') ?? name;
   if (given !== name && given !== id) {
     throw new CibError('EEXIST', `Cannot create node ${given}: node ${name} has the ID '${id}'`, { object: id });
   }

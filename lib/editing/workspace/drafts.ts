@@ -93,7 +93,8 @@ interface StatedValue {
 /** Files have no order, so two of them must not give an option different values. */
 function refuseContradictions(values: Map<string, StatedValue>, set: string, draft: PlacedDraft, refuse: Refuse): void {
   for (const pair of draft.element.elements().filter((each) => each.has('name'))) {
-    const [key, value] = [`${set} ${pair.get('name')}`, canonicalValue(pair, 'value')];
+    const key = `${set} ${pair.get('name')}`;
+    const value = canonicalValue(pair, 'value');
     const earlier = values.get(key);
     if (earlier && earlier.draft.file !== draft.file && earlier.value !== value)
       refuse(duplicate(`${pair.get('name')} has two values`, draft, earlier.draft, pair.get('name')), draft);
@@ -102,7 +103,8 @@ function refuseContradictions(values: Map<string, StatedValue>, set: string, dra
 }
 
 function canMerge(first: DraftObject, second: DraftObject): boolean {
-  const [a, b] = [first.element.child('rule'), second.element.child('rule')];
+  const a = first.element.child('rule');
+  const b = second.element.child('rule');
   const hasSameRule = a && b ? equal(a, b) : a === b;
   return (
     isOptions(first.kind) &&
@@ -132,9 +134,12 @@ function separateMembers(source: Source, { element, line, file }: PlacedDraft, d
   if (!CONTAINERS.has(element.name)) return;
   for (const [at, child] of element.children.entries()) {
     if (child.kind !== 'element' || !MEMBERS.has(child.name) || !child.id) continue;
-    const [kind, id] = [kindOf(child) as ObjectKind, child.id];
+    const kind = kindOf(child) as ObjectKind;
+    const id = child.id;
     const reference = new Element(REFERENCE, { id });
-    [element.children[at], reference.parent, child.parent] = [reference, element, null];
+    element.children[at] = reference;
+    reference.parent = element;
+    child.parent = null;
     const member = markIfUnchanged(configuration, { kind, element: child, line, file });
     const own = drafts.get(keyOf({ kind, id }));
     separateMembers(source, member, drafts);
@@ -167,7 +172,8 @@ function markIfUnchanged(configuration: Configuration, draft: PlacedDraft): Plac
 function isSameXml(a: Element, b: Element): boolean {
   if (equal(a, b)) return true;
   const comments = (element: Element): string => commentsOf(element).join(' ').replace(/\s+/g, ' ');
-  const [left, right] = [a.elements(), b.elements()];
+  const left = a.elements();
+  const right = b.elements();
   if (left.length !== right.length || !equal(a.cloneShallow(), b.cloneShallow())) return false;
   const isSameChild = (child: Element, other: Element): boolean =>
     MEMBERS.has(child.name) ? child.name === other.name && child.id === other.id : isSameXml(child, other);

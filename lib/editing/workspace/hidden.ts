@@ -30,7 +30,8 @@ import type { Configuration } from './configuration.js';
 export function restoreSecrets(configuration: Configuration, draft: Element, draftKind?: ObjectKind): void {
   const changes: [Field, string][] = [];
   for (const owner of new Set(fieldsOf(draft, (_, value) => MASK.test(value)).map(({ element }) => ownerOf(element)))) {
-    const [kind, id] = [kindOf(owner), owner.id ?? owner.get('uname') ?? draftKind?.defaultId ?? ''];
+    const kind = kindOf(owner);
+    const id = owner.id ?? owner.get('uname') ?? draftKind?.defaultId ?? '';
     const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
     const originals = stored && fieldsByKey(stored.element);
     for (const [key, fields] of fieldsByKey(owner)) {
@@ -113,7 +114,8 @@ function keyOf({ element, attribute, name }: Field): string {
 /** The stored field that each drafted field of one key stands for, if that is certain. */
 function originalsOf(drafted: readonly Field[], stored: readonly Field[]): (Field | undefined)[] {
   if (stored.every(({ value }) => value === stored[0]?.value)) return drafted.map(() => stored[0]);
-  const [before, after] = [outlineOf(stored), outlineOf(drafted)];
+  const before = outlineOf(stored);
+  const after = outlineOf(drafted);
   const isUnedited =
     before.length === after.length &&
     before.every((item, at) => readsAs(after[at] as Item, item, stored[0]?.name)) &&

@@ -34,7 +34,8 @@ export function numberParts(
   stated: ReadonlySet<string | undefined>,
 ): ConfiguredObject[] {
   const { id = '' } = location;
-  const [former, free]: [ConfiguredObject[], string[]] = [[], []];
+  const former: ConfiguredObject[] = [];
+  const free: string[] = [];
   for (let number = 1; free.length < parts.length || configuration.ids.has(`${id}-${number}`); number++) {
     const candidate = `${id}-${number}`;
     if (stated.has(candidate)) continue;

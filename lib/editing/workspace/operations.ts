@@ -126,10 +126,8 @@ function addInstead(
 
 /** Remove the operations in `among` that duplicate the template's, so that the primitive inherits them again. */
 export function dropTemplateCopies(configuration: Configuration, primitive: Element, among: readonly Element[]): void {
-  const [own, inherited] = [
-    primitive.child('operations')?.elements('op') ?? [],
-    templateOperations(configuration, primitive),
-  ];
+  const own = primitive.child('operations')?.elements('op') ?? [];
+  const inherited = templateOperations(configuration, primitive);
   for (const key of new Set(among.map(overrideKey))) {
     const [copies = [], originals = []] = [own, inherited].map((ops) => ops.filter((op) => overrideKey(op) === key));
     const isCopied = (op: Element): boolean => copies.some((copy) => equal(withoutIds(copy), withoutIds(op)));

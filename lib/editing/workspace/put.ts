@@ -107,7 +107,8 @@ function checkConstraint(editor: ConfigurationEditor, id: string, constraint: El
 
 function refuseMissing(id: string, missing: readonly string[], problem: (name: string) => string): void {
   const errors = missing.slice(0, MAX_ERRORS).map((word) => new CibError('ENXIO', problem(word), { object: id, word }));
-  const [word, more] = [missing[MAX_ERRORS], missing.length - MAX_ERRORS];
+  const word = missing[MAX_ERRORS];
+  const more = missing.length - MAX_ERRORS;
   if (word !== undefined)
     errors.push(new CibError('ENXIO', `${id} refers to ${more} more missing objects`, { object: id, word }));
   throwAll(errors);

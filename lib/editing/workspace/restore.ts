@@ -112,7 +112,8 @@ function replaceObjects(
   }
   for (const element of created.toReversed()) {
     if (!editor.contains(element)) continue;
-    const [{ id, kind }, parent] = [objectOf(element), element.parent as Element];
+    const { id, kind } = objectOf(element);
+    const parent = element.parent as Element;
     editor.markRemoved(id);
     editor.detach(element);
     const isNewSection = parent.name === kind.section && !past.section('').child(parent.name);
@@ -140,7 +141,9 @@ function insertAsBefore(editor: ConfigurationEditor, element: Element, earlier: 
 const referencesIn = (element: Element): string[] => [...element.walk()].flatMap(targetsOf);
 
 function problemsOf(editor: ConfigurationEditor): string[] {
-  const [root, ids, problems] = [editor.section(''), new Set<string>(), new Set<string>()];
+  const root = editor.section('');
+  const ids = new Set<string>();
+  const problems = new Set<string>();
   for (const id of referableIds(root)) {
     if (ids.has(id)) problems.add(`the id ${id} would be used twice: name the object that has it now too`);
     ids.add(id);
@@ -158,7 +161,8 @@ function problemsOf(editor: ConfigurationEditor): string[] {
 
 /** The list of members belongs to the container, so restoring only a member does not move it. */
 function keptMembership(present: Configuration, earlier: Element): string[] {
-  const [before, now] = [containerOf(earlier), containerOf(counterpart(present, earlier) ?? earlier)];
+  const before = containerOf(earlier);
+  const now = containerOf(counterpart(present, earlier) ?? earlier);
   if (before?.id === now?.id) return [];
   const place = now ? `in ${nameOf(now)}` : `outside ${nameOf(before as Element)}`;
   const ids = [now, before].flatMap((container) => container?.id ?? []);

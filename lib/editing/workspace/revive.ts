@@ -24,7 +24,8 @@ const dependantsIn = ({ cib }: Configuration): Map<string | undefined, Element> 
   new Map([...sectionEntries(cib, 'tags'), ...sectionEntries(cib, 'constraints')].map((each) => [each.id, each]));
 
 function without(past: Configuration, resources: readonly Element[], isRecursive: boolean): ConfigurationEditor {
-  const [editor, gone] = [new ConfigurationEditor(past.cib.clone()), new Set(resources)];
+  const editor = new ConfigurationEditor(past.cib.clone());
+  const gone = new Set(resources);
   const remaining = (elements: readonly Element[]): string[] =>
     elements.flatMap(({ id = '' }) => (editor.findResource(id) ? id : []));
   const isAllGone = (each: Element): boolean => !each.some((part) => MEMBERS.has(part.name) && !gone.has(part));
@@ -51,7 +52,8 @@ export function revivedDependants(
     isResource(element) && !present.findAs(kind, id) ? element : [],
   );
   const source = without(past, missing, true);
-  const [now, target] = [dependantsIn(present), dependantsIn(source)];
+  const now = dependantsIn(present);
+  const target = dependantsIn(source);
   const replays = [true, false].map((isRecursive) =>
     dependantsIn(without(past, [...missing, ...returned], isRecursive)),
   );

@@ -83,7 +83,8 @@ export function requireFinished(
     const ban = find(guard);
     const isReleased = !ban && find(id) !== undefined;
     if (isReleased || members.length === 0) continue;
-    const [kept, banned] = [members.flatMap((each) => find(each)?.id ?? []), ban ? bannedBy(after, ban) : []];
+    const kept = members.flatMap((each) => find(each)?.id ?? []);
+    const banned = ban ? bannedBy(after, ban) : [];
     const hasJoined = banned.some((each) => primitives.has(each) && !kept.includes(each));
     if (!hasJoined && kept.every((each) => banned.includes(each))) continue;
     const advice = `give it its own values and delete ${guard} first, or discard it with \`crm configure delete --recursive ${id}\``;

@@ -135,7 +135,8 @@ export class Workspace extends Configuration {
    */
   rebase(base: Element, cib: Element, renames: Renames): void {
     const previous = { base: this.current, cib: this.cib };
-    const [lastDone, lastUndone] = [this.checkpoints.at(-1), this.undone.at(-1)];
+    const lastDone = this.checkpoints.at(-1);
+    const lastUndone = this.undone.at(-1);
     for (const reversals of this.pending.length > 0 ? [this.pending] : [lastDone?.reversals, lastUndone?.reversals]) {
       // Consecutive rebases need only the undo data of the first.
       if (!isRebase(reversals?.at(-1))) reversals?.push(previous);
@@ -162,7 +163,8 @@ export class Workspace extends Configuration {
     if (before.cib === this.base) this.baseConfiguration ??= before;
     const editor = new ConfigurationEditor(before.cib.clone());
     for (const id of change(editor)) editor.changed.add(id);
-    const [unfinished, lookup] = [unfinishedIn(before), new Lookup(editor.cib)];
+    const unfinished = unfinishedIn(before);
+    const lookup = new Lookup(editor.cib);
     if (unfinished) requireFinished(unfinished, new Configuration(lookup), editor.renamed);
     this.lookup = lookup;
     this.record(before.cib, editor, renamesOfRewrite(before, this, editor));
@@ -316,7 +318,8 @@ export class Workspace extends Configuration {
   private reported(since?: Report): { readonly changed: ReadonlySet<string>; readonly removed: ReadonlySet<string> } {
     const reports: Report[] = [];
     for (let report = this.report; report && report !== since; report = report.earlier) reports.push(report);
-    const [changed, removed] = [new Set<string>(), new Set<string>()];
+    const changed = new Set<string>();
+    const removed = new Set<string>();
     for (const report of reports.reverse()) {
       for (const id of report.removed) {
         changed.delete(id);
@@ -335,7 +338,8 @@ export class Workspace extends Configuration {
 
   /** Whether an object still equals its version in the base. */
   private equalsBase(id: string): boolean {
-    const [before, now] = [this.original.find(id)?.element, this.find(id)?.element];
+    const before = this.original.find(id)?.element;
+    const now = this.find(id)?.element;
     return before !== undefined && now !== undefined && before.parent?.id === now.parent?.id && equal(before, now);
   }
 

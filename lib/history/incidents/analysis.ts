@@ -151,7 +151,8 @@ export class Analysis {
     const { present } = this.evidence;
     const ordering = onset.kind === 'action' && onset.interval === 0 ? this.transitions.of(onset) : undefined;
     const inventory = (await this.replays.decisionOf(ordering ?? this.transitions.after(start)))?.inventory;
-    const [then, now] = [inventory?.get(resource), present?.get(resource)];
+    const then = inventory?.get(resource);
+    const now = present?.get(resource);
     const exists = (state: typeof then): boolean =>
       state?.isConfigured === true && (role === 'Started' || state.isPromotable);
     if (inventory && !then?.isConfigured && onset.kind !== 'action') return undefined;

@@ -68,7 +68,8 @@ async function lastMonitored(
     const input = await inputs.of(transition);
     const monitor = input && monitorIn(input.cib, onset);
     if (monitor) {
-      const [interval, took] = [Number(monitor.get('interval')), Number(monitor.get('exec-time') ?? 0)];
+      const interval = Number(monitor.get('interval'));
+      const took = Number(monitor.get('exec-time') ?? 0);
       return Math.max(seen ?? 0, transition.at - sincePreviousMonitor(interval, took));
     }
     transition = transitions.before(transition);

@@ -16,7 +16,8 @@ const inSeconds = (milliseconds: number): number => Math.round(milliseconds) / 1
 
 export function operationSpan(operation: Operation): Span {
   const { target: node, resource, at: end, failed } = operation;
-  const [action, text] = [actionName(operation), operationText(operation)];
+  const action = actionName(operation);
+  const text = operationText(operation);
   return { kind: 'operation', node, action, resource, text, start: operationStart(operation), end, failed };
 }
 

@@ -12,7 +12,8 @@ export function outputsOf(
   quote: Quote,
 ): FailureOutput[] {
   const named = new Set([cause.text, ...otherCauses.map(({ text }) => text), ...chain]);
-  const [from, until] = [Date.parse(cause.time), end === undefined ? Infinity : Date.parse(end)];
+  const from = Date.parse(cause.time);
+  const until = end === undefined ? Infinity : Date.parse(end);
   const found = new Map<string, FailureOutput>();
   for (const failure of ofKind(facts, 'action')) {
     const { resource, target: node, output, at } = failure;

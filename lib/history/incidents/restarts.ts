@@ -28,7 +28,8 @@ export function restartsIn({ facts, nodesWithoutLog }: Evidence): Restart[] {
   const nodes = [...new Set([...logged.map(({ node }) => node), ...nodesWithoutLog])];
   return ofKind(logged, 'started').flatMap((started): Restart[] => {
     const index = logged.indexOf(started);
-    const [earlier, later] = [logged.slice(0, index), logged.slice(index + 1)];
+    const earlier = logged.slice(0, index);
+    const later = logged.slice(index + 1);
     const wasDown = (node: string): boolean => {
       const next = later.find((fact) => fact.node === node);
       if (next) return next.kind === 'started';

@@ -154,14 +154,24 @@ const failureOf = (
   { resource, target, action, interval, time, result, reason, output }: ActionRecord,
   quote: Quote,
 ): LoggedFailure => ({
-  ...{ resource, node: target, operation: action, interval_ms: interval, time, result },
+  resource,
+  node: target,
+  operation: action,
+  interval_ms: interval,
+  time,
+  result,
   reason: quote(reason, 1)[0],
   output: quote(output, MAX_LINES),
 });
 
 const failuresInCib = (cluster: Cluster, quote: Quote): LoggedFailure[] =>
   failureRows(cluster, {}).map(({ resource, node, operation, interval_ms, time, result, reason }) => ({
-    ...{ resource, node, operation, interval_ms, time: new Date(time ?? 0).toISOString(), result },
+    resource,
+    node,
+    operation,
+    interval_ms,
+    time: new Date(time ?? 0).toISOString(),
+    result,
     reason: quote(reason ?? '', 1)[0],
   }));
 

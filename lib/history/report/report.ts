@@ -59,7 +59,8 @@ export async function collectReport(context: ReportContext, options: ReportOptio
  */
 function addPacemakerLogs(files: Files, nodes: readonly string[]): void {
   for (const node of nodes) {
-    const [log, path] = [files.get(`${node}/${MAIN_LOG}`), `${node}/pacemaker.log`];
+    const log = files.get(`${node}/${MAIN_LOG}`);
+    const path = `${node}/pacemaker.log`;
     if (log && !files.has(path)) files.set(path, log);
   }
 }

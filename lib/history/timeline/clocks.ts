@@ -31,7 +31,8 @@ export function clockErrors(events: readonly LoggedEvent[]): ReadonlyMap<string,
     const transition = event.kind === 'action' && event.interval === 0 ? transitions.get(keyOf(event)) : undefined;
     if (event.kind !== 'action' || !transition || transition.node === node) continue;
     const { begin, end = Number.POSITIVE_INFINITY } = transition;
-    const [least, most] = [at - end, at - event.took - begin];
+    const least = at - end;
+    const most = at - event.took - begin;
     narrowBounds(nodes, transition.node, node, least, most);
     narrowBounds(nodes, node, transition.node, -most, -least);
   }

@@ -94,7 +94,8 @@ function olderLines(
 ): DescribedEvent[] {
   const begins = new Map([...logs].map(([node, [first]]) => [node, first ? Date.parse(first.time) : undefined]));
   const older = lines.flatMap((text): DescribedEvent[] => {
-    const [at, node = ''] = [lineTime(text, collected), stampOf(text, collected)?.node];
+    const at = lineTime(text, collected);
+    const node = stampOf(text, collected)?.node ?? '';
     const begin = begins.get(node);
     if (at === undefined || (begin !== undefined && at >= begin)) return [];
     return [{ time: new Date(at).toISOString(), nodes: [node], text, kind: 'log' }];

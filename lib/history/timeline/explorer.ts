@@ -180,11 +180,13 @@ export class Explorer {
     // `start` and `end` are whole seconds. For a saved report, crmsh omits the transition's last second unless the
     // transition also began in that second.
     const isWhole = end !== undefined && (this.live !== undefined || end === start);
-    [this.from, this.to] = [start, isWhole ? end + WITHIN_SECOND : end];
+    this.from = start;
+    this.to = isWhole ? end + WITHIN_SECOND : end;
     try {
       return await query();
     } finally {
-      [this.from, this.to] = [from, to];
+      this.from = from;
+      this.to = to;
     }
   }
 

@@ -174,7 +174,8 @@ function linesOf(file: string): string[] {
 function resourcesOf(
   file: string | undefined,
 ): Pick<Report, 'configuration' | 'primitives' | 'groups' | 'clones' | 'bundles'> {
-  const [groups, clones] = [new Map<string, string[]>(), new Map<string, string[]>()];
+  const groups = new Map<string, string[]>();
+  const clones = new Map<string, string[]>();
   const bundles = new Map<string, string[]>();
   const primitives: string[] = [];
   const root = file === undefined ? undefined : decodeFile(file, (bytes) => parseDocument(bytes.toString('utf8')));

@@ -139,7 +139,8 @@ async function withoutIdle(all: readonly Transition[]): Promise<Transition[]> {
       kept.push(transition);
       continue;
     }
-    const [old, now] = [await attributesOf(before.path), await attributesOf(transition.path)];
+    const old = await attributesOf(before.path);
+    const now = await attributesOf(transition.path);
     const same = !old || !now || ['epoch', 'admin_epoch'].every((name) => old.get(name) === now.get(name));
     if (!same) kept.push(transition);
   }

@@ -30,7 +30,8 @@ export function updateTwoNode(root: Section, style: OptionStyle): void {
 export function updateVotes(root: Section, style: OptionStyle = 'explicit'): void {
   checkQuorumSection(root);
   updateTwoNode(root, style);
-  const [nodes, total] = [votersIn(root), totalVotes(root)];
+  const nodes = votersIn(root);
+  const total = totalVotes(root);
   if (nodes.length === 0) return;
   // Drop removed nodes from the tie breaker list: a new node could reuse the id and become the tie breaker.
   const preferred = quorumOption(root, 'auto_tie_breaker_node')?.match(/\d+/g);
@@ -43,7 +44,8 @@ export function updateVotes(root: Section, style: OptionStyle = 'explicit'): voi
 
 /** With `lms`, any one node has quorum together with the device. */
 function updateDeviceVotes(root: Section, isExplicit: boolean): void {
-  const [total, given] = [totalVotes(root), quorumOption(root, 'device.votes')];
+  const total = totalVotes(root);
+  const given = quorumOption(root, 'device.votes');
   if (!isExplicit && given === undefined && total === votersIn(root).length) return;
   const netModelVotes = quorumOption(root, 'device.net.algorithm') === 'lms' ? total - 1 : 1;
   const votes = quorumOption(root, 'device.model') === 'net' ? netModelVotes : Number(given ?? 1);
@@ -89,7 +91,8 @@ function chosenOptionsError(root: Section): QuorumError | undefined {
 function derivedOptionsError(root: Section): QuorumError | undefined {
   if (isOn(root, 'two_node'))
     return { text: 'A quorum device cannot be combined with two_node', remedy: 'set quorum.two_node to 0' };
-  const [expected, given] = [Number(quorumOption(root, 'expected_votes') ?? 0), quorumOption(root, 'device.votes')];
+  const expected = Number(quorumOption(root, 'expected_votes') ?? 0);
+  const given = quorumOption(root, 'device.votes');
   if (given === undefined && (expected > 0 || totalVotes(root) !== votersIn(root).length))
     return { text: 'quorum.device.votes is required with expected_votes or weighted votes', remedy: 'set it' };
   const votes = Number(given ?? 0);

@@ -138,7 +138,8 @@ function presumedDivergence(
   effects: readonly Effect[],
   now: number,
 ): { hazards: Hazard[]; skipped: NodeState[] } {
-  const [states, cibHazards]: [ClusterSetup[], Hazard[]] = [[], []];
+  const states: ClusterSetup[] = [];
+  const cibHazards: Hazard[] = [];
   for (const effect of effects) {
     const before = states.at(-1) ?? present;
     const after = effect(before);

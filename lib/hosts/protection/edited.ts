@@ -13,7 +13,8 @@ import { type NodeState, votesOf } from './nodes.js';
  * settings.
  */
 export async function warnOfEdit({ hosts, context, warn }: HostEngine, before: string, after: string): Promise<void> {
-  const [former, root] = [parseLeniently(before), parseLeniently(after)];
+  const former = parseLeniently(before);
+  const root = parseLeniently(after);
   try {
     const own = await hosts.readSbd(context.host);
     const [configured, started] = [own.configured, own.running].map((each) => each && { ...each, name: undefined });

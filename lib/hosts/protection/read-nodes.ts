@@ -10,7 +10,8 @@ import { entryOf, isSameNode, type NodeState, type NodeVotes, votesOf } from './
 /** Rewrites the corosync.conf text to match the votes of the running Corosync. */
 export function withRunningVotes(text: string, view: QuorumView): string {
   const root = parseLeniently(text);
-  const [listed, { expected }] = [votersIn(root), votesIn(root)];
+  const listed = votersIn(root);
+  const { expected } = votesIn(root);
   const names = valuesAt(root, 'nodelist.node.name');
   // Corosync reports a node without a name by a reverse lookup of its address.
   const addresses = new Map(listed.filter(({ name }) => !names.includes(name)).map(({ id, name }) => [id, name]));
@@ -66,7 +67,8 @@ export function nodeStates(
 ): NodeState[] {
   const reachable = [...files].map(([name, own]) => reachableNode(name, own, views.get(name), file));
   const seen = [...files.keys()].flatMap((name, at) => (reachable[at]?.file ? (views.get(name) ?? []) : []));
-  const [configured, loaded] = [votesOf(file), seen[0] && runningVotes(file, seen[0])];
+  const configured = votesOf(file);
+  const loaded = seen[0] && runningVotes(file, seen[0]);
   const presumed =
     seen[0] && matchesConfiguration(seen[0], parseLeniently(file)) ? [configured, loaded] : [loaded, configured];
   // A partition with quorum has fenced the absent nodes that the operator has deleted from the file.

@@ -168,7 +168,8 @@ function diskSteps(
   const allocate = (disk: string): Step[] => (slots.length > 0 ? [slotsStep(engine, slots, disk)] : []);
   // A sender takes msgwait from the header, but a running sbd keeps the watchdog timeout that it started with.
   const running = Math.max(...plans.map(({ before: { running } }) => (running?.disks.length ? running.watchdog : 0)));
-  const [fresh, used]: [Step[], Step[]] = [[], []];
+  const fresh: Step[] = [];
+  const used: Step[] = [];
   const rewritten: SbdDisk[] = [];
   let isDeferred = false;
   for (const disk of disks?.devices ?? []) {

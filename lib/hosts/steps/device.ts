@@ -47,7 +47,8 @@ export async function deviceSteps(given: HostEngine, change: DeviceChange): Prom
       );
     refuseLoss(engine, loss);
   }
-  const [stop, propagate] = [stopDeviceStep(engine, nodes), configurationStep(engine, nodes, configuration)];
+  const stop = stopDeviceStep(engine, nodes);
+  const propagate = configurationStep(engine, nodes, configuration);
   if (!hasDevice(root))
     return withRaceDelays(engine, configuration, [bootStep(engine, nodes, 'disable'), stop, propagate]);
   const enable = change.keepsBootState ? [] : [bootStep(engine, nodes, 'enable')];

@@ -133,7 +133,8 @@ export function withRaceDelays(
   const step: Step = {
     name: 'fencing',
     effect(setup) {
-      const [{ partition }, running] = [setup, runningIn(setup)];
+      const { partition } = setup;
+      const running = runningIn(setup);
       const { nodes } = votesIn(parseLeniently(configuration));
       const reachesAll = partition && nodes.every(({ name }) => partition.includes(name) || !running.includes(name));
       return startsHost || reachesAll ? editsCib(editFor(configuration))(setup) : setup;

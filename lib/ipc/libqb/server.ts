@@ -37,7 +37,8 @@ export async function serveLibqb(
   services: Readonly<Record<string, QbService>>,
   log: Log,
 ): Promise<Pick<DescriptorWatch, 'stop'>> {
-  const [qb, libc] = [await loadLibqb(), await loadLibc()];
+  const qb = await loadLibqb();
+  const libc = await loadLibc();
   const watch = new DescriptorWatch(qb, () => log('crit', 'No longer serving libqb clients'));
   for (const [name, service] of Object.entries(services)) {
     const polling = pollHandlers(qb, watch, (fd) => {
@@ -103,7 +104,9 @@ function serviceHandlers(qb: Libqb, service: QbService, log: Log) {
     return 0;
   };
   return {
-    ...{ accept: null, created: null, destroyed: null },
+    accept: null,
+    created: null,
+    destroyed: null,
     received: native.register(received, 'qb_received *'),
     closed: native.register(closed, 'qb_closed *'),
   };

@@ -133,7 +133,8 @@ export class Handshake {
 
   finish(side: 'initiator' | 'responder'): Ciphers {
     const [first, second] = deriveKeys(this.chainingKey, EMPTY);
-    const [toResponder, toInitiator] = [new Cipher(first), new Cipher(second)];
+    const toResponder = new Cipher(first);
+    const toInitiator = new Cipher(second);
     return side === 'initiator'
       ? { sending: toResponder, receiving: toInitiator }
       : { sending: toInitiator, receiving: toResponder };

@@ -25,8 +25,14 @@ export function writeCopy(layout: LabLayout, plan: CopyPlan): CopyStore {
   // The configuration may hold passwords.
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   store.create(plan.standIns, plan.agents, {
-    ...{ serial: 0, faults: plan.faults, held: [], cuts: [], attributes: plan.attributes },
-    ...{ staysOff: false, isPaused: false, clockOffsetMs: 0 },
+    serial: 0,
+    faults: plan.faults,
+    held: [],
+    cuts: [],
+    attributes: plan.attributes,
+    staysOff: false,
+    isPaused: false,
+    clockOffsetMs: 0,
     withoutDevice: plan.votes.nodes.filter(({ lacksDeviceVote }) => lacksDeviceVote).map(({ name }) => name),
   });
   layout.write({ ...ON_LOOPBACK, nodes, port: freePort(directory), isCopy: true }, corosyncConfOf(plan));

@@ -45,10 +45,17 @@ export async function untilIdle(
   accepts = (state: string): boolean => state === 'S_IDLE',
 ): Promise<readonly Partition[]> {
   const first = store.records.length;
-  let [last, quiet, count, progressAt, busyReason] = ['', 0, first, clock.monotonic(), 'the CIB keeps changing'];
+  let last = '';
+  let quiet = 0;
+  let count = first;
+  let progressAt = clock.monotonic();
+  let busyReason = 'the CIB keeps changing';
   while (clock.monotonic() - progressAt < PROGRESS_TIMEOUT_MS) {
     const { records } = store;
-    if (records.length > count) [count, progressAt] = [records.length, clock.monotonic()];
+    if (records.length > count) {
+      count = records.length;
+      progressAt = clock.monotonic();
+    }
     checkRepeats(records.slice(first));
     try {
       const partitions = await withTimeout(
@@ -57,13 +64,15 @@ export async function untilIdle(
         'a daemon does not answer',
       );
       const current = JSON.stringify([count, partitions]);
-      [last, quiet] = [current, current === last ? quiet + 1 : 1];
+      quiet = current === last ? quiet + 1 : 1;
+      last = current;
       if (quiet >= QUIET_ROUNDS && processesOf(store.directory).length === 0 && store.records.length === count)
         return partitions;
     } catch (error) {
       // A socket vanishes when its node loses power.
       if (!(error instanceof CibError) && (error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-      [quiet, busyReason] = [0, (error as Error).message];
+      quiet = 0;
+      busyReason = (error as Error).message;
     }
     await sleep(quiet > 0 ? ROUND_INTERVAL_MS : BUSY_INTERVAL_MS);
   }

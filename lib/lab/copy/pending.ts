@@ -26,7 +26,8 @@ function pendingActions(cluster: Cluster, faults: readonly Fault[]): Set<string>
 
 /** Both clusters must already be scheduled. @returns the first difference, worded like `CopyPlan.lostState` */
 export function pendingDifference(original: Cluster, copy: Cluster, faults: readonly Fault[]): string | undefined {
-  const [expected, actual] = [pendingActions(original, faults), pendingActions(copy, faults)];
+  const expected = pendingActions(original, faults);
+  const actual = pendingActions(copy, faults);
   const missing = [...expected].find((action) => !actual.has(action));
   const extra = [...actual].find((action) => !expected.has(action));
   return missing ? `the pending ${missing}` : extra && `the state that prevents the ${extra}`;

@@ -104,7 +104,10 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
     (hasTimeout || haveWatchdog) && 'sbd is not copied: a node that loses quorum or hangs does not reset itself',
   ];
   return {
-    ...{ cib, cluster, members, attributes },
+    cib,
+    cluster,
+    members,
+    attributes,
     votes: known,
     standIns: {
       remotes: remotes.map(({ name, remote }) => ({

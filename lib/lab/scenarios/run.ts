@@ -192,10 +192,15 @@ export async function* runInLabs(tests: TestFile, plan: CopyPlan, { env, progres
       if (repeats && each === undefined) queue.push(...online.slice(1));
       const node = repeats ? (each ?? online[0]) : undefined;
       yield {
-        ...{ name, file: tests.file, line, ...(node !== undefined && { node }) },
+        name,
+        file: tests.file,
+        line,
+        ...(node !== undefined && { node }),
         passed: failures.length === 0 && skipped === undefined,
         ...(failures.length === 0 && skipped !== undefined && { skipped }),
-        ...{ failures, assumptions: plan.notes, ...(warnings.length > 0 && { warnings }) },
+        failures,
+        assumptions: plan.notes,
+        ...(warnings.length > 0 && { warnings }),
       };
     }
   }

@@ -41,7 +41,16 @@ const FIELDS = [
 
 const PREFIX_SIZE = 16;
 const ALIGNMENTS: Readonly<Record<string, number>> = {
-  ...{ y: 1, g: 1, v: 1, n: 2, q: 2, x: 8, t: 8, d: 8, '(': 8, '{': 8 },
+  y: 1,
+  g: 1,
+  v: 1,
+  n: 2,
+  q: 2,
+  x: 8,
+  t: 8,
+  d: 8,
+  '(': 8,
+  '{': 8,
 };
 const alignmentOf = (type: string): number => ALIGNMENTS[type[0] as string] ?? 4;
 

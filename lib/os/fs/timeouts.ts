@@ -48,7 +48,8 @@ class TimedOperations {
 
 /** Makes a hung disk look like one that fails with `ETIMEDOUT`. A frozen file system can still be read. */
 export function withTimeouts(files: Files, clock: Pick<Clock, 'after'>, timeoutMs: number = DISK_TIMEOUT_MS): Files {
-  const [reads, writes] = [new TimedOperations(clock, timeoutMs), new TimedOperations(clock, timeoutMs)];
+  const reads = new TimedOperations(clock, timeoutMs);
+  const writes = new TimedOperations(clock, timeoutMs);
   const timed = (file: AppendFile): AppendFile => ({
     write: (data) => writes.run(() => file.write(data)),
     writeAll: (data) => writes.run(() => file.writeAll(data)),

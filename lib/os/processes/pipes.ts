@@ -38,7 +38,8 @@ export class Pipe {
     private input?: Uint8Array,
   ) {
     if (libc.pipe2(fds, O_CLOEXEC) !== 0) throw Object.assign(new Error('pipe2 failed'), { code: 'EMFILE' });
-    const [reading, writing] = [fds[0] as number, fds[1] as number];
+    const reading = fds[0] as number;
+    const writing = fds[1] as number;
     this.childEnd = input ? reading : writing;
     this.ownEnd = input ? writing : reading;
     libc.fcntl(this.ownEnd, F_SETFL, constants.O_NONBLOCK);

@@ -148,7 +148,8 @@ class RunningProgram implements Program {
         if (data) pipe.transfer();
         return pipe.childEnd;
       };
-      const [stdout, own] = [open(), open()];
+      const stdout = open();
+      const own = open();
       const stderr = this.options.mergesOutput ? stdout : own;
       const stdio = [input === undefined ? 'ignore' : open(Buffer.from(input)), stdout, stderr] as const;
       // Check for a free descriptor first. Bun opens one after the fork, and a failure at that point would make us
@@ -226,7 +227,8 @@ class RunningProgram implements Program {
 }
 
 /** Soft and hard limit, of this process and for a child. Shared for the same reason as the buffers of `Pipe`. */
-const [ownLimit, childLimit] = [new BigUint64Array(2), new BigUint64Array(2)];
+const ownLimit = new BigUint64Array(2);
+const childLimit = new BigUint64Array(2);
 
 /**
  * A child inherits its limits, so this process adopts them while it spawns. If it has too many files open for that,

@@ -56,7 +56,9 @@ const ABSENT: ServiceState = { active: 'unknown', sub: '', enabled: '' };
  * daemons directly.
  */
 export function servicesBy(runner: ProgramRunner): Services {
-  const [units, scripts, direct] = [systemd(runner), initScripts(runner), daemons(runner)];
+  const units = systemd(runner);
+  const scripts = initScripts(runner);
+  const direct = daemons(runner);
   const inLab = new Map<ServiceHost, Promise<Services | undefined>>();
   const withSystemd = new Map<ServiceHost, Promise<boolean>>();
   const test = async (host: ServiceHost, ...words: string[]): Promise<boolean> =>

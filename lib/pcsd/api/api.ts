@@ -11,7 +11,9 @@ import { type CommandOutcome, failed, runCommand } from './run.js';
 /** The JSON API: `/api/v1/COMMAND/v1` and `/api/v2/task/…`. */
 
 const jsonResponse = (status: number, value: unknown): HttpResponse => ({
-  ...{ status, body: JSON.stringify(value), headers: { 'Content-Type': 'application/json' } },
+  status,
+  body: JSON.stringify(value),
+  headers: { 'Content-Type': 'application/json' },
 });
 
 export const api = (exchange: Exchange): Promise<HttpResponse> => handleApi(exchange, exchange.path, userOf(exchange));

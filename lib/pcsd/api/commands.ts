@@ -31,7 +31,9 @@ export interface NativeCommand {
 const write = (line: PcsLine['line']): PcsLine => ({ needs: 'write', line });
 const grant = (line: PcsLine['line']): PcsLine => ({ needs: 'grant', line });
 const read = (line: PcsLine['line'], result: (output: string) => unknown): PcsLine => ({
-  ...{ needs: 'read', line, result },
+  needs: 'read',
+  line,
+  result,
 });
 
 const option = (name: string, isGiven: boolean): string[] => (isGiven ? [`--${name}`] : []);
@@ -322,7 +324,9 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | NativeCommand>> = {
   'resource_agent.get_agent_metadata': read(
     (params) => {
       const name = params.object('agent_name');
-      const [standard, provider, type] = [name.text('standard'), name.optional('provider'), name.text('type')];
+      const standard = name.text('standard');
+      const provider = name.optional('provider');
+      const type = name.text('type');
       const noun =
         standard === 'stonith' ? ['stonith', 'get_fence_agent_info'] : ['resource', 'get_resource_agent_info'];
       return { words: [...noun, [standard, ...(provider === undefined ? [] : [provider]), type].join(':')] };

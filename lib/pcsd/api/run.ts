@@ -43,7 +43,9 @@ function parseReports(text: string): ReportData[] {
 }
 
 export const failed = (text: string, code?: string): CommandOutcome => ({
-  ...{ succeeded: false, reports: [report('ERROR', text, code)], result: null },
+  succeeded: false,
+  reports: [report('ERROR', text, code)],
+  result: null,
 });
 
 const NOT_AUTHORIZED = failed('Current user is not authorized for this operation', 'NOT_AUTHORIZED');

@@ -13,7 +13,9 @@ const OFF = 2;
 export const unfence =
   (agent: 'fence_scsi' | 'fence_mpath', plug: 'node' | 'key') =>
   async (params: Parameters, host: PcsdHost): Promise<void> => {
-    const [name, before, after] = [params.text(plug), params.list('original_devices'), params.list('updated_devices')];
+    const name = params.text(plug);
+    const before = params.list('original_devices');
+    const after = params.list('updated_devices');
     params.end();
     const added = after.filter((disk) => !before.includes(disk)).sort();
     if (added.length === 0) return;

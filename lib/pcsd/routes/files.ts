@@ -58,7 +58,8 @@ export const FILE_ROUTES: Routes = {
   set_certs: {
     needs: 'full',
     run(form, host) {
-      const [certificate = '', key = ''] = [form.get('ssl_cert')?.trim(), form.get('ssl_key')?.trim()];
+      const certificate = form.get('ssl_cert')?.trim() ?? '';
+      const key = form.get('ssl_key')?.trim() ?? '';
       if (certificate === '' || key === '') return refused('cannot save ssl certificate without ssl key');
       const problem = keyPairProblem(certificate, key);
       if (problem !== undefined) return refused(problem);

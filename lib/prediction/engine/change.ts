@@ -69,7 +69,8 @@ const mayChangeScore = ({ action, task, primitive, node }: Step, { keepsScores }
 
 /** A transition that runs to its end. It includes the stops that fencing implies. */
 export function wholeTransition(cluster: Cluster): Transition {
-  const [stalled, impliesStops] = [stallOf(cluster)?.actions, losesNode(cluster)];
+  const stalled = stallOf(cluster)?.actions;
+  const impliesStops = losesNode(cluster);
   const operations = (cluster.graph?.synapses ?? []).flatMap(({ action }) => {
     const { resource, node, task, pseudo } = action;
     const runs = !stalled?.has(action) && (!pseudo || (impliesStops && (task === 'stop' || task === 'demote')));

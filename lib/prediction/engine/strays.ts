@@ -70,7 +70,8 @@ export function doubleRunsIn(placement: Placement): DoubleRun[] {
 function excessOf(instances: readonly Instance[]): readonly Instance[] {
   const [first, second] = instances;
   if (!first || !second || !servesClients(first.primitive)) return [];
-  const [clone, promoted] = [cloneOf(first.primitive), promotedOf(instances)];
+  const clone = cloneOf(first.primitive);
+  const promoted = promotedOf(instances);
   if (clone && promoted.length > Math.max(1, clone.promotedMax)) return promoted;
   if (clone && !first.primitive.unique) return instances.length > clone.cloneMax ? instances : [];
   if (!clone && !bundleOf(first.primitive)) return instances;

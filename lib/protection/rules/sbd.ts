@@ -82,7 +82,8 @@ function* checkDisks(
     (sbd.get(host) ?? sbd.get(node))?.headers.find((disk) => disk.path === path)?.uuid;
   const isRead = (sender: string, path: string): boolean =>
     setup.disks.some((own) => {
-      const [theirs, ours] = [uuidOf(sender, path), uuidOf(node, own)];
+      const theirs = uuidOf(sender, path);
+      const ours = uuidOf(node, own);
       return theirs && ours ? theirs === ours : path === own;
     });
   const remedy =

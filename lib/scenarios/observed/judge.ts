@@ -124,7 +124,8 @@ function orderProblem(
           : [],
       ),
     }));
-  const [ends, begins] = [runsOf(first, 'end'), runsOf(second, 'begin')];
+  const ends = runsOf(first, 'end');
+  const begins = runsOf(second, 'begin');
   const missing = [...ends, ...runsOf(second, 'end')].find(({ runs }) => runs.length === 0);
   if (missing) return `there was no successful ${missing.title}`;
   for (const end of ends) {

@@ -20,7 +20,8 @@ export function sortForAssignment(cluster: Cluster): void {
   const known = new Map<Resource, Scores>();
   sortAsList(cluster.resources, (a, b) => {
     if (a.priority !== b.priority) return a.priority > b.priority ? -1 : 1;
-    const [scoresA, scoresB] = [scoresOf(a, known), scoresOf(b, known)];
+    const scoresA = scoresOf(a, known);
+    const scoresB = scoresOf(b, known);
     const here = current(a, scoresA) - current(b, scoresB);
     return here === 0 ? compareOn(nodes, scoresA, scoresB) : -here;
   });

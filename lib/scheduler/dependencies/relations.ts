@@ -31,7 +31,8 @@ export function relationsIn({ resources, dependencies }: DependencyGraph): (id: 
     const incomplete = new Set([...stopped, ...up(start)]);
     for (const id of incomplete)
       for (const dependency of byNeeded.get(id) ?? []) {
-        const [{ mandatory, kind }, dependent] = [dependency, boundBy(dependency)];
+        const { mandatory, kind } = dependency;
+        const dependent = boundBy(dependency);
         if (!mandatory || kind === 'anti-colocation' || stopped.has(dependent)) continue;
         for (const each of down(dependent)) stopped.add(each);
         for (const each of [...down(dependent), ...up(dependent)]) incomplete.add(each);
@@ -49,7 +50,8 @@ export function relationsIn({ resources, dependencies }: DependencyGraph): (id: 
   function indirectNeeds(start: string): string[] {
     const required = (id: string): Dependency[] =>
       needsOf(id).filter(({ mandatory, kind }) => mandatory && kind !== 'anti-colocation');
-    const [reached, tickets] = [new Set([start]), new Set<string>()];
+    const reached = new Set([start]);
+    const tickets = new Set<string>();
     for (const id of reached)
       for (const { needs, kind } of required(id)) (kind === 'ticket' ? tickets : reached).add(needs);
     const known = new Set([...up(start), ...required(start).map(({ needs }) => needs)]);

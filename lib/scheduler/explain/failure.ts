@@ -25,7 +25,8 @@ export function blockingFailureText(primitive: Primitive): string | undefined {
   for (const node of primitive.activeNodes) {
     const entry = lastFailure(primitive, node);
     if (!entry) continue;
-    const [task, interval] = [entry.get('operation') ?? '', intervalOf(entry)];
+    const task = entry.get('operation') ?? '';
+    const interval = intervalOf(entry);
     const policy = operationMeta(primitive, node, task, interval, findConfig(primitive, task, interval)).get('on-fail');
     if (onFailOf(primitive, task, interval, policy) !== 'block') continue;
     const why =

@@ -77,7 +77,10 @@ function fewestOf(edits: readonly Edit[], attempt: Attempt): Success | undefined
     for (let end = kept.length; end > 0; end -= size) {
       const fewer = [...kept.slice(0, Math.max(0, end - size)), ...kept.slice(end)];
       const success = attempt(together(fewer));
-      if (success) [kept, best] = [fewer, success];
+      if (success) {
+        kept = fewer;
+        best = success;
+      }
     }
   }
   return best;

@@ -43,7 +43,8 @@ export function conditionText(part: Element): string {
 /** Edits that try attribute values with which a rule might no longer ban the node. */
 export function* attributeEdits(cluster: Cluster, id: string, node: string): IterableIterator<Edit> {
   for (const part of partsOf(cluster, id).toSorted((a, b) => Number(b.has('value')) - Number(a.has('value')))) {
-    const [name, value = '1'] = [part.get('attribute'), part.get('value')];
+    const name = part.get('attribute');
+    const value = part.get('value') ?? '1';
     // Built-in attributes cannot be set, and other characters would need quotes in the suggested command.
     if (name === undefined || !/^[\w.-]+$/.test(name + value)) continue;
     const values = /^\d+$/.test(value) ? [0, 1, -1].map((step) => String(Number(value) + step)) : [value];

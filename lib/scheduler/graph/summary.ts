@@ -60,7 +60,8 @@ export const showsRoles = ({ role, nextRole }: ResourceChange): boolean =>
 function placementText(change: ResourceChange): string {
   const { origin, destination, role, nextRole } = change;
   const roles = showsRoles(change);
-  const [now, then] = [roleName(role), roleName(nextRole)];
+  const now = roleName(role);
+  const then = roleName(nextRole);
   if (origin === undefined) return roles ? `${now} -> ${then} ${destination}` : (destination ?? '');
   if (destination === undefined) return roles ? `${now} ${origin}` : origin;
   if (role === nextRole) {

@@ -77,7 +77,8 @@ function eventsOf({ orderings }: Cluster): EventGraph {
   const involved = new Set<Resource>();
   const tasks = new Set<string>();
   for (const { constraint, firstResource, firstAction, firstTask, thenResource, thenAction, thenTask } of orderings) {
-    const [first, then] = [firstResource ?? firstAction, thenResource ?? thenAction];
+    const first = firstResource ?? firstAction;
+    const then = thenResource ?? thenAction;
     if (constraint === undefined || !first || !then || (first === then && firstTask === thenTask)) continue;
     if (firstTask.startsWith('migrate') || thenTask.startsWith('migrate')) continue;
     // A resource that is ordered after its own parent waits only for the parent's action to begin.

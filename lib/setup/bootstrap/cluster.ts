@@ -73,7 +73,8 @@ export function firstStartSteps(setup: Setup, verifyMembership?: Step['verify'])
       effect: 'none',
       async verify() {
         if ((await context.currentDc()) === undefined) return 'No DC elected: see pacemaker.log';
-        const [cib, view] = [await localCib(setup), await viewOf(setup, host)];
+        const cib = await localCib(setup);
+        const view = await viewOf(setup, host);
         const isListed = cib && nodesOf(cib).some((node) => node.id === String(view?.self) && node.get('uname'));
         return isListed ? undefined : `${host} has no entry in the CIB: see pacemaker.log`;
       },

@@ -26,7 +26,8 @@ import { onSurvivors } from './survivors.js';
  */
 export async function migrate(setup: Setup, pacemaker: Stack, metronome: Stack, isBack: boolean): Promise<void> {
   const { env } = setup.context;
-  const [pacemakerTools, metronomeTools] = [new StackTools(setup, pacemaker), new StackTools(setup, metronome)];
+  const pacemakerTools = new StackTools(setup, pacemaker);
+  const metronomeTools = new StackTools(setup, metronome);
   const [old, next] = isBack ? [metronomeTools, pacemakerTools] : [pacemakerTools, metronomeTools];
   const restart = new DaemonRestart(setup, (node) => stopDaemons(setup, node, metronomeTools));
   const currentCib = await liveOrStoredCib(setup, [metronomeTools, pacemakerTools]);

@@ -48,7 +48,8 @@ export class DaemonRestart {
     const prepared = new Set<string>();
     await fanout(this.stopped, (node) => prepare(node).then(() => prepared.add(node)));
     const nodes = this.stopped.filter((node) => prepared.has(node));
-    const [first, others] = [nodes.slice(0, 1), nodes.slice(1)];
+    const first = nodes.slice(0, 1);
+    const others = nodes.slice(1);
     const start = async (node: string): Promise<void> => {
       if (!(await isActive(setup.services, node, SERVICE))) await setup.services.start(node, SERVICE);
     };

@@ -42,14 +42,17 @@ function* compare(
   const nearestId = element.id ?? ancestors.findLast(({ id }) => id !== undefined)?.id;
   const ids = [nearestId, before?.id, ...deletedIds].filter((id) => id !== undefined);
   const difference = (undo: (parent: Element) => void, moved: readonly string[] = []): Difference => ({
-    ...{ kind: 'configuration', changes: [{ before, after, ancestors }], ids: [...ids, ...moved] },
+    kind: 'configuration',
+    changes: [{ before, after, ancestors }],
+    ids: [...ids, ...moved],
     undo: ({ cib }) => undo(ancestors.reduce(findOrCreate, cib)),
   });
   if ((!(before && after) && !isContainer(element)) || [before, after].some(hasAmbiguousChildren)) {
     yield difference((parent) => replace(parent, element, before));
     return;
   }
-  const [earlier, later] = [childrenOf(before), childrenOf(after)];
+  const earlier = childrenOf(before);
+  const later = childrenOf(after);
   const kept = [...earlier.keys()].filter((key) => later.has(key));
   if (before && after && !equal(before.cloneShallow(), after.cloneShallow())) {
     yield difference((parent) => findOrCreate(parent, after).flat.splice(0, after.flat.length, ...before.flat));

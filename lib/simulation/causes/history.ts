@@ -30,7 +30,8 @@ function operationOf(entry: Element, node: string): RecordedOperation {
 
 /** The names of the failure attributes that differ, by resource, and whether one of them is new or higher. */
 function changedCounts(before: Element, after: Element): Map<string, { names: string[]; hasRisen: boolean }> {
-  const [earlier, later] = [attributesOf(before), attributesOf(after)];
+  const earlier = attributesOf(before);
+  const later = attributesOf(after);
   const counts = new Map<string, { names: string[]; hasRisen: boolean }>();
   for (const name of new Set([...earlier.keys(), ...later.keys()])) {
     const resource = FAILURE_ATTRIBUTE.exec(name)?.[1];
@@ -57,7 +58,8 @@ export function startedResources(before: Element | undefined, after: Element): s
 
 /** @param started the `startedResources` of all nodes */
 export function historyDifferences(node: string, before: Element, after: Element, started: ReadonlySet<string>) {
-  const [earlier, later] = [historiesOf(before), historiesOf(after)];
+  const earlier = historiesOf(before);
+  const later = historiesOf(after);
   const counts = changedCounts(before, after);
   const differences: Difference[] = [];
   const progress: Progress[] = [];

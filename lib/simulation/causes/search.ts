@@ -113,7 +113,8 @@ function minimalSubset<Item>(
   kept: readonly Item[] = [],
 ): Item[] {
   if (items.length <= 1) return [...items];
-  const [first, second] = [items.slice(0, items.length >> 1), items.slice(items.length >> 1)];
+  const first = items.slice(0, items.length >> 1);
+  const second = items.slice(items.length >> 1);
   if (passes([...kept, ...first])) return minimalSubset(first, passes, kept);
   if (passes([...kept, ...second])) return minimalSubset(second, passes, kept);
   const ofSecond = minimalSubset(second, passes, [...kept, ...first]);

@@ -10,10 +10,12 @@ import { attributesOf, historiesOf, nodeStatesOf, restoreAttribute } from './nod
 export function statusDifferences(before: Element, after: Element): Difference[] {
   const found = [...quorumDifference(before, after), ...ticketDifferences(before, after)];
   const progress: Progress[] = [];
-  const [earlier, later] = [nodeStatesOf(before), nodeStatesOf(after)];
+  const earlier = nodeStatesOf(before);
+  const later = nodeStatesOf(after);
   const started = new Set([...later].flatMap(([node, state]) => startedResources(earlier.get(node), state)));
   for (const node of new Set([...earlier.keys(), ...later.keys()])) {
-    const [previous, current] = [earlier.get(node), later.get(node)];
+    const previous = earlier.get(node);
+    const current = later.get(node);
     const presence = presenceOf(current);
     if (!previous || !current || presenceOf(previous) !== presence) {
       const undo: Difference['undo'] = ({ cib }) => restoreNode(cib, node, previous, presence);
@@ -63,7 +65,8 @@ function presenceOf(state: Element | undefined): Presence {
 }
 
 function quorumDifference(before: Element, after: Element): Difference[] {
-  const [previous, quorate] = [isTrue(before.get('have-quorum')), isTrue(after.get('have-quorum'))];
+  const previous = isTrue(before.get('have-quorum'));
+  const quorate = isTrue(after.get('have-quorum'));
   if (previous === quorate) return [];
   return [{ kind: 'quorum', quorate, undo: ({ cib }) => cib.set('have-quorum', previous ? '1' : '0') }];
 }
@@ -81,7 +84,8 @@ function ticketDifferences(before: Element, after: Element): Difference[] {
     if (!isTrue(ticket?.get('granted'))) return 'revoked';
     return isTrue(ticket?.get('standby')) ? 'standby' : 'granted';
   };
-  const [earlier, later] = [ticketsOf(before), ticketsOf(after)];
+  const earlier = ticketsOf(before);
+  const later = ticketsOf(after);
   return [...new Set([...earlier.keys(), ...later.keys()])].flatMap((ticket): Difference[] => {
     const state = stateOf(later.get(ticket));
     if (state === stateOf(earlier.get(ticket))) return [];
@@ -98,7 +102,8 @@ function ticketDifferences(before: Element, after: Element): Difference[] {
 }
 
 function attributeDifferences(node: string, before: Element, after: Element): Difference[] {
-  const [earlier, later] = [attributesOf(before), attributesOf(after)];
+  const earlier = attributesOf(before);
+  const later = attributesOf(after);
   return [...new Set([...earlier.keys(), ...later.keys()])].flatMap((name): Difference[] => {
     const value = later.get(name)?.get('value');
     if (isFailureAttribute(name) || value === earlier.get(name)?.get('value')) return [];

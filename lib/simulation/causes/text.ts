@@ -59,7 +59,8 @@ function ownerSuffix(owner: Element, own: readonly string[]): string {
 
 function pairText({ before, after, ancestors }: ElementChange, own: readonly string[]): string {
   const name = (after ?? before)?.get('name') ?? 'a referenced value';
-  const [section, set] = [ancestors[1]?.name ?? '', ancestors.at(-1)?.name];
+  const section = ancestors[1]?.name ?? '';
+  const set = ancestors.at(-1)?.name;
   const owner = ancestors.findLast((each) => isResource(each) || each.name === 'node');
   const place = owner
     ? ownerSuffix(owner, own)

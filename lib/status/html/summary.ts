@@ -46,10 +46,8 @@ function dcItem({ dc, dcVersion, mixedVersion, quorum }: Summary, detail: boolea
 
 function instancesItem({ instanceCount, disabledCount, blockedCount }: Cluster): Element {
   const all = `${plural(instanceCount, 'resource instance')} configured`;
-  const [disabled, blocked] = [
-    ['DISABLED', 'bold'],
-    ['BLOCKED', 'bold'],
-  ] as const;
+  const disabled = ['DISABLED', 'bold'] as const;
+  const blocked = ['BLOCKED', 'bold'] as const;
   const failed = [' from further action due to failure)'] as const;
   if (disabledCount > 0 && blockedCount > 0) {
     return listItem([`${all} (${disabledCount} `], disabled, [`, ${blockedCount} `], blocked, failed);

@@ -83,7 +83,8 @@ export function failureRows(cluster: Cluster, selection: RowSelection): Row<'fai
     if (!key || !node) return [];
     if (!selects(selected, key.resource, withoutInstance(key.resource)) || !selects(selection.node, node)) return [];
     const { exact, stripped } = failureIndex(cluster, node);
-    const [exitCode, status] = [int(entry.get('rc-code'), 0), int(entry.get('op-status'), 0)];
+    const exitCode = int(entry.get('rc-code'), 0);
+    const status = int(entry.get('op-status'), 0);
     return {
       resource: key.resource,
       node: node.name,

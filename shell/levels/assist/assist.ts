@@ -78,7 +78,8 @@ const WEAK_BOND = command({
     const ids = selectResources(workspace, words, 'named');
     if (ids.length < 2) throw new CibError('EINVAL', 'Need at least two arguments');
     primitivesOf(workspace, ids);
-    const [constraint, dummy] = [unusedId(workspace, 'place-constraint-'), unusedId(workspace, 'place-dummy-')];
+    const constraint = unusedId(workspace, 'place-constraint-');
+    const dummy = unusedId(workspace, 'place-dummy-');
     session.narrate(
       `Create weak bond / independent colocation\nThe following elements will be created:\n   * Colocation constraint, ID: ${constraint}\n   * Dummy resource, ID: ${dummy}\n`,
     );

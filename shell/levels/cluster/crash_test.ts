@@ -39,7 +39,9 @@ const DAEMONS = ['sbd', 'corosync', 'pacemakerd'] as const;
 const selectedTests = (options: Options): boolean[] =>
   [...DAEMONS.map((name) => options[name]), options.fence !== undefined, options.split].filter(Boolean);
 
-const [MAX_KILLS, FENCING_TIMEOUT_MS, POLL_INTERVAL_MS] = [20, 60_000, 2000];
+const MAX_KILLS = 20;
+const FENCING_TIMEOUT_MS = 60_000;
+const POLL_INTERVAL_MS = 2000;
 
 export const CRASH_TEST = command({
   name: 'crash_test',

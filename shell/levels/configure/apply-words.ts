@@ -172,7 +172,8 @@ export function pathsAndSelectors(
   workspace: Workspace,
   [first = '', ...words]: readonly string[],
 ): { paths: string[]; selectors: string[] } {
-  const [paths, selectors] = [[first], [] as string[]];
+  const paths = [first];
+  const selectors = [] as string[];
   for (const [at, word] of words.entries()) {
     const isKnown = PREFIXED.test(word) || workspace.named(word).length > 0;
     const previous = words[at - 1] ?? '';

@@ -68,7 +68,8 @@ export const DELETE = command({
     ];
     // With force, a script may be deleting a clone's former id.
     const ids = force ? names : names.map((name) => noteActualId(session, name, workspace.actualId(name)));
-    const [known, unknown] = [ids.filter((id) => workspace.find(id)), ids.filter((id) => !workspace.find(id))];
+    const known = ids.filter((id) => workspace.find(id));
+    const unknown = ids.filter((id) => !workspace.find(id));
     const messages: Message[] = force
       ? []
       : unknown.map((id) => ({ level: 'error' as const, text: `object ${id} does not exist` }));

@@ -56,7 +56,8 @@ export const GRAPH = command({
       writeText(settings, `${JSON.stringify(STYLES, null, 2)}\n`);
       return { messages: [{ level: 'info', text: `settings written to ${settings}` }] };
     }
-    const [{ env }, preferences] = [session, await session.preferences()];
+    const { env } = session;
+    const preferences = await session.preferences();
     if (file === undefined) {
       const viewer = findViewer(env, preferences.get('core.dotty'));
       if (viewer && !hasDisplay(env)) session.say('info', `no display available for ${viewer}; printing a tree`);

@@ -126,7 +126,9 @@ function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element)
     );
   const isSame = (a?: ConfiguredObject, b?: ConfiguredObject): boolean =>
     a && b ? equal(a.element, b.element) : a === b;
-  const [saved, staged, mine] = [topLevel(base), topLevel(present.cib), topLevel(loaded)];
+  const saved = topLevel(base);
+  const staged = topLevel(present.cib);
+  const mine = topLevel(loaded);
   const topLevelAncestors = new Map(
     objectsOf(base).map(({ element }) => [`${element.name} ${element.id}`, resourceView(element).top.element]),
   );

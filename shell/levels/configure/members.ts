@@ -130,7 +130,8 @@ export function editLevels(editor: ConfigurationEditor, given: string, { action,
       throw invalid(`'${id}' is not a fence device`);
   }
   const rank = place ? rankOf(place.member) + (place.where === 'after' ? 1 : 0) : levels.length;
-  const [previous, next] = [levels[rank - 1], levels[rank]];
+  const previous = levels[rank - 1];
+  const next = levels[rank];
   let index = indexOf(previous) + 1;
   level.set('index', String(index)).set('devices', item);
   editor.insert(

@@ -49,7 +49,8 @@ function readAssignments(workspace: Workspace, words: readonly string[]): Reques
   // In `set a.b x=1`, `a.b` is a path even if an object has that id.
   const isPlain = words.length === 2 && workspace.find(words[0] as string) !== undefined && words[0]?.includes('.');
   const count = isPlain ? 0 : countSelectors(workspace, words.slice(0, isAssignment(words.at(-1) ?? '') ? -1 : -2));
-  const [selectors, rest] = [words.slice(0, count), words.slice(count)];
+  const selectors = words.slice(0, count);
+  const rest = words.slice(count);
   if (rest.every(isAssignment)) {
     const split = (text: string) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)] as const;
     return { selectors, assignments: rest.map(split) };
@@ -103,7 +104,8 @@ export const SET = command({
   effect: 'edits',
   grammar: argumentsOf('[<selector> ... | <xpath>] {<path> <value> | <path>=<value> ...}', true),
   async run(words, session) {
-    const [workspace, { stage }] = [await session.workspace(), await import('./paths/stage.js')];
+    const workspace = await session.workspace();
+    const { stage } = await import('./paths/stage.js');
     return { value: await stage(session, workspace, readAssignments(workspace, words)) };
   },
 });
@@ -118,7 +120,8 @@ export const UNSET = command({
   effect: 'edits',
   grammar: argumentsOf('[<selector> ... | <xpath>] <path> ...', false),
   async run(words, session) {
-    const [workspace, { stage }] = [await session.workspace(), await import('./paths/stage.js')];
+    const workspace = await session.workspace();
+    const { stage } = await import('./paths/stage.js');
     const count = countSelectors(workspace, words.slice(0, -1));
     const assignments = words.slice(count).map((path) => [path] as const);
     return { value: await stage(session, workspace, { selectors: words.slice(0, count), assignments }) };

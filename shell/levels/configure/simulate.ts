@@ -43,7 +43,8 @@ export const SIMULATE = command({
 
 /** Simulate with the program in `core.ptest`, or else with the cluster's scheduler. */
 async function simulate(session: Session, options: readonly string[], cib: Element): Promise<ToolRun> {
-  const [args, input] = [[...options, ...FROM_STDIN], serializePretty(cib)];
+  const args = [...options, ...FROM_STDIN];
+  const input = serializePretty(cib);
   const preferences = await session.preferences();
   if (preferences.configured.includes('core.ptest')) {
     const runner = await session.runner();

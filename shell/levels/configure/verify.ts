@@ -14,7 +14,8 @@ export const VERIFY = command({
   async run(_, session) {
     const { pendingCommit } = await import('../../following.js');
     const { Transaction } = await import('../../../lib/editing/transaction.js');
-    const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
+    const workspace = await pendingCommit(session, 'error');
+    const client = await session.cib();
     const checks = { ...(await checkSettings(session)), notes: { ignored: ignoredAdvice(session.env) } };
     const transaction = new Transaction(client, workspace, { checks, now: session.now });
     const { violations, findings, notes = [], accepted } = await transaction.verifyAll();

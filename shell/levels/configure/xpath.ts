@@ -84,11 +84,13 @@ export function splitAtExpression(words: readonly Word[], line: string): readonl
   const [first] = words;
   if (!first || /['"]/.test(line.charAt(first.start))) return words;
   const { start } = first;
-  let [end, previous] = [start, ''];
+  let end = start;
+  let previous = '';
   // The extra token tells whether trailing spaces are still inside a bracket.
   for (const { text, offset, depth } of tokenize(`${line.slice(start)}#`)) {
     if (start + offset > end && depth <= 0 && text !== '|' && previous !== '|') break;
-    [end, previous] = [Math.min(line.length, start + offset + text.length), text];
+    end = Math.min(line.length, start + offset + text.length);
+    previous = text;
   }
   const expression = line.slice(start, end).replace(/('[^']*'|"[^"]*")|\s/g, (_, literal) => literal ?? ' ');
   return [{ text: expression, start, end }, ...scanWords(' '.repeat(end) + line.slice(end))];

@@ -50,13 +50,15 @@ export const LIMIT = command({
   skill: 'administrator',
   async run(given, session) {
     const secondsOf = (text: string | undefined) => (text ? parseCrmshTime(text, session.now()) / 1000 : undefined);
-    let [from, to] = [secondsOf(given.from), secondsOf(given.to)];
+    let from = secondsOf(given.from);
+    let to = secondsOf(given.to);
     if (from !== undefined && from === to) {
       throw new CibError('EINVAL', `${given.from} - ${given.to}: To and from dates cannot be the same`);
     }
     if (from !== undefined && to !== undefined && to < from) [from, to] = [to, from];
     const explorer = from === undefined ? await explorerOf(session) : await refreshLive(session, { from: from * 1000 });
-    [explorer.from, explorer.to] = [from, to];
+    explorer.from = from;
+    explorer.to = to;
   },
 });
 

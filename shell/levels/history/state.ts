@@ -95,7 +95,8 @@ export async function refreshLive(session: Session, { force, ...request }: Refre
   explorer.session = old.session;
   explorer.detail = old.detail;
   explorer.excluded = old.excluded;
-  [explorer.from, explorer.to] = [old.from, old.to];
+  explorer.from = old.from;
+  explorer.to = old.to;
   setExplorer(session, explorer);
   return explorer;
 }

@@ -114,14 +114,16 @@ async function liveState(session: Session, id: string): Promise<{ nodes: string[
 }
 
 async function checkRunsHere(session: Session, id: string): Promise<void> {
-  const [state, localNode] = [await liveState(session, id), await nodeName(session)];
+  const state = await liveState(session, id);
+  const localNode = await nodeName(session);
   if (state && !state.nodes.includes(localNode))
     throw new CibError('EINVAL', `Resource ${id} must be running on this node (${localNode})`);
 }
 
 /** A script only gets a warning: in maintenance mode, the cluster does not notice a resource that was stopped by hand. */
 async function confirmStart(session: Session, id: string): Promise<boolean> {
-  const [state, localNode] = [await liveState(session, id), await nodeName(session)];
+  const state = await liveState(session, id);
+  const localNode = await nodeName(session);
   const others = state?.instances === 1 ? state.nodes.filter((node) => node !== localNode) : [];
   if (others.length === 0) return true;
   session.say(

@@ -79,7 +79,8 @@ export const AUDIT = command({
     for (const fault of faults) session.say('error', fault);
     for (const warning of fencingWarnings(start.cluster)) session.say('warning', warning);
     const consequences: Consequence[] = [];
-    const [nodes, resources] = [given.has('nodes'), given.has('resources')];
+    const nodes = given.has('nodes');
+    const resources = given.has('resources');
     const options = { nodes: nodes || !resources, isolation: true, resources: resources || !nodes, timing };
     const size = auditSize(start, options);
     for (const each of audit(start, options)) {

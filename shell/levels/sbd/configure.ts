@@ -104,7 +104,8 @@ function newTimeouts(current: Timeouts, changes: Changes, dumpSeconds: number): 
     const value = changes.get(`${name}-timeout`);
     return value === undefined ? undefined : Number(value);
   };
-  const [watchdog, msgwait] = [given('watchdog'), given('msgwait')];
+  const watchdog = given('watchdog');
+  const msgwait = given('msgwait');
   const derivedWatchdog = msgwait === undefined ? current.watchdog : Math.floor((msgwait - dumpSeconds) / 2);
   if (watchdog === undefined && derivedWatchdog < 1)
     throw new CibError(
@@ -168,7 +169,8 @@ async function plan(
   const isDiskless = devicesOf(local).length === 0;
   const refused = isDiskless && ['allocate', 'loop', 'msgwait'].find((name) => changes.has(`${name}-timeout`));
   if (refused) throw new CibError('EINVAL', `${refused}-timeout applies only to disk-based SBD`);
-  const [crashdumpTimeout, device] = [changes.get('crashdump-watchdog-timeout'), changes.get('watchdog-device')];
+  const crashdumpTimeout = changes.get('crashdump-watchdog-timeout');
+  const device = changes.get('watchdog-device');
   const dumpSeconds = Number(crashdumpTimeout ?? crashdumpSeconds(local));
   const disks = isDiskless ? undefined : newHeaders(local, changes, dumpSeconds);
   const setsWait = isDiskless && changesResetTime(changes);

@@ -143,7 +143,8 @@ const LIST = command({
   effect: 'reads',
   grammar: optional(choice('templates', 'configs')),
   async run(which, session) {
-    const [templates, configs] = [listDirectory(await templateDirectory(session)), listDirectory(directoryOf(session))];
+    const templates = listDirectory(await templateDirectory(session));
+    const configs = listDirectory(directoryOf(session));
     return {
       value: which === 'templates' ? { templates } : which === 'configs' ? { configs } : { templates, configs },
     };

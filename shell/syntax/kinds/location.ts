@@ -24,7 +24,8 @@ const SCORE_WORD: Expectation = {
 /** The constraint's resource, pattern or resource sets. */
 function writeSubject(location: Element, printOptions: PrintOptions): string | undefined {
   const { paint } = printOptions;
-  const [resource, pattern] = [location.get('rsc'), location.get('rsc-pattern')];
+  const resource = location.get('rsc');
+  const pattern = location.get('rsc-pattern');
   if (resource !== undefined) return paint.resource(resource);
   if (pattern !== undefined) return paint.resource(`/${pattern}/`);
   if (!location.child('resource_set')) return undefined;

@@ -42,7 +42,8 @@ function read(keyword: string, element: string, reader: Reader, context: ParseCo
 function rejectConflictingValues(reader: Reader, set: Element): void {
   const values = new Map<string, string>();
   for (const pair of set.elements('nvpair')) {
-    const [name, value] = [pair.get('name'), pair.get('value')];
+    const name = pair.get('name');
+    const value = pair.get('value');
     if (name === undefined || value === undefined) continue;
     const earlier = values.get(name) ?? value;
     if (earlier !== value) reader.fail(givenTwice(name, earlier, value));

@@ -45,7 +45,8 @@ export class Decoration {
 
   /** The text with the colours of the part that is unchanged since they were computed. */
   painted(text: string): string {
-    let [result, at] = ['', 0];
+    let result = '';
+    let at = 0;
     for (const { start, end, style } of this.coloured.spans) {
       if (!text.startsWith(this.coloured.text.slice(0, end))) break;
       result += drawable(text.slice(at, start)) + this.decorator.paint[style](drawable(text.slice(start, end)));

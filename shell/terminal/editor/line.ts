@@ -69,14 +69,16 @@ const KILLS: Record<string, Move> = {
 };
 
 const deleteTo = ({ text, cursor }: Line, to: number): Line => {
-  const [from, until] = [Math.min(cursor, to), Math.max(cursor, to)];
+  const from = Math.min(cursor, to);
+  const until = Math.max(cursor, to);
   return { text: text.slice(0, from) + text.slice(until), cursor: from };
 };
 
 /** Swap the characters before and at the cursor. */
 function transposed(line: Line): Line {
   const at = line.cursor === line.text.length ? { ...line, cursor: left(line) } : line;
-  const [from, to] = [left(at), right(at)];
+  const from = left(at);
+  const to = right(at);
   if (from === at.cursor) return line;
   const swapped = line.text.slice(at.cursor, to) + line.text.slice(from, at.cursor);
   return { text: line.text.slice(0, from) + swapped + line.text.slice(to), cursor: to };

@@ -108,7 +108,8 @@ export function menuRows(menu: Menu, { columns, rows }: Size, room: number, pain
   const { selected } = menu;
   const current = selected === undefined ? 0 : grid.rows.findIndex((row) => row.includes(selected));
   const visible = grid.rows.slice(current - (current % page)).slice(0, page);
-  const [first = 0, last = 0] = [visible[0]?.[0], visible.at(-1)?.at(-1)];
+  const first = visible[0]?.[0] ?? 0;
+  const last = visible.at(-1)?.at(-1) ?? 0;
   const pageIndicator = `${first + 1}-${last + 1} of ${menu.choices.length}: Tab or arrows select, typing narrows`;
   return [
     ...heading,

@@ -11,7 +11,10 @@ export class Recall {
 
   /** The search prefix, which is the text that the user typed. Editing a recalled line starts a new search. */
   prefix(current: string): string {
-    if (current !== this.lines[this.at]) [this.at, this.typed] = [-1, current];
+    if (current !== this.lines[this.at]) {
+      this.at = -1;
+      this.typed = current;
+    }
     return this.typed;
   }
 

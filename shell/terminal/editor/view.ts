@@ -30,7 +30,8 @@ export class View {
     const whole = prompt + decorated;
     const beforeCursor = prompt + drawable(text.slice(0, cursor));
     const columns = this.columns();
-    const [end, at] = [placeAfter(whole, columns), placeAfter(beforeCursor, columns)];
+    const end = placeAfter(whole, columns);
+    const at = placeAfter(beforeCursor, columns);
     const typed = whole.slice(this.shown.length);
     const isPlain = cursor === text.length && at.row === end.row && at.column === end.column && below.length === 0;
     const appended = isPlain && this.shown !== '' && whole.startsWith(this.shown);

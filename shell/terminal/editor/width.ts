@@ -41,12 +41,16 @@ export function placeAfter(text: string, columns: number): { row: number; column
 }
 
 function placeAfterLine(text: string, columns: number): { row: number; column: number } {
-  let [row, column] = [0, 0];
+  let row = 0;
+  let column = 0;
   if (ASCII.test(text)) return { row: Math.floor(text.length / columns), column: text.length % columns };
   for (const character of characters(text)) {
     const wide = widthOf(character);
     // A wide character that does not fit wraps as a whole.
-    if (column + wide > columns) [row, column] = [row + 1, 0];
+    if (column + wide > columns) {
+      row = row + 1;
+      column = 0;
+    }
     column += wide;
   }
   return column === columns ? { row: row + 1, column: 0 } : { row, column };

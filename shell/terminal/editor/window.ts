@@ -9,7 +9,8 @@ export function windowOf(prompt: string, line: Line, { columns, rows }: Size): L
   const room = (rows - 2 - placeAfter(prompt, columns).row) * (columns - 1) - 2;
   const page = Math.max(2, Math.floor(room / 2));
   const starts = [0];
-  let [at, used] = [0, 0];
+  let at = 0;
+  let used = 0;
   for (const character of characters(text)) {
     const wide = width(drawable(character));
     if (used + wide > page) {
@@ -20,7 +21,9 @@ export function windowOf(prompt: string, line: Line, { columns, rows }: Size): L
     used += wide;
   }
   const first = Math.max(0, starts.findLastIndex((start) => start <= cursor) - 1);
-  const [from = 0, to = text.length] = [starts[first], starts[first + 2]];
-  const [head, tail] = [from > 0 ? '…' : '', to < text.length ? '…' : ''];
+  const from = starts[first] ?? 0;
+  const to = starts[first + 2] ?? text.length;
+  const head = from > 0 ? '…' : '';
+  const tail = to < text.length ? '…' : '';
   return { text: head + text.slice(from, to) + tail, cursor: head.length + cursor - from };
 }

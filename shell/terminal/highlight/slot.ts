@@ -23,11 +23,18 @@ export class Slot {
 
   /** @param words the command's name and the arguments before this position */
   constructor(session: Session, command: Command, words: readonly Word[]) {
-    const [names, none] = [() => [ANY_NAME], () => []];
+    const names = () => [ANY_NAME];
+    const none = () => [];
     const sources = {
       ...sourcesOf(session, words),
-      ...{ ids: names, resources: names, idsWhere: names, nodes: names, devices: names },
-      ...{ agents: none, shadows: none, files: none },
+      ids: names,
+      resources: names,
+      idsWhere: names,
+      nodes: names,
+      devices: names,
+      agents: none,
+      shadows: none,
+      files: none,
     };
     this.expectations = expectedAfter(session, command, words, true);
     this.isPath = this.expectations.some(({ isPath }) => isPath);

@@ -287,7 +287,8 @@ const COSTLY: Readonly<Record<string, Request>> = {
 t.test('the work per request is limited', async (t) => {
   const root = cibWith(WRITE_ALL);
   for (let i = 0; i < 2000; i++) root.child('status')?.append(parseXml(`<a id="a${i}"/>`));
-  const [cib, before] = [new Cib(root), serialize(root)];
+  const cib = new Cib(root);
+  const before = serialize(root);
   const env: PerformEnv = { now: 0, access: (at, origin) => accessOf(at, origin, 0) };
   const ask = (request: Request, user = 'ann') => perform(cib, { ...request, origin: { user, client: 'test' } }, env);
   for (const [name, request] of Object.entries(COSTLY)) await t.rejects(ask(request), { code: 'E2BIG' }, name);

@@ -155,7 +155,8 @@ t.test('a patchset is atomic, wherever it fails', async () => {
   const late: PatchChange = { operation: 'move', path: '/cib/w', position: 999 };
   fc.assert(
     fc.property(wild, fc.nat(), fc.constantFrom(bad, late), ([first, second], at, change) => {
-      const [before, after] = [first.clone(), second.clone()];
+      const before = first.clone();
+      const after = second.clone();
       before.append(new Element('w'));
       after.append(new Element('w'));
       const { changes } = diff(before, after, { exact: true });

@@ -68,7 +68,8 @@ t.test('a match is the longest that RegExp can find at the leftmost position', a
   );
   const letters = fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 8 });
   const same = fc.property(fc.array(tokens, { maxLength: 6 }), letters, (parts, characters) => {
-    const [source, text] = [parts.join(''), characters.join('')];
+    const source = parts.join('');
+    const text = characters.join('');
     return JSON.stringify(posixPattern(source)?.exec(text) ?? null) === JSON.stringify(longestMatch(source, text));
   });
   t.doesNotThrow(() => fc.assert(same, { numRuns: 3000 }));

@@ -64,7 +64,8 @@ const SUMS: [date: string, duration: string, sum: string, difference: string][] 
 
 for (const [date, duration, sum, difference] of SUMS) {
   t.test(`${date} and ${duration}`, async (t) => {
-    const [from, by] = [parseDate(date, NOW), parseDuration(duration)];
+    const from = parseDate(date, NOW);
+    const by = parseDuration(duration);
     t.equal(shown(add(from, by)), sum);
     t.equal(shown(subtract(from, by)), difference);
   });

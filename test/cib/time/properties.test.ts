@@ -55,7 +55,8 @@ t.test('weeks run from Monday to Sunday without a gap', async (t) => {
   holds(
     t,
     fc.property(date, (made) => {
-      const [today, tomorrow] = [weekDate(made), weekDate(addDays(made, 1))];
+      const today = weekDate(made);
+      const tomorrow = weekDate(addDays(made, 1));
       t.equal(tomorrow.day, (today.day % 7) + 1);
       if (today.day < 7) t.same([tomorrow.year, tomorrow.week], [today.year, today.week]);
       else t.ok(tomorrow.week === today.week + 1 || (tomorrow.week === 1 && tomorrow.year === today.year + 1));

@@ -70,7 +70,8 @@ const NAMES = [
 for (const name of NAMES) {
   const file = `/usr/share/zoneinfo/${name}`;
   t.test(`the file of ${name}`, { skip: !existsSync(file) && 'no time zones are installed' }, async (t) => {
-    const [zone, known] = [parseZoneFile(readFileSync(file)), named(name)];
+    const zone = parseZoneFile(readFileSync(file));
+    const known = named(name);
     const wrong: string[] = [];
     for (let time = epoch('1975-01-01'); time < epoch('2060-01-01'); time += 5 * 86_400 + 1234) {
       if (zone?.(time) !== known(time)) wrong.push(new Date(time * 1000).toISOString());

@@ -72,7 +72,8 @@ t.test('a written value takes effect unless a rule applies, and changes no other
   const property = fc.asyncProperty(LAYOUT, async (given) => {
     const inactive = (sets: Layout['r']) => sets.map((set) => ({ ...set, year: set.year && (2100 as const) }));
     const layout = { ...given, template: inactive(given.template), r: inactive(given.r) };
-    const [cib, { kind }] = [cibOf(layout), layout];
+    const cib = cibOf(layout);
+    const { kind } = layout;
     const values = () => Promise.all(['r', 'sibling', 'store'].map((id) => scheduled(cib, id, kind)));
     const [[, y] = [], ...others] = await values();
     const make: Maker = {

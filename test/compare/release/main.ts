@@ -95,7 +95,8 @@ export async function main(args: string[], build: () => Promise<string>): Promis
     }
     const directory = temporaryDirectory();
     const cases = select(await allCases(directory, seed), filters);
-    const [previous, current] = [findPrevious(), await build()];
+    const previous = findPrevious();
+    const current = await build();
     const pairs: [Side, Side][] = [];
     while (pairs.length < Math.min(availableParallelism(), cases.length))
       pairs.push([await openSide(directory, previous), await openSide(directory, current)]);

@@ -29,7 +29,9 @@ async function start() {
     membership: aloneMembership({ id: 7, name: 'node7' }, 1),
     clock: systemClock,
     log: (_level, text) => void log.push(text),
-    ...{ pid: 1, isRespawned: false, standAlone: false },
+    pid: 1,
+    isRespawned: false,
+    standAlone: false,
     findRemote: async (node) => (node.toLowerCase() === 'guest' ? 'guest' : undefined),
     write: async (write) => {
       await perform(cib, writeRequest(write), { now: 0 });

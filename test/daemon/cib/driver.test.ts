@@ -9,7 +9,9 @@ import { begin, DIRECTORY, freshDisk, type LifeOptions, randomFrom, START } from
 const SETTINGS = { checkpointBytes: 1e6, checkpointDelay: 1e6 };
 const origin = (client: string) => ({ user: 'root', client });
 const addNode = (id: number, client = 'crm'): Request => ({
-  ...{ operation: 'create', section: 'nodes', origin: origin(client) },
+  operation: 'create',
+  section: 'nodes',
+  origin: origin(client),
   input: parseXml(`<node id="${id}" uname="n${id}"/>`),
 });
 

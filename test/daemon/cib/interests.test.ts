@@ -3,7 +3,10 @@ import { Interests } from '../../../daemon/cib/interests.js';
 
 t.test('notifications are filtered by interest', async (t) => {
   const interests = new Interests();
-  const [all, status, both, silent] = [1, 2, 3, 4];
+  const all = 1;
+  const status = 2;
+  const both = 3;
+  const silent = 4;
   interests.add(all, undefined);
   interests.add(status, { parts: ['status'] });
   interests.add(both, { parts: ['status'] });

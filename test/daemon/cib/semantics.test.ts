@@ -58,7 +58,8 @@ class Cluster {
 
   async restart(id: number, build: 'old' | 'new'): Promise<void> {
     this.running.get(id)?.stop();
-    const [host, pid] = [new Host(this.timeline), ++this.pid];
+    const host = new Host(this.timeline);
+    const pid = ++this.pid;
     const connection = this.membership.connect(id, pid, host);
     const membership = build === 'old' ? speakProtocol1(connection) : connection;
     const log = (text: string): void => void (text.startsWith('error') && this.errors.push(text));

@@ -90,7 +90,8 @@ t.test('the first message is a hello of our protocol, or a ping', async (t) => {
   t.same(new Peer().send('hello', 0, '{"protocol":1}'), ['handshake', 'welcome 0']);
   const mismatch = refusal('protocol version mismatch: daemon 1, client 2', 'EPROTO');
   t.same(new Peer().send('hello', 0, '{"protocol":2}'), mismatch);
-  const [pinging, early] = [new Peer(), new Peer()];
+  const pinging = new Peer();
+  const early = new Peer();
   t.same(pinging.send('ping', 0), ['destroy']);
   t.same(early.send('request', 1, QUERY), refusal('unexpected message 3', 'EPROTO'));
   for (const peer of [pinging, early]) t.same(peer.send('hello', 0, '{"protocol":1}'), [], 'nothing more is read');
@@ -99,7 +100,8 @@ t.test('the first message is a hello of our protocol, or a ping', async (t) => {
 
 t.test('an unprivileged client poses as no daemon or node, and has lower limits', async (t) => {
   const limits = { userMessageTags: 3, userMessageBytes: 200 };
-  const [root, user] = [new Peer(limits).greeted(), new Peer(limits, false).greeted()];
+  const root = new Peer(limits).greeted();
+  const user = new Peer(limits, false).greeted();
   const withTags = (count: number) => `{"operation":"modify"}\n<a>${'<b/>'.repeat(count - 3)}</a>`;
   t.same(root.send('request', 1, withTags(99)), ['submit 1 by pacemaker-tool@there']);
   t.same(user.send('request', 1, withTags(3)), ['submit 1 by tool@here']);

@@ -29,7 +29,8 @@ async function live(disk: Disk, entries: readonly Entry[]): Promise<DocumentStat
   let tell = (_: Ordered) => {};
   let state: DocumentState | undefined;
   const { scheduler } = await begin(disk, randomFrom(1), {
-    ...{ checkpointBytes: 1e9, checkpointDelay: 1e9 },
+    checkpointBytes: 1e9,
+    checkpointDelay: 1e9,
     openOrdering(sequence, term, told) {
       tell = told;
       const described = (now: DocumentState) => {

@@ -6,8 +6,13 @@ import { Disk } from './disk.js';
 import { DIRECTORY, randomFrom, Scheduler } from './simulation.js';
 
 const SNAPSHOT = {
-  ...{ sequence: 0, boot: 'boot-1', term: 0, configurationTerm: 0, attributes: ['epoch', '1'] },
-  ...{ document: ['<cib epoch="1">\n', '</cib>\n'], status: ['<status/>'] },
+  sequence: 0,
+  boot: 'boot-1',
+  term: 0,
+  configurationTerm: 0,
+  attributes: ['epoch', '1'],
+  document: ['<cib epoch="1">\n', '</cib>\n'],
+  status: ['<status/>'],
 };
 const CHANGE = { sequence: 1, payload: '{}\n<diff/>' };
 
@@ -31,8 +36,12 @@ t.test('a checkpoint in progress is reported once if the journal fails', async (
     void told.push(event.kind === 'checkpointed' ? `checkpointed: ${event.ok}` : event.kind);
   const options = {
     files: withoutRoom(new Disk().files({ turn: scheduler.turn, failure: () => undefined })),
-    ...{ directory: DIRECTORY, boot: 'boot-1', historyBytes: 1e6 },
-    ...{ log: () => {}, now: () => 0, pause: scheduler.turn },
+    directory: DIRECTORY,
+    boot: 'boot-1',
+    historyBytes: 1e6,
+    log: () => {},
+    now: () => 0,
+    pause: scheduler.turn,
   };
   const writer = new Writer(options, 0, undefined, note, () => {});
   await scheduler.until(writer.open());

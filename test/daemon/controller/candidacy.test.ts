@@ -7,8 +7,16 @@ import { ControllerOptions } from '../../../daemon/controller/options.js';
 const MEMBERS = [1, 2, 3].map((node) => ({ node, pid: 1 }));
 
 const candidateOf = (node: number): Candidate => ({
-  ...{ node, name: `node${node}`, featureSet: '3.20.5', uptime: 1000, isDc: false, hasTimeouts: true },
-  ...{ isEstablished: true, hasServed: true, isLeaving: false, isUnfit: false },
+  node,
+  name: `node${node}`,
+  featureSet: '3.20.5',
+  uptime: 1000,
+  isDc: false,
+  hasTimeouts: true,
+  isEstablished: true,
+  hasServed: true,
+  isLeaving: false,
+  isUnfit: false,
 });
 
 /** @returns the messages that node1 sends when a candidacy arrives after an election that has ended without node3 */

@@ -204,8 +204,14 @@ t.test('a node that must not keep running exits with the configured reaction', a
   const fenced: ControllerEvent = {
     kind: 'fencing',
     action: {
-      ...{ id: '1', target: 'node1', action: 'reboot', origin: 'node2', client: 'test', delegate: 'node2' },
-      ...{ state: 'success', status: 'done' },
+      id: '1',
+      target: 'node1',
+      action: 'reboot',
+      origin: 'node2',
+      client: 'test',
+      delegate: 'node2',
+      state: 'success',
+      status: 'done',
     },
   };
   t.same(statusAfter({}, fenced), [100]);

@@ -2,13 +2,22 @@ import t from 'tap';
 import { type Candidate, elect } from '../../../daemon/controller/election/election.js';
 
 const candidate = (node: number, more: Partial<Candidate>): Candidate => ({
-  ...{ node, name: `node${node}`, featureSet: '3.20.5', uptime: 1000, isDc: false },
-  ...{ isEstablished: true, hasServed: true, isLeaving: false, isUnfit: false, fencingTargets: [] },
+  node,
+  name: `node${node}`,
+  featureSet: '3.20.5',
+  uptime: 1000,
+  isDc: false,
+  isEstablished: true,
+  hasServed: true,
+  isLeaving: false,
+  isUnfit: false,
+  fencingTargets: [],
   ...more,
 });
 
 t.test('a node is passed over if another knows of its pending fencing', async (t) => {
-  const [unaware, witness] = [candidate(1, {}), candidate(2, { fencingTargets: ['NODE1'] })];
+  const unaware = candidate(1, {});
+  const witness = candidate(2, { fencingTargets: ['NODE1'] });
   t.equal(elect([unaware, witness])?.node, 2);
   t.equal(elect([unaware, witness, candidate(3, { fencingTargets: undefined })])?.node, 1, 'as an older build decides');
 });

@@ -91,7 +91,8 @@ const sectionOf = (title: string, log: string): string => {
 t.test('the log', async (t) => {
   const sections: string[] = [];
   for (const [setting, steps] of STORIES) {
-    let [terms, boots] = [0, 0];
+    let terms = 0;
+    let boots = 0;
     const uuid = () => `${String(++terms).padStart(8, '0')}-0000-0000-0000-000000000000`;
     const scene = await Scene.of({
       ...setting,

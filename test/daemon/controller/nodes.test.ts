@@ -52,10 +52,8 @@ t.test('a controller that leaves or falls silent gets its node fenced, unless it
     act(nodes);
     return node.expected;
   };
-  const [leaves, isSilent] = [
-    (n: ClusterNodes) => n.controllersLeft(controllerOf(1)),
-    (n: ClusterNodes) => n.markSilent([1]),
-  ];
+  const leaves = (n: ClusterNodes) => n.controllersLeft(controllerOf(1));
+  const isSilent = (n: ClusterNodes) => n.markSilent([1]);
   t.same([after('joining', leaves), after('joining', isSilent)], ['member', 'member']);
   t.same([after('exiting', leaves), after('exiting', isSilent)], [undefined, undefined]);
   const { nodes } = cluster();

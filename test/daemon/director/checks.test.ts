@@ -7,9 +7,25 @@ import { runCheck } from '../../../daemon/director/checks/run.js';
 import type { Check } from '../../../daemon/director/configuration/check.js';
 
 const CHECK: Check = {
-  ...{ type: 'negotiate', connects: 0, service: 'http', transport: 'tcp', address: '127.0.0.1', port: 0 },
-  ...{ connectTime: 10_000, negotiateTime: 10_000, attempts: 1, request: '', receive: '', method: 'GET' },
-  ...{ virtualHost: undefined, login: '', password: '', database: '', secret: '', command: '', arguments: [] },
+  type: 'negotiate',
+  connects: 0,
+  service: 'http',
+  transport: 'tcp',
+  address: '127.0.0.1',
+  port: 0,
+  connectTime: 10_000,
+  negotiateTime: 10_000,
+  attempts: 1,
+  request: '',
+  receive: '',
+  method: 'GET',
+  virtualHost: undefined,
+  login: '',
+  password: '',
+  database: '',
+  secret: '',
+  command: '',
+  arguments: [],
 };
 
 /** Listen on an ephemeral port while `use` runs. */

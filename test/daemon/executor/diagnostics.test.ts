@@ -12,8 +12,14 @@ import { Timeline } from '../../simulator/timeline.js';
 
 const FAILED: Execution = { status: 'done', exit: 1 };
 const actionOf = (action: string, interval = 0): ResourceAction => ({
-  ...{ resource: 'web', agent: { standard: 'systemd', type: 'web' }, action, interval },
-  ...{ timeout: 600_000, startDelay: 0, parameters: {}, userData: '' },
+  resource: 'web',
+  agent: { standard: 'systemd', type: 'web' },
+  action,
+  interval,
+  timeout: 600_000,
+  startDelay: 0,
+  parameters: {},
+  userData: '',
 });
 
 /** Runs an operation on a simulated clock. */
@@ -97,7 +103,9 @@ function unitMessages(action: string, journalctl: Journalctl): UnitMessages {
 t.test("a unit's messages are those of this attempt, its own first", async (t) => {
   const entry = (second: number, run: string, pid: number, message: unknown): string =>
     JSON.stringify({
-      ...{ __REALTIME_TIMESTAMP: `${1000 * (EPOCH_MS + 1000 * second)}`, _PID: `${pid}`, MESSAGE: message },
+      __REALTIME_TIMESTAMP: `${1000 * (EPOCH_MS + 1000 * second)}`,
+      _PID: `${pid}`,
+      MESSAGE: message,
       [pid === 1 ? 'INVOCATION_ID' : '_SYSTEMD_INVOCATION_ID']: run,
     });
   const exited = 'web.service: Main process exited, code=exited, status=1/FAILURE';

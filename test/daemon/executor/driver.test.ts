@@ -17,8 +17,15 @@ const AGENT = { standard: 'ocf', provider: 'test', type: 'Service' };
 const DIRECTORY = '/run/actions';
 const OK: Execution = { status: 'done', exit: 0 };
 const actionOf = (action: string, more: Partial<ResourceAction> = {}): ResourceAction => ({
-  ...{ resource: 'a', agent: AGENT, action, interval: 0, timeout: 20_000, startDelay: 0, parameters: {} },
-  ...{ userData: '', ...more },
+  resource: 'a',
+  agent: AGENT,
+  action,
+  interval: 0,
+  timeout: 20_000,
+  startDelay: 0,
+  parameters: {},
+  userData: '',
+  ...more,
 });
 
 class Node {

@@ -10,7 +10,8 @@ const MONITOR = { action: 'monitor', interval: 10_000 };
 /** logind's files, and a clock that the test advances. */
 function hostOf(t: Test) {
   const runtime = t.testdir({ system: {}, sessions: {} });
-  const [directory, sessions] = [join(runtime, 'system'), join(runtime, 'sessions')];
+  const directory = join(runtime, 'system');
+  const sessions = join(runtime, 'sessions');
   const timers = new Map<() => void, number>();
   let now = 0;
   const clock: Clock = {

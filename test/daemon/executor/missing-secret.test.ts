@@ -12,8 +12,14 @@ function monitor(env: { OCF_ROOT: string }, agent: AgentReference, interval = 0)
   const others = { units, nodes: { watchContainer: (_, running) => running } } as OtherAgents;
   const journal = new ActionJournal(join(env.OCF_ROOT, 'actions'), localJournalHost(env), () => {});
   return hostAgents(env, others, journal).start({
-    ...{ resource: 'db', action: 'monitor', agent, interval },
-    ...{ timeout: 20_000, startDelay: 0, parameters: { password: 'lrm://' }, userData: '' },
+    resource: 'db',
+    action: 'monitor',
+    agent,
+    interval,
+    timeout: 20_000,
+    startDelay: 0,
+    parameters: { password: 'lrm://' },
+    userData: '',
   });
 }
 
@@ -40,7 +46,8 @@ t.test('an action waits for a checksum, and a recurring one survives the removal
   utimesSync(`${file}.sign`, 1, 1);
   writeFileSync(`${file}.new`, 'new');
   renameSync(`${file}.new`, file);
-  const [waiting, cancelled] = [monitor(env, agent), monitor(env, agent)];
+  const waiting = monitor(env, agent);
+  const cancelled = monitor(env, agent);
   cancelled.kill();
   writeFileSync(`${file}.sign`, checksumOf('new'));
   t.has([await waiting.ended, await cancelled.ended], [{ stdout: 'new\n' }, { status: 'cancelled' }]);

@@ -3,8 +3,14 @@ import { ExecutorCore } from '../../../daemon/executor/core.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 
 const actionOf = (resource: string, action: string): ResourceAction => ({
-  ...{ resource, action, agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' } },
-  ...{ interval: 0, timeout: 20_000, startDelay: 0, parameters: {}, userData: '' },
+  resource,
+  action,
+  agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' },
+  interval: 0,
+  timeout: 20_000,
+  startDelay: 0,
+  parameters: {},
+  userData: '',
 });
 
 for (const [resource, action, exitStatus, isRepeated] of [

@@ -12,7 +12,9 @@ function connections() {
   const calls: string[] = [];
   const far = { listensAt: 0, connectMs: 0, hangs: false, greeting: {}, shutDown() {}, closed() {} };
   const executor = (): Partial<RemoteExecutor> => ({
-    ...{ ...far.greeting, onResult() {}, onQueued() {} },
+    ...far.greeting,
+    onResult() {},
+    onQueued() {},
     ping: () => new Promise((resolve) => far.hangs || resolve()),
     onShutdown: (shutDown) => void Object.assign(far, { shutDown }),
     onClosed: (closed) => void Object.assign(far, { closed }),

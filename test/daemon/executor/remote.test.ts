@@ -39,7 +39,8 @@ const agents: Agents = {
 
 t.test('a remote node runs agents for a cluster node, and proxies its clients', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'remote-'));
-  const [here, there] = [{ METRONOME_DIR: join(directory, 'c') }, { METRONOME_DIR: join(directory, 'r') }];
+  const here = { METRONOME_DIR: join(directory, 'c') };
+  const there = { METRONOME_DIR: join(directory, 'r') };
   for (const { METRONOME_DIR } of [here, there]) mkdirSync(join(METRONOME_DIR, 'run'), { recursive: true });
   const logged: string[] = [];
   const log = (level: string, text: string) => void logged.push(`${level}: ${text}`);
@@ -121,7 +122,8 @@ t.test('a shutdown request is repeated, and a dead cluster node is not waited fo
     (_, text) => logged.push(text),
     clock,
   );
-  let [requests, hasLeft] = [0, false];
+  let requests = 0;
+  let hasLeft = false;
   const callerWith = (send: () => void) => ({ privileged: true, send }) as unknown as Caller;
   const alive = callerWith(() => {
     requests++;
@@ -160,12 +162,14 @@ t.test('local clients are proxied to the newest cluster node, and end with its c
     service.accept(connection as SocketConnection, 'cib');
     return client;
   };
-  const [first, second] = [hostOf('first'), hostOf('second')];
+  const first = hostOf('first');
+  const second = hostOf('second');
   const greet = (host: Caller) => service.request({ kind: 'greet' }, host);
 
   t.same(greet(first), { isResumed: false, isHandover: false, startState: 'standby' });
   service.request({ kind: 'listen' }, first);
-  const [a, b] = [clientOf('a'), clientOf('b')];
+  const a = clientOf('a');
+  const b = clientOf('b');
   t.same(greet(second), { isResumed: true, isHandover: true, startState: undefined });
   const c = clientOf('c');
   t.same(effects.splice(0), [

@@ -15,8 +15,13 @@ t.test('a listener is notified of fencing that it did not request', async (t) =>
   const directory = mkdtempSync(join(tmpdir(), 'fencer-'));
   t.teardown(() => rmSync(directory, { recursive: true }));
   const driver = await FencerDriver.start({
-    ...{ membership: aloneMembership({ id: 1, name: 'me' }, 1), clock, log: () => {}, panic: () => {} },
-    ...{ random: () => 0, uuid: () => 'id', describe: async () => undefined },
+    membership: aloneMembership({ id: 1, name: 'me' }, 1),
+    clock,
+    log: () => {},
+    panic: () => {},
+    random: () => 0,
+    uuid: () => 'id',
+    describe: async () => undefined,
     run: async () => ({ status: 'done', exitStatus: 0, reason: '', output: '' }),
   });
   const service = { path: `${directory}/run/fencer`, mode: 0o600, accounts: systemAccounts, log: () => {} };

@@ -7,7 +7,9 @@ import { Timeline } from '../../simulator/timeline.js';
 
 const TRAITS = {
   actions: ['on', 'off', 'reboot', 'monitor'],
-  ...{ unfences: false, onTarget: [], targetParameter: undefined },
+  unfences: false,
+  onTarget: [],
+  targetParameter: undefined,
 };
 
 interface Case {
@@ -79,8 +81,13 @@ for (const { name, devices, levels = [], request = {}, runs, ends } of CASES) {
     const host = new Host(new Timeline());
     const ran: string[] = [];
     const driver = await FencerDriver.start({
-      ...{ membership: aloneMembership({ id: 1, name: 'me' }, 1), clock: host.clock, log: () => {}, panic: () => {} },
-      ...{ random: () => 0, uuid: () => 'id', describe: async () => TRAITS },
+      membership: aloneMembership({ id: 1, name: 'me' }, 1),
+      clock: host.clock,
+      log: () => {},
+      panic: () => {},
+      random: () => 0,
+      uuid: () => 'id',
+      describe: async () => TRAITS,
       run: ({ device, parameters, timeout }) => {
         ran.push(`${Math.floor(host.timeline.now / 1000)} ${device} ${parameters['action']}`);
         const isSlow = device.startsWith('slow');
@@ -122,8 +129,13 @@ t.test(
     const ran: string[] = [];
     let operations = 0;
     const driver = await FencerDriver.start({
-      ...{ membership: aloneMembership({ id: 1, name: 'me' }, 1), clock, log: () => {}, panic: () => {} },
-      ...{ random: () => 0, uuid: () => `id${operations++}`, describe: async () => TRAITS },
+      membership: aloneMembership({ id: 1, name: 'me' }, 1),
+      clock,
+      log: () => {},
+      panic: () => {},
+      random: () => 0,
+      uuid: () => `id${operations++}`,
+      describe: async () => TRAITS,
       run: async ({ device }) => {
         ran.push(device);
         return { status: 'done', exitStatus: 0, reason: '', output: '' };

@@ -112,7 +112,8 @@ t.test('the next launcher adopts surviving daemons', async (t) => {
 });
 
 t.test('with PCMK_fail_fast, a failure resets the host, but a shutdown does not', async (t) => {
-  const [failing, stopping] = [new LauncherRun(new Launcher(true)), new LauncherRun(new Launcher(true))];
+  const failing = new LauncherRun(new Launcher(true));
+  const stopping = new LauncherRun(new Launcher(true));
   for (const run of [failing, stopping]) run.step({ kind: 'start' });
   t.equal(failing.ended('pacemaker-execd', 1)[0], 'panic');
   stopping.step({ kind: 'shutdown' });
@@ -128,7 +129,9 @@ t.test('a panic resets the host and kills the remaining daemons', async (t) => {
 });
 
 t.test('daemons start after the first ping of sbd, unless some are running', async (t) => {
-  const [late, early, again] = [new LauncherRun(), new LauncherRun(), new LauncherRun()];
+  const late = new LauncherRun();
+  const early = new LauncherRun();
+  const again = new LauncherRun();
   t.same(late.step({ kind: 'start', awaitsSbd: true }), []);
   t.equal(late.launcher.state, 'wait_for_ping');
   t.equal(late.step({ kind: 'sbd-ping' }).length, names.length);
@@ -156,7 +159,8 @@ t.test('sbd is notified of a stop only if the controller has exited cleanly', as
 
 t.test('sbd is not notified of a stop if an adopted controller has failed', async (t) => {
   const stopped = (hasFailed: boolean) => {
-    const [run, name] = [new LauncherRun(), 'pacemaker-controld'];
+    const run = new LauncherRun();
+    const name = 'pacemaker-controld';
     run.step({ kind: 'start', awaitsSbd: true, survivors: new Map([[name, 7]]) });
     run.step({ kind: 'shutdown' });
     run.step({ kind: 'ended', name, end: undefined, hasFailed });
@@ -190,9 +194,11 @@ t.test('during a shutdown, daemons are respawned until the controller has exited
 });
 
 t.test('a shutdown is continued by three more controllers at most, and only with the cluster layer', async (t) => {
-  const [run, alone] = [new LauncherRun(), new LauncherRun()];
+  const run = new LauncherRun();
+  const alone = new LauncherRun();
   for (const each of [run, alone]) for (const kind of ['start', 'shutdown'] as const) each.step({ kind });
-  const [again, next] = ['launch pacemaker-controld', 'SIGTERM pacemaker-schedulerd'];
+  const again = 'launch pacemaker-controld';
+  const next = 'SIGTERM pacemaker-schedulerd';
   t.same(Array.from({ length: 4 }, () => run.ended('pacemaker-controld', 1)).flat(), [again, again, again, next]);
   alone.step({ kind: 'cluster', isConnected: false });
   t.same(alone.ended('pacemaker-controld', 1), [next]);

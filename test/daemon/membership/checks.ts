@@ -77,7 +77,8 @@ function checkViews(runs: readonly Run[]): string[] {
 }
 
 function checkPair(one: Place, other: Place): string[] {
-  const [a, b] = [one.chapter, other.chapter];
+  const a = one.chapter;
+  const b = other.chapter;
   const who = `nodes ${one.run.node} and ${other.run.node} in view ${nameOf(a)}`;
   const found: string[] = [];
   const places = new Map(b.lines.map((text, index) => [text, index]));

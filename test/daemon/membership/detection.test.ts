@@ -38,7 +38,8 @@ class Nodes {
 
   /** Until the others see fewer nodes. */
   loss(): number {
-    const [began, before] = [this.timeline.now, this.seen];
+    const began = this.timeline.now;
+    const before = this.seen;
     while (this.seen === before && this.timeline.now < began + 5 * TOKEN) this.timeline.run(1);
     return this.timeline.now - began;
   }

@@ -171,7 +171,8 @@ export class Story {
     const run = this.running.get(node);
     if (!run?.host.isRunning) return;
     const { random } = this;
-    const [group, pid] = [random.pick(GROUPS), run.number];
+    const group = random.pick(GROUPS);
+    const pid = run.number;
     if (random.chance(0.05)) this.cluster.post(node, { kind: random.pick(['join', 'leave']), group, pid });
     const text = `${node}.${run.number}.${run.sent.length}`;
     run.sent.push(text);

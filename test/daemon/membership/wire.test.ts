@@ -54,7 +54,8 @@ function usedMemory(): number {
 
 /** Two peers that exchange datagrams until neither has a reply. */
 function pair(key = KEY) {
-  const [one, two] = [new Sessions(1, key, randomBytes), new Sessions(2, KEY, randomBytes)];
+  const one = new Sessions(1, key, randomBytes);
+  const two = new Sessions(2, KEY, randomBytes);
   const say = (text: string, now = 0) => {
     let datagram: Buffer | undefined = one.seal(Buffer.from(text));
     const heard: string[] = [];

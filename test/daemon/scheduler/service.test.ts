@@ -17,7 +17,8 @@ t.test('deprecations and legacy names are logged once, other findings with every
     await service.request({ cib, now: 0, transition });
     return lines.splice(0).join('\n');
   };
-  const [first, second] = [await logged(1), await logged(2)];
+  const first = await logged(1);
+  const second = await logged(2);
   for (const once of [/setting is-managed/, /'#default'/, /legacy name 'stonith-enabled'/]) {
     t.match(first, once);
     t.notMatch(second, once);

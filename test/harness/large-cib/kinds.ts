@@ -18,7 +18,8 @@ function mixed(layout: Layout, size: number): void {
   for (const id of fill(layout, size * 0.6, () => layout.group()))
     if (random.chance(0.2)) layout.dependOn(id, random.pick(bases));
   fill(layout, size, (previous) => {
-    const [rsc, draw] = [layout.primitive(), random.next()];
+    const rsc = layout.primitive();
+    const draw = random.next();
     if (draw < 0.1) layout.dependOn(rsc, random.pick(bases));
     else if (previous && draw < 0.15) layout.order(previous, rsc, { kind: random.pick(['Mandatory', 'Optional']) });
     else if (previous && draw < 0.2)
@@ -37,7 +38,8 @@ function groups(layout: Layout, size: number): void {
 
 function colocated(layout: Layout, size: number): void {
   fill(layout, size, (previous) => {
-    const [rsc, draw] = [layout.chain(), layout.random.next()];
+    const rsc = layout.chain();
+    const draw = layout.random.next();
     const score = draw < 0.1 && layout.nodes.length > 3 ? '-INFINITY' : '-1000';
     if (previous && draw < 0.3) layout.constrain('colocation', { rsc, 'with-rsc': previous, score });
     else if (previous && draw < 0.4) layout.order(previous, rsc, { kind: 'Optional' });
@@ -50,10 +52,8 @@ function utilization(layout: Layout, size: number): void {
   const { random, nodes } = layout;
   const loads: { node: string; cpu: number; memory: number }[] = [];
   fill(layout, size, () => {
-    const [node, load] = [
-      layout.nextHome(),
-      { cpu: random.pick([1, 1, 2, 4]), memory: random.pick([512, 1024, 2048, 4096]) },
-    ];
+    const node = layout.nextHome();
+    const load = { cpu: random.pick([1, 1, 2, 4]), memory: random.pick([512, 1024, 2048, 4096]) };
     const { id, xml } = layout.service(random.pick(['db', 'app', 'dummy'] as const), [node]);
     xml.append(pairs('utilization', `${id}-utilization`, load));
     loads.push({ node, ...load });

@@ -69,7 +69,8 @@ export class Layout {
 
   service(kind: Agent, nodes: readonly string[], parent = this.resources): Service {
     const { provider, type, names, interval, timeout } = AGENTS[kind];
-    const [id, isPromotable] = [`${kind}${this.services.length}`, kind === 'drbd'];
+    const id = `${kind}${this.services.length}`;
+    const isPromotable = kind === 'drbd';
     const agent = provider ? { class: 'ocf', provider, type } : { class: 'stonith', type };
     const parameters = Object.fromEntries(names.map((name) => [name, `/srv/${id}/${name}`]));
     const op = (name: string, seconds = 0, role?: string) =>
@@ -132,7 +133,8 @@ export class Layout {
 
   group(): string {
     const { random } = this;
-    const [node, id] = [this.nextHome(), `group${this.services.length}`];
+    const node = this.nextHome();
+    const id = `group${this.services.length}`;
     const group = this.resources.append(new Element('group', { id }));
     for (const kind of (['lock', 'fs', 'db', 'ip', 'app'] as const).slice(-random.pick([2, 3, 3, 4, 5])))
       this.service(kind, [node], group);

@@ -44,7 +44,8 @@ export function drawCib(random: Random, options: CibOptions = {}): Element {
   const configuration = document.child('cib')?.child('configuration') as Element;
   const status = new Element('status');
   for (const [at, node] of (configuration.child('nodes') as Element).elements().entries()) {
-    const [id, uname] = [String(at + 1), NODES[at] as string];
+    const id = String(at + 1);
+    const uname = NODES[at] as string;
     node.set('id', id).set('uname', uname);
     if (node.has('type')) node.set('type', 'member');
     const online = { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' };

@@ -144,7 +144,8 @@ const surroundings = (version: Version): string => `
 
 function build(sections: Content, version: Version, random: Random): Element {
   const cib = parseXml(surroundings(version).replace(/>\s+</g, '><').trim());
-  let [ids, references] = [0, 0];
+  let ids = 0;
+  let references = 0;
   const textOf = (element: Element, { name, value }: Attribute): string => {
     if (typeof value === 'string') return value;
     if (name === 'id-ref') return `shared-${element.name}`;

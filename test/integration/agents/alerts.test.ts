@@ -5,8 +5,13 @@ import t from 'tap';
 import { AGENTS, type Outcome, Sandbox, type Variables } from './sandbox.js';
 
 const result = (task: string, rc: string, desc: string): Variables => ({
-  ...{ kind: 'resource', rsc: 'web', status: '0', target_rc: '0' },
-  ...{ task, rc, desc },
+  kind: 'resource',
+  rsc: 'web',
+  status: '0',
+  target_rc: '0',
+  task,
+  rc,
+  desc,
 });
 
 const EVENTS = {

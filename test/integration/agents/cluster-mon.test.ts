@@ -12,7 +12,8 @@ echo $! > "$2"`;
 t.test('ClusterMon runs one crm_mon', async (t) => {
   const sandbox = new Sandbox(t);
   sandbox.mock('crm_mon', CRM_MON);
-  const [pidfile, htmlfile] = [sandbox.path('pid'), sandbox.path('a page.html')];
+  const pidfile = sandbox.path('pid');
+  const htmlfile = sandbox.path('a page.html');
   const user = sandbox.run(['id', '-un'], {}).stdout.trim();
   const parameters = { pidfile, htmlfile, user, update: '30', extra_options: '-r --html-title="$(date) & *"' };
   const status = (action: string) => sandbox.agent('ClusterMon', action, parameters).status;

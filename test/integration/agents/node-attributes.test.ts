@@ -145,9 +145,18 @@ t.test('SysInfo', { skip: withoutMounts }, async (t) => {
   const disks = '/var/log /elsewhere';
   t.equal(sandbox.agent('SysInfo', 'start', { disks }).status, 0);
   t.strictSame(sandbox.attributes(), {
-    ...{ arch: 'x86_64', os: 'Linux-6.1.0', ram_total: '2048', ram_free: '512', free_swap: '2' },
-    ...{ cpu_info: 'Some CPU @ 2.40GHz', cpu_speed: '4800.00', cpu_cores: '2', cpu_load: '0.20' },
-    ...{ root_free: '5000', var_log_free: '1', '#health_disk': null },
+    arch: 'x86_64',
+    os: 'Linux-6.1.0',
+    ram_total: '2048',
+    ram_free: '512',
+    free_swap: '2',
+    cpu_info: 'Some CPU @ 2.40GHz',
+    cpu_speed: '4800.00',
+    cpu_cores: '2',
+    cpu_load: '0.20',
+    root_free: '5000',
+    var_log_free: '1',
+    '#health_disk': null,
   });
   const rows: [Variables, free: string, colour: string][] = [
     [{ min_disk_free: '1.5' }, '1', 'green'],
@@ -197,8 +206,10 @@ const INTERFACES: Readonly<Record<string, Variables>> = {
   'lacp.7': { uevent: 'DEVTYPE=vlan', lower_lacp: '' },
   br0: {
     'bridge/root_id': 'switch',
-    ...{ ...bridgePort('eth2', 3, 'switch'), ...bridgePort('lacp.7', 3, 'switch') },
-    ...{ ...bridgePort('backup', 4, 'switch'), ...bridgePort('mirror', 3, 'self') },
+    ...bridgePort('eth2', 3, 'switch'),
+    ...bridgePort('lacp.7', 3, 'switch'),
+    ...bridgePort('backup', 4, 'switch'),
+    ...bridgePort('mirror', 3, 'self'),
   },
 };
 

@@ -9,7 +9,9 @@ import { CHECKOUT } from '../../harness/examples.js';
 t.test('the last apply of a saved file', async (t) => {
   const HOME = realpathSync(t.testdir());
   cpSync(join(CHECKOUT, 'test/golden/stores/release-91ce7dac'), HOME, { recursive: true });
-  const [cib, file, record] = [join(HOME, 'cib.xml'), join(HOME, 'cluster.crm'), join(HOME, 'saved.json')];
+  const cib = join(HOME, 'cib.xml');
+  const file = join(HOME, 'cluster.crm');
+  const record = join(HOME, 'saved.json');
   const key = createHash('sha256').update(JSON.stringify([cib, file]));
   cpSync(record, join(HOME, `crm/saved/${key.digest('hex').slice(0, 16)}.json`));
   // The record expires after a week.

@@ -15,7 +15,8 @@ import { haveTerminals, NO_TERMINALS, Terminal } from '../../harness/pty.js';
 
 const directory = t.testdir();
 const env = completionHome(join(directory, 'home'));
-const [share, bin] = [join(directory, 'share'), join(directory, 'bin')];
+const share = join(directory, 'share');
+const bin = join(directory, 'bin');
 const SAVED = `${env.HOME}/my dir/a b.crm`;
 
 /** The keys, and the last argument that the program then gets. */

@@ -25,7 +25,8 @@ t.test('only a run that succeeds clears a command', async (t) => {
   run('crm', 'conf show vip\nnode online --help\nresource stop none\n');
   for (const line of ['pcs -f cib.xml tag config', 'pcs tag delete none', 'cibadmin -Q', 'cibadmin -E']) run(line);
   const lines = readFileSync(join(cwd, 'log'), 'utf8').trim().split('\n');
-  const [before, after] = [await assess([]), await assess(lines.map((line) => JSON.parse(line)))];
+  const before = await assess([]);
+  const after = await assess(lines.map((line) => JSON.parse(line)));
   t.same(
     before.problems.filter((problem) => !after.problems.includes(problem)).map((problem) => problem.split("'")[1]),
     ['crm configure show', 'pcs tag config', 'cibadmin', 'cibadmin --query'],

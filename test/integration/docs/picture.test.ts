@@ -8,10 +8,14 @@ import { haveTerminals, NO_TERMINALS, Terminal } from '../../harness/pty.js';
 import { startTutorialLab } from './tutorials.js';
 
 const PICTURE = 'docs/shell.svg';
-const [COLUMNS, CELL_WIDTH, LINE_HEIGHT, MARGIN] = [100, 8.5, 19, 16];
+const COLUMNS = 100;
+const CELL_WIDTH = 8.5;
+const LINE_HEIGHT = 19;
+const MARGIN = 16;
 
 function svg(lines: readonly string[]): string {
-  const [width, height] = [COLUMNS * CELL_WIDTH + 2 * MARGIN, lines.length * LINE_HEIGHT + 2 * MARGIN];
+  const width = COLUMNS * CELL_WIDTH + 2 * MARGIN;
+  const height = lines.length * LINE_HEIGHT + 2 * MARGIN;
   const texts = lines.map((line, at) => {
     const text = line.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll(' ', '\u00a0');
     return `<text x="${MARGIN}" y="${MARGIN + 14 + at * LINE_HEIGHT}">${text.replace(/^.*crm\(.*?#/, '<tspan fill="#7ee787">$&</tspan>')}</text>\n`;

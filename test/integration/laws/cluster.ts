@@ -14,7 +14,9 @@ const set = (kind: string, id: string, values: Values): string =>
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
     .join('')}</${kind}>`;
 const own = (kind: string) => (id: string, values: Values) => set(kind, `${id}-${kind}`, values);
-const [params, meta, utilization] = [own('instance_attributes'), own('meta_attributes'), own('utilization')];
+const params = own('instance_attributes');
+const meta = own('meta_attributes');
+const utilization = own('utilization');
 const monitor = (id: string, interval: string, more = ''): string =>
   `<op id="${id}-monitor-${interval}" name="monitor" interval="${interval}" timeout="30s" ${more}/>`;
 const service = (id: string, inside = '', operations = monitor(id, '10s')): string =>
@@ -145,7 +147,8 @@ export async function openCluster(top: string) {
     const env = { ...agents, ...places, TZ: 'UTC', METRONOME_NODE: 'n1' };
     try {
       const ran = await runCommandLine(line.replace(/^pcs /, 'pcs -f $HOME/cib.xml '), { env, now: NOW });
-      const [stdout, stderr] = [ran.stdout.replaceAll(HOME, '$HOME'), ran.stderr.replaceAll(HOME, '$HOME')];
+      const stdout = ran.stdout.replaceAll(HOME, '$HOME');
+      const stderr = ran.stderr.replaceAll(HOME, '$HOME');
       return { code: ran.code, stdout, stderr, cib: readFileSync(file, 'utf8') };
     } finally {
       rmSync(HOME, { recursive: true, force: true });

@@ -35,7 +35,8 @@ const directory = mkdtempSync(join(tmpdir(), 'export-'));
 t.teardown(() => rmSync(directory, { recursive: true }));
 
 law('exports rebuild the configuration', 30, async ({ cib }) => {
-  const [source, target] = [join(directory, 'source.xml'), join(directory, 'target.xml')];
+  const source = join(directory, 'source.xml');
+  const target = join(directory, 'target.xml');
   writeFileSync(source, serialize(cib));
   writeFileSync(target, emptied(cib));
   const problems: string[] = [];
@@ -52,7 +53,8 @@ law('exports rebuild the configuration', 30, async ({ cib }) => {
       if (ran.code !== 0) problems.push(`${words.join(' ')}: ${ran.stderr}`);
     }
   }
-  const [before, after] = [factsOf(cib), factsOf(parseXml(readFileSync(target, 'utf8')))];
+  const before = factsOf(cib);
+  const after = factsOf(parseXml(readFileSync(target, 'utf8')));
   const kept = new Set(after.map(({ text }) => text));
   for (const { text, ids } of before) {
     if (!kept.has(text) && !ids.some((id) => warnings.includes(`'${id}'`))) problems.push(`lost: ${text}`);

@@ -151,7 +151,8 @@ t.test('stored values stay as they are, also after a line that has them', async 
 });
 
 t.test(`a password that equals a resource's id changes no output (SEED=${seed})`, async (t) => {
-  const [id, unrelated] = ['spare-ipmi', 'Zq1x'];
+  const id = 'spare-ipmi';
+  const unrelated = 'Zq1x';
   const differing: string[] = [];
   const compare = async (line: string, print: (line: string, cib: string) => Promise<string>): Promise<void> => {
     const printed = (password: string) => print(line.replace('PASSWORD', password), plain.replace('MadeUp1', password));

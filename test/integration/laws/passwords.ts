@@ -10,7 +10,8 @@ const VALUES = ['Zq1x', 'zq2xlower', '"Zq3x Zq4x"', "'Zq5x$(&Zq6x'", '"Zq7x\\"Zq
 
 /** The name and the value stay in order: nothing can recognise a password that has lost its name. */
 function drawAssignment(random: Random): string {
-  const [name, value] = [random.pick(['password', 'passwd', 'db_password']), random.pick(VALUES)];
+  const name = random.pick(['password', 'passwd', 'db_password']);
+  const value = random.pick(VALUES);
   return random.pick([
     `${name}=${value}`,
     `api_token=${value}`,

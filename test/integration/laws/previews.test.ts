@@ -50,7 +50,8 @@ function factsOf(root: Element): Map<string, string> {
   const facts = new Map<string, string>();
   for (const element of root.child('configuration')?.walk() ?? []) {
     if (NAMED.test(element.name)) facts.set(`${element.name} ${element.id}`, element.id ?? '');
-    const [name, value = ''] = [element.get('name'), element.get('value')];
+    const name = element.get('name');
+    const value = element.get('value') ?? '';
     if (element.name === 'nvpair' && name !== 'password') facts.set(`${name}=${value}`, value);
   }
   return facts;
@@ -64,7 +65,8 @@ const counts = { refused: 0, changed: 0, interrupted: 0 };
 async function violations(line: string, situation: Situation): Promise<string[]> {
   const { Cluster, user, xml } = SITUATIONS[situation];
   const cluster = new Cluster(top, xml);
-  const [before, facts] = [cluster.configuration, factsOf(cluster.root)];
+  const before = cluster.configuration;
+  const facts = factsOf(cluster.root);
   const schema = cluster.root.get('validate-with');
   const isUnchanged = () => cluster.configuration === before && cluster.root.get('validate-with') === schema;
   const preview = await cluster.run(`${line} --dry-run`, { user, env });

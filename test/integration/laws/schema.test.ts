@@ -102,7 +102,8 @@ interface Survey {
 
 async function survey(version: Version): Promise<Survey> {
   const random = new Random(FIRST_SEED);
-  const [tries, found] = [new Map<string, number>(), new Set<string>()];
+  const tries = new Map<string, number>();
+  const found = new Set<string>();
   const result: Survey = { unwritten: [], misread: [], written: [] };
   for (const { forms, build } of random.shuffle(examplesOf(version)).sort((a, b) => a.forms.length - b.forms.length)) {
     const open = forms.filter((form) => !found.has(form));
@@ -192,7 +193,8 @@ function putToUse(cib: Element): void {
 }
 
 t.test('the cluster reads each attribute that crm writes', async (t) => {
-  const [stored, read] = [new Set<string>(), new Set<string>()];
+  const stored = new Set<string>();
+  const read = new Set<string>();
   for (const { cib } of surveys.get('4.0')?.written ?? []) {
     putToUse(cib);
     const forms = [...configurationOf(cib).walk()].flatMap((each) =>

@@ -81,7 +81,8 @@ function overriddenSet(configuration: Element): void {
   for (const [at, set] of named(configuration, ...SETS).entries()) {
     const id = `${ADDED}-weaker-${at}`;
     const pairs = set.elements('nvpair').flatMap((pair) => {
-      const [name = '', value] = [pair.get('name'), pair.get('value')];
+      const name = pair.get('name') ?? '';
+      const value = pair.get('value');
       if (value === undefined) return [];
       return new Element('nvpair', {
         id: `${id}-${name}`,

@@ -187,7 +187,8 @@ class Edit {
 
   *objects(): Generator<string> {
     for (const id of new Set([...this.before.objects.keys(), ...this.after.objects.keys()])) {
-      const [old, now] = [this.before.objects.get(id), this.after.objects.get(id)];
+      const old = this.before.objects.get(id);
+      const now = this.after.objects.get(id);
       const { section = '' } = old ?? now ?? {};
       if (old?.xml === now?.xml || this.given.has(id) || this.said.has(id)) continue;
       if (section === 'resources' ? this.isAbout(id) : SECTION_WORDS[section]?.test(this.line)) continue;

@@ -20,7 +20,8 @@ t.test("the prompt's count is that of the changed objects", async (t) => {
       const command = await mine(state, [], 0);
       if (command) await file.run(command, state);
       state = await file.read();
-      const [before, after] = [parseXml(base.xml), parseXml(state.xml)];
+      const before = parseXml(base.xml);
+      const after = parseXml(state.xml);
       const { length } = changedObjects(before, after);
       t.equal(differingObjects(before, after).length, length, `SEED=${seed}`);
       total += length;

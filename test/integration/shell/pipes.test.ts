@@ -64,7 +64,8 @@ async function commandsIn(path: string): Promise<string[]> {
 
 t.test('a pipe gives the commands and line numbers of a file, however it is cut', async (t) => {
   const directory = t.testdir();
-  const [file, pipe] = [join(directory, 'file'), join(directory, 'pipe')];
+  const file = join(directory, 'file');
+  const pipe = join(directory, 'pipe');
   execFileSync('mkfifo', [pipe]);
   const pieces = ['a', 'é', ' ', '"', '#', '\\', '\\\n', '\\ \r\n', '\n', '\n', '\r\n', '\r'];
   const encodings = [

@@ -59,7 +59,8 @@ async function startRemoted(t: Test, name: string): Promise<number> {
 
 t.test('--wait for remote and guest nodes', async (t) => {
   writeFileSync(lab.env.PCMK_authkey_location, 'key');
-  const [guest, remote] = [await startRemoted(t, 'guest'), await startRemoted(t, 'far')];
+  const guest = await startRemoted(t, 'guest');
+  const remote = await startRemoted(t, 'far');
   const node = (words: string): string => `pcs cluster node ${words} --skip-offline --wait=60`;
   const trials: Trial[] = [
     'pcs resource delete db',

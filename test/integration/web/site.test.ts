@@ -132,7 +132,8 @@ t.test('the login response and the document contain the initial state', async (t
 });
 
 t.test('a writer confirms the commit that the page shows, and no other', async (t) => {
-  const [{ cookie }, reader] = [await logIn(), await logIn('reader')];
+  const { cookie } = await logIn();
+  const reader = await logIn('reader');
   const trials = async () => {
     const state = await (await fetch(`${origin}/page/state`, { headers: { cookie } })).json();
     return (state as { view: { trials: unknown } }).view.trials;

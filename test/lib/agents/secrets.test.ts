@@ -60,7 +60,8 @@ t.test('a daemon keeps the old secret until 0.5.0 has copied the checksum', asyn
 
 t.test('a first read waits for the checksum, but not for ever', async (t) => {
   const node = nodeWithSecret(t);
-  const [idle, copying] = [skippingClock(), skippingClock(node.copyChecksum)];
+  const idle = skippingClock();
+  const copying = skippingClock(node.copyChecksum);
   node.copyValue();
   t.equal(await node.reveal({ clock: idle }), undefined);
   t.equal(await node.reveal({ clock: copying }), 'new');

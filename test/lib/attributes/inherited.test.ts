@@ -104,7 +104,8 @@ t.test('an edit is repeated after a conflicting write', async (t) => {
 
 t.test("another client's change is not a side effect of crm_resource", async (t) => {
   const { cib, open } = given();
-  const [client, warnings] = [await open(), [] as string[]];
+  const client = await open();
+  const warnings = [] as string[];
   const base = (await client.call({ operation: 'query' })).output;
   const job = {
     cib: base,

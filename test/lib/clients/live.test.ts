@@ -35,8 +35,11 @@ t.test('requests reach the fencer unchanged', async (t) => {
   const request = { target: 'node1', action: 'reboot', timeout: 60_000 } as const;
   t.same(await fencer.fence(request), { kind: 'fence', request });
   t.same(await fencer.run('ipmi1', 'status', 5000, 'node1'), {
-    ...{ kind: 'run', device: 'ipmi1', action: 'status' },
-    ...{ timeout: 5000, target: 'node1' },
+    kind: 'run',
+    device: 'ipmi1',
+    action: 'status',
+    timeout: 5000,
+    target: 'node1',
   });
   t.same(await fencer.history(), { kind: 'history' });
   fencer.close();

@@ -48,7 +48,8 @@ class Cluster {
   }
 
   async start(id: number): Promise<void> {
-    const [host, pid] = [new Host(this.timeline), ++this.pid];
+    const host = new Host(this.timeline);
+    const pid = ++this.pid;
     this.membership.start(id, host);
     const connection = this.membership.connect(id, pid);
     const starting = startCib(host, this.random, this.disks.get(id)!, `boot-${pid}`, connection, pid, () => {});

@@ -51,7 +51,11 @@ async function liveClient(): Promise<LiveClient> {
       }),
     );
   return {
-    ...{ backend: 'live', location: 'memory', call, onClosed() {}, async close() {} },
+    backend: 'live',
+    location: 'memory',
+    call,
+    onClosed() {},
+    async close() {},
     queryText: async (request) => serialize((await call(request)).output as Element),
     subscribe: async () => () => {},
     history: (range = {}) => scheduler.until(driver.history(range)),

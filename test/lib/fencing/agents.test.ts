@@ -71,7 +71,11 @@ t.test('the `on` of a reboot is spared at shutdown under any name, and no other 
 t.test('a failed agent leaves its last lines, masked', async (t) => {
   const run = (script: string) =>
     agents.run({
-      ...{ kind: 'run', run: 1, device: 'd', agent: install('fence_loud', script), action: 'off' },
+      kind: 'run',
+      run: 1,
+      device: 'd',
+      agent: install('fence_loud', script),
+      action: 'off',
       parameters: { password: 'hunter22' },
       timeout: 60_000,
     });
@@ -89,8 +93,13 @@ t.test("an agent's output and exit reason are plain text", async (t) => {
     String.raw`printf '\033[1mn1\033[0m\001\r\n'; printf '\033[31mNo\033[0m\010\n' >&2`,
   );
   const { output, reason } = await agents.run({
-    ...{ kind: 'run', run: 1, device: 'd', agent },
-    ...{ action: 'list', parameters: {}, timeout: 60_000 },
+    kind: 'run',
+    run: 1,
+    device: 'd',
+    agent,
+    action: 'list',
+    parameters: {},
+    timeout: 60_000,
   });
   t.same([output, reason], ['n1\ufffd\r\n', 'No\ufffd']);
 });

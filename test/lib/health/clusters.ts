@@ -143,7 +143,11 @@ function sbdWith(
 
 const votes = (weights: number[], expected: number, more = {}) => ({
   nodes: weights.map((votes, at) => ({ name: `n${at + 1}`, votes })),
-  ...{ expected, device: 0, twoNode: false, waitForAll: false, ...more },
+  expected,
+  device: 0,
+  twoNode: false,
+  waitForAll: false,
+  ...more,
 });
 
 function crashDumps(watchdog: number): Variation {

@@ -123,7 +123,8 @@ export class Site {
         if (this.isDead) throw new Error('killed');
         const [host = 'host', words] = args as unknown[];
         if (QUERY.test(String(words))) return request(...args);
-        const [quorate, state] = [this.withQuorum(), this.fingerprint()];
+        const quorate = this.withQuorum();
+        const state = this.fingerprint();
         // The fake acts at once, so parallel requests are judged one by one.
         const result = request(...args);
         if (/^systemctl,(start|stop),corosync\.service$/.test(String(words)))

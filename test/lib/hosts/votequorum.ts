@@ -98,7 +98,8 @@ export class Votequorum {
   count(node: FakeNode): { expected: number; total: number; device: number; twoNode: boolean; quorate: boolean } {
     const own = this.text(node);
     const device = numberIn(own, 'votes') ?? (own.includes('model: net') ? entriesOf(own).length - 1 : 0);
-    let [total, expected] = [0, 0];
+    let total = 0;
+    let expected = 0;
     for (const peer of this.peers(node)) {
       total += this.own(peer, 'quorum_votes');
       const text = this.text(peer);

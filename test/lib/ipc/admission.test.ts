@@ -4,7 +4,9 @@ import { readAccounts } from '../../../lib/os/accounts.js';
 import type { SocketConnection } from '../../../lib/os/net/socket-listener.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 
-const [ANN, BOB, EVE] = [1000, 1001, 1002];
+const ANN = 1000;
+const BOB = 1001;
+const EVE = 1002;
 const accounts = () =>
   readAccounts(
     `root:x:0:0::/:/bin/sh\nann:x:${ANN}:90::/:/bin/sh\nbob:x:${BOB}:90::/:/bin/sh\neve:x:${EVE}:1::/:/bin/sh`,
@@ -108,7 +110,9 @@ t.test('connections are limited per user, and some are reserved for root', async
 
 t.test('a client is disconnected after the handshake timeout', async (t) => {
   const { clock, enter } = begin();
-  const [polite, silent, root] = [enter(ANN), enter(ANN), enter(0)];
+  const polite = enter(ANN);
+  const silent = enter(ANN);
+  const root = enter(0);
   polite.admitted?.onHandshake();
   clock.move(10_000);
   t.same([polite.wire.open, silent.wire.open, root.wire.open], [true, false, false]);
@@ -116,7 +120,9 @@ t.test('a client is disconnected after the handshake timeout', async (t) => {
 
 t.test("a user's clients share one byte quota, and root has none", async (t) => {
   const { enter } = begin();
-  const [one, two, root] = [enter(ANN), enter(ANN), enter(0)];
+  const one = enter(ANN);
+  const two = enter(ANN);
+  const root = enter(0);
   t.ok(one.admitted?.setBuffered(60));
   t.notOk(two.admitted?.setBuffered(60));
   t.ok(two.admitted?.setBuffered(40));
@@ -127,7 +133,8 @@ t.test("a user's clients share one byte quota, and root has none", async (t) => 
 
 t.test('an admitted client cannot flood the log, and releases its quota', async (t) => {
   const { enter, logged } = begin();
-  const [one, two] = [enter(ANN), enter(ANN)];
+  const one = enter(ANN);
+  const two = enter(ANN);
   for (const { admitted } of [one, two]) admitted?.log('notice', 'garbage');
   t.same(logged, ['garbage']);
   one.wire.destroy();

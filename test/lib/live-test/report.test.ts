@@ -17,8 +17,17 @@ t.test('every text of the report stays text', async (t) => {
       timeline: [{ time, source: 'cluster' as const, text, failed: true }],
     };
     const page = reportPage({
-      ...{ cluster: text, file: text, operator: text, node: text, revision: text, probe: text, warnings: [text] },
-      ...{ start: time, end: time, versions: [{ node: text, text }], verdict: 'failed' },
+      cluster: text,
+      file: text,
+      operator: text,
+      node: text,
+      revision: text,
+      probe: text,
+      warnings: [text],
+      start: time,
+      end: time,
+      versions: [{ node: text, text }],
+      verdict: 'failed',
       results: [failed, { ...base, skipped: text }],
     });
     const document = new DOMParser().parseFromString(page, 'text/html');

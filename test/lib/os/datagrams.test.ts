@@ -2,7 +2,9 @@ import t from 'tap';
 import { openDatagrams } from '../../../lib/os/net/datagrams.js';
 
 const ADDRESS = '127.0.0.1';
-const [FIRST, SECOND, NOBODY] = [25_701, 25_702, 25_703];
+const FIRST = 25_701;
+const SECOND = 25_702;
+const NOBODY = 25_703;
 
 t.test('datagrams arrive after others were sent to a closed port', async (t) => {
   const heard: string[] = [];

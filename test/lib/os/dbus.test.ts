@@ -26,7 +26,8 @@ const skip = spawnSync('dbus-daemon', ['--version']).status !== 0 && 'dbus-daemo
 
 t.test('dbus-daemon accepts paths and arguments of any length', { skip }, async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'dbus-'));
-  const [address, file] = [`unix:path=${directory}/bus`, join(directory, 'bus.conf')];
+  const address = `unix:path=${directory}/bus`;
+  const file = join(directory, 'bus.conf');
   const policy = '<policy context="default"><allow send_destination="*"/><allow receive_sender="*"/></policy>';
   writeFileSync(file, `<busconfig><listen>${address}</listen>${policy}</busconfig>`);
   const daemon = spawn('dbus-daemon', [`--config-file=${file}`, '--print-address'], {

@@ -18,7 +18,9 @@ t.test('users and memberships of a directory service', async (t) => {
 });
 
 t.test('results expire, and a service that hangs is not asked for a while', async (t) => {
-  let [now, lookups, hangs] = [0, 0, false];
+  let now = 0;
+  let lookups = 0;
+  let hangs = false;
   const lookUp = (database: string, key: string) => {
     lookups++;
     return hangs ? undefined : DIRECTORY[`${database} ${key}`];

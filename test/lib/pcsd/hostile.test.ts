@@ -31,7 +31,9 @@ class WatchedHost extends FakeHost {
     this.files.set(PATHS.tokens, JSON.stringify(tokens));
     // Corrupt settings admit only hacluster.
     this.files.set(PATHS.settings, SECRET);
-    const [write, remove, control] = [this.write, this.remove, this.control];
+    const write = this.write;
+    const remove = this.remove;
+    const control = this.control;
     Object.assign(this, {
       write: (path: string, content: string) => {
         this.done.push(`write ${path}`);
@@ -104,7 +106,10 @@ async function send(host: PcsdHost, name: string, body: string, cookie: string):
   const exchange: Exchange = {
     request: { headers: { cookie }, method: 'POST' } as unknown as IncomingMessage,
     response: {} as ServerResponse,
-    ...{ path: path.join('/'), query: new URLSearchParams(), address: '192.0.2.1', host },
+    path: path.join('/'),
+    query: new URLSearchParams(),
+    address: '192.0.2.1',
+    host,
     logIn: async () => ({ kind: 'refused' }),
     body: async () => body,
   };

@@ -5,7 +5,9 @@ import { FakeHost } from '../../harness/pcsd-host.js';
 
 /** Sends wrong passwords from all these addresses at once. */
 async function burst(addresses: readonly string[]) {
-  let [checked, running, peak] = [0, 0, 0];
+  let checked = 0;
+  let running = 0;
+  let peak = 0;
   const logIn = createLogin(new FakeHost(), async () => {
     checked++;
     peak = Math.max(peak, ++running);

@@ -86,7 +86,8 @@ t.test('masked text that is edited and loaded keeps the stored secrets', async (
 });
 
 t.test('format 1 opens whole', async (t) => {
-  const [directory, cib] = [t.testdir(), readPage('test/golden/snapshot-1.xml')];
+  const directory = t.testdir();
+  const cib = readPage('test/golden/snapshot-1.xml');
   const { step, test } = await clusterOf(directory, '', { cib, options: { settings: [] } });
   t.match(await step('configure verify'), { ok: true });
   t.match((await step('ra list ocf metronome')).said, /^Dummy\s+Stateful\s*$/);

@@ -74,7 +74,8 @@ t.test("the source's pending entry suffices, however the source is lost", async 
     const entries = (entry('vm_last_0', 'start', 2, 0) + failure).replaceAll('"vm_', `"${id}_`);
     return `<lrm_resource id="${id}" ${agent}>${entries}</lrm_resource>`;
   };
-  const [lsb, remote] = ['class="lsb" type="vm"', 'class="ocf" provider="pacemaker" type="remote"'];
+  const lsb = 'class="lsb" type="vm"';
+  const remote = 'class="ocf" provider="pacemaker" type="remote"';
   const adding = (node: string, more: string): string => node.replace('</lrm_resources>', `${more}$&`);
   const source = state(1, true, entry('vm_last_0', 'start', 1, 0) + MIGRATING);
   const guest = source.replace('id="1"', 'id="guest" remote_node="true"').replaceAll('"n1"', '"guest"');

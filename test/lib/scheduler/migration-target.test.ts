@@ -69,7 +69,8 @@ t.test("a migration's target is stopped or fenced only if it may run the resourc
     'a lost node': (target) => state('n1', LOST, migrating('n1', target)),
     'a failed stop': (target) => state('n1', UP, migrating('n1', target) + history('x', STARTED, ['stop', 1])),
   };
-  const [remote, guest] = [primitive('far'), container('jar', 'far')];
+  const remote = primitive('far');
+  const guest = container('jar', 'far');
   const far = (membership: string, connection: readonly Result[], ...jar: readonly Result[]): string =>
     state('n2', UP, history('far', ...connection) + history('jar', ...jar)) +
     state('far', membership, membership === UP ? history('vm', STOPPED) : '');

@@ -99,7 +99,8 @@ function nodeXml({ attributes, room }: Situation, name: string, id: number): str
 
 function stateXml({ active = {}, transient }: Situation, marked: string, id: number): string {
   const name = marked.replace(/[!~]/, '');
-  const [there, joined] = [!marked.startsWith('!'), marked === name];
+  const there = !marked.startsWith('!');
+  const joined = marked === name;
   const state = `in_ccm="${there}" crmd="${there ? 'online' : 'offline'}" join="${joined ? 'member' : 'down'}"`;
   const here = Object.entries(active).filter(([, where]) => where.split(' ')[0] === name);
   const history = here.map(([rsc, where], i) => historyXml(rsc, where.endsWith(' promoted') ? 'promote' : 'start', i));

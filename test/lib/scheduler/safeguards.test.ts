@@ -59,7 +59,8 @@ t.test(
       await setImmediate();
       const text = readFileSync(join(suite.folder, 'xml', `${name}.xml`), 'utf8');
       const { root } = await upgradeConfigured(parseXml(text), {});
-      const [without, withThem] = [transitionOf(root, false), transitionOf(root, true)];
+      const without = transitionOf(root, false);
+      const withThem = transitionOf(root, true);
       const lines = differences(without.inputs, withThem.inputs);
       if (lines.length === 0) continue;
       t.notOk(withThem.stalls && !without.stalls, `${name} can complete`);

@@ -35,13 +35,15 @@ const actionsOf = ({ actions }: Cluster): Set<string> =>
   );
 
 t.test('the return of a lost node causes a failback, also if no input shows the node as fenced', async (t) => {
-  const [before, after] = [input(LOST, 'a'), input(ONLINE, 'b')];
+  const before = input(LOST, 'a');
+  const after = input(ONLINE, 'b');
   const search = new CauseSearch(after, differencesBetween(before, after), actionsOf, 20);
   t.match(search.causesOf('stop web b'), [[{ kind: 'membership', node: 'a', presence: 'online' }]]);
 });
 
 t.test('a transient attribute is a cause in any of the sets', async (t) => {
-  const [before, after] = [input(ONLINE, 'a'), input(ONLINE, 'a')];
+  const before = input(ONLINE, 'a');
+  const after = input(ONLINE, 'a');
   const attributes = parseXml(`<transient_attributes id="a"><instance_attributes id="custom"/>
     <instance_attributes id="status-a"><nvpair id="s" name="standby" value="on"/></instance_attributes>
     </transient_attributes>`);
@@ -51,7 +53,8 @@ t.test('a transient attribute is a cause in any of the sets', async (t) => {
 });
 
 t.test('a cleanup causes a failback, also if no input shows the stop after the failure', async (t) => {
-  const [before, after] = [input(ONLINE, 'a'), input(ONLINE, 'b')];
+  const before = input(ONLINE, 'a');
+  const after = input(ONLINE, 'b');
   const state = before.cib.child('status')?.child('node_state', 'a');
   state?.append(
     parseXml(`<transient_attributes id="a"><instance_attributes id="status-a">

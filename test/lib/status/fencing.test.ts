@@ -8,7 +8,12 @@ import { cluster } from '../../cib/cluster/small.js';
 
 const at = (minute: number) => Date.UTC(2026, 0, 1, 12, minute, 3, 250);
 const action = (id: string, state: FencingAction['state'], more: Partial<FencingAction> = {}): FencingAction => ({
-  ...{ id, state, target: 'node2', action: 'reboot', origin: 'node1', client: 'pacemaker-controld.7' },
+  id,
+  state,
+  target: 'node2',
+  action: 'reboot',
+  origin: 'node1',
+  client: 'pacemaker-controld.7',
   ...more,
 });
 /** Newest first. */
@@ -23,7 +28,10 @@ const HISTORY = [
 const view = (sections: string, detailed = false): View => ({
   sections: new Set(sections.split(' ') as Section[]),
   show: { failedDetail: detailed },
-  ...{ onlyNodes: ['*'], onlyResources: ['*'], now: at(10), fencing: reduceHistory(HISTORY) },
+  onlyNodes: ['*'],
+  onlyResources: ['*'],
+  now: at(10),
+  fencing: reduceHistory(HISTORY),
 });
 
 t.test('the reduced history keeps the last action of each kind', async (t) => {

@@ -124,7 +124,8 @@ export class ClientCluster {
   private async restore(changed: readonly string[]): Promise<void> {
     await this.sh('rm -rf faults/* new.xml old.xml node?/{lrm,cib/shadow.*,cib/.base.*,cib/.edited.*}');
     for (let attempt = 0, facts = changed; ; attempt++, facts = await this.facts()) {
-      const [extra, missing] = [without(facts, this.base), without(this.base, facts)];
+      const extra = without(facts, this.base);
+      const missing = without(this.base, facts);
       if (extra.length + missing.length === 0) return;
       if (attempt === RESTORE_ATTEMPTS)
         throw new Error(`cannot restore the cluster: ${JSON.stringify({ extra, missing })}`);

@@ -56,7 +56,8 @@ export function* cibFacts(xml: string): Generator<string> {
   for (const section of all(cib, 'configuration').flatMap(childrenOf)) yield* configurationFacts(section);
   for (const node of all(cib, 'node_state')) {
     for (const pair of all(node, 'nvpair')) {
-      const [name, value] = [get(pair, 'name'), get(pair, 'value')];
+      const name = get(pair, 'name');
+      const value = get(pair, 'value');
       if (!/^(?:last-failure|#)/.test(name) && value !== '0') yield `attribute ${get(node, 'uname')} ${name} ${value}`;
     }
   }

@@ -108,7 +108,8 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'failback',
     causes: { queue: 'join' },
     async interrupt(stage) {
-      const [node, since] = [await stage.locate('queue'), Date.now()];
+      const node = await stage.locate('queue');
+      const since = Date.now();
       await configure('location home queue 500: NODE', 'commit')(stage);
       await stage.lab('stop', node);
       await stage.lab('start', node);

@@ -187,7 +187,8 @@ export class WitnessCluster {
 
   /** The service ends, and cannot be started on that node until the cluster is idle again. */
   async failService(service: string, node: string): Promise<void> {
-    const [fault, seen] = [join(RECORDS, 'faults', `${node}.${service}.start`), this.log.length];
+    const fault = join(RECORDS, 'faults', `${node}.${service}.start`);
+    const seen = this.log.length;
     fs.writeFileSync(fault, '1\n');
     fs.rmSync(join(RECORDS, 'up', node, service));
     await this.until('a monitor has failed', async () => this.log.includes(`${node} ${service} failed-monitor`, seen));
@@ -203,7 +204,8 @@ export class WitnessCluster {
 
   /** The states come from the logs: every controller has joined, and the DC has been idle for a while. */
   private async waitForIdle(): Promise<void> {
-    let [last, since] = ['', Date.now()];
+    let last = '';
+    let since = Date.now();
     await this.until('the cluster is idle', async () => {
       const states = await Promise.all(this.sides.map((side) => this.stateOf(side)));
       const state = JSON.stringify(states);

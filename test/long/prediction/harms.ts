@@ -49,7 +49,8 @@ export function compare(outcome: Outcome, facts: Facts) {
       .map(({ service, node, isPromoted }) => `${service}@${node}${isPromoted ? '*' : ''}`)
       .sort()
       .join(' ');
-  const [predicted, real] = [harmsOf(accountOf(outcome)), harmsOf(facts)];
+  const predicted = harmsOf(accountOf(outcome));
+  const real = harmsOf(facts);
   return {
     missed: real.filter((each) => !predicted.includes(each)),
     falseAlarms: predicted.filter((each) => !real.includes(each)),

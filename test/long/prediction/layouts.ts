@@ -84,7 +84,10 @@ function drawConstraints(random: Random, nodes: readonly string[]): string[] {
   const ids = ['caches', 'dbs', ...random.shuffle([...SINGLES, 'g'])];
   return Array.from({ length: 3 + random.below(6) }, (_, at) => {
     const position = 2 + random.below(ids.length - 2);
-    const [first, then, any, node] = [ids[random.below(position)], ids[position], random.pick(ids), random.pick(nodes)];
+    const first = ids[random.below(position)];
+    const then = ids[position];
+    const any = random.pick(ids);
+    const node = random.pick(nodes);
     return random.pick([
       `location k${at} ${any} ${random.pick(['50', '500', 'inf'])}: ${node}`,
       `location k${at} ${any} -inf: ${node}`,

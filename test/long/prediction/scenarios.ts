@@ -21,14 +21,16 @@ function drawEpisode(random: Random, { current }: Branch): string {
   const [instance] = random.shuffle(
     [...current.placement.values()].flat().filter(({ primitive }) => servesClients(primitive)),
   );
-  const [id, host] = [instance && serviceOf(instance.primitive), `node ${instance?.node}`];
+  const id = instance && serviceOf(instance.primitive);
+  const host = `node ${instance?.node}`;
   const [database] = random.shuffle(all.filter((each) => cloneOf(each)?.promotable).map(serviceOf));
   const [device] = random.shuffle(all.filter(({ fenceDevice }) => fenceDevice).map(serviceOf));
   const [ticket] = random.shuffle([...cluster.tickets.keys()]);
   const [attribute] = random.shuffle(
     [...cluster.cib.walk()].flatMap((each) => each.get('attribute')?.match(/^\w.*/) ?? []),
   );
-  const [loss, scope] = [random.pick(['fail', 'isolate']), random.pick(['', ` for ${node}`, ` for resource ${id}`])];
+  const loss = random.pick(['fail', 'isolate']);
+  const scope = random.pick(['', ` for ${node}`, ` for resource ${id}`]);
   return random.pick([
     `fail ${node}; return ${node}`,
     `fail ${node} and ${other}; return ${node}`,

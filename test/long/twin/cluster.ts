@@ -236,7 +236,8 @@ export class Cluster {
     const progress = () => this.records.actions().length + this.fenced.length;
     const began = performance.now();
     const earliest = () => Math.max(began + minSeconds * 1000, this.noticedAt);
-    let [seen, quietAt] = [-1, 0];
+    let seen = -1;
+    let quietAt = 0;
     this.isSettled = false;
     while (!this.isSettled && performance.now() < earliest() + SETTLE_TIMEOUT_MS + 1000 * this.slowSeconds) {
       await pause(500);

@@ -29,7 +29,8 @@ const crashService: Draw = (day) => {
 };
 
 const breakAgent: Draw = ({ random, configuration }) => {
-  const [{ name }, node] = [random.pick(configuration.services), random.pick(configuration.nodes)];
+  const { name } = random.pick(configuration.services);
+  const node = random.pick(configuration.nodes);
   const [actions, status] = random.pick(AGENT_FAULTS);
   const act = ({ records }: Cluster) => {
     for (const action of actions.split(' ')) records.injectFault(node, name, action, status);

@@ -79,7 +79,8 @@ t.test("a script's boolean is true, false or invalid", async (t) => {
     { call: 'constant', when: 'on == True' },
   ];
   const source = (value: unknown) => ({ parameters: [{ name: 'on', type: 'boolean', value }], actions });
-  const [no, yes] = ['[no] on=false', '[yes] on=true\ntext\nconstant'];
+  const no = '[no] on=false';
+  const yes = '[yes] on=true\ntext\nconstant';
   for (const [value, expected] of [
     [false, no],
     ['no', no],

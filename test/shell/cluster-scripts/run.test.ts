@@ -175,7 +175,8 @@ t.test('helper programs pass their results to later actions', async (t) => {
   const directory = t.testdir();
   const files = { 'survey/main.yml': SURVEY, 'survey/look.py': '#', 'survey/report.py': '#' };
   const { on, cluster } = scripted(directory, files);
-  const [one, state] = ['nodes=host,alpha', `statefile=${directory}/state`];
+  const one = 'nodes=host,alpha';
+  const state = `statefile=${directory}/state`;
   for (const action of [1, 2, 3, 4]) {
     t.ok(await on.run(`script run survey ${one} ${state} action=${action}`));
   }

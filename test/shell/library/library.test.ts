@@ -78,7 +78,8 @@ t.test('a value stays a value', async (t) => {
 
 t.test('an error has a code, and changes nothing', async (t) => {
   const { cluster, saved, env, directory } = await setUp(t);
-  const [before, transaction] = [saved(), await cluster.transaction()];
+  const before = saved();
+  const transaction = await cluster.transaction();
   const unchecked = undefined as never;
   const cases: [ErrorCode, () => Promise<unknown>][] = [
     ['not-found', () => open({ file: join(directory, 'missing.xml'), env })],
@@ -138,7 +139,8 @@ t.test('transactions merge, or conflict', async (t) => {
 
 t.test('create replaces nothing', async (t) => {
   const { cluster, saved } = await setUp(t);
-  const [before, transaction] = [saved(), await cluster.transaction()];
+  const before = saved();
+  const transaction = await cluster.transaction();
   for (const text of [
     'primitive new ocf:own:App\nprimitive app ocf:own:App',
     'group app web',
@@ -202,10 +204,8 @@ t.test('a shadow copy and XML text leave their source alone', async (t) => {
   const { cluster, saved, env, file, directory } = await setUp(t);
   const before = saved();
   await cluster.run(['cib', 'new', 'draft']);
-  const [copy, text] = [
-    await open({ shadow: 'draft', env: { ...env, CIB_file: file } }),
-    await open({ xml: before, env }),
-  ];
+  const copy = await open({ shadow: 'draft', env: { ...env, CIB_file: file } });
+  const text = await open({ xml: before, env });
   for (const [handle, value] of [
     [copy, 'first'],
     [copy, 'copy'],

@@ -25,7 +25,8 @@ async function start(t: Test, files: Record<string, string> = { 'z.crm': NO_FENC
     .filter((name) => name.endsWith('.env'))
     .map(pathOf);
   const { session, output } = withAgent(directory, { env: { CIB_file: '', HOME: pathOf('home') } });
-  const [input, replies] = [new PassThrough(), new PassThrough()];
+  const input = new PassThrough();
+  const replies = new PassThrough();
   const ended = serve(session, input, replies, { paths: paths.map(pathOf), variableFiles });
   const client = new Client(input, replies);
   await client.request('initialize', { processId: null, rootUri: pathToFileURL(directory).href, capabilities: {} });
@@ -123,7 +124,7 @@ t.test('a quick fix, the outline, formatting and tokens', async (t) => {
   t.match(await ask('formatting', 'primitive "'), { error: /a.crm:1:11: No closing quotation/ });
   const { data } = await ask('semanticTokens/full', text);
   const tokens: string[] = [];
-  for (let [at, line, character] = [0, 0, 0]; at < data.length; at += 5) {
+  for (let at = 0, line = 0, character = 0; at < data.length; at += 5) {
     [line, character] = [line + data[at], (data[at] > 0 ? 0 : character) + data[at + 1]];
     tokens.push(`${text.split('\n')[line]?.substr(character, data[at + 2])}/${'kvpsc'[data[at + 3]]}`);
   }
@@ -192,7 +193,8 @@ t.test('in the file of configure edit, the other objects count as defined', asyn
     await run('configure', 'primitive staged Web params password=MadeUp1', 'group g staged', 'edit g web-with-vip'),
     output(),
   );
-  const [uri, text] = [uriOf('edited/edit.crm'), readFileSync(join(directory, 'edited/edit.crm'), 'utf8')];
+  const uri = uriOf('edited/edit.crm');
+  const text = readFileSync(join(directory, 'edited/edit.crm'), 'utf8');
   t.notMatch(readFileSync(join(directory, 'edited/.edit-context.json'), 'utf8'), 'MadeUp1');
   t.same(await client.open(uri, text), []);
   t.same(await client.change(uri, text.replace('group g', 'group h')), []);

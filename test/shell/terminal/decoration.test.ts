@@ -6,8 +6,14 @@ import { runRepl } from '../../../shell/terminal/repl.js';
 import { bench } from '../harness.js';
 
 const PROMPT = 'crm(live/host)# ';
-const [RIGHT, LEFT, UP, END] = ['\u001b[C', '\u001b[D', '\u001b[A', '\u001b[F'];
-const [CTRL_C, CTRL_E, CTRL_F, ALT_F] = ['\u0003', '\u0005', '\u0006', '\u001bf'];
+const RIGHT = '\u001b[C';
+const LEFT = '\u001b[D';
+const UP = '\u001b[A';
+const END = '\u001b[F';
+const CTRL_C = '\u0003';
+const CTRL_E = '\u0005';
+const CTRL_F = '\u0006';
+const ALT_F = '\u001bf';
 const HISTORY = ['resource param vip set password hunter2', 'resource param vip show ip', 'resource status'];
 
 /** A shell on an emulated terminal. */
@@ -15,7 +21,8 @@ function open(t: Test, env: Record<string, string> = {}, cols = 80) {
   const { session } = bench(t.testdir(), { env });
   session.console.paint = paintFor(wantsColor(true, env));
   const screen = new xterm.Terminal({ cols, rows: 24, allowProposedApi: true });
-  const [input, output] = [new PassThrough(), Object.assign(new PassThrough(), { columns: cols })];
+  const input = new PassThrough();
+  const output = Object.assign(new PassThrough(), { columns: cols });
   let check = () => {};
   let raw = '';
   output.on('data', (chunk) => {

@@ -5,9 +5,11 @@ import { bench } from '../harness.js';
 for (const [level, { examples }] of Object.entries(HELP_LAYOUTS))
   t.test(`the help of ${level} is grouped on a terminal only`, async (t) => {
     const directory = t.testdir();
-    const [pipe, terminal] = [bench(directory), bench(directory, { rows: 24 })];
+    const pipe = bench(directory);
+    const terminal = bench(directory, { rows: 24 });
     for (const each of [pipe, terminal]) await each.run(level === 'root' ? 'help' : `help ${level}`);
-    const [plain, grouped] = [pipe.output(), terminal.output()];
+    const plain = pipe.output();
+    const grouped = terminal.output();
     const names = (text: string) =>
       text
         .replace(/^Examples:\n(?:.+\n)+/m, '')

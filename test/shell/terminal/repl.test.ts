@@ -16,7 +16,8 @@ async function person(
   script: readonly (readonly [waitFor: string | RegExp, type: string])[],
   lines: string[] = [],
 ): Promise<{ status: number; screen: string; typed: string[] }> {
-  const [input, output] = [new PassThrough(), new PassThrough()];
+  const input = new PassThrough();
+  const output = new PassThrough();
   let screen = '';
   let unread = '';
   const typed: string[] = [];

@@ -40,7 +40,14 @@ const daemonOf = (driver: Driver): Daemon => ({
 function openSession(driver: Driver, id: number, send: (data: Buffer) => void): (chunk: Buffer) => void {
   let feed = (_chunk: Buffer): void => {};
   const connection: SocketConnection = {
-    ...{ credentials: undefined, backlog: 0, send, end() {}, destroy() {}, pause() {}, resume() {}, onClose() {} },
+    credentials: undefined,
+    backlog: 0,
+    send,
+    end() {},
+    destroy() {},
+    pause() {},
+    resume() {},
+    onClose() {},
     onData(listener) {
       feed = listener;
     },
@@ -66,7 +73,8 @@ export function cibClient(driver: Driver, socket: Socket, id: number, program: s
     for (const listener of listeners) listener(change);
   };
   const reader = new FrameReader(LIMITS.messageBytes, (kind, request, frame) => {
-    const [waiter, body] = [waiting.get(request), Buffer.from(frame)];
+    const waiter = waiting.get(request);
+    const body = Buffer.from(frame);
     if (kind === FRAME.event) socket.toClient.send(() => notify(body.toString()));
     else if (kind === FRAME.chunk) waiter?.chunks.push(body);
     else if (waiter && waiting.delete(request)) {

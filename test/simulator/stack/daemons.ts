@@ -64,7 +64,8 @@ async function runCib(spawned: Spawned): Promise<Driver> {
   const { site, machine, process, system, env } = spawned;
   const { name } = machine.node;
   const log = (text: string) => site.note(`${name} cib ${text}`);
-  const [membership, health] = [openMembership(spawned), site.diskFaults.of(name)];
+  const membership = openMembership(spawned);
+  const health = site.diskFaults.of(name);
   const run = env['METRONOME_RUN'] as string;
   const { runRollback } = site;
   const rollBack = runRollback && (() => runRollback(machine));
@@ -167,7 +168,11 @@ function runController(spawned: Spawned): Promise<ControllerDriver> {
   };
   process.onStop = () => lifetime.stop();
   return startController({
-    ...{ env, lifetime, clock, files: system.files, runDirectory: RUN_DIRECTORY },
+    env,
+    lifetime,
+    clock,
+    files: system.files,
+    runDirectory: RUN_DIRECTORY,
     ...(!machine.isOld && { boot: machine.bootId }),
     log(level, text) {
       if (!process.hasCrashed) site.note(`${machine.node.name} ${level}: ${text}`);

@@ -192,7 +192,8 @@ class DeployRun extends TrialShop {
   async play(): Promise<string[]> {
     const { site, random } = this;
     await this.setUp();
-    const [story, isBad] = [this.drawStory(), random.chance(0.5)];
+    const story = this.drawStory();
+    const isBad = random.chance(0.5);
     const task = random.pick(['start', 'start', 'monitor']);
     site.fault = (_, { resource, action, interval, parameters }) => {
       const isChanged = resource === story.id && (resource === 'named' || parameters['state'] === 'edited');

@@ -69,7 +69,8 @@ export async function playKill({ episode, victim, role, step }: Kill): Promise<n
   let steps = 0;
   await run.play(async () => {
     const roles = rolesOf(site);
-    const [node, target] = [roles[2], roles[role] as Member];
+    const node = roles[2];
+    const target = roles[role] as Member;
     await place(run, 'a', node);
     faults.rebootsFencedNodes = false;
     const check = (await (EPISODES[episode] as Episode)(run, node))();
@@ -97,7 +98,8 @@ export async function exploreKills(stride: number): Promise<number> {
   const lengths = new Map<string, number>();
   for (const episode of Object.keys(EPISODES))
     lengths.set(episode, await playKill({ episode, victim: 'cib', role: 0, step: Number.POSITIVE_INFINITY }));
-  let [combinations, runs] = [0, 0];
+  let combinations = 0;
+  let runs = 0;
   await exploreAsync(async (choices: Choices) => {
     const [episode, length] = choices.pick([...lengths]);
     // In a failover, the third node is off.

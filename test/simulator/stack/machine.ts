@@ -133,7 +133,11 @@ export class Machine {
     const spawned = this.newSpawned(env);
     const { process, system } = spawned;
     const driver = new LauncherDriver({
-      ...{ env, system, clock: process.clock, runDirectory: RUN_DIRECTORY, boot: this.bootId },
+      env,
+      system,
+      clock: process.clock,
+      runDirectory: RUN_DIRECTORY,
+      boot: this.bootId,
       log: (level, text) => level !== 'info' && site.note(`${this.node.name} launcher ${level}: ${text}`),
       uuid: () => site.uuid(),
       spawn: (name, environment, ended) => this.spawn(process, name, environment, ended),
@@ -226,7 +230,8 @@ export class Machine {
 
   /** A connection whose end the daemon notices. @throws CibError `ENOTCONN` */
   async openClosingCib(client: Process, program: string): Promise<LiveClient> {
-    const [driver, id] = [this.services.get('cib') as Driver, this.lastClient + 1];
+    const driver = this.services.get('cib') as Driver;
+    const id = this.lastClient + 1;
     const opening = this.openCib(client, program);
     const socket = this.cibSockets.get(program);
     const cib = await opening;

@@ -156,7 +156,8 @@ class OutcomeRun extends Shop {
     // The last result of the set-up may not have reached every node yet.
     this.ran.splice(0, this.ran.length - 1);
     const client = random.pick([...site.machines.values()].filter((each) => each !== site.dc));
-    const [story, rollbackOnFailure] = [this.drawStory(), random.chance(0.6)];
+    const story = this.drawStory();
+    const rollbackOnFailure = random.chance(0.6);
     this.breakAgents(story);
     const edits = this.interfere(story, client);
     const answer = await runCrm(site, client, this.home, story.line, { follow: true, rollbackOnFailure });

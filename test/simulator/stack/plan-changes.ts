@@ -98,7 +98,8 @@ function rename(configuration: Element, id: string): void {
 
 /** A change, and the one that ends it if it is temporary. @param id an active primitive */
 export function drawChanges(random: Random, id: string): Change[] {
-  const [node, service] = [random.pick(NODES), random.pick([...GROUPS, 'dbs', 'stores'])];
+  const node = random.pick(NODES);
+  const service = random.pick([...GROUPS, 'dbs', 'stores']);
   return random.pick<Change[]>([
     ['on', 'off'].map((value) => withSetting(node.slice(-1), 'instance_attributes', 'standby', value)),
     ['Stopped', 'Started'].map((role) => withSetting(service, 'meta_attributes', 'target-role', role)),

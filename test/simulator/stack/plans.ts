@@ -138,7 +138,8 @@ class PlanRun {
   }
 
   private async judge(change: Change): Promise<Verdict[]> {
-    const [edits, before] = [await this.edits(change), this.roles];
+    const edits = await this.edits(change);
+    const before = this.roles;
     const impact = await predictEdits(edits, {} as CibClient, EPOCH_MS + this.site.timeline.now);
     this.interrupted.clear();
     const logStart = this.site.log.length;

@@ -6,7 +6,8 @@ import { CibFile } from '../../harness/cib-file.js';
 import { pcs } from '../../harness/pcs.js';
 
 const directory = t.testdir({});
-const [config, key] = [join(directory, 'booth.conf'), join(directory, 'booth.key')];
+const config = join(directory, 'booth.conf');
+const key = join(directory, 'booth.key');
 const BEFORE = 'site = 10.0.0.1\nsite = 10.0.0.2\narbitrator = 10.0.0.3\nticket = "A"\n  expire = 10\n';
 t.beforeEach(() => writeFileSync(config, BEFORE));
 

@@ -18,7 +18,8 @@ for (const number of [1, 2]) {
   const time = new Date(2026, 0, 2, 3, 4, number);
   utimesSync(path, time, time);
 }
-const [empty, env] = [t.testdir({}), { PCS_SETTINGS_cib_dir: cib.directory }];
+const empty = t.testdir({});
+const env = { PCS_SETTINGS_cib_dir: cib.directory };
 const shown = (value: number): string => `  batch-limit=${value}`;
 
 const CASES: Readonly<Record<string, readonly [output: string, value?: number]>> = {

@@ -23,9 +23,11 @@ const cibOf = ({ node = '', resources = '', constraints = '', more = '' }): stri
 
 async function rebuild(t: Test, parts: Parameters<typeof cibOf>[0], isWatched = false) {
   const directory = t.testdir({ source: cibOf(parts) });
-  const [source, target] = [join(directory, 'source'), join(directory, 'target')];
+  const source = join(directory, 'source');
+  const target = join(directory, 'target');
   writeFileSync(target, cibOf({}));
-  let [warnings, errors] = ['', ''];
+  let warnings = '';
+  let errors = '';
   for (const line of [
     'node utilization',
     'resource config',

@@ -84,7 +84,8 @@ for (const line of LINES) {
       t.equal(code, 0, form, { stderr });
       return { stderr, cib: saved().replace(/<cib [^>]*>/, '') };
     };
-    const [older, current] = [await run('$1'), await run('$2')];
+    const older = await run('$1');
+    const current = await run('$2');
     t.equal(older.cib, current.cib);
     t.not(older.cib, CIB.replace(/<cib [^>]*>/, ''));
     t.match(older.stderr, /Deprecation Warning: (?:Older syntax|Using this command)/);

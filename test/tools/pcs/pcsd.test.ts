@@ -15,7 +15,8 @@ import type { LogIn } from '../../../lib/pcsd/login.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 
-const [own, other] = [await selfSigned('a', NOW), await selfSigned('b', NOW)];
+const own = await selfSigned('a', NOW);
+const other = await selfSigned('b', NOW);
 const home = t.testdir({ 'a.crt': own.certificate, 'a.key': own.key, 'b.key': other.key, token: 'secret' });
 const at = (name: string): string => join(home, name);
 const env = {

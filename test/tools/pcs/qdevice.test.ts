@@ -5,7 +5,8 @@ import t from 'tap';
 import { pcs } from '../../harness/pcs.js';
 
 const directory = t.testdir({});
-const [database, log] = [join(directory, 'nssdb'), join(directory, 'log')];
+const database = join(directory, 'nssdb');
+const log = join(directory, 'log');
 const env = { PATH: directory, PCS_SETTINGS_corosync_qdevice_net_server_certs_dir: database };
 
 /** Mock programs that log their arguments. */

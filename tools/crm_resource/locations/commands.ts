@@ -35,7 +35,8 @@ async function constrain(job: ResourceJob, planner: typeof planMove): Promise<un
   const { requests, preference, ban, activeCount = 0 } = planOrThrow(job, planner);
   for (const line of [...lifetimeLines(preference), ...banLines(ban)]) report.note(line);
   if (activeCount > 1) {
-    const [id, state] = [request.resource, request.promoted ? 'promoted' : 'active'];
+    const id = request.resource;
+    const state = request.promoted ? 'promoted' : 'active';
     report.note(
       `Resource '${id}' is currently ${state} in ${activeCount} locations. One may now move to ${node?.name}`,
     );

@@ -11,7 +11,8 @@ export function byBan(ban: Preference): HoldMethod {
   const banIn = (cib: Element): Element | undefined => locationsIn(cib).find(({ id }) => id === ids.constraint);
   const withBan = (cib: Element, constraint: Element | undefined): Element => {
     const copy = cib.clone();
-    const [old, section] = [banIn(copy), copy.child('configuration')?.child('constraints')];
+    const old = banIn(copy);
+    const section = copy.child('configuration')?.child('constraints');
     if (constraint) section?.insert(constraint.clone(), old ? positionOf(old) : section.children.length);
     old?.remove();
     return copy;

@@ -52,7 +52,8 @@ const targetLines = (title: string, target: Element): string[] => [
 function roleLines(role: Element): string[] {
   const description = role.get('description');
   const permissions = role.elements('acl_permission').map((permission) => {
-    const [xpath, reference] = [permission.get('xpath'), permission.get('reference')];
+    const xpath = permission.get('xpath');
+    const reference = permission.get('reference');
     const scope = xpath !== undefined ? ['xpath', xpath] : reference !== undefined ? ['id', reference] : [];
     return ['Permission:', permission.get('kind'), ...scope, `(${permission.id})`].join(' ');
   });

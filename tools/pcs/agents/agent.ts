@@ -39,7 +39,14 @@ export const isStonith = ({ standard }: Pick<AgentName, 'standard'>): boolean =>
 export async function readAgent(context: PcsContext, name: AgentName): Promise<Agent> {
   const fullName = agentText(name);
   const unavailable = (problem: string): Agent => ({
-    ...{ name, fullName, problem, version: '1.0', short: '', long: '', parameters: [], actions: [] },
+    name,
+    fullName,
+    problem,
+    version: '1.0',
+    short: '',
+    long: '',
+    parameters: [],
+    actions: [],
   });
   const invalid = (reason: string) =>
     unavailable(

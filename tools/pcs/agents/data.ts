@@ -8,11 +8,17 @@ import { namedAgent } from './name.js';
 /** An agent as JSON, for pcsd. */
 
 export const parameterData = (agent: Agent, parameter: AgentParameter): ParameterData => ({
-  ...{ name: parameter.name, shortdesc: parameter.short || null, longdesc: parameter.long || null },
-  ...{ type: parameter.type ?? 'string', default: parameter.default ?? null },
+  name: parameter.name,
+  shortdesc: parameter.short || null,
+  longdesc: parameter.long || null,
+  type: parameter.type ?? 'string',
+  default: parameter.default ?? null,
   enum_values: parameter.values.length > 0 ? parameter.values : null,
-  ...{ required: parameter.required, advanced: parameter.advanced, deprecated: parameter.deprecated },
-  ...{ deprecated_by: parameter.replacedWith, deprecated_desc: null },
+  required: parameter.required,
+  advanced: parameter.advanced,
+  deprecated: parameter.deprecated,
+  deprecated_by: parameter.replacedWith,
+  deprecated_desc: null,
   unique_group: groupOf(agent, parameter.uniqueGroup, parameter.name),
   reloadable: agent.version === '1.0' ? !parameter.unique : parameter.reloadable === true,
 });
@@ -24,9 +30,14 @@ const groupOf = ({ version }: Agent, group: string | undefined, name: string): s
 const actionData = (advice: Operation) => {
   const value = (key: string): string | null => advice.get(key) ?? null;
   return {
-    ...{ name: value('name'), timeout: value('timeout'), interval: value('interval'), role: value('role') },
-    ...{ 'start-delay': value('start-delay'), OCF_CHECK_LEVEL: value('depth') ?? value('OCF_CHECK_LEVEL') },
-    ...{ automatic: value('automatic') === '1', on_target: value('on_target') === '1' },
+    name: value('name'),
+    timeout: value('timeout'),
+    interval: value('interval'),
+    role: value('role'),
+    'start-delay': value('start-delay'),
+    OCF_CHECK_LEVEL: value('depth') ?? value('OCF_CHECK_LEVEL'),
+    automatic: value('automatic') === '1',
+    on_target: value('on_target') === '1',
   };
 };
 
@@ -40,18 +51,14 @@ export const agentAsJson: PcsCommand = {
     if (agent.problem !== undefined) throw new Refused(agent.problem);
     const { standard, provider = null, type } = agent.name;
     const data = {
-      ...{
-        shortdesc: agent.short,
-        longdesc: agent.long,
-        parameters: agent.parameters.map((each) => parameterData(agent, each)),
-      },
-      ...{
-        actions: agent.actions.map(({ name: task, advice }) => actionData(new Map([['name', task], ...advice]))),
-        name: agent.fullName,
-        standard,
-        provider,
-        type,
-      },
+      shortdesc: agent.short,
+      longdesc: agent.long,
+      parameters: agent.parameters.map((each) => parameterData(agent, each)),
+      actions: agent.actions.map(({ name: task, advice }) => actionData(new Map([['name', task], ...advice]))),
+      name: agent.fullName,
+      standard,
+      provider,
+      type,
       default_actions: advisedOperations(agent, true).map(actionData),
     };
     return { text: () => [JSON.stringify(data)] };

@@ -69,7 +69,8 @@ const create: PcsCommand = {
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
     const details = parseDetails(words, ['id', 'description', 'path']);
-    const [id, path] = [details.own.get('id'), details.own.get('path')];
+    const id = details.own.get('id');
+    const path = details.own.get('path');
     const workspace = await context.workspace();
     if (!path) context.reports.error(missingOptions(['path']));
     if (id) checkIdFully(context.reports, workspace.cib, id, 'alert-id');
@@ -130,7 +131,8 @@ const addRecipient: PcsCommand = {
   async run([alertId, ...words], context) {
     if (alertId === undefined || words.length === 0) throw new CommandLineError();
     const details = parseDetails(words, ['description', 'id', 'value']);
-    const [id, value] = [details.own.get('id'), details.own.get('value')];
+    const id = details.own.get('id');
+    const value = details.own.get('value');
     await context.edit((editor) => {
       const alert = requireElement(context, editor.cib, alertId, 'alert');
       if (value) checkValue(context, alert, value, id ?? '');

@@ -12,7 +12,8 @@ import { boothFiles, createBooth, readBooth, saveBooth } from './files.js';
 /** `pcs booth setup` */
 export function setup(words: readonly string[], context: PcsContext): void {
   const found = byUniqueKeyword(words, ['sites', 'arbitrators'], false);
-  const [sites, arbitrators] = [argsAfter(found, 'sites'), argsAfter(found, 'arbitrators')];
+  const sites = argsAfter(found, 'sites');
+  const arbitrators = argsAfter(found, 'arbitrators');
   if (sites.length === 0) throw new CommandLineError();
   const files = boothFiles(context);
   const { reports } = context;
@@ -57,7 +58,8 @@ function checkTicketOptions({ reports }: PcsContext, options: ReadonlyMap<string
   const others = [...options.keys()].filter((name) => !TICKET_OPTIONS.includes(name));
   const messageFor = (names: readonly string[]): string => unknownOptions(names, TICKET_OPTIONS, 'booth ticket');
   // booth reads a global option as global even after a ticket, so this error is not forceable.
-  const [global, unknown] = [others.filter(isGlobal), others.filter((name) => !isGlobal(name))];
+  const global = others.filter(isGlobal);
+  const unknown = others.filter((name) => !isGlobal(name));
   if (unknown.length > 0) reports.forceableError(messageFor(unknown));
   if (global.length > 0) reports.error(messageFor(global));
   for (const [name, value] of options) if (name !== 'mode' && value.trim() === '') reports.error(emptyValue(name));

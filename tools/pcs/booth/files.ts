@@ -24,7 +24,8 @@ const KEY_BYTES = 64;
 
 /** @throws Refused if only one of the files is given, or the instance name is invalid */
 export function boothFiles(context: PcsContext): BoothFiles {
-  const [config, key] = [context.value('booth-conf'), context.value('booth-key')];
+  const config = context.value('booth-conf');
+  const key = context.value('booth-key');
   if (config !== undefined && key === undefined) {
     throw new Refused('When --booth-conf is specified, --booth-key must be specified as well');
   }

@@ -23,7 +23,8 @@ export function warnOfOlderWords(
   typed: readonly string[],
   current: readonly string[],
 ): void {
-  const [removed, added] = [without(typed, current).join(' '), without(current, typed).join(' ')];
+  const removed = without(typed, current).join(' ');
+  const added = without(current, typed).join(' ');
   const change =
     removed === ''
       ? `adding '${added}'`

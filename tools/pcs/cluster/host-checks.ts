@@ -36,7 +36,8 @@ export async function checkHosts(
       (service) => services[service]?.running,
     );
     if (running.length > 0) {
-      const [noun, are] = [plural(running, 'service'), plural(running, 'is')];
+      const noun = plural(running, 'service');
+      const are = plural(running, 'is');
       reports.forceableError(
         `${name}: The host seems to be in a cluster already as the following ${noun} ${are} found to be running: ${listed(running)}. If the host is not part of a cluster, stop the ${noun} and retry`,
       );

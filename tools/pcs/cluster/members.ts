@@ -164,7 +164,9 @@ export async function addOutside([member, ...words]: readonly string[], context:
       },
     ],
     wait: context.has('wait') && (context.value('wait') || true),
-    ...{ start: context.has('start'), enable: context.has('enable'), force_flags: flags },
+    start: context.has('start'),
+    enable: context.has('enable'),
+    force_flags: flags,
     no_watchdog_validation: context.has('no-watchdog-validation'),
   });
   context.reports.check('');

@@ -204,7 +204,8 @@ export async function destroy(context: PcsContext): Promise<void> {
   const { nodes } = targets;
   // Destroy the local node last, because a retry reads the node list from its corosync.conf.
   const own = context.has('all') ? findOwnName(context) : undefined;
-  const [others, last] = [nodes.filter((node) => node !== own), nodes.filter((node) => node === own)];
+  const others = nodes.filter((node) => node !== own);
+  const last = nodes.filter((node) => node === own);
   const unreachable: Unreachable = new Map();
   const wording = { success: 'Successfully destroyed cluster', failure: DESTROY_FAILURE, unreachable };
   const keepOwnConfiguration = async (): Promise<void> => {

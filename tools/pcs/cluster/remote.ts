@@ -145,7 +145,8 @@ export async function removeGuest(words: readonly string[], context: PcsContext)
   const wait = checkedWait(context);
   const workspace = await context.workspace();
   const isGuest = (primitive: Element): boolean => {
-    const [node, address] = [resourceView(primitive).guestNode, guestSettings(primitive).get('remote-addr')];
+    const node = resourceView(primitive).guestNode;
+    const address = guestSettings(primitive).get('remote-addr');
     return node !== undefined && [primitive.id, node, address].includes(identifier);
   };
   const found = primitives(workspace.cib).filter(isGuest);

@@ -28,14 +28,28 @@ export async function report([destination, ...others]: readonly string[], contex
     );
   }
   const now = world.now();
-  const [begin, end] = [context.value('from'), context.value('to')];
+  const begin = context.value('from');
+  const end = context.value('to');
   const from = begin === undefined ? now.getTime() - DAY_MS : parseCrmshTime(begin, now);
   const to = end === undefined ? now.getTime() : parseCrmshTime(end, now);
   if (from >= to) throw new Refused('The start time must be before the finish time');
   const archive = await collectReport(await reportContext(context), {
-    ...{ from, to, destination, call: world.argv.join(' '), patterns: CRITICAL, compressor: 'bzip2' },
-    ...{ nodes: [], extra: [], without: [], login: {}, hidden: DEFAULT_RULES },
-    ...{ single: false, directory: false, overwrite: true, quick: false, verbose: true },
+    from,
+    to,
+    destination,
+    call: world.argv.join(' '),
+    patterns: CRITICAL,
+    compressor: 'bzip2',
+    nodes: [],
+    extra: [],
+    without: [],
+    login: {},
+    hidden: DEFAULT_RULES,
+    single: false,
+    directory: false,
+    overwrite: true,
+    quick: false,
+    verbose: true,
   });
   reports.info(`The report of ${archive.nodes.join(', ')} is saved in ${archive.path}`);
 }
@@ -46,7 +60,10 @@ async function reportContext(context: PcsContext): Promise<ReportContext> {
   const configuration = await configurationText(context, join(cibDirectory, 'cib.xml'));
   return {
     ...setupContext(context),
-    ...{ cibDirectory, inputDirectory: nodeDirectories(env).inputs, daemonUser: 'hacluster', alone: false },
+    cibDirectory,
+    inputDirectory: nodeDirectories(env).inputs,
+    daemonUser: 'hacluster',
+    alone: false,
     say: (level, text) => reports[level](text),
     show: () => configuration,
   };

@@ -30,14 +30,19 @@ export interface BackupPart {
 export function partsOf(context: PcsContext): readonly BackupPart[] {
   const { env } = context;
   const part = (name: string, path: string, more: Partial<BackupPart> = {}): BackupPart => ({
-    ...{ name, path, isRequired: false, mode: 0o644, ...more },
+    name,
+    path,
+    isRequired: false,
+    mode: 0o644,
+    ...more,
   });
   const cib = join(placeOf(env, 'cib_dir', PATHS.state), 'cib.xml');
   return [
     part('cib.xml', cib, { isRequired: true, mode: 0o600, owner: 'hacluster' }),
     part('corosync_authkey', placeOf(env, 'corosync_authkey_file', PATHS.corosyncKey), { mode: 0o400 }),
     part('pacemaker_authkey', placeOf(env, 'pacemaker_authkey_file', PATHS.pacemakerKey), {
-      ...{ mode: 0o440, owner: 'hacluster' },
+      mode: 0o440,
+      owner: 'hacluster',
     }),
     part('corosync.conf', pathOf(context), { isRequired: true }),
     part('uidgid.d', placeOf(env, 'corosync_uidgid_dir', '/etc/corosync/uidgid.d')),

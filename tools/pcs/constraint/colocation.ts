@@ -23,7 +23,8 @@ interface Side {
 /** Parse `[role] a with [role] b [options]`. @throws CommandLineError */
 function parseColocation(words: readonly string[]): { first: Side; second: Side; options: string[] } {
   const at = words.indexOf('with');
-  const [before, after] = [words.slice(0, at), words.slice(at + 1)];
+  const before = words.slice(0, at);
+  const after = words.slice(at + 1);
   if (at < 1 || at > 2) throw new CommandLineError();
   if (after.includes('with')) {
     throw new CommandLineError("Multiple 'with's cannot be specified.", {

@@ -101,8 +101,14 @@ export interface Constraints {
 }
 
 export const NONE: Constraints = {
-  ...{ location: [], location_set: [], colocation: [], colocation_set: [] },
-  ...{ order: [], order_set: [], ticket: [], ticket_set: [] },
+  location: [],
+  location_set: [],
+  colocation: [],
+  colocation_set: [],
+  order: [],
+  order_set: [],
+  ticket: [],
+  ticket_set: [],
 };
 
 const setsIn = (constraint: Element): SetOfResources[] =>

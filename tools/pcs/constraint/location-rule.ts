@@ -73,7 +73,8 @@ function checkedRule(
 
 function putRule(editor: ConfigurationEditor, constraint: Element, rule: CompoundCondition, options: Options): void {
   const element = appendRule(editor, constraint, rule, options.get('id'));
-  const [role, attribute] = [options.get('role'), options.get('score-attribute')];
+  const role = options.get('role');
+  const attribute = options.get('score-attribute');
   if (role) element.set('role', roleIn(editor.cib, capitalized(role)));
   if (attribute) element.set('score-attribute', attribute);
   else element.set('score', options.get('score') || 'INFINITY');

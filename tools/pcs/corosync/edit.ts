@@ -66,7 +66,8 @@ export function updateDevice(root: Section, { generic, model, heuristics }: Devi
     const found = devices.flatMap((device) => sectionsIn(device, name));
     return found.length > 0 ? found : [addSection(devices.at(-1) as Section, name)];
   };
-  const [modelSections, heuristicsSections] = [parts(deviceModel(root) ?? ''), parts('heuristics')];
+  const modelSections = parts(deviceModel(root) ?? '');
+  const heuristicsSections = parts('heuristics');
   setOptions(devices, generic);
   setOptions(modelSections, model);
   setOptions(heuristicsSections, heuristics);

@@ -5,7 +5,8 @@ import { listed, plural, quoted } from './text.js';
 const typePrefix = (type: string | undefined): string => (type === undefined || type === '' ? '' : `${type} `);
 
 export function unknownOptions(names: Iterable<string>, allowed: Iterable<string>, type?: string): string {
-  const [wrong, known] = [[...names], [...allowed]];
+  const wrong = [...names];
+  const known = [...allowed];
   const noun = wrong.length === 1 ? 'option' : 'options:';
   const hint =
     known.length === 0

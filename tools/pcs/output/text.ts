@@ -8,7 +8,11 @@ export const listed = (names: Iterable<string>): string => quoted([...names].sor
 export const byCharacters = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 const IRREGULAR: Readonly<Record<string, string>> = {
-  ...{ is: 'are', has: 'have', does: 'do', it: 'they', was: 'were' },
+  is: 'are',
+  has: 'have',
+  does: 'do',
+  it: 'they',
+  was: 'were',
   property: 'properties',
 };
 

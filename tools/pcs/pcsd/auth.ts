@@ -110,7 +110,8 @@ export async function shareKnownHosts(context: PcsContext, added: Readonly<Recor
 
 /** The user name and password, from -u and -p, or else from stdin or a prompt. */
 async function credentials(context: PcsContext): Promise<readonly [string, string]> {
-  let [user, password] = [context.value('u'), context.value('p')];
+  let user = context.value('u');
+  let password = context.value('p');
   if (user !== undefined && password !== undefined) return [user, password];
   if (!isTerminal(0)) {
     const lines = (await context.world.stdin()).split(/\r?\n/);

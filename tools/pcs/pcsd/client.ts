@@ -38,7 +38,8 @@ export async function requestHosts(
   checkKnown(context, names);
   const lab = labOf(context);
   const known = lab ? {} : readKnownHosts(context).known_hosts;
-  const [caller, request] = [callerIn(context.env), context.world.requestPcsd ?? requestPcsd];
+  const caller = callerIn(context.env);
+  const request = context.world.requestPcsd ?? requestPcsd;
   const send = caller ? onBehalfOf(caller, request) : request;
   const replies = names.map(async (name) => {
     if (lab) return [name, await requestLabNode(context, lab, name, action, form, seconds)] as const;

@@ -28,7 +28,8 @@ export function checkKnown(context: PcsContext, names: readonly string[]): void 
   if (lab) checkNodes(lab, names);
   const unknown = names.filter((name) => !isKnown(context, name));
   if (unknown.length === 0) return;
-  const [host, is] = [plural(unknown, 'Host'), plural(unknown, 'is')];
+  const host = plural(unknown, 'Host');
+  const is = plural(unknown, 'is');
   throw new Refused(
     `${host} ${listed(unknown)} ${is} not known to pcs, try to authenticate the ${host.toLowerCase()} using 'pcs host auth ${unknown.join(' ')}' command`,
   );

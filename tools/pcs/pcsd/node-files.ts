@@ -36,7 +36,8 @@ export function localPath(context: PcsContext, path: string): string {
 }
 
 function asStandard({ path, content, mode = 0 }: SharedFile): [title: string, file: SentFile][] {
-  const [name, isText] = [basename(path), path.endsWith('.conf')];
+  const name = basename(path);
+  const isText = path.endsWith('.conf');
   const file = { data: content.toString(isText ? 'utf8' : 'base64'), rewrite_existing: true };
   // Exclude handler scripts: sent as `booth_authfile`, they would lose their execute permission.
   if (dirname(path) === PATHS.booth && isFileName(name) && (isText || (mode & 0o111) === 0))

@@ -40,7 +40,8 @@ export function useCertificate(words: readonly string[], context: PcsContext): v
   context.reports.deprecation(DEPRECATED);
   const [from, keyFrom] = words;
   if (from === undefined || keyFrom === undefined || words.length > 2) throw new CommandLineError();
-  const [certificate, key] = [readBytes(from), readBytes(keyFrom)];
+  const certificate = readBytes(from);
+  const key = readBytes(keyFrom);
   const problem = keyPairProblem(certificate, key);
   if (problem !== undefined) throw new Refused(problem);
   replaceCertificate(context, certificate, key);

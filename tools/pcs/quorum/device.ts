@@ -79,7 +79,8 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
 
 /** Whether the same device is already configured, but does not vote because its addition was interrupted. */
 async function isUnfinished(context: PcsContext, model: string, options: DeviceOptions): Promise<boolean> {
-  const [current, wanted] = [readCorosync(context), readCorosync(context)];
+  const current = readCorosync(context);
+  const wanted = readCorosync(context);
   removeDevice(wanted);
   addDevice(wanted, model, options);
   if (layout(wanted) !== layout(current)) return false;

@@ -158,7 +158,8 @@ function mappingChange(groups: Groups, keyword: string): { readonly added: Pairs
 async function update([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined) throw new CommandLineError();
   const groups = groupArguments(words);
-  const [ports, storage] = [mappingChange(groups, 'port-map'), mappingChange(groups, 'storage-map')];
+  const ports = mappingChange(groups, 'port-map');
+  const storage = mappingChange(groups, 'storage-map');
   const container = containerOptions(argsAfter(groups, 'container'), context);
   const network = pairs(argsAfter(groups, 'network'));
   const meta = pairs(argsAfter(groups, 'meta'));

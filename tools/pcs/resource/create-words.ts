@@ -164,7 +164,8 @@ function parseDefaultSyntax(top: Groups, context: PcsContext): Creation {
 
 function groupOption(context: PcsContext): Creation['group'] {
   const id = context.value('group');
-  const [after, before] = [context.value('after'), context.value('before')];
+  const after = context.value('after');
+  const before = context.value('before');
   if (id === undefined) {
     for (const name of ['before', 'after'] as const) {
       if (context.has(name)) throw new CommandLineError(`you cannot use --${name} without --group`);

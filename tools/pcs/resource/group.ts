@@ -47,7 +47,9 @@ export function checkMembers(
     return;
   }
   checkMemberChange(reports, {
-    ...{ container: 'group', id: group.id ?? '', item: 'resource' },
+    container: 'group',
+    id: group.id ?? '',
+    item: 'resource',
     added: resources.map(({ id = '' }) => id),
     removed: [],
     present: group.elements('primitive').map(({ id = '' }) => id),

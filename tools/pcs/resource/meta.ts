@@ -36,7 +36,8 @@ export function checkMeta(reports: Reports, meta: ReadonlyMap<string, string>, k
     .filter(([name, value]) => value !== '' && !KNOWN[kind].includes(name))
     .map(([name]) => name);
   if (unknown.length === 0) return;
-  const [attribute, has] = [plural(unknown, 'attribute'), plural(unknown, 'has')];
+  const attribute = plural(unknown, 'attribute');
+  const has = plural(unknown, 'has');
   reports.warning(
     `${kind.charAt(0).toUpperCase()}${kind.slice(1)} meta ${attribute} ${listed(unknown)} ${has} no effect on cluster resource handling, meta attributes with effect: ${listed(KNOWN[kind])}`,
   );

@@ -27,7 +27,8 @@ import { constraintLeft, refuseRelocation } from './move-messages.js';
 /** @throws Refused on failure. If a check or the simulation fails, the CIB is unchanged. */
 export async function moveAndClear(context: PcsContext, id: string, node: string | undefined): Promise<void> {
   const { reports, world } = context;
-  const [client, seconds] = [await context.cib(), waitSeconds(context)];
+  const client = await context.cib();
+  const seconds = waitSeconds(context);
   const state = await currentState(client, world.now());
   const goal: MoveGoal = { kind: 'move', id, node, before: placementOf(state.cluster, id) };
   if (unmanagedPart(state.cluster, id) !== undefined) throw new Refused(`'${id}' is unmanaged`);

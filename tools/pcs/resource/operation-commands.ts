@@ -103,7 +103,8 @@ export function changeOperations(
   const copies = before.filter(({ id }) => id === undefined);
   change();
   for (const op of list.elements('op').filter((each) => !before.includes(each))) {
-    const [name, interval = '0'] = [op.get('name'), op.get('interval')];
+    const name = op.get('name');
+    const interval = op.get('interval') ?? '0';
     if (copies.some((it) => it.parent && it.get('name') === name && sameInterval(it.get('interval') ?? '0', interval)))
       throw new Refused(
         `operation ${name} with interval ${interval} already specified for another role in the template`,

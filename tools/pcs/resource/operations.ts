@@ -127,7 +127,8 @@ function checkIntervals(reports: Reports, operations: readonly Operation[]): voi
 function withUniqueIntervals(reports: Reports, operations: readonly Operation[]): Operation[] {
   const used = new Set<string>();
   return operations.map((operation) => {
-    const [name = '', interval = ''] = [operation.get('name'), operation.get('interval')];
+    const name = operation.get('name') ?? '';
+    const interval = operation.get('interval') ?? '';
     const wanted = operationSeconds(interval);
     if (wanted === undefined) return operation;
     let seconds = wanted;

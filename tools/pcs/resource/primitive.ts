@@ -49,7 +49,9 @@ export async function checkedPrimitive(
 export function primitiveElement(editor: ConfigurationEditor, primitive: NewPrimitive): Element {
   const { standard, provider, type } = primitive.agent.name;
   const element = new Element('primitive', {
-    ...{ id: primitive.id, class: standard, type },
+    id: primitive.id,
+    class: standard,
+    type,
     ...(provider === undefined ? {} : { provider }),
   });
   editor.ids.add(primitive.id);

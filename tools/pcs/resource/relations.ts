@@ -125,7 +125,8 @@ const orderDetails = (order: Element): string[] =>
   [options(order, ['symmetrical', 'kind', 'require-all', 'score'])].filter(Boolean);
 
 function orderEntity(order: Element): Entity {
-  const [first = '', then = ''] = [order.get('first'), order.get('then')];
+  const first = order.get('first') ?? '';
+  const then = order.get('then') ?? '';
   const actions = actionsOf(order);
   const line = `${actions[0]} ${first} then ${actions[1]} ${then}`;
   const id = order.id ?? '';

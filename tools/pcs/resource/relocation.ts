@@ -39,7 +39,8 @@ export async function withoutStickiness(context: PcsContext, ids: readonly strin
 
 /** The destinations of the given resources (default: all) that would move without stickiness. */
 export async function destinations(context: PcsContext, ids: readonly string[]): Promise<Destination[]> {
-  const [client, now] = [await context.cib(), context.world.now()];
+  const client = await context.cib();
+  const now = context.world.now();
   const { cluster: wanted } = await foresee(client, await withoutStickiness(context, ids), now.getTime());
   const { cluster } = await currentState(client, now);
   const isChosen = (resource: Resource | undefined): boolean =>

@@ -16,7 +16,8 @@ interface KnownNodes {
 }
 
 export async function knownNodes(context: PcsContext, cib: Element): Promise<KnownNodes> {
-  const [names, addresses] = [new Set<string>(), new Set<string>()];
+  const names = new Set<string>();
+  const addresses = new Set<string>();
   for (const primitive of configuredPrimitives(cib)) {
     const { id, guestNode, element } = primitive;
     if (primitive.isRemoteConnection) {

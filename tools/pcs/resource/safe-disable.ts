@@ -70,7 +70,8 @@ async function affectedResources(context: PcsContext, workspace: Workspace, ids:
   const { predictTransition, withStatus } = await import('../../../lib/editing/impact.js');
   const client = await context.cib();
   const { output: status } = await client.call({ operation: 'query', section: 'status' });
-  const [before, after] = [withStatus(workspace.base, status), withStatus(workspace.cib, status)];
+  const before = withStatus(workspace.base, status);
+  const after = withStatus(workspace.cib, status);
   const { effects } = await predictTransition(
     before,
     after,

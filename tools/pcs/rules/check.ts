@@ -68,7 +68,8 @@ function checkDate(reports: Reports, text: string | undefined): DateTime | undef
 const DURATION = ['years', 'months', 'weeks', 'days', 'hours', 'minutes', 'seconds'];
 
 function checkRange(reports: Reports, { start, end, duration }: Extract<Condition, { kind: 'range' }>): void {
-  const [since, until] = [checkDate(reports, start), checkDate(reports, end)];
+  const since = checkDate(reports, start);
+  const until = checkDate(reports, end);
   if (since && until && compare(since, until) >= 0) {
     reports.error(`Since '${start}' is not sooner than until '${end}'`);
   }

@@ -34,7 +34,8 @@ const TEXTS: Readonly<Record<Part, (part: Element, normalized: boolean) => strin
     return (normalized ? texts.sort() : texts).join(` ${rule.get('boolean-op') ?? 'and'} `);
   },
   expression(part, normalized) {
-    const [attribute, operation] = [part.get('attribute') ?? '', part.get('operation') ?? ''];
+    const attribute = part.get('attribute') ?? '';
+    const operation = part.get('operation') ?? '';
     const value = part.get('value');
     if (value === undefined) return `${operation} ${attribute}`;
     const type = part.get('type') ?? (normalized ? 'string' : undefined);

@@ -100,7 +100,8 @@ async function daemonLines(context: PcsContext): Promise<string[]> {
   const services = localServices(context);
   const lines = Object.entries(SERVICES).map(async ([name, shown]) => {
     const { active, enabled } = await services.state(undefined, name).catch(() => ({ active: 'unknown', enabled: '' }));
-    const [isActive, isEnabled] = [active === 'active', enabled === 'enabled'];
+    const isActive = active === 'active';
+    const isEnabled = enabled === 'enabled';
     if (shown !== 'always' && !isActive && !isEnabled) return [];
     return [`${name}: ${isActive ? 'active' : 'inactive'}/${isEnabled ? 'enabled' : 'disabled'}`];
   });

@@ -131,7 +131,8 @@ const add: PcsCommand = {
 /** `[target <target>] [stonith <stonith id>...]` @throws CommandLineError */
 function parseFilter(context: PcsContext, words: readonly string[]): Pick<LevelFilter, 'target' | 'devices'> {
   const groups = byKeyword(words, ['target', 'stonith'], false);
-  const [targets, devices] = [groups.get('target')?.flat(), groups.get('stonith')?.flat()];
+  const targets = groups.get('target')?.flat();
+  const devices = groups.get('stonith')?.flat();
   if (targets && targets.length > 1) throw new CommandLineError('At most one target can be specified');
   const target = targets?.[0] === undefined ? undefined : parseTarget(targets[0]);
   const empty = [...groups].filter(([, lists]) => lists.flat().length === 0).map(([keyword]) => `'${keyword}'`);

@@ -30,10 +30,8 @@ import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validatio
 /** SBD on all nodes of the cluster, through their pcsd. */
 
 /** SBD_TIMEOUT_ACTION is a flush mode, a reset action, or both in either order. */
-const [FLUSHES, RESETS] = [
-  ['flush', 'noflush'],
-  ['crashdump', 'off', 'reboot'],
-] as const;
+const FLUSHES = ['flush', 'noflush'] as const;
+const RESETS = ['crashdump', 'off', 'reboot'] as const;
 const ACTIONS = [
   ...FLUSHES,
   ...RESETS,
@@ -78,7 +76,8 @@ interface SbdRequest {
 }
 
 function parseRequest(words: readonly string[]): SbdRequest {
-  const [watchdogs, devices] = [parsePerNode(words, 'watchdog'), parsePerNode(words, 'device')];
+  const watchdogs = parsePerNode(words, 'watchdog');
+  const devices = parsePerNode(words, 'device');
   if (watchdogs.all.length > 1) throw new CommandLineError('Multiple watchdog definitions.');
   for (const [node, paths] of watchdogs.of) {
     if (paths.length > 1) throw new CommandLineError(`Multiple watchdog definitions for node '${node}'`);

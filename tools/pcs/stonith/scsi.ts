@@ -36,7 +36,8 @@ function wantedDisks(words: readonly string[], current: readonly string[], id: s
     });
   }
   if (found.has('set')) return [...new Set(disks('set'))].sort();
-  const [added, removed] = [disks('add'), [...disks('remove'), ...disks('delete')]];
+  const added = disks('add');
+  const removed = [...disks('remove'), ...disks('delete')];
   const { reports } = context;
   const both = added.filter((disk) => removed.includes(disk));
   if (both.length > 0)

@@ -19,14 +19,14 @@ export function setupContext(context: PcsContext): SetupContext {
     cib: () => context.cib(),
     runner: async (login) =>
       sshRunner({
-        ...{
-          self: [host, 'localhost'],
-          env,
-          users: configuredLogins(env),
-          disabled: false,
-          interactive: world.terminal,
-        },
-        ...{ withoutSudo: process.getuid?.() !== 0, ...insideLab(env), ...login },
+        self: [host, 'localhost'],
+        env,
+        users: configuredLogins(env),
+        disabled: false,
+        interactive: world.terminal,
+        withoutSudo: process.getuid?.() !== 0,
+        ...insideLab(env),
+        ...login,
       }),
     runTool: (name, args) => runTool(context, name, args),
     currentDc: () => lookUpDc({ runTool: (name, args) => runTool(context, name, args) }),

@@ -118,7 +118,8 @@ const update: PcsCommand = {
     if (groups.size === 0 || [...groups.values()].some(([list]) => list?.length === 0)) {
       throw new CommandLineError('', { usage: true, hint: "Specify at least one id for 'add' or 'remove' arguments." });
     }
-    const [after, before] = [context.value('after'), context.value('before')];
+    const after = context.value('after');
+    const before = context.value('before');
     if (after !== undefined && before !== undefined) {
       throw new CommandLineError('Cannot specify both --after and --before');
     }

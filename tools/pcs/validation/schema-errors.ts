@@ -7,7 +7,8 @@ import { typeName } from '../editing/elements.js';
 
 /** Explain why the edits violate the schema. Empty if the cause is not visible, as can happen to an ACL user. */
 export async function explainSchemaErrors({ base, cib }: Workspace): Promise<string[]> {
-  const [before, after] = [new Set(referableIds(base)), new Set(referableIds(cib))];
+  const before = new Set(referableIds(base));
+  const after = new Set(referableIds(cib));
   const dangling = [...referrersIn(cib)].filter(([id]) => before.has(id) && !after.has(id));
   if (dangling.length > 0) {
     return dangling.map(

@@ -123,7 +123,8 @@ class CorosyncAdministration implements Administration {
 
   async changed(): Promise<void> {
     const { libraries } = this;
-    const [handle, fd] = [[0n], [0]];
+    const handle = [0n];
+    const fd = [0];
     check(libraries.quorumInitialize(handle, null, [0]), 'quorum_initialize');
     check(libraries.quorumTrack(handle[0], TRACK_CHANGES_ONLY), 'quorum_trackstart');
     check(libraries.quorumDescriptor(handle[0], fd), 'quorum_fd_get');
@@ -207,7 +208,8 @@ class CorosyncAdministration implements Administration {
   }
 
   async keys(prefix: string, map: MapName = 'icmap'): Promise<string[]> {
-    const [handle, iteration] = [this.map(map), [0n]];
+    const handle = this.map(map);
+    const iteration = [0n];
     check(this.libraries.cmapIterate(handle, prefix, iteration), 'cmap_iter_init');
     const found: string[] = [];
     const key = Buffer.alloc(MAX_KEY_BYTES);
@@ -219,7 +221,8 @@ class CorosyncAdministration implements Administration {
 
   async get(key: string, map: MapName = 'icmap'): Promise<MapValue | undefined> {
     const value = Buffer.alloc(MAX_VALUE_BYTES);
-    const [length, type] = [[MAX_VALUE_BYTES], [0]];
+    const length = [MAX_VALUE_BYTES];
+    const type = [0];
     const status = this.libraries.cmapGet(this.map(map), key, value, length, type);
     if (isMissing(status)) return undefined;
     check(status, `cmap_get ${key}`);

@@ -27,7 +27,8 @@ export class ConfigurationMap {
   /** Numbers are returned as decimal strings. */
   async get(key: string, size = INITIAL_VALUE_BYTES): Promise<string | undefined> {
     const value = Buffer.alloc(size);
-    const [length, type] = [[size], [0]];
+    const length = [size];
+    const type = [0];
     const status = await request(this.libraries.cmapGet, this.handle, key, value, length, type);
     if (isMissing(status)) return undefined;
     if (status === TOO_LONG && size < MAX_VALUE_BYTES) return this.get(key, MAX_VALUE_BYTES);

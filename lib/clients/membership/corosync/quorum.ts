@@ -27,7 +27,8 @@ export class QuorumTracker {
       },
       'quorum_notify *',
     );
-    const [handles, fd] = [[0n], [0]];
+    const handles = [0n];
+    const fd = [0];
     const status = libraries.quorumInitialize(handles, { notify: this.notify }, [0]);
     this.handle = handles[0] as bigint;
     try {

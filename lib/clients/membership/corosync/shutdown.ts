@@ -44,7 +44,8 @@ export async function vetoShutdown(libraries: Libraries, watch: DescriptorWatch)
   const shutdown = libraries.native.register(() => {
     isRequested = true;
   }, 'cfg_shutdown *');
-  const [handles, fd] = [[0n], [0]];
+  const handles = [0n];
+  const fd = [0];
   check(calls.initialize(handles, { shutdown }), 'corosync_cfg_initialize');
   const [handle] = handles;
   check(calls.descriptor(handle, fd), 'corosync_cfg_fd_get');

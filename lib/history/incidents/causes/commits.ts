@@ -28,7 +28,8 @@ export function commitOf(
   hasAllLogs: boolean,
 ): Trace {
   const { transition, before, after } = inputPair;
-  const [from, to] = [revisionOf(before.cib), revisionOf(after.cib)];
+  const from = revisionOf(before.cib);
+  const to = revisionOf(after.cib);
   const logged = ofKind(events, 'configuration').filter((commit) => {
     const revision = parseRevision(commit);
     return compare(revision, from) > 0 && compare(revision, to) <= 0 && commit.at <= transition.at + MAX_LOG_DELAY_MS;
@@ -38,7 +39,9 @@ export function commitOf(
   const candidates = commits.filter(({ changed }) => changed?.some((id) => ids.includes(id)) ?? true);
   const last = candidates.at(-1);
   const isComplete = hasAllLogs || (from[0] === to[0] && commits.length === to[1] - from[1]);
-  const [user, client, node] = [after.cib.get('update-user'), clientOf(after.cib), after.cib.get('update-origin')];
+  const user = after.cib.get('update-user');
+  const client = clientOf(after.cib);
+  const node = after.cib.get('update-origin');
   if (last && (last.changed || (candidates.length === 1 && isComplete))) {
     // Pacemaker logs no user, but a CIB names the author of its own revision.
     const isOwnRevision = last.user === '' && compare(parseRevision(last), to) === 0;

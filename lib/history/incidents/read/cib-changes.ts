@@ -30,7 +30,8 @@ const CHANGE = /^(?<sign>\+\+|\+~|\+|--) +(?<path>\/cib(?:[^\s:[]|\[.*?\])*)?:? 
 
 /** @param now after the last line, to complete dates that lack a year */
 export function parseCibChanges({ node, lines }: Pick<Log, 'node' | 'lines'>, now: Date): CibChanges {
-  const [commits, history] = [new Commits(node), new History()];
+  const commits = new Commits(node);
+  const history = new History();
   let path = '';
   for (const line of lines) {
     const message = MESSAGE.exec(line)?.groups?.['message'];
@@ -66,14 +67,23 @@ class Commits {
 
   handleMessage(message: string, timeOf: () => number): void {
     const next = VERSION.exec(message)?.groups?.['version'];
-    if (next !== undefined) [this.version, this.changed] = [next, undefined];
+    if (next !== undefined) {
+      this.version = next;
+      this.changed = undefined;
+    }
     const { node = '', client = '', version } = COMPLETED.exec(message)?.groups ?? {};
     // A joining node receives the DC's whole CIB. That sync is logged as a patch, but is not a commit.
     const isSync = message.includes('cib_replace') && /^(?:crmd|pacemaker-controld)$/.test(client);
     if (version !== this.version || !version.endsWith('.0') || !this.changed || isSync) return;
     this.found.push({
-      ...{ kind: 'configuration', time: timeText(timeOf()), program: 'cib', version, changed: this.changed, user: '' },
-      ...{ node: node === 'local' ? this.node : node, client: client === 'client' ? '' : client },
+      kind: 'configuration',
+      time: timeText(timeOf()),
+      program: 'cib',
+      version,
+      changed: this.changed,
+      user: '',
+      node: node === 'local' ? this.node : node,
+      client: client === 'client' ? '' : client,
     });
     this.changed = undefined;
   }

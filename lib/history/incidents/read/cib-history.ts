@@ -30,12 +30,10 @@ export function recordedOperations(cib: Element, wasUp: (node: string) => boolea
 
 export function operationOf(entry: Element, resource: string, node: string): Operation | undefined {
   const numberOf = (name: string): number => Number(entry.get(name) ?? 0);
-  const [action = '', interval, exit, status] = [
-    entry.get('operation'),
-    numberOf('interval'),
-    numberOf('rc-code'),
-    numberOf('op-status'),
-  ];
+  const action = entry.get('operation') ?? '';
+  const interval = numberOf('interval');
+  const exit = numberOf('rc-code');
+  const status = numberOf('op-status');
   const took = numberOf('exec-time');
   // The CIB records times in whole seconds. Round activating actions up and all others down, so that a stop sorts
   // before the start that follows it.
@@ -44,8 +42,18 @@ export function operationOf(entry: Element, resource: string, node: string): Ope
   const [, transition, expected = '0', coordinator] = entry.get('transition-key')?.split(':') ?? [];
   const isProbe = action === 'monitor' && interval === 0;
   return {
-    ...{ kind: 'action', at, time: timeText(at), node, program: 'cib', isCoarse: true },
-    ...{ resource, action, interval, target: node, transition: Number(transition), coordinator },
+    kind: 'action',
+    at,
+    time: timeText(at),
+    node,
+    program: 'cib',
+    isCoarse: true,
+    resource,
+    action,
+    interval,
+    target: node,
+    transition: Number(transition),
+    coordinator,
     took: Math.max(took, timeoutIn(entry.get('exit-reason') ?? '')),
     result: status === 0 ? exitText(exit) : executionText(status),
     reason: entry.get('exit-reason') || undefined,

@@ -58,7 +58,10 @@ const RULES: readonly Rule[] = [
     'controld',
     /Transition (?<number>\d+) \(Complete=.*\): (?<outcome>\w+)/,
     ({ number, outcome }, { node, pending }) => ({
-      ...{ kind: 'transition-end', transition: Number(number), coordinator: pending.term ?? node, actions: 0 },
+      kind: 'transition-end',
+      transition: Number(number),
+      coordinator: pending.term ?? node,
+      actions: 0,
       outcome: outcome === 'Complete' ? 'complete' : 'stopped',
     }),
   ],
@@ -71,15 +74,22 @@ const RULES: readonly Rule[] = [
     'fenced',
     /Operation '(?<action>\w+)' targeting (?<target>\S+) .*for (?<client>\S+)@(?<origin>[^\s:]+): (?<outcome>\w+)/,
     ({ action = '', target = '', client = '', origin = '', outcome }) => ({
-      ...{ kind: 'fenced', action, target, client, origin },
-      ...{ succeeded: outcome === 'OK', id: `${client}@${origin} ${action} ${target}` },
+      kind: 'fenced',
+      action,
+      target,
+      client,
+      origin,
+      succeeded: outcome === 'OK',
+      id: `${client}@${origin} ${action} ${target}`,
     }),
   ],
   [
     'attrd',
     /Setting (?<name>[^\s[]+)\[(?<target>[^\]]+)\].*?: .* -> (?<value>.*?)(?: \||$)/,
     ({ name = '', target = '', value }) => ({
-      ...{ kind: 'attribute', name, target },
+      kind: 'attribute',
+      name,
+      target,
       value: value === '(unset)' ? undefined : value,
     }),
   ],
@@ -125,17 +135,17 @@ function parseResult(groups: Groups, { at, pending }: Line): ClusterEvent | unde
   // Syslog lacks the details, and so the interval.
   const interval = action === 'monitor' ? Number(/key=\S+_monitor_(\d+)/.exec(details)?.[1] ?? Number.NaN) : 0;
   return {
-    ...{
-      kind: 'action',
-      resource,
-      action: action === 'probe' ? 'monitor' : action,
-      target,
-      result: degraded ?? result,
-      failed,
-      reason,
-    },
-    ...{ interval: Number.isNaN(interval) ? Number.POSITIVE_INFINITY : interval, took: at - began },
-    ...{ transition, coordinator },
+    kind: 'action',
+    resource,
+    action: action === 'probe' ? 'monitor' : action,
+    target,
+    result: degraded ?? result,
+    failed,
+    reason,
+    interval: Number.isNaN(interval) ? Number.POSITIVE_INFINITY : interval,
+    took: at - began,
+    transition,
+    coordinator,
   };
 }
 

@@ -114,13 +114,15 @@ function loggedFacts({ events, logs, collected: now }: Report) {
 
 /** Every member logs each CIB change, so the earliest timestamp is used. */
 function changesOfCib(logs: readonly Pick<Log, 'node' | 'lines'>[], clocks: ReportEvidence['clocks'], now: Date) {
-  const [commits, observed] = [new Map<string, Fact>(), [] as Operation[]];
+  const commits = new Map<string, Fact>();
+  const observed = [] as Operation[];
   for (const log of logs) {
     const error = Math.round(clocks.get(log.node) ?? 0);
     const changes = parseCibChanges(log, now);
     for (const operation of changes.operations) observed.push({ ...operation, at: operation.at - error });
     for (const commit of changes.commits) {
-      const [key, at] = [`${commit.node} ${commit.version}`, Date.parse(commit.time) - error];
+      const key = `${commit.node} ${commit.version}`;
+      const at = Date.parse(commit.time) - error;
       if (at < (commits.get(key)?.at ?? Number.POSITIVE_INFINITY)) commits.set(key, { ...commit, at });
     }
   }
@@ -144,7 +146,8 @@ function unlogged(
 }
 
 function nodesIn(clusters: readonly Cluster[]) {
-  const [nodes, hosts] = [new Set<string>(), new Map<string, NodeHost>()];
+  const nodes = new Set<string>();
+  const hosts = new Map<string, NodeHost>();
   for (const node of clusters.flatMap((cluster) => cluster.nodes)) {
     const host = isGuest(node) ? node.remote.container : node.remote;
     if (host) hosts.set(node.name, { resource: host.id, isGuest: isGuest(node) });

@@ -23,7 +23,8 @@ const SHORT_TEXTS: Readonly<Partial<Record<Part['source'], string>>> = {
 export function placementOf(primitive: Resource, node: string): string[] {
   const lines: string[] = [];
   const seen = new Set([primitive]);
-  let [leader, isPromoted] = [primitive, primitive.nextRole === Role.promoted];
+  let leader = primitive;
+  let isPromoted = primitive.nextRole === Role.promoted;
   for (;;) {
     const links = primariesOf(leader).filter(({ colocation }) => colocation.score >= INFINITY_SCORE);
     // Prefer a configured colocation to the implicit one between group members.
@@ -34,7 +35,8 @@ export function placementOf(primitive: Resource, node: string): string[] {
     if (!group) lines.push(link.text);
     else if (next === group.children[0]) lines.push(`group ${loggedName(group)} runs with its first member`);
     seen.add(next);
-    [leader, isPromoted] = [next, link.colocation.primaryRole === Role.promoted];
+    leader = next;
+    isPromoted = link.colocation.primaryRole === Role.promoted;
   }
   return [...lines, ...comparison(leader, node, isPromoted)];
 }

@@ -82,7 +82,8 @@ export class Replays {
         return { gap: `${inputText(transition)} leads to the action also without its differences to the previous one` };
       }
       if (!isInherited) key = requiredKey;
-      [transition, after] = [earlier, before];
+      transition = earlier;
+      after = before;
     }
     return { gap: `The action was planned more than ${MAX_TRANSITIONS} transitions earlier` };
   }

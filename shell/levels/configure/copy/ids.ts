@@ -42,10 +42,17 @@ export function namesIn(configuration: Configuration, constraint: Element): stri
 
 /** The words in which two ids differ: `shop` and `blog` for `g-shop` and `g-blog`. */
 export function stemsOf(from: string, to: string): [from: string, to: string] {
-  let [old, fresh] = [from.split(/([-_.])/), to.split(/([-_.])/)];
+  let old = from.split(/([-_.])/);
+  let fresh = to.split(/([-_.])/);
   const share = (at: number): boolean => old.length > 1 && fresh.length > 1 && old.at(at) === fresh.at(at);
-  while (share(0)) [old, fresh] = [old.slice(1), fresh.slice(1)];
-  while (share(-1)) [old, fresh] = [old.slice(0, -1), fresh.slice(0, -1)];
+  while (share(0)) {
+    old = old.slice(1);
+    fresh = fresh.slice(1);
+  }
+  while (share(-1)) {
+    old = old.slice(0, -1);
+    fresh = fresh.slice(0, -1);
+  }
   const stems: [string, string] = [old.join(''), fresh.join('')];
   return stems.every((stem) => /^[a-z]/i.test(stem)) ? stems : [from, to];
 }

@@ -125,7 +125,8 @@ function guardOf(configuration: Configuration, rsc: string): Element {
 function withoutState(configuration: Configuration, original: Element): Element {
   const ownerOf = knownState(configuration);
   const isState = (pair: Element): boolean => {
-    const [set, name] = [pair.parent as Element, nameOfPair(pair) ?? ''];
+    const set = pair.parent as Element;
+    const name = nameOfPair(pair) ?? '';
     if (set.child('rule')) return false;
     if (set.name === 'meta_attributes') return OF_RESOURCE.some((each) => each.name === name);
     return TRACE_PARAMETERS.includes(name) || ownerOf(pair) !== undefined;

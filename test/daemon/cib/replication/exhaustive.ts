@@ -76,8 +76,10 @@ class Run {
       const step = this.order.find((candidate) => model.isEnabled(candidate));
       const isSettled = !step && model.responsive.every(({ core, open }) => core.isSynchronised && open.size === 0);
       const mayStrike = step ? steps++ % this.stride === 0 : isSettled;
-      if (mayStrike && this.maybeInjectFault()) [steps, ticks] = [0, 0];
-      else if (isSettled) return;
+      if (mayStrike && this.maybeInjectFault()) {
+        steps = 0;
+        ticks = 0;
+      } else if (isSettled) return;
       else if (step) model.take(step);
       else {
         assert(++ticks <= MAX_TICKS, 'every responsive daemon synchronises, and performs or refuses its changes');

@@ -201,7 +201,8 @@ class Story {
     this.nodes = [1, 2, 3, 4, 5].slice(0, 3 + this.random.below(3)).map((id) => ({ id, name: `node${id}` }));
     this.disks = new Map(this.nodes.map(({ id }) => [id, { ...EMPTY }]));
     // Where messages take longer than changes of who is there, many are delivered to others than they were meant for.
-    const [detection, latency] = [this.random.pick([20, 500]), this.random.pick([2, 200])];
+    const detection = this.random.pick([20, 500]);
+    const latency = this.random.pick([2, 200]);
     this.fake = new FakeMembership(this.timeline, this.random, this.nodes, { detection, latency });
   }
 

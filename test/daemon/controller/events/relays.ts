@@ -25,8 +25,16 @@ export const lineOf = (event: ClusterEvent, time = NOW): string =>
   `${JSON.stringify({ time: new Date(time).toISOString(), node: 'host', program: 'test', ...event })}\n`;
 
 export const failedStart = (target: string, changedAt: number, output: string, resource = 'web'): ClusterEvent => ({
-  ...{ kind: 'action', resource, action: 'start', interval: 0, result: 'error', failed: true, took: 5 },
-  ...{ target, changedAt, output },
+  kind: 'action',
+  resource,
+  action: 'start',
+  interval: 0,
+  result: 'error',
+  failed: true,
+  took: 5,
+  target,
+  changedAt,
+  output,
 });
 
 /** Time stands still: short pauses end at once, and long polls only when the test is over. */
@@ -50,7 +58,8 @@ function frozenClock(t: Test): Clock {
 
 /** Clients connect to `a`. The node `old` has no relay. */
 export function startRelays(t: Test) {
-  const [directory, clock] = [t.testdir(), frozenClock(t)];
+  const directory = t.testdir();
+  const clock = frozenClock(t);
   const sent: ControllerMessage[] = [];
   const down = new Set<string>();
   const running = () => nodes.filter(({ name }) => !down.has(name));
@@ -61,7 +70,8 @@ export function startRelays(t: Test) {
         for (const { listener } of running()) listener.received(overWire(message), { node: self.id, pid: 1 }, 3);
     };
     const membership = { self, view: { sequence: 1, members: MEMBERS, quorate: true }, nodes: async () => MEMBERS };
-    const [file, group] = [join(directory, self.name), { send, backlog: 0 }];
+    const file = join(directory, self.name);
+    const group = { send, backlog: 0 };
     const relay = new EventRelay({ file, clock, uuid: () => crypto.randomUUID(), membership, group });
     const log = (event: ClusterEvent, time?: number): void => {
       appendFileSync(file, lineOf(event, time));

@@ -207,8 +207,14 @@ t.test('a failure is recorded whatever its exit reason contains', async (t) => {
 t.test("a migration that an earlier controller began erases its target's history before it is recorded", async (t) => {
   const operations = new NodeOperations({ id: '1', name: 'n1' }, 'cluster', () => NOW);
   const request = {
-    ...{ resource: 'vm', agent: { standard: 'lsb', type: 'vm' }, action: 'migrate_to', userData: '1:2:0:term' },
-    ...{ interval: 0, timeout: 1000, startDelay: 0, parameters: { CRM_meta_migrate_target: 'n2' } },
+    resource: 'vm',
+    agent: { standard: 'lsb', type: 'vm' },
+    action: 'migrate_to',
+    userData: '1:2:0:term',
+    interval: 0,
+    timeout: 1000,
+    startDelay: 0,
+    parameters: { CRM_meta_migrate_target: 'n2' },
   };
   const times = { ranAt: NOW, changedAt: NOW, executionTime: 0, queueTime: 0 };
   const result = { request, call: 1, status: 'done', exitStatus: 0, exitReason: '', output: '', ...times } as const;

@@ -186,7 +186,8 @@ t.test('any transition ends, in order and within its limits', async () => {
       });
       const limits = { perNode: () => perNode, total: (wanted: number) => wanted };
       const run = transition(graph, limits, `batch-limit="${batch}"`);
-      const [running, done] = [new Map<number, GraphAction>(), new Set<number>()];
+      const running = new Map<number, GraphAction>();
+      const done = new Set<number>();
       while (!run.isComplete) {
         for (const action of run.advance(0)) {
           if (!graph[action.id - 1]?.after.every((id) => done.has(id))) return false;

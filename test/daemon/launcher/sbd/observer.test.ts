@@ -14,7 +14,9 @@ t.test('a node is reported as healthy only while its CIB manager answers', async
     timers.push(timer);
     return () => {};
   };
-  let [changes, notify, close] = [0, () => {}, () => {}];
+  let changes = 0;
+  let notify = () => {};
+  let close = () => {};
   const cib: ObservedCib = {
     call: says(WELL),
     subscribe: async (listener) => (notify = listener as () => void),

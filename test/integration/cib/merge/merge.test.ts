@@ -407,7 +407,8 @@ t.test('laws', async () => {
         if (merged.conflicts.length > 0 || !equal(merged.cib, expected)) return false;
       }
       // Swapping the sides makes no difference to whether they conflict. No id occurs twice, and no group is empty.
-      const [there, back] = [merge(base, mine, theirs), merge(base, theirs, mine)];
+      const there = merge(base, mine, theirs);
+      const back = merge(base, theirs, mine);
       const ids = [...there.cib.walk()].flatMap(({ id }) => id ?? []);
       const hasEmptyGroup = there.cib.some(({ name, children }) => name === 'group' && children.length === 0);
       return (

@@ -163,10 +163,12 @@ t.test('of two parts with one id, theirs keeps it, and mine gets a free one', as
 t.test("one side's upgrade of the schema is no edit", async (t) => {
   const directory = t.testdir();
   const base = await edited(directory, 'ms m a; location l b rule 1: #uname eq n1 rule 2: #uname eq n2');
-  const [upgraded, changed] = [
-    await edited(directory, 'upgrade force', base),
-    await edited(directory, 'resource stop m; location l b rule 1: #uname eq n1 rule 3: #uname eq n2', base),
-  ];
+  const upgraded = await edited(directory, 'upgrade force', base);
+  const changed = await edited(
+    directory,
+    'resource stop m; location l b rule 1: #uname eq n1 rule 3: #uname eq n2',
+    base,
+  );
   t.not(upgraded.get('validate-with'), base.get('validate-with'));
   for (const [mine, theirs] of [
     [upgraded, changed],

@@ -51,7 +51,8 @@ const NAMES = ['score', 'id', 'rsc', 'first', 'name', 'value', 'id-ref', 'bogus'
 function edit(root: Element, index: ReferenceIndex, [kind, at, other, word]: Edit): EditedElement[] {
   const all = [...root.walk()];
   const pick = (n: number): Element => all[n % all.length] as Element;
-  const [element, target] = [pick(at), pick(other)];
+  const element = pick(at);
+  const target = pick(other);
   const attributes = element.attributeNames();
   const name = attributes[word % Math.max(attributes.length, 1)] ?? 'bogus';
   const value = WORDS[word % WORDS.length] as string;
@@ -107,7 +108,8 @@ for (const version of ['3.1', '3.9', '4.0'] as const) {
   t.test(`changes to a ${version} CIB: the part is valid if and only if the whole is`, async (t) => {
     const validator = await loadValidator(`pacemaker-${version}`);
     t.same(validator.validate(example(version)), [], 'valid before');
-    let [valid, invalid] = [0, 0];
+    let valid = 0;
+    let invalid = 0;
     const number = fc.nat({ max: 1000 });
     fc.assert(
       fc.property(

@@ -18,7 +18,8 @@ interface Comparison {
 }
 
 function compare(xml: string, expressions: readonly string[]): Comparison[] {
-  const [expected, actual] = [libxmlResults(xml, expressions), ourResults(xml, expressions)];
+  const expected = libxmlResults(xml, expressions);
+  const actual = ourResults(xml, expressions);
   return expressions.map((text, i) => ({ expected: expected[i]!, actual: actual[i]!, input: `${text} in ${xml}` }));
 }
 

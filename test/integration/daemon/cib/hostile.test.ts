@@ -149,7 +149,8 @@ t.test('an invalid request gets an error with its location, and the connection s
 
 t.test('a client that does not read is evicted without blocking others', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
-  const [slow, quick] = [connect(daemon, 1), connect(daemon, 2)];
+  const slow = connect(daemon, 1);
+  const quick = connect(daemon, 2);
   for (const wire of [slow, quick]) {
     wire.hello();
     wire.receive(encodeFrame(FRAME.subscribe, 1, ''));
@@ -179,7 +180,8 @@ t.test('reading pauses while a client has too many outstanding requests', async 
 
 t.test('users under ACLs get neither notifications nor history', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
-  const [root, ann] = [connect(daemon, 1), connect(daemon, 2)];
+  const root = connect(daemon, 1);
+  const ann = connect(daemon, 2);
   root.hello();
   ann.hello('ann');
   ann.receive(encodeFrame(FRAME.subscribe, 1, ''));
@@ -265,7 +267,8 @@ t.test('mutated input neither crashes nor hangs', async (t) => {
 
 t.test('the CIB size limit applies to users but not to root', async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1), { checkpointBytes: 1e9, checkpointDelay: 1e9 });
-  const [ann, root] = [connect(daemon, 1, LIMITS, 1000), connect(daemon, 2)];
+  const ann = connect(daemon, 1, LIMITS, 1000);
+  const root = connect(daemon, 2);
   ann.hello();
   root.hello();
   const ask = async (wire: Wire, id: number, text: string) => {

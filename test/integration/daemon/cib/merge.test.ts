@@ -312,7 +312,8 @@ t.test('a node that crashes at any step of rejoining does not confirm the trial'
   await cluster.ask(1, { operation: 'create', section: 'status', input: parseXml('<node_state id="9"/>') });
   // Keep what the disk has when the trial has been written again, but the cluster's CIB has not.
   const disk = cluster.disks.get(3)!;
-  const [images, files]: [Disk[], Disk['files']] = [[], disk.files.bind(disk)];
+  const images: Disk[] = [];
+  const files: Disk['files'] = disk.files.bind(disk);
   disk.files = (fate) => files({ ...fate, turn: () => fate.turn().then(() => void images.push(disk.cut(() => 0))) });
   await cluster.start(3);
   await cluster.crash(3);

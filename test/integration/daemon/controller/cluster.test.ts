@@ -29,7 +29,9 @@ async function start({ fencing = false, seed = 1, ...rest }: Partial<ClusterOpti
   await loadEngine();
   const resources = fencing ? DEVICE + RESOURCES : RESOURCES;
   const cluster = new SimulatedCluster({
-    ...{ seed, nodes: 3, cib: cibWith({ crm_config: options(fencing), resources }) },
+    seed,
+    nodes: 3,
+    cib: cibWith({ crm_config: options(fencing), resources }),
     ...rest,
   });
   for (const { id } of cluster.members) cluster.start(id);
@@ -84,7 +86,11 @@ t.test('the event log records a recovery', async (t) => {
   await cluster.until('all resources run again', () => allRun(cluster));
   const logs = new Map(cluster.members.map(({ name }) => [name, cluster.events.filter(({ node }) => node === name)]));
   const { events } = describeTimeline(logs, [], {
-    ...{ names: [], isDetailed: false, collected: new Date(1970, 11, 31), from: undefined, to: undefined },
+    names: [],
+    isDetailed: false,
+    collected: new Date(1970, 11, 31),
+    from: undefined,
+    to: undefined,
   });
   const lines = events.map(({ nodes, text }) => `${nodes.length}: ${text.replace(/ after \d+ ms/, '')}`);
   // Nothing orders the three starts.
@@ -253,7 +259,8 @@ t.test('a change that arrives right after the reply to a query starts another tr
   const cluster = new SimulatedCluster({ seed: 1, nodes: 1, cib: cibWith({ crm_config: options(false) }) });
   const { cib } = cluster;
   const connect = cib.connect.bind(cib);
-  let [tell, isDone]: [(change: Notification) => void, boolean] = [() => {}, false];
+  let tell: (change: Notification) => void = () => {};
+  let isDone: boolean = false;
   cib.connect = (host, membership) => {
     const client = connect(host, membership);
     return {

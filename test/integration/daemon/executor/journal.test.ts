@@ -13,8 +13,14 @@ import { localSystem } from '../../../../lib/os/processes/system.js';
 import { systemClock } from '../../../../lib/os/time/clock.js';
 
 const START = {
-  ...{ resource: 'r', agent: { standard: 'ocf', provider: 'test', type: 'Mount' }, action: 'start' },
-  ...{ interval: 0, timeout: 1, startDelay: 0, parameters: {}, userData: '' },
+  resource: 'r',
+  agent: { standard: 'ocf', provider: 'test', type: 'Mount' },
+  action: 'start',
+  interval: 0,
+  timeout: 1,
+  startDelay: 0,
+  parameters: {},
+  userData: '',
 };
 
 t.test('an agent that outlasts its SIGKILL is a survivor, for this executor and the next', async (t) => {

@@ -34,7 +34,8 @@ t.test('agents get the variables that Pacemaker gives them', async (t) => {
     await lab('down');
     rmSync(directory, { recursive: true, force: true });
   });
-  const [saved, provider] = [join(directory, 'env'), join(directory, 'lab', 'ocf', 'resource.d', 'twin')];
+  const saved = join(directory, 'env');
+  const provider = join(directory, 'lab', 'ocf', 'resource.d', 'twin');
   for (const path of [saved, provider, join(directory, 'state')]) mkdirSync(path, { recursive: true });
   const agent = readFileSync(join(GOLDEN, 'agent.sh'), 'utf8').replaceAll('@DIR@', directory);
   writeFileSync(join(provider, 'Service'), agent, { mode: 0o755 });

@@ -44,7 +44,12 @@ async function post(
 ): Promise<[number, string]> {
   const { port } = server.address() as AddressInfo;
   const sent = request({
-    ...{ host: '127.0.0.1', port, path: `/remote/${path}`, method: 'POST', rejectUnauthorized: false, agent: false },
+    host: '127.0.0.1',
+    port,
+    path: `/remote/${path}`,
+    method: 'POST',
+    rejectUnauthorized: false,
+    agent: false,
     headers: { cookie },
   });
   sent.end(typeof form === 'string' ? form : new URLSearchParams(form).toString());
@@ -115,7 +120,8 @@ t.test('one invalid file name rejects the whole request', async (t) => {
 });
 
 t.test('staged files take effect only when they are installed', async (t) => {
-  const [before, after] = ['totem {\n}\n', 'quorum {\n}\n'];
+  const before = 'totem {\n}\n';
+  const after = 'quorum {\n}\n';
   host.files.set(PATHS.corosync, before);
   const form = { data_json: JSON.stringify({ a: { type: 'corosync_conf', data: after, rewrite_existing: true } }) };
   const files = () => [...host.files].filter(([path]) => path.startsWith('/etc'));

@@ -123,7 +123,9 @@ t.test("downtime if a new primary's score aborts the transition", async (t) => {
         <rsc_location id="home" rsc-pattern="web|unrelated" node="n1" score="10"/>`,
       active: {
         ...Object.fromEntries(['web', ...members].map((id) => [id, 'n1'])),
-        ...{ 'db:0': 'n1 promoted', 'db:1': 'n2', 'db:2': 'n3' },
+        'db:0': 'n1 promoted',
+        'db:1': 'n2',
+        'db:2': 'n3',
       },
       transient: { n1: { 'master-db': '10' }, n2: { 'master-db': '5' }, n3: { 'master-db': '5' } },
       facts: {

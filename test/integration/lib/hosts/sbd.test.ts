@@ -114,7 +114,8 @@ class SbdCluster {
 }
 
 const ROLLING = NAMES.map((name) => `cluster restart ${name}`);
-const [ADD, REMOVE] = ['sbd device add /dev/b', 'sbd device remove /dev/a'];
+const ADD = 'sbd device add /dev/b';
+const REMOVE = 'sbd device remove /dev/a';
 
 for (const [name, lines] of Object.entries({
   'two rolling restarts': [ADD, ...ROLLING, REMOVE, ...ROLLING],

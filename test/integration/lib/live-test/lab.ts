@@ -40,7 +40,11 @@ export async function liveLab(t: Test) {
   if (loaded.status !== 0) throw new Error(loaded.output);
   write('actions');
   return {
-    ...{ sh, lab, path, write, read },
+    sh,
+    lab,
+    path,
+    write,
+    read,
     configuration: async () => (await sh('cibadmin --query --scope configuration')).output,
     actions: () =>
       read('actions')

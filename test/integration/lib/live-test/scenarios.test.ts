@@ -44,7 +44,8 @@ t.test('a live test', async (t) => {
     const [drain, loss, local, crash, commands] = JSON.parse(read('out')).result;
     t.match([drain, loss, crash, commands], Array(4).fill({ passed: true }));
     t.match(local, { passed: false, skipped: /would fence node1/ });
-    const [away, back] = ['stop node2, start node3', 'stop node3, start node2'];
+    const away = 'stop node2, start node3';
+    const back = 'stop node3, start node2';
     t.equal(actions(), [away, back, 'start node3', back, 'stop node2, stop node2, start node2', away, back].join(', '));
     t.match(drain.downtimes, [
       { event: 'standby node of web', change: 'moved from node2 to node3' },

@@ -56,7 +56,10 @@ class Turn {
   private pass(): void {
     this.world.now += 1000;
     this.world.transition();
-    if (this.remaining.job-- === 1) [this.job, this.awaitsReboot] = [{ status: this.exitStatus }, true];
+    if (this.remaining.job-- === 1) {
+      this.job = { status: this.exitStatus };
+      this.awaitsReboot = true;
+    }
     if (this.remaining.boot-- === 1 && this.startsAtBoot) this.setRunning(true);
   }
 
@@ -74,8 +77,14 @@ class Turn {
     const constraints = world.cib.child('configuration')?.child('constraints');
     if (action === 'ban') for (const ban of missingBans(world.cluster, 'a', new Map())) constraints?.append(ban);
     if (action === 'unban') constraints?.child('rsc_location', 'cluster-patch-ban-dbs-on-a')?.remove();
-    if (action === 'run') [this.job, this.remaining.job] = ['running', 3];
-    if (action === 'reboot') [this.awaitsReboot, this.remaining.boot] = [false, 3];
+    if (action === 'run') {
+      this.job = 'running';
+      this.remaining.job = 3;
+    }
+    if (action === 'reboot') {
+      this.awaitsReboot = false;
+      this.remaining.boot = 3;
+    }
   }
 }
 
@@ -164,7 +173,9 @@ t.test('a failed command leaves the node out of service', async (t) => {
     t.same(turn.actions.splice(0), ['drain', 'stop', 'run']);
     return Object.assign(turn, { exitStatus: 0 });
   };
-  const [retried, aborted, restarted] = [failed(), failed(), failed()];
+  const retried = failed();
+  const aborted = failed();
+  const restarted = failed();
   t.same([retried.drive(), retried.actions], [PATCHED, ['run', 'reboot', 'start', 'restore']]);
   t.same([aborted.drive({ isAborted: true }), aborted.actions], [PATCHED, ['start', 'restore']]);
   restarted.setRunning(true);

@@ -262,7 +262,8 @@ t.test('a monitor for the stopped role succeeds after a crash', async (t) => {
 t.test('the history of a node outlasts its shutdown', async (t) => {
   const on = await running([POWER, service('web', 'on-fail=stop'), 'location l web 50: node1']);
   for (const scope of ['', ' for node1', ' for resource web']) {
-    const [down, resume] = [`maintenance on${scope}; shutdown node1`, `maintenance off${scope}; expect web started`];
+    const down = `maintenance on${scope}; shutdown node1`;
+    const resume = `maintenance off${scope}; expect web started`;
     await check(t, on, `${down}; expect no node fenced; ${resume}; expect node1 fenced`);
     await check(t, on, `${down}; return node1; ${resume}; expect no node fenced`);
   }

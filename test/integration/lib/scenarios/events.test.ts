@@ -298,7 +298,8 @@ t.test('what agents do', async (t) => {
 });
 
 t.test('sbd resets a node that has neither quorum nor a disk', async (t) => {
-  const [watched, disk] = ['property have-watchdog=true', 'primitive sbd stonith:fence_sbd'];
+  const watched = 'property have-watchdog=true';
+  const disk = 'primitive sbd stonith:fence_sbd';
   await check(t, await running([POWER, watched, ...WEB], 2), 'fail node2; expect node1 fenced');
   const pair = await running([disk, watched, ...WEB], 2);
   await check(t, pair, 'stop sbd; fail node2; expect node1 not fenced');
@@ -313,7 +314,8 @@ t.test('sbd resets a node that has neither quorum nor a disk', async (t) => {
 t.test('the watchdog does not replace a last topology level that fails', async (t) => {
   const withLevels = (levels: string) =>
     running([POWER, 'primitive dump stonith:fence_kdump', DISKLESS, `fencing_topology ${levels}`, ...WEB]);
-  const [recovered, blocked] = ['fail node1; expect web started not on node1', 'cannot be fenced'];
+  const recovered = 'fail node1; expect web started not on node1';
+  const blocked = 'cannot be fenced';
   const single = await withLevels('power');
   await check(t, single, `fail device power; ${recovered}`, blocked);
   await check(t, single, `stop power; ${recovered}`);

@@ -81,7 +81,8 @@ const named = (root: Element | undefined, ...names: string[]): Element[] =>
 
 function apply(editor: Editor, [kind, at, value]: Change): void {
   const { root } = editor.cib;
-  const [configuration, status] = [root.child('configuration'), root.child('status')];
+  const configuration = root.child('configuration');
+  const status = root.child('status');
   const set = (element: Element | undefined, name: string, to: string): void => {
     if (element) editor.setAttribute(element, name, to);
   };

@@ -17,7 +17,8 @@ const metaName = (c: Context): string => c.word('priority resource-stickiness mi
 
 function operation(c: Context): { name: string; interval: string; xpath: string } {
   const op = c.pick(c.inside('op'));
-  const [name, interval] = [op.get('name') as string, op.get('interval') as string];
+  const name = op.get('name') as string;
+  const interval = op.get('interval') as string;
   return { name, interval, xpath: `${byId(c)}//op[@name='${name}'][@interval='${interval}']` };
 }
 
@@ -69,7 +70,8 @@ const SETS: readonly Edit[] = [
   (c) => modify('expression', `${conditionalSet(c)}/rule/expression`, `operation="${c.word('ne gt')}"`),
   (c) => remove(conditionalSet(c)),
   (c) => {
-    const [id, name] = [`set-${c.random.below(1e6)}`, metaName(c)];
+    const id = `set-${c.random.below(1e6)}`;
+    const name = metaName(c);
     const set = `<meta_attributes id="${id}"><nvpair id="${id}-1" name="${name}" value="${c.number()}"/></meta_attributes>`;
     // It names a set, although the user means the setting.
     return {

@@ -73,7 +73,8 @@ function followEntries(draft: Draft): void {
     [...one].filter(([key, { entry }]) => key === entry && !other.has(key));
   const kindOf = ([key, fact]: [string, Fact]): string => familyOf(fact) + (/ op\[\w+/.exec(key)?.[0] ?? '');
   for (const side of [draft.mine, draft.theirs]) {
-    const [removed, added] = [entriesOnlyIn(draft.base, side), entriesOnlyIn(side, draft.base)];
+    const removed = entriesOnlyIn(draft.base, side);
+    const added = entriesOnlyIn(side, draft.base);
     for (const entry of removed) {
       const successors = added.filter((each) => kindOf(each) === kindOf(entry));
       for (const [successor] of successors.length === 1 ? successors : []) moveSettings(draft, successor, entry[0]);
@@ -132,7 +133,8 @@ function constraintOf(key: string, draft: Draft, states: Versions): Together {
   }
   for (const [deleter, writer] of SIDES) {
     const deleted = new Set([...objectsOf(states.base.facts)].filter((id) => !states[deleter].facts.has(id)));
-    const [shrunk, written] = [factsOf(states.base.cib, deleted).get(key), states[writer].facts.get(key)];
+    const shrunk = factsOf(states.base.cib, deleted).get(key);
+    const written = states[writer].facts.get(key);
     const onlyLostMembers = shrunk !== undefined && shrunk.value === states[deleter].facts.get(key)?.value;
     if (onlyLostMembers && written?.mentions.every((id) => !deleted.has(id))) return draft[writer].get(key);
   }

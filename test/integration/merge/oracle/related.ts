@@ -32,7 +32,8 @@ function settingsEdited(base: Facts, side: Facts): string[] | undefined {
 
 /** The sides touched different objects, or nothing but different unconditional settings. */
 export function areUnrelated(base: Facts, mine: Facts, theirs: Facts): boolean {
-  const [mySettings, theirSettings] = [settingsEdited(base, mine), settingsEdited(base, theirs)];
+  const mySettings = settingsEdited(base, mine);
+  const theirSettings = settingsEdited(base, theirs);
   if (mySettings && theirSettings) return !mySettings.some((key) => theirSettings.includes(key));
   const all = [base, mine, theirs];
   const theirObjects = footprint(base, theirs, all);

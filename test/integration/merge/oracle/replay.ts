@@ -18,7 +18,8 @@ export type Apply = (state: State, command: Command) => Promise<State | undefine
 
 /** A side that reverts its own edit leaves no trace of it, as with a command that changes nothing. */
 export function revertsItself(steps: readonly Step[]): boolean {
-  const [first, last] = [steps[0], steps.at(-1)];
+  const first = steps[0];
+  const last = steps.at(-1);
   if (!first || !last) return false;
   const net = new Set(edits(first.before.facts, last.after.facts));
   // A second definition makes a net edit of a setting whose first one was deleted and then restored.
@@ -54,7 +55,8 @@ export async function replayStep(apply: Apply, state: State, step: Step): Promis
   if (next) return next;
   const effects = differences(before.facts, after.facts).filter((key) => after.facts.get(key)?.form !== 'order');
   const isThere = (key: string): boolean => {
-    const [found, wanted] = [state.facts.get(key), after.facts.get(key)?.value];
+    const found = state.facts.get(key);
+    const wanted = after.facts.get(key)?.value;
     return found?.value === wanted || hidesOthers(found, wanted);
   };
   return effects.every(isThere) ? state : undefined;

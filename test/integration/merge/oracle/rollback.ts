@@ -78,7 +78,8 @@ export function rollbackFaults(states: Versions): { lost: string[]; dropped: str
   const { removed, lost } = lostObjects(versions, expected);
   const contested = contestedEntries(versions, states);
   const isRight = (key: string, { owner, form, entry }: Fact): boolean => {
-    const [wanted, found] = [expected.get(key), versions.result.get(key)];
+    const wanted = expected.get(key);
+    const found = versions.result.get(key);
     if (removed.has(owner)) return found === undefined;
     if (form === 'order') return !wanted || !found || wanted.value === found.value || isOrderContested(owner, versions);
     if (lost.has(owner)) return key !== owner || found !== undefined || !existsOnItsOwn(owner, versions.mine, lost);

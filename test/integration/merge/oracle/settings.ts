@@ -70,7 +70,8 @@ export function lostInResolution(versions: Compared, output: string): string[] {
     warnings.some((line) => !/^[a-z]{2}$/.test(object) || new RegExp(`\\b${object}\\d?\\b`).test(line));
   const lostOf = (side: Facts): string[] =>
     differences(base, side).filter((key) => {
-      const [wanted, found] = [side.get(key)?.value, result.get(key)?.value];
+      const wanted = side.get(key)?.value;
+      const found = result.get(key)?.value;
       const isMootOrder = all.get(key)?.form === 'order' && (wanted === undefined || found === undefined);
       return wanted !== found && !isMootOrder && !isAmbiguous(key, versions);
     });

@@ -28,7 +28,8 @@ export async function startDaemon(
   let now = START_MS;
   const disk = new Disk();
   for (const [name, content] of Object.entries(stored)) disk.put(`/cib/${name}`, content);
-  const [log, pause] = [() => {}, async () => {}];
+  const log = () => {};
+  const pause = async () => {};
   const files = disk.files({ turn: pause, failure: () => undefined });
   const host = { files, directory: '/cib', boot: 'boot', settings: SETTINGS, log, now: () => now, pause };
   const driver = await Driver.start(host);

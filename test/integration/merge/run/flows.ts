@@ -48,7 +48,8 @@ export interface Verdict {
 const TRIAL_MINUTES = 5;
 
 async function play(place: Place, start: State, script: Script): Promise<Side> {
-  const [commands, steps]: [Command[], Step[]] = [[], []];
+  const commands: Command[] = [];
+  const steps: Step[] = [];
   let end = start;
   let leavesTraces = false;
   for (;;) {
@@ -157,7 +158,8 @@ const revisionOf = ({ cib }: State): string =>
 
 /** Commit the first side as one change, play the second after it, and revert the first. */
 async function runRevert(site: Site, { flow, base, ...scripts }: Case): Promise<Verdict> {
-  const [cluster, copy] = [await site.daemon(base), site.shadow()];
+  const cluster = await site.daemon(base);
+  const copy = site.shadow();
   await must(cluster, 'crm cib new s');
   const mine = await play(copy, base, scripts.mine);
   const nothing = {

@@ -7,7 +7,8 @@ export const sizeOf = ({ mine, theirs }: Verdict): number => mine.commands.lengt
 
 /** Drop commands for as long as the case still violates the property. */
 async function shrink(site: Site, given: Case, verdict: Verdict, property: string): Promise<Verdict> {
-  const [mine, theirs] = [verdict.mine.commands, verdict.theirs.commands];
+  const mine = verdict.mine.commands;
+  const theirs = verdict.theirs.commands;
   const smaller = [
     ...mine.map((_, at) => ({ mine: scriptOf(mine.toSpliced(at, 1)), theirs: scriptOf(theirs) })),
     ...theirs.map((_, at) => ({ mine: scriptOf(mine), theirs: scriptOf(theirs.toSpliced(at, 1)) })),

@@ -61,7 +61,8 @@ export class Site {
   async close(): Promise<void> {
     await this.session?.session.disconnect();
     await this.running?.stop();
-    [this.session, this.running] = [undefined, undefined];
+    this.session = undefined;
+    this.running = undefined;
   }
 
   /** The shadow copy `s`, which `crm cib new s` has yet to create. */

@@ -262,7 +262,8 @@ t.test('a word that would have no effect is refused by name', async (t) => {
 
 t.test('a saved file reverts its edit, although another of its edits was reverted by hand', async (t) => {
   const directory = t.testdir();
-  const [{ run, saved }, file] = [bench(directory), join(directory, 'saved.crm')];
+  const { run, saved } = bench(directory);
+  const file = join(directory, 'saved.crm');
   await run(`configure save ${file}`);
   const text = readFileSync(file, 'utf8');
   writeFileSync(file, `${text.replace('10.0.0.1', '10.0.0.2')}primitive c lsb:x\n`);
@@ -274,7 +275,8 @@ t.test('a saved file reverts its edit, although another of its edits was reverte
 
 t.test('a discarded load can be repeated after one of its edits was made by hand', async (t) => {
   const directory = t.testdir();
-  const [{ run, saved }, file] = [bench(directory), join(directory, 'saved.crm')];
+  const { run, saved } = bench(directory);
+  const file = join(directory, 'saved.crm');
   await run(`configure save ${file}`);
   writeFileSync(file, `${readFileSync(file, 'utf8').replace('10.0.0.1', '10.0.0.2')}rsc_defaults priority=1\n`);
   t.ok(await run('configure', `load update ${file}`, 'refresh', 'rsc_defaults priority=1', 'commit'));

@@ -22,7 +22,8 @@ law('a changed attribute has a named fault exactly if the schema rejects it', 20
     else element.set(name, random.pick(WORDS));
     // Duplicate ids have a check of their own.
     if (name === 'id' && element.has(name)) continue;
-    const [ours, theirs] = [schemaFaults(changed), validator.validateStructure(changed)];
+    const ours = schemaFaults(changed);
+    const theirs = validator.validateStructure(changed);
     assert.equal(ours.length > 0, theirs.length > 0, `${element.name} ${name}=${element.get(name)}: ${ours}`);
   }
   return true;

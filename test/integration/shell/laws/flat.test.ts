@@ -64,7 +64,8 @@ law('unset removes exactly its line', 30, async ({ cib, open, random }) => {
     const line = random.pick(lines.filter(isFreeText));
     const said = await editor.run(`unset ${pathIn(line)}`);
     // An object that shared the value by id-ref now stores it, and an ACL permission for it is gone.
-    const [hasCopies, permission] = [said.includes('now has its own copy'), /hanging \w+:(\S+)/.exec(said)?.[1]];
+    const hasCopies = said.includes('now has its own copy');
+    const permission = /hanging \w+:(\S+)/.exec(said)?.[1];
     const after = await linesOf(editor);
     // A shared value may also have overridden another object's own, which is now listed.
     const isUncovered = (each: string): boolean => nameIn(each) === nameIn(line) && / id-ref=/.test(serialize(cib));
@@ -84,7 +85,9 @@ law('unset removes exactly its line', 30, async ({ cib, open, random }) => {
 law('the scheduler reads the value that was set', 30, async ({ cib, open, random }) => {
   const primitives = [...configurationOf(cib).walk()].filter(({ name }) => name === 'primitive');
   if (primitives.length === 0) return false;
-  const [{ id }, name, editor] = [random.pick(primitives), random.pick(['x', 'y', 'other']), await open(cib)];
+  const { id } = random.pick(primitives);
+  const name = random.pick(['x', 'y', 'other']);
+  const editor = await open(cib);
   await editor.run(`set ${id}.params.${name} fresh`);
   const after = await editor.validCib();
   const all = [...configurationOf(after).walk()];

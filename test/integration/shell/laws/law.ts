@@ -84,7 +84,8 @@ export function assertSameLines(actual: readonly string[], expected: readonly st
 /** @param check returns false if the law does not apply to the case; it must apply to a fifth of them */
 export function law(name: string, cases: number, check: (drawn: Case) => Promise<boolean>): void {
   t.test(name, async (t) => {
-    const [directory, count] = [t.testdir(), seedsOr(scaled(cases))];
+    const directory = t.testdir();
+    const count = seedsOr(scaled(cases));
     const failures: string[] = [];
     let applied = 0;
     for (let seed = FIRST_SEED; seed < FIRST_SEED + count; seed++) {

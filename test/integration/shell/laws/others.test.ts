@@ -46,7 +46,8 @@ law('delete leaves a valid CIB, and names what else it changes', 20, async ({ ci
 
 law('the rest of a resource set keeps its meaning after a delete', 20, async ({ cib, open, random, transition }) => {
   const sets = [...configurationOf(cib).walk()].filter(({ name, id }) => name === 'resource_set' && id);
-  const [before, extra] = [await transition(cib), 'extra'];
+  const before = await transition(cib);
+  const extra = 'extra';
   const model = standalone(cib)[0];
   if (!model || sets.length === 0) return false;
   model.parent?.append(model.cloneShallow().set('id', extra));

@@ -9,7 +9,8 @@ import { assertSameLines, type Case, law } from './law.js';
 import { configurationOf, meaningOf } from './oracle.js';
 
 /** They sort alike, since the scheduler breaks some ties by id. No generated text contains them. */
-const [OLD, NEW] = ['subjectA', 'subjectB'];
+const OLD = 'subjectA';
+const NEW = 'subjectB';
 
 type Part = readonly [section: string, xml: string];
 

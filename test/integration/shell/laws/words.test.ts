@@ -25,7 +25,8 @@ law('a word reaches the XML as it was written, or is refused', 15, async ({ cib,
     const line = words.toSpliced(at, 1, ...marks.map((mark) => marked(words[at] ?? '', mark))).join(' ');
     const isTyped = /^(node|property|\w+_defaults) /.test(line) && random.chance(0.5);
     const ok = await editor.shell.run(isTyped ? line : `load update ${editor.write(line)}`);
-    const [output, after] = [editor.shell.output(), await editor.cib()];
+    const output = editor.shell.output();
+    const after = await editor.cib();
     for (const mark of marks) assert.equal(hasMark(after, mark), ok, `${mark} in ${line}: ${output}`);
     if (ok) {
       accepted++;

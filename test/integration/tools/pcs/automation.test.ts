@@ -117,7 +117,8 @@ const COROSYNC =
 /** A cluster of n1, and the authenticated host n2. */
 async function site(t: Test) {
   const directory = t.testdir({ corosync: COROSYNC });
-  const [member, other] = [new FakeHost(), new FakeHost()];
+  const member = new FakeHost();
+  const other = new FakeHost();
   member.files.set(PATHS.corosync, COROSYNC);
   const served = await serveHosts([member, other], directory);
   t.teardown(served.end);

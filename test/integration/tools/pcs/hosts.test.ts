@@ -108,7 +108,8 @@ const ADD = 'cluster node add n2 addr=127.0.0.2';
 /** A cluster of n1 that is stopped, and two more hosts. @param conf its corosync.conf */
 async function stoppedCluster(t: Pick<Test, 'testdir' | 'teardown'>, conf: string) {
   const own = t.testdir({ corosync: conf, booth: {} });
-  const [member, newcomer] = [new FakeHost(), new FakeHost()];
+  const member = new FakeHost();
+  const newcomer = new FakeHost();
   member.files.set(PATHS.corosync, conf);
   const served = await serveHosts([member, newcomer, new FakeHost()], own);
   t.teardown(served.end);

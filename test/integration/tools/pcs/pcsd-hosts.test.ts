@@ -17,7 +17,8 @@ const corosync = (...names: readonly string[]): string =>
 const { certificate, key } = await selfSigned('a', NOW);
 const directory = t.testdir({ certificate, key, one: corosync('n1'), two: corosync('n1', 'n3'), secret: 'secret' });
 const at = (name: string): string => join(directory, name);
-const [n1, n2] = [new FakeHost(), new FakeHost()];
+const n1 = new FakeHost();
+const n2 = new FakeHost();
 const served = await serveHosts([n1, n2], directory);
 t.teardown(served.end);
 const env = {

@@ -22,7 +22,8 @@ function daemon(location: string): { readonly client: LiveClient; end(): void } 
 }
 
 t.test('the next request reconnects after the daemon has exited', async (t) => {
-  const [one, two] = [daemon('node1'), daemon('node2')];
+  const one = daemon('node1');
+  const two = daemon('node2');
   const left = [two.client];
   const client = new ReconnectingClient(one.client, async () => {
     const next = left.shift();

@@ -69,7 +69,8 @@ t.test('a running node keeps its name when a reload changes it, for old and new 
   let nodes = NODES;
   const processes: GroupProcess[] = [];
   const on = (node: number) => listOn(node, processes, [], () => nodes);
-  const [launcher, peer] = [on(4), on(3)];
+  const launcher = on(4);
+  const peer = on(3);
   await launcher.pin(await launcher.identify());
   await peer.read();
   nodes = NODES.with(3, { ...NODES[3], name: 'renamed' });

@@ -15,7 +15,8 @@ function nodeOf(name: string) {
   return { env, secrets: SecretStore.of(env), access: accessTo(systemHost(env, Date.now, () => {})) };
 }
 
-const [member, node] = [nodeOf('member'), nodeOf('new')];
+const member = nodeOf('member');
+const node = nodeOf('new');
 member.secrets.set('db', 'password', 'two words');
 await installSharedFiles(node.access, await readSharedFiles(member.access, (path) => nodeFile(member.env, path)));
 t.equal(node.secrets.verify('db', 'password').value, 'two words');

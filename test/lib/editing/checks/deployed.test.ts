@@ -96,7 +96,8 @@ const FILES: readonly (readonly [text: string, found: string])[] = [
 
 t.test('check and apply compare files with a snapshot', async (t) => {
   const directory = t.testdir();
-  const [file, snapshot] = [join(directory, 'a.crm'), join(directory, 'snapshot.xml')];
+  const file = join(directory, 'a.crm');
+  const snapshot = join(directory, 'snapshot.xml');
   const cib = CIB.replace('<resources>', '$&<primitive id="w" class="ocf" provider="heartbeat" type="Web"/>');
   t.ok(await withAgent(directory, { cib }).run(`snapshot ${snapshot} configured`));
   const { run, output } = withAgent(directory, { env: { CIB_file: snapshot }, options: { format: 'json' } });

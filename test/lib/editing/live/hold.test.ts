@@ -6,7 +6,8 @@ import { currentState } from '../../../../lib/editing/live/state.js';
 import { bench } from '../../../shell/harness.js';
 
 const STARTED = 'meta target-role=Started';
-const [A, B] = ['primitive a lsb:a', 'primitive b lsb:b'];
+const A = 'primitive a lsb:a';
+const B = 'primitive b lsb:b';
 
 /** The statements, the resource to restart, and the primitives that are disabled meanwhile. */
 const CASES: readonly (readonly [statements: readonly string[], id: string, held: string])[] = [

@@ -13,14 +13,24 @@ import type { ClusterEvent } from '../../../../lib/os/logging/events.js';
 import type { Input } from '../../../../lib/simulation/causes/difference.js';
 
 const fact = (second: number, node: string, event: ClusterEvent): Fact => ({
-  ...{ at: 1000 * second, time: new Date(1000 * second).toISOString(), node, program: 'test' },
+  at: 1000 * second,
+  time: new Date(1000 * second).toISOString(),
+  node,
+  program: 'test',
   ...event,
 });
 
 /** It ends at that second, and took one. */
 const operation = (second: number, target: string, action: string, resource = 'web', more = {}): Fact =>
   fact(second, target, {
-    ...{ kind: 'action', resource, action, target, interval: 0, result: 'OK', failed: false, took: 1000 },
+    kind: 'action',
+    resource,
+    action,
+    target,
+    interval: 0,
+    result: 'OK',
+    failed: false,
+    took: 1000,
     ...more,
   });
 
@@ -54,7 +64,14 @@ const why = (analysis: Analysis, resource = 'web') => analysis.last([resource], 
 t.test('the downtime is split without counting a moment twice', async (t) => {
   const analysis = analyse([lost(10, 'b', 'a'), ...fencing(11, 16, 'b', 'a'), operation(19, 'b', 'start')]);
   t.same((await why(analysis))?.downtime, {
-    ...{ seconds: 9, detection: 3, unconfirmed: 6, atLeast: 3, atMost: 12, fencing: 5, waiting: 3, agents: 1 },
+    seconds: 9,
+    detection: 3,
+    unconfirmed: 6,
+    atLeast: 3,
+    atMost: 12,
+    fencing: 5,
+    waiting: 3,
+    agents: 1,
     slowest: { text: 'fencing of a', seconds: 5 },
   });
 });
@@ -251,8 +268,12 @@ function inputWith(resources: string, constraints = '', history = ''): Input {
 const AGENT = 'class="ocf" provider="test" type="Dummy"';
 const transition = (second: number): Fact =>
   fact(second, 'b', {
-    ...{ kind: 'transition', transition: second, coordinator: 'dc' },
-    ...{ actions: 1, input: `pe-input-${second}.bz2`, reasons: [] },
+    kind: 'transition',
+    transition: second,
+    coordinator: 'dc',
+    actions: 1,
+    input: `pe-input-${second}.bz2`,
+    reasons: [],
   });
 
 t.test('a renamed resource is not reported as deleted', async (t) => {

@@ -26,7 +26,15 @@ const MORE = 'For more, run `crm resource logs db`.';
 const origin = (node: string, age: number) => ({ time: new Date(1000 * (NOW - age)).toISOString(), node, program: '' });
 const failure = (action: string, target: string, output: string, age = 400): EventRecord => ({
   ...origin(target, age),
-  ...{ kind: 'action', resource: 'db', action, interval: 0, target, result: 'Error', failed: true, took: 0, output },
+  kind: 'action',
+  resource: 'db',
+  action,
+  interval: 0,
+  target,
+  result: 'Error',
+  failed: true,
+  took: 0,
+  output,
 });
 
 const failedStop = (age: number, ageOfCause: number): EventRecord =>
@@ -34,7 +42,13 @@ const failedStop = (age: number, ageOfCause: number): EventRecord =>
 
 const fenced = (target: string, age: number): EventRecord => ({
   ...origin('n1', age),
-  ...{ kind: 'fenced', id: '1', target, action: 'reboot', succeeded: true, client: 'test', origin: 'n1' },
+  kind: 'fenced',
+  id: '1',
+  target,
+  action: 'reboot',
+  succeeded: true,
+  client: 'test',
+  origin: 'n1',
 });
 
 function contextOf(incident: Incident, log: readonly EventRecord[], user?: string): EventContext {

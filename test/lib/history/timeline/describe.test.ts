@@ -66,8 +66,18 @@ t.test("secrets in an agent's exit reason and output are masked", async (t) => {
 
 t.test("a node's events include its failed operations, with the exit reason and the output", async (t) => {
   const stop: EventRecord = {
-    ...{ time: '2026-12-23T10:00:00.000Z', node: 'node1', program: 'test', kind: 'action', resource: 'db' },
-    ...{ action: 'stop', interval: 0, target: 'node1', result: 'Error', failed: true, took: 5, reason: 'Not stopped' },
+    time: '2026-12-23T10:00:00.000Z',
+    node: 'node1',
+    program: 'test',
+    kind: 'action',
+    resource: 'db',
+    action: 'stop',
+    interval: 0,
+    target: 'node1',
+    result: 'Error',
+    failed: true,
+    took: 5,
+    reason: 'Not stopped',
     output: '\x1b[31mline 7: bad\x07\nocf-exit-reason:Not stopped',
   };
   const log = new Map([['node1', [stop, { ...stop, failed: false }]]]);

@@ -50,7 +50,8 @@ t.test('a wrong key, a wrong prologue and a replayed message are rejected', asyn
   const responder = new Handshake(SHARED, RESPONDER, PROLOGUE);
   responder.read(message, false);
   initiator.read(responder.write(undefined, message), true);
-  const [here, there] = [initiator.finish('initiator'), responder.finish('responder')];
+  const here = initiator.finish('initiator');
+  const there = responder.finish('responder');
   const sent = here.sending.encrypt(Buffer.from('stop'));
   t.equal(there.receiving.decrypt(sent).toString(), 'stop');
   t.throws(() => there.receiving.decrypt(sent), 'a repeated message');

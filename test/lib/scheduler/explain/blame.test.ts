@@ -6,7 +6,8 @@ import { explanationText } from '../../../../lib/scheduler/explain/text.js';
 import { meta, primitive } from '../../../harness/cib.js';
 import { type Incident, incidentCib, NOW, scheduled } from '../history.js';
 
-const [x, y] = [primitive('x'), primitive('y')];
+const x = primitive('x');
+const y = primitive('y');
 const onFail = (task: string, policy: string): string =>
   primitive('x', `<operations><op id="op" name="${task}" interval="0" on-fail="${policy}"/></operations>`);
 const DBS = `<clone id="dbs">${meta('dbs', { promotable: 'true' })}${primitive('db')}</clone>`;

@@ -13,7 +13,8 @@ const ban = (id: string, rsc: string, node: string): string =>
   `<rsc_location id="${id}" rsc="${rsc}" node="${node}" score="-INFINITY"/>`;
 const userBan = (rsc: string, node: string): string => ban(`cli-ban-${rsc}-on-${node}`, rsc, node);
 const stopped = (id: string): string => primitive(id, meta(id, { 'target-role': 'Stopped' }));
-const [x, y] = [primitive('x'), primitive('y')];
+const x = primitive('x');
+const y = primitive('y');
 const STANDBY = { standby: 'on' };
 /** The arbiter sorts first, and must never get the resources. */
 const NODES = ['arbiter', 'n1', 'n2'];

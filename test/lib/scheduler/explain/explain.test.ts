@@ -468,7 +468,8 @@ t.test('the chain follows an ordering that blocks', async (t) => {
 
 t.test('a stopped dependency is the one to start', async (t) => {
   const vip = primitive('vip', meta('vip', { 'target-role': 'Stopped' }));
-  const [x, y] = [primitive('x'), primitive('y')];
+  const x = primitive('x');
+  const y = primitive('y');
   const cases: Record<string, Situation> = {
     'an earlier member of the group': { resources: `<group id="g">${vip}${y}${x}</group>` },
     'a member of another group': {

@@ -8,7 +8,9 @@ const build = (id: string, min: number, max: number, format = 2): NodeBuild => (
   format,
   commands: '',
 });
-const [RELEASE, OLD, NEW] = [build('release', 0, 0), build('old', 1, 1), build('new', 1, 2)];
+const RELEASE = build('release', 0, 0);
+const OLD = build('old', 1, 1);
+const NEW = build('new', 1, 2);
 const ALL = ['n0', 'n1', 'n2'];
 const cluster = (...builds: NodeBuild[][]) =>
   builds.map((running, index) => ({

@@ -16,7 +16,8 @@ export async function playDay(site: Site, seed: number, count: number): Promise<
   const play = async ({ text, causes, act }: Step): Promise<void> => {
     const promotable = day.services.filter(({ shape }) => shape === 'promotable').map(({ id }) => id);
     const unique = day.services.filter(isUnique).map(({ id }) => id);
-    const [configured, start] = [day.services.map(({ id }) => id), Date.now()];
+    const configured = day.services.map(({ id }) => id);
+    const start = Date.now();
     await act();
     await site.waitForIdle();
     const made = causes.flatMap((cause) => (cause.comment === undefined ? cause : site.commitsOf(cause.comment)));

@@ -126,7 +126,8 @@ function gapsIn(lines: readonly Line[], steps: readonly PlayedStep[]): Gap[] {
  */
 function seenByAgents(lines: readonly Line[], steps: readonly PlayedStep[]): Line[] {
   const seen = new Set(lines);
-  const [nodes, names] = [new Set(lines.map(({ node }) => node)), new Set(lines.map(({ name }) => name))];
+  const nodes = new Set(lines.map(({ node }) => node));
+  const names = new Set(lines.map(({ name }) => name));
   for (const { time, node } of lines.filter(({ event }) => event === 'boot')) {
     for (const name of names) seen.add({ time, node, name, event: 'unprobed' });
   }
@@ -148,7 +149,8 @@ function seenByAgents(lines: readonly Line[], steps: readonly PlayedStep[]): Lin
 
 /** The history must list a gap that is real and that the agents have seen, and may list one that is only either. */
 function listableGaps(lines: readonly Line[], steps: readonly PlayedStep[]): Gap[] {
-  const [real, seen] = [gapsIn(lines, steps), gapsIn(seenByAgents(lines, steps), steps)];
+  const real = gapsIn(lines, steps);
+  const seen = gapsIn(seenByAgents(lines, steps), steps);
   const isIn = (gaps: readonly Gap[], { name, role, start }: Gap): boolean =>
     gaps.some((gap) => gap.name === name && gap.role === role && gap.start === start);
   return [
@@ -174,7 +176,8 @@ export function judge(steps: readonly PlayedStep[], log: string, reports: readon
   const listed = new Set<Gap>();
   for (const report of reports) {
     const { resource, change, cause, downtime, otherCauses = [] } = report;
-    const [start, end] = [Date.parse(report.start), report.end === undefined ? NEVER : Date.parse(report.end)];
+    const start = Date.parse(report.start);
+    const end = report.end === undefined ? NEVER : Date.parse(report.end);
     // A service that is moved by hand runs again before a probe finds that it was down.
     const earliest = Math.min(start - 1000 * (downtime?.detection ?? 0), steps[stepAt(steps, start)]?.start ?? start);
     const distance = (gap: Gap): number => Math.abs(gap.start - start);

@@ -87,7 +87,9 @@ function constraintsOf(service: Service, rank: number): string[] {
 
 function relationXml({ kind, first, next }: Relation, index: number): string {
   const [role, action] = first.shape === 'promotable' ? ['Promoted', 'promote'] : ['Started', 'start'];
-  const [id, primary, dependent] = [`relation-${index}`, topOf(first), topOf(next)];
+  const id = `relation-${index}`;
+  const primary = topOf(first);
+  const dependent = topOf(next);
   if (primary === dependent) return '';
   return kind === 'after'
     ? `<rsc_order id="${id}" first="${primary}" first-action="${action}" then="${dependent}" then-action="start"/>`

@@ -47,9 +47,16 @@ const DETECTION_MS = 2500;
 export function addService(day: Day, shape: Service['shape']): Service {
   const { random, services } = day;
   const service: Service = {
-    ...{ id: `s${day.number}-${services.length}`, shape, preferred: random.shuffle(NODES) },
-    ...{ meta: {}, cloneMeta: {}, onFail: {}, bans: {}, setting: 0 },
-    ...{ needsUplink: random.chance(0.5), needsTicket: random.chance(0.3) },
+    id: `s${day.number}-${services.length}`,
+    shape,
+    preferred: random.shuffle(NODES),
+    meta: {},
+    cloneMeta: {},
+    onFail: {},
+    bans: {},
+    setting: 0,
+    needsUplink: random.chance(0.5),
+    needsTicket: random.chance(0.3),
   };
   services.push(service);
   return service;
@@ -316,7 +323,8 @@ const SERVICE_FAULTS: readonly Kind[] = [
   [
     3,
     ({ site, random }, { id }) => {
-      const [node, [actions, status]] = [random.pick(NODES), random.pick(AGENT_FAULTS)];
+      const node = random.pick(NODES);
+      const [actions, status] = random.pick(AGENT_FAULTS);
       const act = async (): Promise<void> => {
         for (const action of actions.split(' ')) {
           writeFileSync(join(site.records, 'faults', `${node}.${id}.${action}`), `${status}\n`);
@@ -378,7 +386,8 @@ const NODE_FAULTS: readonly Kind[] = [
   [
     1,
     ({ site, random }) => {
-      const [node, daemon] = [random.pick(site.members()), random.pick(['attrd', 'fenced', 'schedulerd'])];
+      const node = random.pick(site.members());
+      const daemon = random.pick(['attrd', 'fenced', 'schedulerd']);
       const act = async (): Promise<void> => {
         await site.killDaemon(node, `pacemaker-${daemon}`);
         await pause(DETECTION_MS);

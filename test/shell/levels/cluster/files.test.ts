@@ -102,7 +102,8 @@ t.test('the state of corosync', async (t) => {
 });
 
 t.test('an edit that Corosync rejects is opened again', async (t) => {
-  let [edits, tests] = [0, 0];
+  let edits = 0;
+  let tests = 0;
   const { step, conf } = nodes(t.testdir(), {
     answers: [true],
     edit: (file) => writeFileSync(file, readFileSync(file, 'utf8').replace('version: 2', `$&\n\tkey${++edits}: 1`)),

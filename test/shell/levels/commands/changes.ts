@@ -10,7 +10,8 @@ import { serialize } from '../../../../cib/xml/serialize.js';
 export function changesBetween(before: string, after: string): string[] {
   if (before === after) return [];
   const changes: string[] = [];
-  const [old, now] = [parseXml(before), parseXml(after)];
+  const old = parseXml(before);
+  const now = parseXml(after);
   for (const name of ['configuration', 'status']) compare(old.child(name), now.child(name), changes);
   return changes;
 }
@@ -22,18 +23,22 @@ function compare(before: Element | undefined, after: Element | undefined, change
   if (!before || !after) return;
   const names = new Set([...before.attributeNames(), ...after.attributeNames()]);
   for (const name of names) {
-    const [old, now] = [before.get(name), after.get(name)];
+    const old = before.get(name);
+    const now = after.get(name);
     if (old !== now) changes.push(`${place(after)} ${name}: ${old ?? '(none)'} → ${now ?? '(none)'}`);
   }
-  const [old, now] = [before.elements(), after.elements()];
-  const [had, has] = [new Map(old.map((one) => [key(one), one])), new Map(now.map((one) => [key(one), one]))];
+  const old = before.elements();
+  const now = after.elements();
+  const had = new Map(old.map((one) => [key(one), one]));
+  const has = new Map(now.map((one) => [key(one), one]));
   for (const [name, one] of had) if (!has.has(name)) changes.push(`- ${place(before)} ${opening(one)}`);
   for (const [name, one] of has) {
     const was = had.get(name);
     if (was) compare(was, one, changes);
     else changes.push(`+ ${place(after)} ${serialize(one)}`);
   }
-  const [order, kept] = [[...had.keys()].filter((one) => has.has(one)), [...has.keys()].filter((one) => had.has(one))];
+  const order = [...had.keys()].filter((one) => has.has(one));
+  const kept = [...has.keys()].filter((one) => had.has(one));
   if (order.join() !== kept.join()) changes.push(`${place(after)} order: ${kept.join(', ')}`);
 }
 

@@ -166,10 +166,12 @@ t.test('--keep-operations keeps a start against an unchanged default', async (t)
 });
 
 t.test('a word means the same in every run', async (t) => {
-  const [start, directory] = [
-    process.cwd(),
-    t.testdir({ base: { 'a.crm': WANTED }, more: { 'b.crm': 'primitive more Dummy\n' }, 'empty.crm': '' }),
-  ];
+  const start = process.cwd();
+  const directory = t.testdir({
+    base: { 'a.crm': WANTED },
+    more: { 'b.crm': 'primitive more Dummy\n' },
+    'empty.crm': '',
+  });
   process.chdir(directory);
   t.teardown(() => process.chdir(start));
   const { run, output, saved } = bench(directory);
@@ -190,7 +192,8 @@ t.test('a word means the same in every run', async (t) => {
 t.test('an apply that has deleted an object can be repeated, whatever its id resembles', async (t) => {
   const more = 'primitive more Dummy\n';
   const files = { base: { 'a.crm': WANTED }, old: { 'b.crm': more }, 'database-server.crm': more };
-  const [start, directory] = [process.cwd(), t.testdir(files)];
+  const start = process.cwd();
+  const directory = t.testdir(files);
   process.chdir(directory);
   t.teardown(() => process.chdir(start));
   const { run, output, saved } = bench(directory);

@@ -15,7 +15,10 @@ const type = (start: Editing, keys: string): Editing =>
   new KeyDecoder().decode(keys).reduce((editing, key) => edited(editing, key) ?? editing, start);
 
 t.test('keys edit the line', async (t) => {
-  const [LEFT, HOME, END, DELETE] = [`${ESC}[D`, `${ESC}[H`, `${ESC}OF`, `${ESC}[3~`];
+  const LEFT = `${ESC}[D`;
+  const HOME = `${ESC}[H`;
+  const END = `${ESC}OF`;
+  const DELETE = `${ESC}[3~`;
   const cases: [before: string, keys: string, after: string][] = [
     ['|', 'show', 'show|'],
     ['shw|', `${LEFT}o`, 'sho|w'],

@@ -30,7 +30,8 @@ t.test('whatever was drawn before, the terminal shows the line, and its cursor',
       fc.integer({ min: 12, max: 40 }),
       fc.array(line, { minLength: 1, maxLength: 5 }),
       async (columns, lines) => {
-        const [drawn, plain] = [terminal(columns), terminal(columns)];
+        const drawn = terminal(columns);
+        const plain = terminal(columns);
         const view = new View(
           (text) => drawn.write(text),
           () => columns,

@@ -7,7 +7,8 @@ import { Editor } from '../../../../shell/terminal/editor/editor.js';
 for (const filler of ['x', '語']) {
   t.test(`a line of ${filler} that is taller than the terminal follows the cursor`, async (t) => {
     const screen = new xterm.Terminal({ cols: 60, rows: 12, allowProposedApi: true });
-    const [input, output] = [new PassThrough(), Object.assign(new PassThrough(), { columns: 60, rows: 12 })];
+    const input = new PassThrough();
+    const output = Object.assign(new PassThrough(), { columns: 60, rows: 12 });
     output.on('data', (chunk) => screen.write(chunk));
     const editor = new Editor(input, output, { LANG: 'C.UTF-8' });
     const answer = editor.read('crm# ');

@@ -151,7 +151,8 @@ const isState: Run = (query, words, context) => {
   if (value !== undefined && name !== 'locked_to') throw new CommandLineError();
   const nodes = groups.get('on-node')?.flat();
   if (nodes && nodes.length !== 1) throw new CommandLineError();
-  const [members, instances] = [parseQuantifier(groups, 'members'), parseQuantifier(groups, 'instances')];
+  const members = parseQuantifier(groups, 'members');
+  const instances = parseQuantifier(groups, 'instances');
   const resource = requireResource(query);
   const clone = resource.type === 'clone' ? resource : containerOf(resource, 'clone');
   if (clone && query.all.some(({ type }) => type === 'bundle')) {

@@ -81,7 +81,8 @@ t.test('a change is written, and nothing else is left behind', async (t) => {
 
 t.test('changes by others in between are not lost', async (t) => {
   const path = file(CIB);
-  const [one, two] = [await open(path), await open(path)];
+  const one = await open(path);
+  const two = await open(path);
   await one.call(CREATE);
   await two.call({ operation: 'modify', section: 'nodes', input: parseXml('<nodes><node id="1" uname="n"/></nodes>') });
   const text = readFileSync(path, 'utf8');

@@ -98,7 +98,8 @@ for (const [mine, theirs, message, oneLine = message] of CONFLICTS) {
   scenario(`'${mine}' conflicts with '${theirs}'`, async (t) => {
     await copy(`configure ${mine}`);
     await crm(`configure ${theirs}`);
-    const [myText, theirText] = [await copy('configure show'), await show()];
+    const myText = await copy('configure show');
+    const theirText = await show();
     const output = await refused('cib commit s');
     t.match(output, message);
     t.match(output, /\(\S+ by 'crm.*' on \d{4}-/);
@@ -223,7 +224,8 @@ scenario('edits that were rolled back can be committed again; confirmed ones are
 scenario('changes during the review and just before the write survive, under constant status updates', async (t) => {
   await copy('configure primitive mine Dummy');
   const late = ['late1', 'late2', 'late3'];
-  let [updates, reviews] = [0, 0];
+  let updates = 0;
+  let reviews = 0;
   const busy: CibClient = Object.assign(Object.create(client), {
     async call(request: Parameters<CibClient['call']>[0]) {
       if (reviews === 1 && late.length === 3 && request.operation !== 'query') {

@@ -63,24 +63,31 @@ t.test('a commit keeps every edit of both sides, or reports a conflict and chang
   const outcomes = { merged: 0, conflicts: 0 };
   const steps = fc.array(fc.tuple(fc.boolean(), edit), { minLength: 4, maxLength: 10 });
   const property = fc.asyncProperty(steps, fc.constantFrom('mine', 'theirs'), async (edits, winner) => {
-    const [cluster, copy] = [bench(directory, { cib }), bench(directory, { cib })];
+    const cluster = bench(directory, { cib });
+    const copy = bench(directory, { cib });
     await copy.run('cib new s force', 'configure primitive marker Dummy');
     for (const [isMine, line] of edits) await (isMine ? copy : cluster).run(line);
-    const [myText, theirText] = [copyText(), cluster.saved()];
+    const myText = copyText();
+    const theirText = cluster.saved();
     copy.output();
     if (!(await copy.run('cib commit'))) {
       outcomes.conflicts++;
       assert.match(copy.output(), /conflicts with the cluster/);
       assert.deepEqual([copyText(), cluster.saved()], [myText, theirText]);
       assert(await copy.run(`cib commit ${winner}`), copy.output());
-      const [mine, theirs, result] = [facts(myText), facts(theirText), facts(cluster.saved())];
+      const mine = facts(myText);
+      const theirs = facts(theirText);
+      const result = facts(cluster.saved());
       for (const key of [...'abcdef'].map((id) => `${id} is in`)) {
         assert(result.has(key) || !mine.has(key) || !theirs.has(key), `neither side deleted: ${key}`);
       }
       return;
     }
     outcomes.merged++;
-    const [base, mine, theirs, result] = [facts(cib), facts(myText), facts(theirText), facts(cluster.saved())];
+    const base = facts(cib);
+    const mine = facts(myText);
+    const theirs = facts(theirText);
+    const result = facts(cluster.saved());
     for (const key of new Set([...base.keys(), ...mine.keys(), ...theirs.keys(), ...result.keys()])) {
       const changed = [mine.get(key), theirs.get(key)].filter((value) => value !== base.get(key));
       for (const value of changed.length > 0 ? changed : [base.get(key)]) {

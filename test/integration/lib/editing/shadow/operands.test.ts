@@ -16,10 +16,8 @@ await crm('configure set db.meta.priority 1');
 
 t.test('a copy and the revision that it was made from give the same results', async (t) => {
   for (const line of ['show %', 'show % db', 'show xml % shop', 'diff %', 'diff live %', 'diff xml %', 'diff % d*']) {
-    const [ofCopy, ofRevision] = [
-      await crm(`cib ${line.replace('%', 'same')}`),
-      await crm(`cib ${line.replace('%', start)}`),
-    ];
+    const ofCopy = await crm(`cib ${line.replace('%', 'same')}`);
+    const ofRevision = await crm(`cib ${line.replace('%', start)}`);
     t.not(ofCopy, '', line);
     t.equal(ofCopy, ofRevision, line);
     t.notMatch(ofCopy, 'first');

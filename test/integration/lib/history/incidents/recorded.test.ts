@@ -183,10 +183,8 @@ t.test('a sos report is read like a report of its one node', async (t) => {
     const found = await incidentsIn('pacemaker', (directory) => {
       removeOthers(directory);
       const names = readdirSync(directory);
-      const [report, logs] = [
-        join(directory, 'sos_commands/pacemaker/crm_report'),
-        join(directory, 'var/log/pacemaker'),
-      ];
+      const report = join(directory, 'sos_commands/pacemaker/crm_report');
+      const logs = join(directory, 'var/log/pacemaker');
       for (const path of [report, logs]) mkdirSync(path, { recursive: true });
       renameSync(join(directory, node, 'ha-log.txt'), join(logs, 'pacemaker.log'));
       for (const name of names) renameSync(join(directory, name), join(report, name));

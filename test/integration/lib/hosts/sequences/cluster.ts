@@ -156,7 +156,8 @@ export class Cluster {
 
   /** @returns whether the command succeeded */
   async run(line: string): Promise<boolean> {
-    const [before, quorate] = [this.outageFaults().map(withoutNames), this.site.withQuorum()];
+    const before = this.outageFaults().map(withoutNames);
+    const quorate = this.site.withQuorum();
     this.site.cibError = this.cibError;
     this.site.losses.length = 0;
     const { ok, said } = line.startsWith('pcs ')

@@ -66,8 +66,10 @@ function votequorum({ name, started, loaded }: ModelNode) {
   const votes = sum(list.map((each) => each.votes));
   const hasDevice = loaded.includes('model: net');
   const device = hasDevice ? (option(loaded, 'votes') ?? list.length - 1) : 0;
-  const [tieBreaker, lastMan] = [option(started, 'auto_tie_breaker'), option(started, 'last_man_standing')];
-  const [twoNode, expected] = [option(loaded, 'two_node'), option(loaded, 'expected_votes')];
+  const tieBreaker = option(started, 'auto_tie_breaker');
+  const lastMan = option(started, 'last_man_standing');
+  const twoNode = option(loaded, 'two_node');
+  const expected = option(loaded, 'expected_votes');
   const waitsForAll = option(started, 'wait_for_all') ?? twoNode;
   const dropsTieBreaker = tieBreaker && votes % 2 === 1 && !waitsForAll;
   const breaksTies = tieBreaker && !dropsTieBreaker;

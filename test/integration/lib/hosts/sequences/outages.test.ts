@@ -94,7 +94,8 @@ for (const [name, removed, degrade] of [
   t.test(`${name} needs --force to leave a pair without fencing delays`, async (t) => {
     const cluster = clusterWith(['/dev/a']);
     await degrade(cluster);
-    const [line, before] = [`cluster node remove ${removed}`, cluster.site.fingerprint()];
+    const line = `cluster node remove ${removed}`;
+    const before = cluster.site.fingerprint();
     t.notOk(await cluster.run(`pcs ${line}`));
     t.match(cluster.transcript.join('\n'), /fencing-race/);
     t.ok(cluster.site.fingerprint() === before, 'nothing has changed');

@@ -58,7 +58,8 @@ t.test('the guard finds the splits that the model finds, and no others', async (
 });
 
 t.test('the tie breaker also wins the smaller half of odd votes', async (t) => {
-  const [old, changed] = [fileWith([2, 1, 1, 1, 1], 'ffsplit'), fileWith([0, 1, 1, 1, 1], 'tie')];
+  const old = fileWith([2, 1, 1, 1, 1], 'ffsplit');
+  const changed = fileWith([0, 1, 1, 1, 1], 'tie');
   t.ok(rivalriesOf([old, old, changed, old, old]).has('n0 n1'));
 });
 

@@ -11,7 +11,8 @@ import { runBuiltCrm } from '../../../../harness/crm.js';
 export async function prepare(t: Test, configuration: string, tests: string) {
   const directory = mkdtempSync(join(tmpdir(), 'lab-test-'));
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
-  const [file, source] = [join(directory, 'failover.test'), join(directory, 'cluster.crm')];
+  const file = join(directory, 'failover.test');
+  const source = join(directory, 'cluster.crm');
   const env = { HOME: directory, TMPDIR: join(directory, 'tmp'), CIB_file: join(directory, 'cib.xml') };
   mkdirSync(env.TMPDIR, { mode: 0o700 });
   writeFileSync(env.CIB_file, serialize(emptyCib()));

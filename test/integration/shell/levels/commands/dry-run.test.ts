@@ -17,7 +17,8 @@ t.test('a dry run changes no file, and previews exactly what the command does', 
   for (const { level, row } of ROWS) {
     const { session, directory, original, saved, line, output } = await prepared(top, level, row);
     if (session.stack.length > 1 || session.openWorkspace?.isChanged) continue;
-    const [files, isUnchanged] = [filesIn(directory), saved() === original];
+    const files = filesIn(directory);
+    const isUnchanged = saved() === original;
     const dry = session.fork({ dryRun: true });
     const { ok } = await runLine(dry, line);
     const printed = output();

@@ -8,7 +8,8 @@ const FENCE = 'location drbd-fence-by-handler-r0-dbs dbs rule $role=Promoted -in
 
 async function site(t: Test) {
   const directory = t.testdir();
-  const [own, colleague] = [bench(directory), bench(directory)];
+  const own = bench(directory);
+  const colleague = bench(directory);
   const file = join(directory, 'saved.crm');
   const others = async (...lines: string[]): Promise<string> => {
     colleague.output();

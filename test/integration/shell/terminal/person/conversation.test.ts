@@ -3,7 +3,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CONFIGURE, ctrl, ENTER, ESC, PROMPT, scene } from './person.js';
 
-const [UP, LEFT, HOME] = [`${ESC}[A`, `${ESC}[D`, `${ESC}[H`];
+const UP = `${ESC}[A`;
+const LEFT = `${ESC}[D`;
+const HOME = `${ESC}[H`;
 const paste = (text: string): string => `${ESC}[200~${text}${ESC}[201~`;
 const PENDING = 'There are changes pending. Do you want to commit them (y/n)? ';
 

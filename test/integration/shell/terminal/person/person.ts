@@ -10,7 +10,9 @@ import { CLUSTER, installAgent } from '../../../../shell/levels/cluster.js';
 export const PROMPT = /\(live\/[^)]+\)# $/;
 export const CONFIGURE = /\)configure# $/;
 
-export const [ENTER, TAB, ESC] = ['\r', '\t', '\u001b'];
+export const ENTER = '\r';
+export const TAB = '\t';
+export const ESC = '\u001b';
 /** The control key with a letter. */
 export const ctrl = (letter: string): string => String.fromCharCode(letter.toUpperCase().charCodeAt(0) & 31);
 
