@@ -35,7 +35,10 @@ function lastResultTime() {
   );
 }
 
-/** @param {string} command @param {string} verdict */
+/**
+ * @param {string} command
+ * @param {string} verdict
+ */
 async function secondsToVerdict(command, verdict) {
   const words = ['lab', 'sh', 'node1', 'crm', '--follow', ...command.split(' ')];
   const { stdout } = spawn(at('dist/bin/crm'), words, { env, stdio: ['ignore', 'pipe', 'inherit'] });

@@ -24,7 +24,10 @@ const RUNS = 5;
 const SCENARIOS = 20;
 const NODES = ['n1', 'n2', 'n3'];
 
-/** User and system seconds of a command. @param {string} command */
+/**
+ * User and system seconds of a command.
+ * @param {string} command
+ */
 function cpuOf(command, dist = at('dist')) {
   const env = { PATH: `${join(dist, 'bin')}:${process.env['PATH']}`, HOME: home, CIB_file: join(home, 'cib.xml') };
   const times = execFileSync('bash', ['-ec', `{ ${command}; } >/dev/null; times`], {
@@ -39,10 +42,16 @@ function cpuOf(command, dist = at('dist')) {
 const median = (measure, runs = RUNS) =>
   Array.from({ length: runs }, measure).sort((a, b) => a - b)[runs >> 1] ?? Number.NaN;
 
-/** @param {string} name @param {string[]} lines */
+/**
+ * @param {string} name
+ * @param {string[]} lines
+ */
 const write = (name, lines) => writeFileSync(join(home, name), `${lines.join('\n')}\n`);
 
-/** Five primitives: a group of three, one that follows the group, and one with a preferred node. @param {number} i */
+/**
+ * Five primitives: a group of three, one that follows the group, and one with a preferred node.
+ * @param {number} i
+ */
 const application = (i) => [
   ...['disk', 'ip', 'app', 'proxy', 'job'].map(
     (name) => `primitive ${name}${i} ocf:pacemaker:Dummy params fake=0 op monitor interval=10s`,

@@ -29,7 +29,10 @@ function emitDeclarations() {
   tsc('-p', project);
 }
 
-/** @param {string} bun @param {object} identity see build/identity.mjs */
+/**
+ * @param {string} bun
+ * @param {object} identity see build/identity.mjs
+ */
 export function buildLibrary(bun, identity) {
   rmSync(OUTPUT, { recursive: true, force: true });
   const options = JSON.stringify({ outdir: OUTPUT, identity });

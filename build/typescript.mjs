@@ -10,7 +10,10 @@ const PROJECTS = ['.', 'web/page', 'build', 'build/bun'];
 export const tsc = (...args) =>
   run(process.execPath, [at('node_modules', 'typescript', 'bin', 'tsc'), ...args], { stdio: ['ignore', 2, 2] });
 
-/** Unlike the modification time, this also advances when a file is moved into place. @param {string} path */
+/**
+ * Unlike the modification time, this also advances when a file is moved into place.
+ * @param {string} path
+ */
 const changedAt = (path) => statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
 /** @param {string} directory */

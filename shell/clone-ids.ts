@@ -27,7 +27,10 @@ export async function withActualIds(session: Session, command: Command, words: r
   return resolved;
 }
 
-/** Warns if the id is not the name that was given. @returns the id */
+/**
+ * Warns if the id is not the name that was given.
+ * @returns the id
+ */
 export function noteActualId(session: Session, name: string, id: string): string {
   if (id !== name) session.say('warning', `there is no ${name}; using the promotable clone ${id}`);
   return id;

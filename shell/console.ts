@@ -14,7 +14,10 @@ export interface Console {
   progress?(text: string): void;
   /** Standard input is a terminal, even if the output is not. */
   readonly isTyped?: boolean;
-  /** Ask for yes or no. Absent without a terminal. @throws CibError after Ctrl-C, as `prompt` does */
+  /**
+   * Ask for yes or no. Absent without a terminal.
+   * @throws CibError after Ctrl-C, as `prompt` does
+   */
   ask?(question: string): Promise<boolean>;
   /** With redirected output: ask on stderr, unless a script has run this process. Then the answer is no. */
   askIfTyped?(question: string): Promise<boolean>;
@@ -22,17 +25,27 @@ export interface Console {
   prompt?(question: string): Promise<string | undefined>;
   /** Read a line without showing it; undefined after Ctrl-C or Ctrl-D. Absent without a terminal. */
   askHidden?(prompt: string): Promise<string | undefined>;
-  /** Run a program on the terminal, with `input` as its stdin. Absent without a terminal. @returns its exit status */
+  /**
+   * Run a program on the terminal, with `input` as its stdin. Absent without a terminal.
+   * @returns its exit status
+   */
   runInTerminal?(program: string, args: readonly string[], input?: string): Promise<number>;
   /** The height of the terminal, if there is one. */
   readonly rows?: number;
-  /** Show a text in a pager. @returns false if the pager fails */
+  /**
+   * Show a text in a pager.
+   * @returns false if the pager fails
+   */
   page?(pager: string, text: string): Promise<boolean>;
   /** Syntax highlighting for the output. */
   paint: Paint;
   /** Whether messages are coloured. */
   color: boolean;
-  /** Set the output style. @param display a value of `-D` @param colors looks up a `color.*` option */
+  /**
+   * Set the output style.
+   * @param display a value of `-D`
+   * @param colors looks up a `color.*` option
+   */
   style?(display: string, colors: (what: string) => string): void;
 }
 

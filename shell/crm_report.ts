@@ -28,7 +28,10 @@ type Given = Args<keyof typeof OPTIONS>;
 
 const ARCHIVE = /\.(?:tar(?:\.\w+)?|tgz|tbz2?|txz)$/;
 
-/** Translates the options of `crm_report` to arguments of `crm report`. @throws UsageError */
+/**
+ * Translates the options of `crm_report` to arguments of `crm report`.
+ * @throws UsageError
+ */
 export function reportWords(args: Given, isVerbose: boolean): string[] {
   const named = args.value('dest') ?? args.positional[0];
   const from = args.value('from');

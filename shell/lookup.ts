@@ -31,7 +31,10 @@ function abbreviated(entries: readonly Entry[], name: string): Entry | undefined
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** As `entryOf`. @throws CibError with a suggestion if there is none */
+/**
+ * As `entryOf`.
+ * @throws CibError with a suggestion if there is none
+ */
 export function findEntry(level: Level, name: string): Entry {
   const found = entryOf(level, name);
   if (found) return found;

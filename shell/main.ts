@@ -124,7 +124,10 @@ export function lineOf(words: readonly string[]): string {
   return line.join(' ');
 }
 
-/** Scripts may pass a quoted value split into `"a` and `b"`. @returns the number of its words, or 0 */
+/**
+ * Scripts may pass a quoted value split into `"a` and `b"`.
+ * @returns the number of its words, or 0
+ */
 function countQuoted(words: readonly string[], at: number): number {
   const [, quote] = /^(?:[\w-]+=)?(["'])[^"'\s]*$/.exec(words[at] ?? '') ?? [];
   if (quote === undefined) return 0;

@@ -1,7 +1,10 @@
 import type { Sublevel } from './level.js';
 import type { Session } from './session.js';
 
-/** Enter a level. @throws CibError if it cannot be used now */
+/**
+ * Enter a level.
+ * @throws CibError if it cannot be used now
+ */
 export async function goDown(session: Session, { load }: Sublevel): Promise<void> {
   const level = await load();
   await level.enter?.(session);

@@ -95,7 +95,10 @@ export const PROCESS_OPTIONS: OptionTable = Object.fromEntries(
 /** The options, as help lists them. */
 export const optionsText = (): string => Object.entries<OptionSpec>(OPTIONS).map(optionLine).join('\n');
 
-/** The options before the command hold for the whole run; all later arguments are a line. @throws UsageError */
+/**
+ * The options before the command hold for the whole run; all later arguments are a line.
+ * @throws UsageError
+ */
 export function parseCommandLine(args: readonly string[]): CommandLine {
   return interpret(parseArgs(OPTIONS, args, { leading: true, abbreviates: true }));
 }

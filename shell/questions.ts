@@ -21,7 +21,10 @@ export async function askYesOrNo(session: Session, question: string): Promise<bo
   }
 }
 
-/** Prompt for one of the words; a prefix is enough. @returns undefined if the user aborts */
+/**
+ * Prompt for one of the words; a prefix is enough.
+ * @returns undefined if the user aborts
+ */
 export async function choose<Word extends string>(
   session: Session,
   question: string,

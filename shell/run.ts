@@ -126,7 +126,10 @@ export async function concluded(session: Session, action: () => Promise<LineResu
 const executeLine = (session: Session, line: Line): Promise<LineResult> =>
   concluded(session, () => executeWords(session, line));
 
-/** Enter the line's levels, and run its command. @returns undefined if it has none */
+/**
+ * Enter the line's levels, and run its command.
+ * @returns undefined if it has none
+ */
 async function dispatch(session: Session, line: Line): Promise<CommandResult | undefined> {
   const { line: text, path, leading, words, command, given } = line;
   checkWords(text, words);

@@ -248,7 +248,10 @@ export class Session implements SetupContext {
     return this.loadedPreferences;
   }
 
-  /** Apply the user's options; command-line flags take precedence. @throws CibError as `preferences` does */
+  /**
+   * Apply the user's options; command-line flags take precedence.
+   * @throws CibError as `preferences` does
+   */
   async applyPreferences(): Promise<void> {
     const preferences = await this.preferences();
     const { force, wait, debug } = this.given;
@@ -277,7 +280,10 @@ export class Session implements SetupContext {
     return runnerFor(this, preferences, login);
   }
 
-  /** Run one of our tools in this process, on the current CIB. @throws CibError `ENOTSUP` if there is no such tool */
+  /**
+   * Run one of our tools in this process, on the current CIB.
+   * @throws CibError `ENOTSUP` if there is no such tool
+   */
   async runTool(name: string, args: readonly string[]): Promise<ToolRun> {
     return (await import('./tool.js')).runTool(this, name, args);
   }
@@ -312,7 +318,10 @@ export class Session implements SetupContext {
     return this.space;
   }
 
-  /** Rebase the open workspace on the cluster's configuration, one call at a time. @returns messages for the user */
+  /**
+   * Rebase the open workspace on the cluster's configuration, one call at a time.
+   * @returns messages for the user
+   */
   follow(): Promise<Message[]> {
     const rebased = this.pendingRebase.then(async () => {
       const { space } = this;

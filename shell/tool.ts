@@ -143,7 +143,10 @@ function printRun(session: Session, { status, output: all, errorOutput }: ToolRu
   if (output !== '') session.console.out(output);
 }
 
-/** Run a tool for each command line, also after one has failed. @returns whether all succeeded */
+/**
+ * Run a tool for each command line, also after one has failed.
+ * @returns whether all succeeded
+ */
 export async function showEach(
   session: Session,
   name: string,

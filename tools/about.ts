@@ -15,7 +15,10 @@ const VERSION = `metronome ${METRONOME_VERSION} (commit ${BUILD.commit})
 Build ${BUILD.id}, protocol ${rangeText(PROTOCOL_VERSIONS)}, store format ${STORE_FORMAT}
 `;
 
-/** `metronome` without a command. @returns the exit status */
+/**
+ * `metronome` without a command.
+ * @returns the exit status
+ */
 export function runAbout(option: string, args: readonly string[]): number {
   const build = { ...BUILD, protocol: PROTOCOL_VERSIONS, format: STORE_FORMAT, commands: commandDirectory() };
   const version = args.includes('--json') ? `${JSON.stringify(build)}\n` : VERSION;

@@ -187,7 +187,10 @@ function updateOf(
   };
 }
 
-/** Agents pass an unset parameter as an empty delay, which must not cost them the value. @throws CibError */
+/**
+ * Agents pass an unset parameter as an empty delay, which must not cost them the value.
+ * @throws CibError
+ */
 function dampeningOf(delay: string | undefined, command: Name, { program, warn }: Context): number | undefined {
   if (delay === undefined) return undefined;
   if (command === 'update-both' || command === 'update-delay') return parseInterval(delay);

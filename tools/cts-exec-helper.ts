@@ -145,7 +145,10 @@ function exitStatusOf(
 
 type Send = <Reply>(request: ExecutorRequest) => Promise<Reply>;
 
-/** @returns text to print, or the call id of an action. @throws CibError if the request is refused */
+/**
+ * @returns text to print, or the call id of an action.
+ * @throws CibError if the request is refused
+ */
 async function perform(call: string, args: Options, send: Send): Promise<string | number | undefined> {
   const resource = args.value('rsc-id') ?? '';
   const action = args.value('action') ?? '';

@@ -18,7 +18,10 @@ const ANSWERS: Readonly<Record<string, string>> = {
   '--version': PRODUCT.text,
 };
 
-/** Print a daemon's metadata or version without starting it. @returns the exit status */
+/**
+ * Print a daemon's metadata or version without starting it.
+ * @returns the exit status
+ */
 export function printDaemonInfo(name: string, args: readonly string[]): number {
   const answer = args[0] === 'metadata' ? daemonMetadata(name) : ANSWERS[args[0] ?? ''];
   if (answer !== undefined) {

@@ -70,7 +70,10 @@ function load(name: string): Promise<Command> {
   return loader();
 }
 
-/** Run a tool and return its text output. @throws CibError `ENOTSUP` if there is no such tool */
+/**
+ * Run a tool and return its text output.
+ * @throws CibError `ENOTSUP` if there is no such tool
+ */
 export async function runEmbedded(embedder: Embedder, name: string, args: readonly string[]): Promise<ToolRun> {
   const tool = await load(name);
   return capture(embedder, (makeContext, streams) => runCommand(tool, name, args, makeContext, streams));

@@ -5,7 +5,10 @@ import { queryCib, requireVisibleRoot } from '../lib/clients/cib/find.js';
 import type { Fencer } from '../lib/clients/fencer/fencer.js';
 import type { Clock } from '../lib/os/time/clock.js';
 
-/** Each method opens a new connection. @throws CibError `ENOTCONN` if the cluster is not running on this host */
+/**
+ * Each method opens a new connection.
+ * @throws CibError `ENOTCONN` if the cluster is not running on this host
+ */
 export interface ClusterAccess {
   /**
    * @param user whose ACLs apply; undefined for this process's own rights
@@ -30,7 +33,10 @@ export function withTimeout<Result>(
   });
 }
 
-/** The CIB as the client's ACLs filter it. @throws CibError `EACCES` if they hide its root, which names the schema */
+/**
+ * The CIB as the client's ACLs filter it.
+ * @throws CibError `EACCES` if they hide its root, which names the schema
+ */
 export async function readCib(client: CibClient): Promise<Element> {
   return requireVisibleRoot(await queryCib(client));
 }

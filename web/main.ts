@@ -76,7 +76,10 @@ function pcsdSite(): Handlers {
   });
 }
 
-/** `pcsd` with the web UI. @returns the exit status */
+/**
+ * `pcsd` with the web UI.
+ * @returns the exit status
+ */
 export const runPcsd = (args: readonly string[]): Promise<number> => runApi(args, pcsdSite);
 
 interface LoopbackSite extends Pick<SiteOptions, 'start'> {
@@ -122,7 +125,10 @@ const startLabPage: Start = async ({ log, port }) => {
   };
 };
 
-/** The web page of a lab (`crm lab page`). @returns the exit status */
+/**
+ * The web page of a lab (`crm lab page`).
+ * @returns the exit status
+ */
 export const runLabPage = (args: readonly string[]): Promise<number> => runDaemon(PAGE, args, startLabPage);
 
 /** The local host with pcsd's files hidden, so that a pcsd token cannot grant this process's privileges. */
@@ -139,7 +145,10 @@ function hostWithoutPcsd(): PcsdHost {
   };
 }
 
-/** The server of `crm web`. It prints a login link, and serves until its input closes. @returns the exit status */
+/**
+ * The server of `crm web`. It prints a login link, and serves until its input closes.
+ * @returns the exit status
+ */
 export async function runOwnPage(port: number): Promise<number> {
   const key = randomBytes(16).toString('hex');
   const unused = new Set([key]);

@@ -61,7 +61,10 @@ const queryRoute = (
     respond(context, 'web page', (client) => find(client, context.exchange.query, context), { printsData }),
 });
 
-/** Masks the answer and its errors. @param printsData the answer is masked by name, and forms send it back */
+/**
+ * Masks the answer and its errors.
+ * @param printsData the answer is masked by name, and forms send it back
+ */
 async function respond(
   { access, as }: RouteContext,
   command: string,

@@ -12,7 +12,10 @@ const RUNS = 7;
 const directory = mkdtempSync('/var/tmp/metronome-bench-');
 writeFileSync(`${directory}/agent`, AGENT.replace('/run/active', directory), { mode: 0o755 });
 
-/** @param nodes the action of each node, and how often it runs @returns elapsed seconds */
+/**
+ * @param nodes the action of each node, and how often it runs
+ * @returns elapsed seconds
+ */
 function timeOf(nodes) {
   const loops = nodes.flatMap(([action, count], node) =>
     Array.from({ length: SLOTS }, (_, slot) => {

@@ -63,7 +63,10 @@ class Stack {
 
   shell = (script) => ['env', '-i', `PATH=${this.bin}:/usr/sbin:/usr/bin`, 'bash', '--norc', '-ec', script];
 
-  /** @returns the output @throws if the script fails */
+  /**
+   * @returns the output
+   * @throws if the script fails
+   */
   run(script, node = 'node1') {
     const { status, output } = this.machines.run(node, this.shell(script));
     if (status !== 0) throw new Error(`${script}: exit status ${status} on ${node}\n${output}`);

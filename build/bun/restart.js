@@ -16,7 +16,10 @@ const DESCRIPTOR_PATH = /\/(?:dev|proc\/self)\/fd\//;
 const isBounded = liftStartLimit();
 const isStrict = isBounded || isOvercommitStrict();
 
-/** Set the soft limit. @returns the previous one */
+/**
+ * Set the soft limit.
+ * @returns the previous one
+ */
 function changeDataLimit(change) {
   const { dlopen } = require('bun:ffi');
   const { prlimit } = dlopen('libc.so.6', { prlimit: { args: ['i32', 'i32', 'ptr', 'ptr'], returns: 'i32' } }).symbols;
@@ -28,7 +31,10 @@ function changeDataLimit(change) {
   return previous;
 }
 
-/** Children inherit neither the limit nor the settings. @returns whether this process was started with them */
+/**
+ * Children inherit neither the limit nor the settings.
+ * @returns whether this process was started with them
+ */
 function liftStartLimit() {
   const saved = process.env[SAVED_LIMIT];
   if (saved === undefined || !/^\d+$/.test(saved)) return false;
@@ -84,7 +90,10 @@ export function linkOf(argv0) {
     });
 }
 
-/** Removes our settings from the environment, so that children do not inherit them. @returns whether any was set */
+/**
+ * Removes our settings from the environment, so that children do not inherit them.
+ * @returns whether any was set
+ */
 export function consumeSettings(settings) {
   const { env } = process;
   const isSet = Object.keys(settings).some((setting) => setting in env);

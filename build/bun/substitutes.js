@@ -1,6 +1,9 @@
 import { basename, join } from 'node:path';
 
-/** A bundler plugin that replaces our modules of these names with those in this directory. @param {string[]} names */
+/**
+ * A bundler plugin that replaces our modules of these names with those in this directory.
+ * @param {string[]} names
+ */
 export const substituting = (names) => ({
   name: 'substitutes',
   setup(build) {

@@ -16,7 +16,10 @@ const NOT_LIBRARIES = ['bun', 'modules', 'napi', 'openssl', 'unicode', 'zig'];
 /** @type {Record<string, string>} */
 const COMPONENT_NAMES = { ares: 'c-ares', icu: 'libicu', lolhtml: 'lol-html', node: 'Node.js', uv: 'libuv' };
 
-/** @param {Record<string, string>} versions Bun's `process.versions` @returns {string[]} */
+/**
+ * @param {Record<string, string>} versions Bun's `process.versions`
+ * @returns {string[]}
+ */
 export function noticeProblems(versions, statement = bunStatement()) {
   const notices = readNotice('embedded');
   const covered = [...notices.matchAll(/^={79}\n(.*)/gm)].flatMap(([, names = '']) => names.toLowerCase().split(', '));

@@ -12,7 +12,10 @@ const TARGETS = {
 };
 export const ARCHITECTURES = Object.keys(TARGETS);
 
-/** Unpacks a package of package-lock.json that npm does not install on this machine. @returns its directory */
+/**
+ * Unpacks a package of package-lock.json that npm does not install on this machine.
+ * @returns its directory
+ */
 function fetchLocked(name) {
   const { version, integrity } = JSON.parse(readFileSync(at('package-lock.json'), 'utf8')).packages[
     `node_modules/${name}`

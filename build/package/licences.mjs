@@ -49,13 +49,19 @@ const CREDITS = new Map([
   ['strict-event-emitter-types', 'Author: Brian Terlson'],
 ]);
 
-/** @param {string} title @param {string} text */
+/**
+ * @param {string} title
+ * @param {string} text
+ */
 const section = (title, text) => `${'='.repeat(79)}\n${title}\n\n${text.trimEnd()}\n`;
 
 /** @param {string[]} path */
 const readText = (...path) => readFileSync(at(...path), 'utf8');
 
-/** @param {string} name @param {string} licence an SPDX identifier */
+/**
+ * @param {string} name
+ * @param {string} licence an SPDX identifier
+ */
 function standardText(name, licence) {
   if (!CREDITS.has(name))
     throw new Error(`${name} has no licence text: add it to CREDITS in build/package/licences.mjs`);
@@ -76,7 +82,12 @@ function noticeOf(directory) {
   return section(`${name} ${version} (${license})`, text);
 }
 
-/** The directory in which Node.js finds a package. @param {string} name @param {string} importer @returns {string} */
+/**
+ * The directory in which Node.js finds a package.
+ * @param {string} name
+ * @param {string} importer
+ * @returns {string}
+ */
 function directoryOf(name, importer) {
   const directory = join(importer, 'node_modules', name);
   return importer === '.' || existsSync(at(directory)) ? directory : directoryOf(name, dirname(importer));
@@ -108,7 +119,10 @@ function thirdPartyLicences() {
   ].join('\n');
 }
 
-/** The files that accompany every copy of the executable. @param {string} directory */
+/**
+ * The files that accompany every copy of the executable.
+ * @param {string} directory
+ */
 export const licenceEntries = (directory) =>
   Object.entries({
     copyright: ['copyright', 'copyright-executable']

@@ -15,7 +15,10 @@ const PROGRAMS = { git: 'git', 'dpkg-deb': 'dpkg', rpmbuild: 'rpm', tar: 'tar' }
 /** @param {string} file */
 const read = (file) => readFileSync(at(file), 'utf8');
 
-/** @param {string[]} args @returns undefined if it fails */
+/**
+ * @param {string[]} args
+ * @returns undefined if it fails
+ */
 function git(...args) {
   const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
   return status === 0 ? stdout.trim() : undefined;

@@ -13,7 +13,10 @@ export class View {
     this.root = this.copy(root, marks, false);
   }
 
-  /** Evaluate an XPath on the readable part. @returns nodes of the original document */
+  /**
+   * Evaluate an XPath on the readable part.
+   * @returns nodes of the original document
+   */
   select(expression: string, semantics?: Semantics): Match[] {
     if (!this.root) return [];
     return select(this.root, expression, semantics).map((match) => {

@@ -63,7 +63,10 @@ export const isMember = (state: Element | undefined): boolean => (memberTime(sta
 /** Whether a node_state shows its node's controller in the process group. */
 export const isControllerOnline = (state: Element | undefined): boolean => (onlineTime(state?.get('crmd')) ?? 0) > 0;
 
-/** Older releases write words where newer ones write a time. @returns undefined if the value is invalid */
+/**
+ * Older releases write words where newer ones write a time.
+ * @returns undefined if the value is invalid
+ */
 function parseMembershipTime(text: string, yes: RegExp, no: RegExp): number | undefined {
   const time = yes.test(text) ? 1 : no.test(text) ? 0 : int(text, undefined);
   return time !== undefined && time >= 0 ? time : undefined;

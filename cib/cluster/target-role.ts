@@ -5,7 +5,10 @@ import { parseRole, Role, roleName } from './model/role.js';
 
 const SOURCE = 'get_target_role';
 
-/** `parseRole`, with a deprecation warning for a legacy name. @param id of the element that has it */
+/**
+ * `parseRole`, with a deprecation warning for a legacy name.
+ * @param id of the element that has it
+ */
 export function configuredRole(logger: ClusterLog, text: string | undefined, id?: string): Role {
   const role = parseRole(text);
   const oldName = { master: 'Master', slave: 'Slave' }[text?.toLowerCase() ?? ''];

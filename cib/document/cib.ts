@@ -114,7 +114,10 @@ export class Cib {
     return this.observers;
   }
 
-  /** Charge the budget for visiting this many nodes. @throws CibError `E2BIG` if it is exhausted */
+  /**
+   * Charge the budget for visiting this many nodes.
+   * @throws CibError `E2BIG` if it is exhausted
+   */
   chargeVisits(nodes: number): void {
     this.budget?.spend(nodes * COST.visit);
   }

@@ -212,7 +212,10 @@ export class Alignment {
     if (unit.isUntouched) unit.isWhole = true;
   }
 
-  /** Create the units for a list of siblings. @param matchAdded pairs the nodes that both sides added */
+  /**
+   * Create the units for a list of siblings.
+   * @param matchAdded pairs the nodes that both sides added
+   */
   private link(
     nodes: Versions<readonly Node[]>,
     matches: Matches,

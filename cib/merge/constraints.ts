@@ -29,7 +29,10 @@ function afterDeletion(tree: Tree, constraint: Element, isGone: (id: string) => 
   return element;
 }
 
-/** Merge a constraint that both sides changed. @returns false if the changes conflict */
+/**
+ * Merge a constraint that both sides changed.
+ * @returns false if the changes conflict
+ */
 export function mergeConstraint(decisions: Decisions, unit: Unit): boolean {
   if (!isConstraint(unit) || unit.doubts) return false;
   const isMerged =

@@ -161,7 +161,10 @@ export class Decisions {
     for (const entry of unit.entries) this.drop(entry);
   }
 
-  /** Record a conflict. @returns the side that wins it */
+  /**
+   * Record a conflict.
+   * @returns the side that wins it
+   */
   conflict(kind: ConflictKind, unit: Unit, { sides, ...details }: Details = {}): Side {
     const side = SIDES.find((each) => unit[each]) ?? 'base';
     const element = (unit.element(side) ?? unit[side]?.node.parent) as Element;

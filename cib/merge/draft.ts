@@ -93,7 +93,10 @@ export class Draft {
     return node;
   }
 
-  /** Give a constraint's sets the members of both sides, if that was decided. @returns the side of each member */
+  /**
+   * Give a constraint's sets the members of both sides, if that was decided.
+   * @returns the side of each member
+   */
   private fillSets(unit: Unit, constraint: Element): Map<Element, Side> | undefined {
     const members = this.decisions.setMembers.get(unit);
     if (!members) return undefined;

@@ -52,7 +52,10 @@ function changedReferrer({ alignment }: Decisions, unit: Unit, side: Side): Elem
     ?.element(side);
 }
 
-/** A container and the members that were deleted with it are one deletion. @returns the restored units */
+/**
+ * A container and the members that were deleted with it are one deletion.
+ * @returns the restored units
+ */
 function decideDeletion(decisions: Decisions, unit: Unit, deleter: Side): [Unit, Side][] {
   const { alignment } = decisions;
   const keeper = otherSide(deleter);

@@ -22,7 +22,10 @@ export interface PerformEnv {
    * @throws CibError `schema_validation`
    */
   validate?(cib: Cib, editor: Editor): void | Promise<void>;
-  /** Check that a change can be stored, including a status change. @throws CibError */
+  /**
+   * Check that a change can be stored, including a status change.
+   * @throws CibError
+   */
   checkStorable?(editor: Editor, origin: Origin | undefined): void;
   /** The user's permissions; undefined if unrestricted. Called before any edit. */
   access?(cib: Cib, origin: Origin): Access | undefined | Promise<Access | undefined>;
@@ -34,7 +37,10 @@ export interface PerformEnv {
 export interface Access {
   /** Whether the user has any write permission. */
   readonly writes: boolean;
-  /** The work budget of a request. @throws CibError `E2BIG` if its known costs already exceed that */
+  /**
+   * The work budget of a request.
+   * @throws CibError `E2BIG` if its known costs already exceed that
+   */
   budget(request: Request): Budget;
   /** A copy of what the user may read; undefined if that is nothing. */
   readable(): Element | undefined;

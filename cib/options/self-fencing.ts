@@ -20,7 +20,10 @@ export const unwatchedNodes = (cib: Element): string[] =>
     .filter((node) => [...node.walk()].some((pair) => pair.get('name') === UNWATCHED_ATTRIBUTE))
     .map(nameOf);
 
-/** The value of `fencing-watchdog-timeout`, under either name. @param now milliseconds since 1970 */
+/**
+ * The value of `fencing-watchdog-timeout`, under either name.
+ * @param now milliseconds since 1970
+ */
 export function watchdogOption(cib: Element, now: number): string {
   return clusterOptions(cib).at('fencing-watchdog-timeout', { now }) ?? '0';
 }

@@ -68,7 +68,10 @@ export function fromSystemError(error: unknown, message?: string): CibError {
   throw error instanceof Error ? error : new Error(text);
 }
 
-/** Like `fromSystemError`, with the file name in the message. @param file if the exception does not name it */
+/**
+ * Like `fromSystemError`, with the file name in the message.
+ * @param file if the exception does not name it
+ */
 export function fromFileError(error: unknown, file?: string): CibError {
   const { code = '', path = file } = error as NodeJS.ErrnoException;
   const description = code in ERRNO ? ERRNO[code as ErrnoName].description : '';

@@ -32,7 +32,10 @@ export function nodeAttributes(node: Element): Settings {
   );
 }
 
-/** A cluster option's value at a given time, or its default. @param now milliseconds since 1970-01-01 UTC */
+/**
+ * A cluster option's value at a given time, or its default.
+ * @param now milliseconds since 1970-01-01 UTC
+ */
 export const optionValue = (member: Element, name: string, now: number): string | undefined =>
   clusterOptions(member).at(name, { now }) ??
   CLUSTER_OPTIONS.options.find((option) => option.name === name || option.alias === name)?.default;

@@ -16,7 +16,10 @@ export class XmlCheck {
     this.parser.write(piece);
   }
 
-  /** Marks the end of the input. @throws CibError `bad_xml` */
+  /**
+   * Marks the end of the input.
+   * @throws CibError `bad_xml`
+   */
   close(): void {
     this.parser.close();
   }

@@ -33,7 +33,10 @@ export function checkXmlLimits(text: string): void {
   }
 }
 
-/** Counts no further than one above the limit. @param pattern must be global */
+/**
+ * Counts no further than one above the limit.
+ * @param pattern must be global
+ */
 export function countMatches(text: string, pattern: RegExp, limit: number): number {
   let count = 0;
   pattern.lastIndex = 0;

@@ -1,7 +1,10 @@
 import { CibError } from '../result/error.js';
 import { xpathLiteral } from './literal.js';
 
-/** Replaces each `$NAME` outside literals with its value, as a string. @throws CibError for an undefined name */
+/**
+ * Replaces each `$NAME` outside literals with its value, as a string.
+ * @throws CibError for an undefined name
+ */
 export const withVariables = (expression: string, variables: ReadonlyMap<string, string>): string =>
   expression.replace(/'[^']*'?|"[^"]*"?|\$([A-Za-z_][\w.-]*)/g, (match, name: string | undefined, offset: number) => {
     if (name === undefined) return match;

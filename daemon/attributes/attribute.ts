@@ -63,7 +63,10 @@ export const keyOf = ({ values }: Attribute, node: string): string =>
 export const namesSetOn = (table: AttributeTable, node: string): string[] =>
   [...table.values()].filter((each) => each.values.get(keyOf(each, node))?.value !== undefined).map(({ name }) => name);
 
-/** Applies an update. @returns the resulting changes */
+/**
+ * Applies an update.
+ * @returns the resulting changes
+ */
 export function applyUpdate(table: AttributeTable, update: SentUpdate): AttributeChange[] {
   if (update.pattern) {
     return namesOf(table, update).flatMap((name) => applyUpdate(table, { ...update, name, pattern: false }));

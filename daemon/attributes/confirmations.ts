@@ -29,7 +29,10 @@ export class Confirmations {
     this.waiting.set(ticket, { ticket, client, until, missing: new Set() });
   }
 
-  /** The update has been applied on this node. @param peers the other members of the group */
+  /**
+   * The update has been applied on this node.
+   * @param peers the other members of the group
+   */
   applied(ticket: number, peers: readonly MemberKey[], now: number): WaitingClient[] {
     const waiting = this.waiting.get(ticket);
     if (!waiting) return [];

@@ -23,7 +23,10 @@ export interface AttributesHost {
   readonly pid: number;
   readonly isRespawned: boolean;
   readonly standAlone: boolean;
-  /** Change the CIB. @throws CibError */
+  /**
+   * Change the CIB.
+   * @throws CibError
+   */
   write(write: Write): Promise<void>;
   /** The configured spelling of a remote or guest node's name; undefined if there is no such node. */
   findRemote(node: string): Promise<string | undefined>;

@@ -19,7 +19,10 @@ import type { AttributeAlert } from './writes.js';
 
 const NAME = 'pacemaker-attrd';
 
-/** Runs the attribute manager until it is stopped. @returns the exit status */
+/**
+ * Runs the attribute manager until it is stopped.
+ * @returns the exit status
+ */
 export const runAttributes = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log, standAlone }, lifetime) => {
     const { env } = process;

@@ -40,7 +40,10 @@ export class Synchronisation {
     return this.members.filter((member) => this.inSyncKeys.has(memberKey(member)));
   }
 
-  /** The group has changed. @returns whether this member must send a contribution */
+  /**
+   * The group has changed.
+   * @returns whether this member must send a contribution
+   */
   change(members: readonly GroupMember[], joined: readonly GroupMember[], now: number): boolean {
     this.present = members;
     const present = new Set(members.map(memberKey));

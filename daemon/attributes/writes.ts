@@ -154,7 +154,10 @@ export class Writes {
     return written;
   }
 
-  /** The write in flight has ended. @returns the nodes whose attributes it erased */
+  /**
+   * The write in flight has ended.
+   * @returns the nodes whose attributes it erased
+   */
   done(error: string | undefined, table: AttributeTable, now: number): readonly string[] {
     const { inFlight } = this;
     this.inFlight = undefined;

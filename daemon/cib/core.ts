@@ -186,7 +186,10 @@ export class Core {
       effects.push({ kind: 'append', record: RECORD.term, sequence, payload: termPayload(term) });
   }
 
-  /** Answer a request that does not need the document. @returns whether it was such a request */
+  /**
+   * Answer a request that does not need the document.
+   * @returns whether it was such a request
+   */
   private answerDirectly(entry: Extract<Entry, { kind: 'request' }>, effects: Effect[]): boolean {
     if (this.slot.answer(entry, effects)) return true;
     if (!this.writeError || this.settings.replicated || !isChange(entry.job.request.operation)) return false;

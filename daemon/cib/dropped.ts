@@ -48,7 +48,10 @@ export class Losses {
     await this.configurations.load();
   }
 
-  /** Call before the winning CIB replaces the local one. @returns the id of the whole configuration's notice */
+  /**
+   * Call before the winning CIB replaces the local one.
+   * @returns the id of the whole configuration's notice
+   */
   record(local: LiveDocument, { lineage: winner, text }: ReplicaDocument, node: string): string | undefined {
     const { element, rank } = local;
     const own = rank.lineage;

@@ -50,7 +50,10 @@ async function runRollback(): Promise<void> {
   await new Promise((resolve) => startDaemon(ROLLBACK_PROGRAM, resolve));
 }
 
-/** Run the CIB daemon until SIGTERM or SIGINT. @returns the exit status */
+/**
+ * Run the CIB daemon until SIGTERM or SIGINT.
+ * @returns the exit status
+ */
 export async function runDaemon(args: readonly string[]): Promise<number> {
   const isRoot = process.getuid?.() === 0;
   const options = readOptions(args, process.env, isRoot || (isLaunched(process.env) && ownName() === FILE_OWNER));

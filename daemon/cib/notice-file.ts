@@ -57,7 +57,10 @@ export class NoticeFile<Entry> {
     return added;
   }
 
-  /** Drop resolved entries. @returns a request that adds the open entries missing from the status section */
+  /**
+   * Drop resolved entries.
+   * @returns a request that adds the open entries missing from the status section
+   */
   reconcile(cib: Element): Request | undefined {
     if (this.entries.length === 0) return undefined;
     const notices = noticesNamed(cib, this.kind.name);

@@ -66,7 +66,10 @@ export class TrialSlot {
     this.store(trial && { ...trial, sequence: known?.sequence ?? sequence }, effects);
   }
 
-  /** Answers a request that the trial's state alone decides. @returns whether it was such a request */
+  /**
+   * Answers a request that the trial's state alone decides.
+   * @returns whether it was such a request
+   */
   answer(entry: RequestEntry, effects: Effect[]): boolean {
     const { job } = entry;
     const { operation, confirmWithin } = job.request;

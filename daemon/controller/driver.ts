@@ -199,7 +199,10 @@ export class ControllerDriver implements Service {
     if (touches(patch, ['configuration/alerts'])) this.background(this.alerts.readConfiguration());
   };
 
-  /** Answer a client. @throws CibError */
+  /**
+   * Answer a client.
+   * @throws CibError
+   */
   async request(body: unknown, caller?: Caller): Promise<unknown> {
     const request = readRequest(body);
     const id = ++this.requests;

@@ -28,7 +28,10 @@ import { startController } from './startup.js';
 
 const NAME = 'pacemaker-controld';
 
-/** Runs the controller until it is stopped. @returns the exit status */
+/**
+ * Runs the controller until it is stopped.
+ * @returns the exit status
+ */
 export const runController = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log, events }, lifetime) => {
     const { env } = process;

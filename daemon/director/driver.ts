@@ -18,7 +18,10 @@ import { TableWriter } from './writer.js';
 /** For `callback` and `fallbackcommand`. */
 const COMMAND_TIMEOUT_MS = 60_000;
 
-/** Read a configuration file. @throws CibError with the file and the line */
+/**
+ * Read a configuration file.
+ * @throws CibError with the file and the line
+ */
 export async function loadConfiguration(file: string): Promise<{ text: string; configuration: Configuration }> {
   const text = await readFile(file, 'utf8').catch(({ message }: Error) => {
     throw new CibError('EIO', message, { file });
@@ -64,7 +67,10 @@ export class DirectorDriver {
     this.running = runMachine(new Director(), clock, (effect) => this.execute(effect));
   }
 
-  /** Resolves when the table has been written. @throws CibError */
+  /**
+   * Resolves when the table has been written.
+   * @throws CibError
+   */
   async start(text: string, configuration: Configuration): Promise<void> {
     this.modified = statSync(this.file).mtimeMs;
     await this.configure(text, configuration);

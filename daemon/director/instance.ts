@@ -60,7 +60,10 @@ export function isDirector({ name }: Instance, pid: number): boolean {
 /** Printed by the background process once it has started. */
 export const READY = 'ready\n';
 
-/** Start the background process, and wait until it is ready. @throws CibError with its output if it fails */
+/**
+ * Start the background process, and wait until it is ready.
+ * @throws CibError with its output if it fails
+ */
 export async function startInstance(given: readonly string[]): Promise<void> {
   const [file, ...first] = commandFor('ldirectord');
   const { METRONOME_ARGV0: _, ...env } = process.env;

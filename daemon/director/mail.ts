@@ -5,7 +5,10 @@ import type { ServiceConfiguration } from './configuration/configuration.js';
 const MAIL_TIMEOUT_MS = 30_000;
 const SMTP = 25;
 
-/** Send an email alert. @throws if delivery fails */
+/**
+ * Send an email alert.
+ * @throws if delivery fails
+ */
 export async function sendAlert(
   { alerts, title, comment }: ServiceConfiguration,
   subject: string,

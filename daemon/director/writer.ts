@@ -30,7 +30,10 @@ export class TableWriter {
     return this.last;
   }
 
-  /** Call `use` with the kernel's table when no update is in progress. @throws CibError */
+  /**
+   * Call `use` with the kernel's table when no update is in progress.
+   * @throws CibError
+   */
   async read(use: (table: Table) => void): Promise<void> {
     for (;;) {
       const { last } = this;

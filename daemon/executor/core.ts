@@ -379,7 +379,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     resource.scheduled.push(call);
   }
 
-  /** Applies `max-fail-ignore`. @returns undefined if the last reported result stands */
+  /**
+   * Applies `max-fail-ignore`.
+   * @returns undefined if the last reported result stands
+   */
   private resultToReport(call: Call, outcome: RunResult, now: number): RunResult | undefined {
     const { action } = call;
     const limit = ignoredFailuresOf(action);

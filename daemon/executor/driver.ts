@@ -26,11 +26,17 @@ export interface Agents {
   start(action: ResourceAction): RunningOperation;
   /** The values to mask in an action's output. */
   secretsOf?(action: ResourceAction): readonly Secret[];
-  /** Run an alert agent. @param sequence later ones have higher numbers */
+  /**
+   * Run an alert agent.
+   * @param sequence later ones have higher numbers
+   */
   alert(alert: AlertRun, sequence: number): Promise<ProgramEnd>;
   /** @throws CibError */
   metadata(agent: AgentReference): Promise<string>;
-  /** The executor of a remote node. @throws CibError `ENOTCONN` */
+  /**
+   * The executor of a remote node.
+   * @throws CibError `ENOTCONN`
+   */
   executorOf(node: string): Executor;
 }
 
@@ -170,7 +176,10 @@ export class ExecutorDriver implements Service {
       this.machine.post({ kind: 'gone', client, successor: successor && this.clientIdOf(successor) });
   }
 
-  /** Forwards a request to its remote node, whose results arrive by `broadcast`. @returns undefined if it is local */
+  /**
+   * Forwards a request to its remote node, whose results arrive by `broadcast`.
+   * @returns undefined if it is local
+   */
   private forward(request: ExecutorRequest): Promise<unknown> | undefined {
     const node = request.kind === 'execute' ? request.action.node : 'node' in request ? request.node : undefined;
     if (node === undefined) return undefined;

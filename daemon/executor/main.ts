@@ -32,7 +32,10 @@ function readKey(): Buffer {
   }
 }
 
-/** `pacemaker-execd`: runs agents on a cluster node. @returns the exit status */
+/**
+ * `pacemaker-execd`: runs agents on a cluster node.
+ * @returns the exit status
+ */
 export function runExecutor(args: readonly string[]): Promise<number> {
   return run('pacemaker-execd', args, async ({ log }, driver, directory) => {
     const close = await serve(driver, { path: `${directory}/executor`, mode: 0o600, accounts: systemAccounts, log });
@@ -78,7 +81,10 @@ export async function runRemoteExecutor(args: readonly string[]): Promise<number
   });
 }
 
-/** Starts to accept clients. @returns the shutdown function */
+/**
+ * Starts to accept clients.
+ * @returns the shutdown function
+ */
 type Serve = (settings: DaemonSettings, driver: ExecutorDriver, directory: string) => Promise<() => Promise<void>>;
 
 const run = (name: string, args: readonly string[], open: Serve): Promise<number> =>

@@ -135,7 +135,10 @@ export class RemoteService implements Service {
 
 export interface RemoteOptions extends Omit<ServiceOptions, 'path'> {
   readonly directory: string;
-  /** Reads the authentication key, which may be installed after the daemon starts. @throws system errors */
+  /**
+   * Reads the authentication key, which may be installed after the daemon starts.
+   * @throws system errors
+   */
   readonly key: () => Buffer;
   /** 0 selects a free port. */
   readonly port: number;

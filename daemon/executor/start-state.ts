@@ -3,7 +3,10 @@ import { openLive } from '../../lib/clients/cib/live.js';
 import { removeNodeAttribute, STANDBY, setStandby } from '../../lib/clients/cib/start-state.js';
 import type { Log } from '../../lib/os/logging/log.js';
 
-/** Applies the start state of a remote node before its connection counts as started. @throws CibError */
+/**
+ * Applies the start state of a remote node before its connection counts as started.
+ * @throws CibError
+ */
 export async function applyStartState(node: string, state: string, log: Log): Promise<void> {
   if (state === 'default') return;
   const standby = STANDBY.get(state.toLowerCase());

@@ -66,7 +66,10 @@ export class Survivors {
     return STARTING_ACTIONS.includes(action) && this.unconfirmed.has(resource);
   }
 
-  /** Handles expired timeouts. @returns the survivors to kill */
+  /**
+   * Handles expired timeouts.
+   * @returns the survivors to kill
+   */
   expire(now: number): Survivor[] {
     if ((this.holdsProbesUntil ?? 0) <= now) this.holdsProbesUntil = undefined;
     const expired = [...this.awaited].filter(([, { until }]) => until <= now);

@@ -96,7 +96,10 @@ export class SystemdSession {
   }
 }
 
-/** Subscribes to systemd's signals, and again whenever it returns to the bus. @throws BusError */
+/**
+ * Subscribes to systemd's signals, and again whenever it returns to the bus.
+ * @throws BusError
+ */
 export async function subscribe(bus: Bus): Promise<void> {
   bus.onSignal(({ member, body }) => {
     // Ignore errors: Subscribe fails if the old subscription is still active.

@@ -291,7 +291,10 @@ export class SystemdUnits {
     }
   }
 
-  /** Load a unit and watch its state. @returns its object path */
+  /**
+   * Load a unit and watch its state.
+   * @returns its object path
+   */
   private async load(session: SystemdSession, type: string): Promise<string> {
     const [path] = (await session.call(MANAGER, 'LoadUnit', unitName(type))) as [string];
     if (!this.watched.has(path)) {

@@ -65,7 +65,10 @@ export const countUsable = (answer: Answer, current: CurrentAction, verifiedOnly
 export const isTarget = ({ node }: Answer, { target }: CurrentAction): boolean =>
   node.toLowerCase() === target.toLowerCase();
 
-/** A device's timeout on a peer, in seconds. @param withDelay includes the device's longest delay */
+/**
+ * A device's timeout on a peer, in seconds.
+ * @param withDelay includes the device's longest delay
+ */
 export function deviceTimeout(
   answer: Answer | undefined,
   id: string,
@@ -87,7 +90,10 @@ export function nodeTimeout(answer: Answer, current: CurrentAction): number {
   return sum || current.timeout;
 }
 
-/** The summed timeouts of these devices, in seconds. @param missing the timeout of one that no peer has */
+/**
+ * The summed timeouts of these devices, in seconds.
+ * @param missing the timeout of one that no peer has
+ */
 export function devicesTimeout(
   answers: readonly Answer[],
   devices: readonly string[],

@@ -37,7 +37,10 @@ export class Delivery {
     return this.isHeartbeatInFlight && serial === this.serial;
   }
 
-  /** The latest heartbeat has come back. @returns for how many milliseconds delivery may have been stalled */
+  /**
+   * The latest heartbeat has come back.
+   * @returns for how many milliseconds delivery may have been stalled
+   */
   returned(now: number): number {
     const roundTrip = now - (this.sentAt ?? now);
     this.sentAt = undefined;

@@ -68,7 +68,10 @@ export class FencingHistory {
     );
   }
 
-  /** A recent success of the same action. @param since milliseconds since 1970 */
+  /**
+   * A recent success of the same action.
+   * @param since milliseconds since 1970
+   */
   findDone(target: string, action: string, since: number): FencingAction | undefined {
     const matches = (one: FencingAction) =>
       one.state === 'success' && one.action === action && (one.completedAt ?? 0) >= since;
@@ -87,7 +90,10 @@ export class FencingHistory {
     return [...this.entries.values()];
   }
 
-  /** Merge a peer's history. @returns the entries that were added or updated */
+  /**
+   * Merge a peer's history.
+   * @returns the entries that were added or updated
+   */
   learn(peerEntries: readonly Entry[]): readonly Entry[] {
     const updated = peerEntries.filter(({ operation, action }) => {
       const known = this.entries.get(operation.id);

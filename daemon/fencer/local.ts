@@ -175,7 +175,10 @@ export class LocalDevices {
       this.fallBackOrFinish(command, device, { status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, now);
   }
 
-  /** Drops an operation's actions, unless the agent has begun. @param keepsOn spares its `on` actions */
+  /**
+   * Drops an operation's actions, unless the agent has begun.
+   * @param keepsOn spares its `on` actions
+   */
   cancel(operation: string, keepsOn: boolean, now: number): void {
     const isObsolete = (command: Command) => command.operation === operation && !(keepsOn && command.action === 'on');
     for (const command of this.commands) if (isObsolete(command)) command.isObsolete = true;

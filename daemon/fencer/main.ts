@@ -23,7 +23,10 @@ import { equivalentRequests } from './permission.js';
 
 const NAME = 'pacemaker-fenced';
 
-/** Run the fencer until it shuts down. @returns the exit status */
+/**
+ * Run the fencer until it shuts down.
+ * @returns the exit status
+ */
 export const runFencer = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log, standAlone }, lifetime) => {
     const { env } = process;

@@ -36,7 +36,10 @@ export class AgentCatalog {
     this.pendingReads.set(agent, [...(this.pendingReads.get(agent) ?? []), ...waiters]);
   }
 
-  /** @param traits undefined after a failure @returns the callbacks that waited for this agent */
+  /**
+   * @param traits undefined after a failure
+   * @returns the callbacks that waited for this agent
+   */
   described(agent: string, traits: AgentTraits | undefined, now: number): readonly Waiter[] {
     const waiters = this.pendingReads.get(agent) ?? [];
     const delay = Math.min(2 * (this.retries.get(agent)?.delay ?? RETRY_DELAY_MS / 2), MAX_RETRY_DELAY_MS);

@@ -73,7 +73,10 @@ export class Peers {
     else this.deadline = undefined;
   }
 
-  /** An interval has passed. @returns the fencers that count as lost from now on */
+  /**
+   * An interval has passed.
+   * @returns the fencers that count as lost from now on
+   */
   countInterval(isFencingPending: boolean): readonly string[] {
     const before = this.fencers;
     this.deadline = undefined;

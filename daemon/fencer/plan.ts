@@ -39,7 +39,10 @@ export class Plan {
     if (!this.required.includes(device)) this.required = [...this.required, device];
   }
 
-  /** Go on to the next level. @returns whether there is one */
+  /**
+   * Go on to the next level.
+   * @returns whether there is one
+   */
   nextLevel(what = 'fencing'): boolean {
     const levels = this.levels();
     if (!levels) return false;
@@ -61,7 +64,10 @@ export class Plan {
     return true;
   }
 
-  /** The current device has succeeded or is skipped. @returns whether the level has another */
+  /**
+   * The current device has succeeded or is skipped.
+   * @returns whether the level has another
+   */
   advance(): boolean {
     const [device, ...remaining] = this.remaining;
     this.remaining = remaining;

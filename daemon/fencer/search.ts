@@ -121,7 +121,10 @@ function checkEligibility(device: Device, node: string, { target, action }: Devi
   }
 }
 
-/** Cache the output of `list`. @returns whether it can fence the target */
+/**
+ * Cache the output of `list`.
+ * @returns whether it can fence the target
+ */
 function cacheTargetList(device: Device, { target }: DeviceQuery, exit: number, output: string, now: number): boolean {
   if (exit === 0) device.listed = { targets: matchedTargets(output), at: now };
   // A device that cannot list its targets may still support `status`.

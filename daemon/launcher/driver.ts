@@ -18,11 +18,17 @@ export interface LauncherHost extends ProcessHost {
   readonly log: Log;
   openMembership(): Promise<Membership>;
   openSbd(host: SbdHost): Sbd;
-  /** Blocks while the daemon hangs. @returns whether it listens */
+  /**
+   * Blocks while the daemon hangs.
+   * @returns whether it listens
+   */
   ping(socket: DaemonName): Promise<boolean>;
   /** Resets the host. */
   panic(): void;
-  /** Has the service manager stop Corosync once this process has exited. @returns whether it will */
+  /**
+   * Has the service manager stop Corosync once this process has exited.
+   * @returns whether it will
+   */
   hold(): Promise<boolean>;
   exit(status: number): void;
 }
@@ -46,7 +52,10 @@ export class LauncherDriver {
     return { state: this.launcher.state, updatedAt: this.host.clock.now(), ...this.sbd?.status };
   }
 
-  /** Connects to the cluster layer and to sbd, then starts or adopts the daemons. @throws CibError */
+  /**
+   * Connects to the cluster layer and to sbd, then starts or adopts the daemons.
+   * @throws CibError
+   */
   async start(): Promise<void> {
     const { host, cluster, launcher } = this;
     const { env, clock, log } = host;

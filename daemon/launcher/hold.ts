@@ -61,7 +61,10 @@ export async function beginHold(log: Log): Promise<boolean> {
   }
 }
 
-/** The program of that unit. @returns the exit status */
+/**
+ * The program of that unit.
+ * @returns the exit status
+ */
 export async function runHold(): Promise<number> {
   try {
     const root = readConfiguration(process.env);

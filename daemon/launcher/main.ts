@@ -20,7 +20,10 @@ import { SbdLink } from './sbd/link.js';
 /** The exit status if a required service is not running. The service manager may then retry. */
 const UNAVAILABLE = 69;
 
-/** Starts and supervises this node's daemons until it is stopped. @returns the exit status */
+/**
+ * Starts and supervises this node's daemons until it is stopped.
+ * @returns the exit status
+ */
 export async function runLauncher(version: string): Promise<number> {
   const { env } = process;
   const settings = readDaemonSettings('pacemakerd', [], env, clock.now);

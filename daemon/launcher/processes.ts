@@ -27,7 +27,10 @@ export interface ProcessHost {
   /** Identifies this boot of the host. */
   readonly boot: string;
   uuid(): string;
-  /** @returns the process id; undefined if `ended` is about to report a failure @throws system errors */
+  /**
+   * @returns the process id; undefined if `ended` is about to report a failure
+   * @throws system errors
+   */
   spawn(name: string, env: NodeJS.ProcessEnv, ended: (end: ProcessEnd) => void): number | undefined;
 }
 

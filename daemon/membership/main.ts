@@ -36,7 +36,10 @@ const NAME = 'corosync';
 const CANNOT_START = 1;
 const BAD_CONFIGURATION = 8;
 
-/** Run the embedded engine until it is told to stop. @returns the exit status */
+/**
+ * Run the embedded engine until it is told to stop.
+ * @returns the exit status
+ */
 export async function runCorosync(args: readonly string[]): Promise<number> {
   const options = readOptions(args, process.env);
   if ('text' in options) {

@@ -25,7 +25,10 @@ function administratorOf(uid: number, accounts: Accounts): User | undefined {
   return account && groups.includes(ADMINISTRATORS) ? { name: account.name, groups } : undefined;
 }
 
-/** Only root and the members of haclient can connect. @throws the system's error */
+/**
+ * Only root and the members of haclient can connect.
+ * @throws the system's error
+ */
 export async function serveLocalUsers(path: string, host: PcsdHost, handlers: Handlers): Promise<Listener> {
   const group = systemAccounts().groupByName(ADMINISTRATORS);
   if (!group) throw new Error(`the group ${ADMINISTRATORS} does not exist`);

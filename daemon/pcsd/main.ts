@@ -57,7 +57,11 @@ const startWith =
     };
   };
 
-/** The entry point of `pcsd`. @param extraHandlers additional request handlers @returns the exit status */
+/**
+ * The entry point of `pcsd`.
+ * @param extraHandlers additional request handlers
+ * @returns the exit status
+ */
 export async function runPcsd(args: readonly string[], extraHandlers: () => Handlers = () => ({})): Promise<number> {
   if (args[0] === LOGIN) return runLogin();
   if (!args.includes('--version')) return runDaemon('pcsd', args, startWith(extraHandlers));

@@ -8,7 +8,10 @@ import { SchedulerService } from './service.js';
 
 const NAME = 'pacemaker-schedulerd';
 
-/** Runs the scheduler until it is stopped. @returns the exit status */
+/**
+ * Runs the scheduler until it is stopped.
+ * @returns the exit status
+ */
 export const runScheduler = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log }) => {
     const { env } = process;

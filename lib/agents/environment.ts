@@ -14,7 +14,10 @@ export function agentLimits(env: Environment): { umask: number; openFiles: numbe
   return { umask: 0o026, openFiles: Number.isSafeInteger(given) && given > 0 ? given : DEFAULT_OPEN_FILES };
 }
 
-/** The common environment of resource, fence and alert agents. @param daemon the daemon that runs them */
+/**
+ * The common environment of resource, fence and alert agents.
+ * @param daemon the daemon that runs them
+ */
 export function daemonEnvironment(env: Environment, daemon = 'pacemaker-execd'): Environment {
   // With NOTIFY_SOCKET, agents could report readiness to systemd on our behalf. With METRONOME_ARGV0, our commands
   // would run under the daemon's name.

@@ -46,10 +46,16 @@ export function pluginFile(name: string, env: Environment): string | undefined {
     .find(isFile);
 }
 
-/** Runs a program, and returns its output. @throws CibError if it fails */
+/**
+ * Runs a program, and returns its output.
+ * @throws CibError if it fails
+ */
 type Run = (file: string, args: readonly string[], env: Environment) => Promise<string>;
 
-/** A plugin's metadata, in the format of agents. @throws CibError from `run` */
+/**
+ * A plugin's metadata, in the format of agents.
+ * @throws CibError from `run`
+ */
 export async function pluginMetadata(name: string, file: string, env: Environment, run: Run): Promise<string> {
   if (!name.startsWith(`${PROGRAMS}/`)) return run('stonith', ['-t', name, '-m'], env);
   const parameters = (await run(file, ['getinfo-xml'], env)).trim();

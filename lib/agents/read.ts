@@ -65,7 +65,10 @@ function revisionOf(agent: AgentName, env: Environment): string {
 
 const mayBeUnit = ({ standard }: AgentName): boolean => standard === 'systemd' || standard === 'service';
 
-/** An agent's metadata as XML text. @throws as `readAgent`, apart from `bad_xml` */
+/**
+ * An agent's metadata as XML text.
+ * @throws as `readAgent`, apart from `bad_xml`
+ */
 export async function readMetadata(agent: AgentName, env: Environment, timeout = AGENT_TIMEOUT_MS): Promise<string> {
   const name = agentText(agent);
   const saved = snapshotAgents(env);

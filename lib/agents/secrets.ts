@@ -120,7 +120,10 @@ export class SecretStore {
     runLocally(removeCommand(resolve(this.directory), resource, parameter), failure);
   }
 
-  /** An archive for `unpackCommand`. @throws CibError for a file system error */
+  /**
+   * An archive for `unpackCommand`.
+   * @throws CibError for a file system error
+   */
   pack(): string {
     return runLocally(packCommand(resolve(this.directory)), `Could not read ${this.directory}`);
   }

@@ -10,7 +10,10 @@ export class Failure extends Error {
   }
 }
 
-/** Open the CIB for a tool. @throws Failure with `program` as the prefix of its message */
+/**
+ * Open the CIB for a tool.
+ * @throws Failure with `program` as the prefix of its message
+ */
 export async function connect(context: Context, program: string): Promise<CibClient> {
   try {
     return await context.cib();

@@ -39,7 +39,10 @@ export async function targetNode(name: string | undefined, context: Context): Pr
   return (client?.backend === 'live' ? await controllerNodeName(context) : undefined) ?? hostname();
 }
 
-/** The id of a cluster, remote or guest node, by case-insensitive name. @throws CibError `ENXIO` */
+/**
+ * The id of a cluster, remote or guest node, by case-insensitive name.
+ * @throws CibError `ENXIO`
+ */
 export async function findNode(client: CibClient, name: string): Promise<NodeId> {
   const exact = await findElements(client, `/cib/configuration/nodes/node[@uname=${xpathLiteral(name)}]`, true);
   const found = identify(exact[0]) ?? identify(await search(client, name.toLowerCase()));

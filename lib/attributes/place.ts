@@ -32,7 +32,10 @@ const isClusterWide = ({ section }: AttributeLocation): boolean =>
 /** The section to use in a CIB request. */
 export const sectionOf = ({ section }: AttributeLocation): string => (section === 'tickets' ? 'status' : section);
 
-/** The XPath of the selected nvpairs. @throws CibError `ENOMSG` for an unknown section, `EINVAL` for a missing node */
+/**
+ * The XPath of the selected nvpairs.
+ * @throws CibError `ENOMSG` for an unknown section, `EINVAL` for a missing node
+ */
 export function attributesPath(place: AttributeLocation, { id, name }: Selection): string {
   if (!isClusterWide(place) && place.nodeId === undefined) throw new CibError('EINVAL');
   const base = sectionPath(sectionOf(place));

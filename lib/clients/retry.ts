@@ -6,7 +6,10 @@ const CONNECT_TIMEOUT_MS = 30_000;
 /** The errors of a daemon that is still starting. */
 const STARTING_ERRORS: readonly string[] = ['ENOTCONN', 'EAGAIN'];
 
-/** Connect to a daemon that may still be starting. @throws CibError from the last attempt */
+/**
+ * Connect to a daemon that may still be starting.
+ * @throws CibError from the last attempt
+ */
 export async function connectWithRetry<Client>(connect: () => Promise<Client>, clock: Clock): Promise<Client> {
   const end = clock.monotonic() + CONNECT_TIMEOUT_MS;
   for (;;) {

@@ -32,10 +32,16 @@ export type Invocation = Pick<Context, 'program' | 'argv' | 'format' | 'verbosit
   readonly logs?: LogLevel | undefined;
 };
 
-/** Creates the context after the arguments are parsed. @param streams replace the context's own */
+/**
+ * Creates the context after the arguments are parsed.
+ * @param streams replace the context's own
+ */
 export type MakeContext = (shape: Invocation, streams?: Streams) => Context;
 
-/** Run one command line and print its result. Throws only on bugs. @returns the exit status */
+/**
+ * Run one command line and print its result. Throws only on bugs.
+ * @returns the exit status
+ */
 export async function runCommand(
   command: Command,
   program: string,

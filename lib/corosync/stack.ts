@@ -29,7 +29,10 @@ export const unitsToStart = (root: Section): Unit[] =>
     ({ unit }) => unit,
   );
 
-/** The units to stop, in order. @param only one component instead of both */
+/**
+ * The units to stop, in order.
+ * @param only one component instead of both
+ */
 export async function unitsToStop(isUp: (unit: Unit) => Promise<boolean>, only?: Component): Promise<Unit[]> {
   const units = new Set<Unit>();
   if (only !== 'corosync' && (await isUp(HOLD))) units.add(HOLD);

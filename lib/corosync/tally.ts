@@ -65,7 +65,10 @@ export function matchesConfiguration(tally: Tally, root: Section): boolean {
   return tally.isTwoNode === isTwoNode && tally.expected >= expected && tally.expected <= highest;
 }
 
-/** Parses `corosync-quorumtool -p -s`. @returns undefined unless it lists the votes */
+/**
+ * Parses `corosync-quorumtool -p -s`.
+ * @returns undefined unless it lists the votes
+ */
 export function parseQuorumStatus(text: string, root: Section): QuorumView | undefined {
   const field = (name: string): string | undefined => new RegExp(`^${name}: +(.*)$`, 'm').exec(text)?.[1]?.trim();
   if (field('Quorate') === undefined) return undefined;

@@ -58,7 +58,10 @@ export const disklessSbdResets = (
   isQuorate = hasQuorum(votes, members),
 ): boolean => !isQuorate || (votes.twoNode && members.length === 1);
 
-/** @param setting of `auto_tie_breaker_node` @returns the nodes' names, in the order of preference */
+/**
+ * @param setting of `auto_tie_breaker_node`
+ * @returns the nodes' names, in the order of preference
+ */
 export function tieBreakersOf(
   setting: string | undefined,
   nodes: readonly { readonly id: number; readonly name: string }[],

@@ -138,7 +138,10 @@ export const listsStatically = ({ parameters, aliases }: Device, target: string)
   aliases.has(target.toLowerCase()) ||
   includesName([...aliases.values()], target);
 
-/** Parses a duration. @returns undefined if it is absent or invalid */
+/**
+ * Parses a duration.
+ * @returns undefined if it is absent or invalid
+ */
 const milliseconds = (text: string | undefined): number | undefined =>
   text === undefined ? undefined : tryInterval(text);
 

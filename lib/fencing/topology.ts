@@ -30,7 +30,10 @@ export class Topology {
   /** The CIB's levels, as JSON. */
   private configured = '[]';
 
-  /** An existing level is extended. @returns the target's number of levels */
+  /**
+   * An existing level is extended.
+   * @returns the target's number of levels
+   */
   add({ target, index, devices }: FencingLevel): number {
     const key = keyOf(target);
     const entry = this.entries.get(key) ?? { target, levels: new Map<number, string[]>() };

@@ -20,7 +20,10 @@ export interface SetupContext {
   cib(): Promise<CibClient>;
   /** Runs programs and accesses files, locally or on other nodes. */
   runner(login?: Login): Promise<Runner>;
-  /** Runs one of our tools on the current CIB. @throws CibError `ENOTSUP` if there is no such tool */
+  /**
+   * Runs one of our tools on the current CIB.
+   * @throws CibError `ENOTSUP` if there is no such tool
+   */
   runTool(name: string, args: readonly string[]): Promise<ToolRun>;
   /** The DC's name; undefined if there is no DC or no cluster. */
   currentDc(): Promise<string | undefined>;

@@ -21,7 +21,10 @@ export interface Step {
   run?(): Promise<unknown>;
   /** What `run` does to Corosync, SBD or fencing, for the guard. It must change nothing if the step is already done. */
   readonly effect: Effect | 'none';
-  /** Polled after `run`, until it returns undefined. @returns what is still wrong */
+  /**
+   * Polled after `run`, until it returns undefined.
+   * @returns what is still wrong
+   */
   verify?(): Promise<string | undefined>;
   readonly timeoutMs?: number;
   /** Reverts `run`, even if it failed halfway. */
@@ -42,7 +45,10 @@ export interface HostOperation {
   readonly lockTimeoutSeconds?: number;
   /** The name by which the nodes reach this host, if it is not the host name. */
   readonly ownNode?: string | undefined;
-  /** Runs the checks, under the lock, and changes nothing. @param lock for steps that reboot a node, which clears it */
+  /**
+   * Runs the checks, under the lock, and changes nothing.
+   * @param lock for steps that reboot a node, which clears it
+   */
   plan(lock: ClusterLock): Promise<readonly Step[]> | readonly Step[];
   /** New errors in the cluster's protection that this operation only warns of. */
   readonly tolerated?: readonly Tolerated[];
@@ -127,7 +133,10 @@ async function showPlan({ note }: HostEngine, steps: readonly Step[]): Promise<v
   }
 }
 
-/** Runs steps without a lock or a rollback. @param begun receives each step before it runs */
+/**
+ * Runs steps without a lock or a rollback.
+ * @param begun receives each step before it runs
+ */
 export async function runSteps(engine: HostEngine, steps: readonly Step[], begun: Step[] = []): Promise<void> {
   for (const step of steps) {
     try {

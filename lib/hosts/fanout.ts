@@ -46,7 +46,10 @@ export async function ifReachable<Value>(request: Promise<Value>): Promise<Value
 
 export const isUnreachable = (error: unknown): boolean => error instanceof HostError && error.code === 'ENOTCONN';
 
-/** The nodes for which a test holds. @throws CibError as `everywhere` */
+/**
+ * The nodes for which a test holds.
+ * @throws CibError as `everywhere`
+ */
 export async function nodesWhere(
   nodes: readonly string[],
   test: (node: string) => Promise<boolean | undefined>,

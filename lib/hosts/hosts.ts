@@ -51,14 +51,20 @@ export interface Hosts extends SbdHosts {
   start(node: string): Promise<void>;
   stop(node: string, component: Component): Promise<void>;
   controlDevice(node: string, verb: ServiceVerb): Promise<void>;
-  /** Stops and disables the stack, and deletes its configuration, keys and CIB. @returns where a copy is kept */
+  /**
+   * Stops and disables the stack, and deletes its configuration, keys and CIB.
+   * @returns where a copy is kept
+   */
   wipe(node: string, reason: WipeReason): Promise<string | undefined>;
   installFiles(nodes: readonly string[], files: readonly SharedFile[]): Promise<void>;
   /** See `handleCertificate`. */
   certificate(host: string, action: RemoteAction, input?: string, cluster?: string): Promise<string>;
   /** See `swapCommand`. */
   swapLock(node: string, from: string, to: string): Promise<string>;
-  /** @param via the node whose lock names the owner @returns undefined if the owner's host seems to be down */
+  /**
+   * @param via the node whose lock names the owner
+   * @returns undefined if the owner's host seems to be down
+   */
   isRunning(owner: LockOwner, via: string): Promise<boolean | undefined>;
 }
 

@@ -29,7 +29,10 @@ export class Interruption {
     if (this.state === 'interrupted') throw new CibError('ECANCELED', INTERRUPTED);
   }
 
-  /** Allows requests again, for the cleanup. @returns whether there was an interruption */
+  /**
+   * Allows requests again, for the cleanup.
+   * @returns whether there was an interruption
+   */
   beginCleanup(): boolean {
     const wasInterrupted = this.state === 'interrupted';
     this.state = 'cleaning up';

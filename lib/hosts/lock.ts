@@ -68,7 +68,10 @@ export class ClusterLock {
     }
   }
 
-  /** For a dry run, which takes no lock. @throws CibError `EBUSY` */
+  /**
+   * For a dry run, which takes no lock.
+   * @throws CibError `EBUSY`
+   */
   async checkFree(nodes: readonly string[]): Promise<void> {
     const { engine } = this;
     const results = await onEach(nodes, async (node) =>
@@ -103,7 +106,10 @@ export class ClusterLock {
     }
   }
 
-  /** @param text of the node's lock @throws CibError `EBUSY` if it names another process that runs */
+  /**
+   * @param text of the node's lock
+   * @throws CibError `EBUSY` if it names another process that runs
+   */
   private async checkOwner(node: string, text: string): Promise<void> {
     // This process owns the lock: an earlier command in the same shell may have failed to release it.
     if (text.startsWith(`${this.host} ${process.pid} `)) return;

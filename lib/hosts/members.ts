@@ -24,7 +24,10 @@ export async function clusterNodes(context: SetupContext, includesRemote = true)
 export const otherNodes = async (context: SetupContext): Promise<string[]> =>
   (await clusterNodes(context)).filter((name) => name !== context.host);
 
-/** The nodes that run Corosync. The CIB can lack one that has never started. @throws CibError as `clusterNodes` */
+/**
+ * The nodes that run Corosync. The CIB can lack one that has never started.
+ * @throws CibError as `clusterNodes`
+ */
 export async function corosyncNodes(context: SetupContext): Promise<string[]> {
   const { env } = context;
   const recorded = await clusterNodes(context, false);

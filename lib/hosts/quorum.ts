@@ -15,7 +15,10 @@ export class UnknownVotes extends HostError {}
 /** Corosync is starting, or a membership change is in progress. */
 const NOT_READY = /CS_ERR_TRY_AGAIN|Cannot initialize/;
 
-/** Undefined if Corosync does not run on the node. @throws UnknownVotes */
+/**
+ * Undefined if Corosync does not run on the node.
+ * @throws UnknownVotes
+ */
 export async function viewOf({ hosts, context }: HostEngine, node: string): Promise<QuorumView | undefined> {
   const read = async (): Promise<{ view?: QuorumView; failure?: string }> => {
     const status = await hosts.quorumStatus(node);
@@ -36,7 +39,10 @@ export async function viewOf({ hosts, context }: HostEngine, node: string): Prom
   return view;
 }
 
-/** The views of those nodes that answer and run Corosync, in the order of `nodes`. @throws UnknownVotes unless forced */
+/**
+ * The views of those nodes that answer and run Corosync, in the order of `nodes`.
+ * @throws UnknownVotes unless forced
+ */
 export async function viewsOf(engine: HostEngine, nodes: readonly string[]): Promise<Map<string, QuorumView>> {
   const views = new Map<string, QuorumView>();
   for (const result of await onEach(nodes, (node) => ifReachable(viewOf(engine, node)))) {
@@ -83,7 +89,10 @@ export function refuseLoss(engine: Pick<HostEngine, 'isForced' | 'warn'>, loss: 
   if (loss !== undefined) refuseUnlessForced(engine, loss, 'restore the missing votes first');
 }
 
-/** --force never applies to a rollback. @throws CibError `EBUSY` */
+/**
+ * --force never applies to a rollback.
+ * @throws CibError `EBUSY`
+ */
 export function refuseLossInRollback(loss: string | undefined): void {
   if (loss !== undefined) throw new CibError('EBUSY', loss);
 }

@@ -1,7 +1,10 @@
 import { CibError } from '../../cib/result/error.js';
 import type { HostEngine } from './hosts.js';
 
-/** A forced operation only warns. @throws CibError `EBUSY` */
+/**
+ * A forced operation only warns.
+ * @throws CibError `EBUSY`
+ */
 export function refuseUnlessForced(
   { isForced, warn }: Pick<HostEngine, 'isForced' | 'warn'>,
   problem: string,

@@ -24,9 +24,15 @@ export interface Runner {
    * @throws CibError `EIO` if it cannot be written
    */
   copy(host: string, from: string, to: string): Promise<void>;
-  /** Undefined if the file does not exist. @throws CibError `EIO` if it cannot be read */
+  /**
+   * Undefined if the file does not exist.
+   * @throws CibError `EIO` if it cannot be read
+   */
   read(host: Host, path: string): Promise<Buffer | undefined>;
-  /** Writes a file atomically. @throws CibError `EIO` if it cannot be written */
+  /**
+   * Writes a file atomically.
+   * @throws CibError `EIO` if it cannot be written
+   */
   write(host: Host, path: string, content: string | Uint8Array, mode?: number): Promise<void>;
 }
 

@@ -30,7 +30,10 @@ export interface Setup extends HostEngine {
 
 const QUOTED_LINES = 10;
 
-/** Runs a program and returns its output. @throws CibError `EIO` with its error output if it fails */
+/**
+ * Runs a program and returns its output.
+ * @throws CibError `EIO` with its error output if it fails
+ */
 export async function runOrThrow(
   { runner }: Pick<Setup, 'runner'>,
   host: string | undefined,

@@ -103,7 +103,10 @@ function remoteShell(
   };
 }
 
-/** Explains why ssh returned no result. @param sudoer the user who logged in to run sudo */
+/**
+ * Explains why ssh returned no result.
+ * @param sudoer the user who logged in to run sudo
+ */
 function loginError(host: string, done: RawResult, sudoer: string | undefined): CibError {
   const { status, stdout } = done;
   const isKilled = status === INTERRUPTED || (status > 128 && hasStarted(done));

@@ -69,7 +69,10 @@ export class AdmittedClient {
     readonly log: Log,
   ) {}
 
-  /** Record this client's buffered bytes. @returns false if the user's quota is exceeded */
+  /**
+   * Record this client's buffered bytes.
+   * @returns false if the user's quota is exceeded
+   */
   setBuffered(bytes: number): boolean {
     if (this.hasLeft) return true;
     this.usage.bytes += bytes - this.bufferedBytes;

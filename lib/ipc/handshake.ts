@@ -7,7 +7,10 @@ import { commonVersion, PROTOCOL_VERSIONS, rangeText, type VersionRange } from '
  */
 export const helloId = ({ min, max }: VersionRange = PROTOCOL_VERSIONS): number => min * 0x1_0000 + max;
 
-/** @returns the version of the connection @throws CibError `EPROTONOSUPPORT` */
+/**
+ * @returns the version of the connection
+ * @throws CibError `EPROTONOSUPPORT`
+ */
 export function acceptHello(id: number): number {
   const offered = id === 0 ? { min: 1, max: 1 } : { min: id >>> 16, max: id & 0xffff };
   const version = commonVersion([offered, PROTOCOL_VERSIONS]);

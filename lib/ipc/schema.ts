@@ -30,7 +30,10 @@ export const maybe = <const Inner>(schema: Inner): { readonly $optional: Inner }
 
 type Table = Readonly<Record<string, unknown>>;
 
-/** Fields that the schema lacks are accepted: a newer sender may add some. @returns the path of the first mismatch */
+/**
+ * Fields that the schema lacks are accepted: a newer sender may add some.
+ * @returns the path of the first mismatch
+ */
 export function findMismatch(value: unknown, schema: unknown): string | undefined {
   // JSON has null for NaN and the infinities
   if (typeof schema === 'string')

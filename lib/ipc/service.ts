@@ -55,7 +55,10 @@ export interface ServiceOptions {
   readonly log: Log;
 }
 
-/** Serve clients on a Unix socket. @returns a function that closes the server */
+/**
+ * Serve clients on a Unix socket.
+ * @returns a function that closes the server
+ */
 export async function serve(service: Service, { path, mode, accounts, log }: ServiceOptions): Promise<() => void> {
   const admission = new Admission({
     limits: admissionLimits(descriptorLimit()),

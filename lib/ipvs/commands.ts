@@ -74,7 +74,10 @@ export const writeTable = (table: Table): string[][] =>
     ...service.servers.map((server) => writeCommand({ kind: 'add-server', service, server })),
   ]);
 
-/** Parse a command line. @throws CibError `EINVAL` */
+/**
+ * Parse a command line.
+ * @throws CibError `EINVAL`
+ */
 export const readCommand = (words: readonly string[]): TableChange => changeOf(readOptions(words));
 
 /** @throws CibError `EINVAL` */
@@ -86,7 +89,10 @@ export function readOptions(words: readonly string[]): Args {
   }
 }
 
-/** @param args options with numeric addresses and ports @throws CibError `EINVAL` */
+/**
+ * @param args options with numeric addresses and ports
+ * @throws CibError `EINVAL`
+ */
 export function changeOf(args: Args): TableChange {
   const [kind, another] = CHANGES.filter((name) => args.has(name));
   if (!kind || another) throw invalid('exactly one of -A, -E, -D, -a, -e and -d is expected');
@@ -108,7 +114,10 @@ export function changeOf(args: Args): TableChange {
   }
 }
 
-/** The service that options name, if any. @throws CibError `EINVAL` */
+/**
+ * The service that options name, if any.
+ * @throws CibError `EINVAL`
+ */
 export function serviceOf(args: Args): ServiceId | undefined {
   const option = args.last('tcp-service', 'udp-service', 'sctp-service', 'fwmark-service');
   if (!option) return undefined;

@@ -29,6 +29,9 @@ export interface Engine {
   apply(changes: readonly TableChange[]): Promise<void>;
   /** Warnings about settings that this engine ignores or approximates. */
   warnings(table: Table): readonly string[];
-  /** Set the host up for a table, before any of it is written. @throws CibError */
+  /**
+   * Set the host up for a table, before any of it is written.
+   * @throws CibError
+   */
   prepare?(table: Table): void;
 }

@@ -6,7 +6,10 @@ import { changeTable, serverKey, type Table, type TableChange } from './table.js
 
 const COMMAND_TIMEOUT_MS = 10_000;
 
-/** The IPVS engine. @param program the path of the distribution's `ipvsadm` */
+/**
+ * The IPVS engine.
+ * @param program the path of the distribution's `ipvsadm`
+ */
 export function ipvsEngine(program: string, env: Readonly<Record<string, string | undefined>>): Engine {
   const run = async (args: readonly string[], input?: string): Promise<string> => {
     const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;

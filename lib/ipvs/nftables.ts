@@ -81,9 +81,15 @@ ${COUNTED.map(([transport, family]) => countingRule(transport, family, 'out')).j
 
 /** The packet filter of the host. */
 export interface PacketFilter {
-  /** The rules of a table as text; undefined if there is no such table. @throws CibError */
+  /**
+   * The rules of a table as text; undefined if there is no such table.
+   * @throws CibError
+   */
   list(table: string): Promise<string | undefined>;
-  /** Apply a script atomically. @throws CibError */
+  /**
+   * Apply a script atomically.
+   * @throws CibError
+   */
   run(script: string): Promise<void>;
   /** Enable IP forwarding. */
   allowForwarding(family: 4 | 6): void;
@@ -96,7 +102,10 @@ export interface PacketFilter {
 export interface NftablesEngine extends Engine {
   /** @throws CibError */
   traffic(): Promise<TrafficTable>;
-  /** Reset the counters of these services. @throws CibError */
+  /**
+   * Reset the counters of these services.
+   * @throws CibError
+   */
   zero(services: Table): Promise<void>;
 }
 

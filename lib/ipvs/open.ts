@@ -41,7 +41,10 @@ export function openNftables(env: Environment): NftablesEngine {
   throw new CibError('EPROTONOSUPPORT', message);
 }
 
-/** Open IPVS if available, otherwise nftables. @throws CibError if neither is available */
+/**
+ * Open IPVS if available, otherwise nftables.
+ * @throws CibError if neither is available
+ */
 export async function openEngine(env: Environment): Promise<Engine> {
   const ipvs = await findIpvs(env);
   return ipvs === undefined ? openNftables(env) : ipvsEngine(ipvs, env);

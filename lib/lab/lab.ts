@@ -267,7 +267,10 @@ export class Lab {
     });
   }
 
-  /** Serves the lab's web UI. @returns a single-use login link */
+  /**
+   * Serves the lab's web UI.
+   * @returns a single-use login link
+   */
   page(): Promise<string> {
     return openPage(this.layout, this.env);
   }
@@ -313,7 +316,10 @@ export class Lab {
     }
   }
 
-  /** Waits until all nodes have joined and the DC is idle. @throws CibError `ETIME` */
+  /**
+   * Waits until all nodes have joined and the DC is idle.
+   * @throws CibError `ETIME`
+   */
   async waitForIdle(timeoutMs: number): Promise<void> {
     for (const end = clock.monotonic() + timeoutMs; clock.monotonic() < end; ) {
       const states = (await this.status()).map(({ controller }) => controller?.state);

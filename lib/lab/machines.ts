@@ -119,7 +119,10 @@ export class Machines {
     throw new CibError('ENXIO', "the lab network is down: run 'crm lab up' on the host, not on a node");
   }
 
-  /** Creates the network. @throws CibError if this host lacks a requirement */
+  /**
+   * Creates the network.
+   * @throws CibError if this host lacks a requirement
+   */
   open(): void {
     this.checkHost();
     if (this.client !== undefined) return;
@@ -148,7 +151,10 @@ export class Machines {
       throw new CibError('EINVAL', `a --netns lab cannot be under ${part}: set METRONOME_LAB to another directory`);
   }
 
-  /** Powers on a node. @param output the descriptor for its stdout and stderr */
+  /**
+   * Powers on a node.
+   * @param output the descriptor for its stdout and stderr
+   */
   boot(node: string, output: number): void {
     const { layout } = this;
     const engine = layout.settings.engine === 'corosync' ? [COROSYNC] : commandFor('corosync');
@@ -208,7 +214,11 @@ export class Machines {
   }
 }
 
-/** Run a program on this host. @returns its stdout @throws CibError with its stderr */
+/**
+ * Run a program on this host.
+ * @returns its stdout
+ * @throws CibError with its stderr
+ */
 function run(argv: readonly string[], env: Environment, input?: string): string {
   const [file = '', ...args] = argv;
   const { status, stdout, stderr, error } = spawnSync(file, args, { env, encoding: 'utf8', input });

@@ -24,7 +24,10 @@ const keysOf = (lab: string): string => join(directoryOf(lab), 'keys');
 
 export const hasPage = (lab: string): boolean => processesOf(directoryOf(lab)).length > 0;
 
-/** Starts the web UI unless it is running. @returns a single-use login link */
+/**
+ * Starts the web UI unless it is running.
+ * @returns a single-use login link
+ */
 export async function openPage(layout: LabLayout, env: Environment): Promise<string> {
   const { directory } = layout;
   const { port } = layout.settings;
@@ -72,7 +75,10 @@ function newKey(directory: string): string {
   return key;
 }
 
-/** Consumes a key. @returns whether it was valid */
+/**
+ * Consumes a key.
+ * @returns whether it was valid
+ */
 export function consumeKey(directory: string, key: string): boolean {
   if (!/^\w+-\w+$/.test(key)) return false;
   try {

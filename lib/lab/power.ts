@@ -33,7 +33,10 @@ export async function servePower(layout: LabLayout, act: SwitchPower): Promise<n
   return new Promise(() => {});
 }
 
-/** Requests a power action from inside a node. @throws CibError `ENOTCONN` without a server, `EIO` if the action fails */
+/**
+ * Requests a power action from inside a node.
+ * @throws CibError `ENOTCONN` without a server, `EIO` if the action fails
+ */
 export async function requestPower(layout: LabLayout, action: string, node: string): Promise<void> {
   const { stream } = await connectToDaemon([socketOf(layout)]);
   const answer = await new Promise<string>((resolve) => {

@@ -97,7 +97,10 @@ export function killPrograms(directory: string, programs: readonly string[]): vo
   killAll(() => processesOf(directory).filter((pid) => isProgram(pid, programs)));
 }
 
-/** Send a signal to all processes of a node. @returns how many there were */
+/**
+ * Send a signal to all processes of a node.
+ * @returns how many there were
+ */
 export function signalNode(directory: string, signal: NodeJS.Signals): number {
   const processes = processesOf(directory);
   send(processes, signal);

@@ -71,7 +71,10 @@ export class OwnChanges {
     private saved: Saved = { edits: [], crashes: [], off: [] },
   ) {}
 
-  /** The changes of an earlier run on a node. @throws CibError `EINVAL` if its file is damaged */
+  /**
+   * The changes of an earlier run on a node.
+   * @throws CibError `EINVAL` if its file is damaged
+   */
   static async leftOn(live: LiveContext, node: string): Promise<OwnChanges> {
     const text = (await live.setup.runner.read(node, FILE))?.toString();
     if (text === undefined) return new OwnChanges(live, node);

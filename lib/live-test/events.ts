@@ -50,7 +50,10 @@ export class Performer {
     private readonly observer: Observer,
   ) {}
 
-  /** Does not wait for the cluster's reaction. @throws StepFailure, CibError */
+  /**
+   * Does not wait for the cluster's reaction.
+   * @throws StepFailure, CibError
+   */
   async perform(event: ScenarioEvent, text: string): Promise<void> {
     const { observer } = this;
     const { context } = this.access.live.setup;
@@ -126,7 +129,10 @@ export class Performer {
     await awaitLoss({ ...live, timeoutMs: Math.min(live.timeoutMs, limitMs) }, cluster, node);
   }
 
-  /** Waits for those of the nodes that are away, and adds to `absences`. @param mayStart see `awaitReturn` */
+  /**
+   * Waits for those of the nodes that are away, and adds to `absences`.
+   * @param mayStart see `awaitReturn`
+   */
   async awaitNodes(nodes: readonly string[], mayStart: boolean): Promise<void> {
     const { live, lock } = this.access;
     const { cluster } = this.observer;

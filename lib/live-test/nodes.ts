@@ -17,7 +17,10 @@ import type { LiveContext } from './context.js';
 import { type Absence, advanceReturn, type HostView, type ReturnState } from './return.js';
 import { nowOf, waitFor } from './wait.js';
 
-/** @param command names the requester in the fencing history @throws CibError `EIO` if the action fails */
+/**
+ * @param command names the requester in the fencing history
+ * @throws CibError `EIO` if the action fails
+ */
 export async function fence(
   { daemons }: LiveContext,
   { options }: Cluster,

@@ -125,7 +125,10 @@ export const cutOffBy = ({ sides }: Split, before: Branch, ownNode: string): str
     .filter((side) => !side.includes(ownNode))
     .flat();
 
-/** Why an event must not run. @param results all of its possible results */
+/**
+ * Why an event must not run.
+ * @param results all of its possible results
+ */
 export function firstObstacle(
   event: ScenarioEvent,
   before: Branch,

@@ -21,7 +21,10 @@ export function refuse(reason: string, details: readonly string[]): void {
   if (details.length > 0) throw new CibError('EBUSY', `Not testing, because ${reason}`, {}, details);
 }
 
-/** @returns the warnings that do not prevent a test @throws CibError */
+/**
+ * @returns the warnings that do not prevent a test
+ * @throws CibError
+ */
 export async function checkCluster(
   setup: Setup,
   cluster: Cluster,
@@ -61,7 +64,10 @@ export async function unreachableNodes({ runner }: Setup, cluster: Cluster): Pro
   return results.flatMap(({ ok, node }) => (ok ? [] : node));
 }
 
-/** Checks every other node, since an earlier scenario can change the one that a split names. @throws CibError */
+/**
+ * Checks every other node, since an earlier scenario can change the one that a split names.
+ * @throws CibError
+ */
 export async function checkFilters({ filter }: LiveContext, cluster: Cluster, ownNode: string): Promise<void> {
   const others = onlineMembers(cluster).filter((node) => node !== ownNode);
   const results = await onEach(others, (node) => filter.check(node));

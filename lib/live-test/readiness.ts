@@ -28,7 +28,10 @@ export const isBlocking = ({ state, code }: HealthFinding): boolean => state ===
 
 export const findingText = ({ node, text }: HealthFinding): string => `${node ?? 'cluster'}: ${text}`;
 
-/** What keeps the cluster from recovering as predicted. @param away the nodes that the test has fenced */
+/**
+ * What keeps the cluster from recovering as predicted.
+ * @param away the nodes that the test has fenced
+ */
 export const recoveryObstacles = ({ nodes, options, quorate }: Cluster, away: ReadonlySet<string>): string[] => [
   ...(quorate ? [] : ['the cluster has no quorum']),
   ...(options.maintenanceMode ? ['the cluster is in maintenance mode'] : []),
@@ -39,7 +42,10 @@ export const recoveryObstacles = ({ nodes, options, quorate }: Cluster, away: Re
   }),
 ];
 
-/** @param cluster a scheduled cluster @returns the obstacles to a scenario that its status alone shows */
+/**
+ * @param cluster a scheduled cluster
+ * @returns the obstacles to a scenario that its status alone shows
+ */
 export function statusProblems(cluster: Cluster): string[] {
   const failed = primitivesOf(cluster)
     .flatMap(instancesWithin)

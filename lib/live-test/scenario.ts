@@ -222,7 +222,10 @@ class ScenarioRun {
     this.entries.push({ time: timeText(nowOf(this.access.live)), source: 'test', text, failed });
   }
 
-  /** Records the failure of a step. @returns whether it succeeded */
+  /**
+   * Records the failure of a step.
+   * @returns whether it succeeded
+   */
   private async attempt(place: Place, action: () => Promise<unknown>): Promise<boolean> {
     try {
       await action();

@@ -33,7 +33,10 @@ export const swapCommand = (from: string, to: string): string[] => ['sh', '-c', 
 const IS_RUNNING = `[ -n "$2" ] || exec grep -qs crm "/proc/$1/cmdline"
 grep -qs . "/proc/$1/cmdline" && [ "$(sed 's/.*) //' "/proc/$1/stat" | cut -d ' ' -f 20)" = "$2" ]`;
 
-/** Succeeds if a process runs. @param startTime guards against a reused pid; empty in the locks of release 0.4.0 */
+/**
+ * Succeeds if a process runs.
+ * @param startTime guards against a reused pid; empty in the locks of release 0.4.0
+ */
 export const processCommand = (pid: string, startTime: string): string[] => [
   'sh',
   '-c',

@@ -1,6 +1,9 @@
 import { spawnSync } from 'node:child_process';
 
-/** Looks a key up through NSS. @returns the line that getent(1) prints; empty if there is no such entry */
+/**
+ * Looks a key up through NSS.
+ * @returns the line that getent(1) prints; empty if there is no such entry
+ */
 export type NameService = (database: 'passwd' | 'group' | 'initgroups', key: string) => string;
 
 /** A fixed timeout is enough, because lookups do not depend on Corosync's timing. */

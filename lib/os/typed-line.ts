@@ -8,7 +8,10 @@ import { isTerminal, writeAll } from './stdio.js';
 /** Prompts for a line, and does not echo it. Its result is undefined after Ctrl-C or Ctrl-D. */
 export type AskHidden = (prompt: string) => Promise<string | undefined>;
 
-/** The product's only prompt for passwords and secrets. @throws CibError if several lines are pasted */
+/**
+ * The product's only prompt for passwords and secrets.
+ * @throws CibError if several lines are pasted
+ */
 export const askHidden: AskHidden = async (prompt) => {
   // The terminal must be in raw mode before the prompt appears, or it echoes the first keys.
   const typed = readLine('', new Writable({ write: (_chunk, _encoding, done) => done() }));

@@ -60,7 +60,10 @@ export async function rollBackNow(
   return undefined;
 }
 
-/** The cluster's rollback. @returns undefined if another process has ended or claimed the trial meanwhile */
+/**
+ * The cluster's rollback.
+ * @returns undefined if another process has ended or claimed the trial meanwhile
+ */
 export async function rollBackOverdue(client: CibClient, context: FollowerContext): Promise<TrialEnd | undefined> {
   const trial = await pendingTrialContent(client);
   if (!trial || trial.deadline > context.now().getTime()) return undefined;

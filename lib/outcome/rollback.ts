@@ -138,7 +138,10 @@ function removalOf({ waiter, edits, stopTimeoutMs }: Rollback): RemovalPolicy {
   return { waiter: { ...waiter, timeoutMs: stopTimeoutMs }, force: true };
 }
 
-/** Commits the inverse. @returns what later changes have kept in place */
+/**
+ * Commits the inverse.
+ * @returns what later changes have kept in place
+ */
 async function revert(rollback: Rollback): Promise<string[]> {
   const { client, waiter, edits, version, reason, isPlain } = rollback;
   const revision = revisionOf(version);

@@ -14,7 +14,10 @@ const PROBE_INTERVAL_MS = 1000;
 export interface Checks {
   /** For how long a change that has worked is judged further. */
   readonly soakMs?: number | undefined;
-  /** Runs the operator's check once. @returns undefined if it has passed, or else how it ended */
+  /**
+   * Runs the operator's check once.
+   * @returns undefined if it has passed, or else how it ended
+   */
   readonly probe?: (() => Promise<string | undefined>) | undefined;
   onSoak?(): void;
 }
@@ -62,7 +65,10 @@ function withRelapses(outcome: Outcome, declared: readonly string[] = []): Outco
   return { ...outcome, verdict: 'failed', outages, problems, undo: undefined };
 }
 
-/** Waits until the probe passes, and then for the soak. A failed action ends it early. @returns the probe's failure */
+/**
+ * Waits until the probe passes, and then for the soak. A failed action ends it early.
+ * @returns the probe's failure
+ */
 async function soak(
   { log, expected, context }: Follower,
   checks: Checks,

@@ -22,7 +22,8 @@ export const runsInLab = ({ env }: SetupContext): boolean =>
 
 /**
  * Checks that a node can be patched with the caller's own rights.
- * @returns its host name @throws CibError
+ * @returns its host name
+ * @throws CibError
  */
 export async function checkHost({ context, runner }: Setup, node: Node, isReboot: boolean): Promise<string> {
   const { status, stdout } = await runner.run(addressOf(node), ['sh', '-c', IDENTIFY]);

@@ -58,7 +58,10 @@ export class Job {
     this.line = 1;
   }
 
-  /** @returns the job's state, and its output since the last call @throws CibError */
+  /**
+   * @returns the job's state, and its output since the last call
+   * @throws CibError
+   */
   async inspect(): Promise<{ state: JobState; isSameBoot: boolean; isShutdownScheduled: boolean; output: string[] }> {
     const text = await runOrThrow(this.setup, this.host, ['sh', '-c', INSPECT, 'sh', this.name, String(this.line)]);
     const [locked, result = '', unmarked, unscheduled, ...output] = text.split('\n');

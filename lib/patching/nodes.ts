@@ -59,7 +59,10 @@ function lossOfQuorum({ options, quorate }: Cluster, node: string, essential: re
   return !quorate || essential.includes(node) ? 'the other nodes would not have quorum' : undefined;
 }
 
-/** The value of a node attribute. @param lifetime as `crm_attribute` names it */
+/**
+ * The value of a node attribute.
+ * @param lifetime as `crm_attribute` names it
+ */
 export function attributeOf(
   cib: Element,
   node: string,

@@ -103,7 +103,11 @@ async function checkSuccessors(setup: Setup, cluster: Cluster, ownNode: string):
   });
 }
 
-/** Shows the plan. @returns the record with which to start or resume @throws CibError if a node cannot be patched */
+/**
+ * Shows the plan.
+ * @returns the record with which to start or resume
+ * @throws CibError if a node cannot be patched
+ */
 async function prepare(
   setup: Setup,
   access: ClusterAccess,

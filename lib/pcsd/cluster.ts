@@ -50,7 +50,10 @@ export async function refuseQuorumLoss(host: PcsdHost): Promise<void> {
   throw new CibError('EBUSY', `${subject} the node will cause a loss of the quorum, use --force to override`);
 }
 
-/** Pacemaker must stop before Corosync, while there is quorum. @param component stop only this one */
+/**
+ * Pacemaker must stop before Corosync, while there is quorum.
+ * @param component stop only this one
+ */
 export async function stopCluster(host: PcsdHost, component?: string): Promise<ProgramResult> {
   const only = COMPONENTS.find((each) => each === component);
   const running = await unitsToStop(async (unit) => host.needsStop?.(unit) ?? (await host.state(unit)).running, only);

@@ -26,11 +26,17 @@ export interface Exchange {
   readonly localUser?: User | undefined;
   readonly host: PcsdHost;
   readonly logIn: LogIn;
-  /** @param maxBytes overrides the default limit @throws TooLarge */
+  /**
+   * @param maxBytes overrides the default limit
+   * @throws TooLarge
+   */
   body(maxBytes?: number): Promise<string>;
 }
 
-/** A request handler. @returns undefined if it writes the response itself */
+/**
+ * A request handler.
+ * @returns undefined if it writes the response itself
+ */
 export type Handler = (exchange: Exchange) => Promise<HttpResponse | undefined>;
 
 /** Request handlers by the first path segment. */

@@ -69,7 +69,10 @@ export function putFiles(host: PcsdHost, files: Items<FileRequest>): Map<string,
 /** The path of a file until all hosts have received it. */
 const stagingPath = (destination: string): string => `${destination}.pcsd-new`;
 
-/** Writes files to their staging paths. @returns the same codes as `putFiles` */
+/**
+ * Writes files to their staging paths.
+ * @returns the same codes as `putFiles`
+ */
 export function stageFiles(host: PcsdHost, files: Items<FileRequest>): Map<string, ItemResult> {
   const checked = [...files].map(([id, file]) => [id, target(id, file), file.rewrite_existing === true] as const);
   return new Map(

@@ -42,7 +42,10 @@ export interface RunOptions {
 export interface PcsdHost {
   /** Undefined if there is no such file. */
   read(path: string): Buffer | undefined;
-  /** Writes a file atomically. @param owner defaults to root */
+  /**
+   * Writes a file atomically.
+   * @param owner defaults to root
+   */
   write(path: string, content: string | Uint8Array, mode: number, owner?: string): void;
   /** Removes directories recursively. */
   remove(path: string): void;

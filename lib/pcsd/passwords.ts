@@ -18,7 +18,10 @@ export const checkWithPam: CheckPassword = async (user, password) => {
   return end.kind === 'exited' && end.status === 0;
 };
 
-/** The child process, which reads user and password from stdin. @returns the exit status, 0 if they are valid */
+/**
+ * The child process, which reads user and password from stdin.
+ * @returns the exit status, 0 if they are valid
+ */
 export async function runLogin(): Promise<number> {
   const [user, password] = JSON.parse(readFileSync(0, 'utf8')) as [string, string];
   return (await authenticate(user, password)) ? 0 : 1;

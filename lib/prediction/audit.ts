@@ -193,7 +193,10 @@ export const harmsOnlyPinned = (consequence: Consequence): boolean =>
   consequence.twice.length === 0 &&
   !consequence.losesAllNodes;
 
-/** Outages and faults that exist before any simulated failure. @param start the baseline of that cluster */
+/**
+ * Outages and faults that exist before any simulated failure.
+ * @param start the baseline of that cluster
+ */
 export function existingFaults(cluster: PresentCluster, start: Outcome): string[] {
   const { present, coming } = serviceFaults(cluster, start);
   const listed = (what: string, services: readonly string[]): string | undefined =>

@@ -49,7 +49,8 @@ export function advance(branch: Branch, event: ScenarioEvent): Branch[] {
 
 /**
  * Rejects a failed promote or demote with `on-fail=ignore`, because the cluster would record a role that the instance
- * does not have. @throws StepFailure
+ * does not have.
+ * @throws StepFailure
  */
 function refuseIgnoredRoleChange({ transitions }: Outcome): void {
   for (const { fault, task, action } of transitions.flatMap(({ operations }) => operations))
@@ -87,7 +88,10 @@ function apply(branch: Branch, event: ScenarioEvent): Applied {
   };
 }
 
-/** The members of each partition. @throws StepFailure */
+/**
+ * The members of each partition.
+ * @throws StepFailure
+ */
 export function sidesOf(branch: Branch, references: readonly NodeReference[]): string[][] {
   const { members } = branch.current;
   const named = references.map((reference) => {

@@ -20,7 +20,8 @@ import { StepFailure } from './step-failure.js';
 
 /**
  * @param stored the cluster's CIB, which may have an older schema
- * @returns the changed configuration @throws StepFailure if the command would be refused
+ * @returns the changed configuration
+ * @throws StepFailure if the command would be refused
  */
 export function configurationAfter(
   cluster: Cluster,

@@ -102,7 +102,10 @@ function cleanupEvents(cluster: Cluster, id: string): ClusterEvent[] {
   ];
 }
 
-/** A cleanup erases the history of a failed instance, and only a probe finds it again. @throws StepFailure */
+/**
+ * A cleanup erases the history of a failed instance, and only a probe finds it again.
+ * @throws StepFailure
+ */
 function requireProbe(primitive: Primitive): void {
   const { activeNodes, candidates, cluster, xml } = primitive;
   const unprobed = activeNodes

@@ -54,7 +54,10 @@ export function stateText(scene: Scene, service: string): string {
   return `${service} is ${parts.join(', and ') || 'not running'}`;
 }
 
-/** The nodes of each service in a resource. @throws StepFailure if one of them does not have the role anywhere */
+/**
+ * The nodes of each service in a resource.
+ * @throws StepFailure if one of them does not have the role anywhere
+ */
 export function placesOf(scene: Scene, { id, role }: ResourceReference): { service: string; nodes: string[] }[] {
   return servicesNamed(scene, id).map((service) => {
     const nodes = nodesOf(instancesIn(scene, service, role));

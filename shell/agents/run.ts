@@ -12,7 +12,10 @@ import { isLabCopy } from '../../lib/os/lab.js';
 import type { Message } from '../level.js';
 import type { Session } from '../session.js';
 
-/** The scheduler's model of staged primitives; for a cloned one, its first instance. @throws CibError `ENXIO` */
+/**
+ * The scheduler's model of staged primitives; for a cloned one, its first instance.
+ * @throws CibError `ENXIO`
+ */
 export async function stagedPrimitives(session: Session, ids: readonly string[]): Promise<Primitive[]> {
   const { root } = await upgradeConfigured((await session.workspace()).cib.clone());
   const cluster = unpack(root, { now: session.now().getTime(), noCounts: true });

@@ -77,7 +77,10 @@ export function expandTemplate(script: Script, { settings }: Resolved, template:
   return expander.filled(template, script);
 }
 
-/** Expands a script's actions. @throws CibError `EINVAL` */
+/**
+ * Expands a script's actions.
+ * @throws CibError `EINVAL`
+ */
 export function actionsOf(script: Script, resolved: Resolved): Action[] {
   const common = visibleCommon(script, resolved).map(([name, value]) => [name, value ?? null]);
   return new Expander().actions(script, new Map([...common, ...resolved.settings] as [string, never][]));

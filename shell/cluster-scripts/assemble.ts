@@ -7,9 +7,15 @@ import { includeScript } from './subscript.js';
 
 /** Loaders for a script's includes. */
 export interface Loaders {
-  /** An agent's metadata XML. @throws CibError if there is none */
+  /**
+   * An agent's metadata XML.
+   * @throws CibError if there is none
+   */
   agent(name: string): Promise<string>;
-  /** Another script. @throws CibError if there is none */
+  /**
+   * Another script.
+   * @throws CibError if there is none
+   */
   script(name: string): Promise<Script>;
 }
 
@@ -20,7 +26,10 @@ export interface Draft {
   steps: Step[];
 }
 
-/** Builds a script and resolves its includes. @throws CibError `EINVAL` */
+/**
+ * Builds a script and resolves its includes.
+ * @throws CibError `EINVAL`
+ */
 export async function assemble(
   name: string,
   source: Source,

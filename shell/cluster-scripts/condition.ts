@@ -15,7 +15,10 @@ const CONSTANTS: Readonly<Record<string, Result>> = { True: true, False: false, 
 
 type Token = { readonly word: string } | { readonly value: Result } | { readonly name: string };
 
-/** @param named gives a name's value; undefined if it has none @throws CibError `EINVAL` */
+/**
+ * @param named gives a name's value; undefined if it has none
+ * @throws CibError `EINVAL`
+ */
 export function evaluate(expression: string, named: (name: string) => Result | undefined): Result {
   const tokens = tokensOf(expression);
   const state: State = { tokens, at: 0, expression, named };

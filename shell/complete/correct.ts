@@ -38,7 +38,10 @@ export async function correct(session: Session, level: Level, line: string): Pro
   if (advice) session.say('info', advice);
 }
 
-/** Suggests a correction for the first word that an error names and that is nearly valid. @returns whether it did */
+/**
+ * Suggests a correction for the first word that an error names and that is nearly valid.
+ * @returns whether it did
+ */
 async function correctSpelling(session: Session, level: Level, line: string): Promise<boolean> {
   // The errors are read as text, because they can include the stderr of external programs: ssh, agents, Corosync's tools.
   const errors = session.messages.errors.join('\n');

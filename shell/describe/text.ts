@@ -51,7 +51,10 @@ function settingLines(all: readonly EffectiveSetting[], kind: string): string[] 
   });
 }
 
-/** Resources with the same reason share an entry. @param side the side to list; `id` is on the other */
+/**
+ * Resources with the same reason share an entry.
+ * @param side the side to list; `id` is on the other
+ */
 export function dependencyLines(
   id: string,
   dependencies: readonly Dependency[],

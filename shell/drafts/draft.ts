@@ -53,7 +53,10 @@ export function checkDraftFormat(location: string, env: Environment): void {
   if (file !== undefined) checkStoreFormat(formatOf(file), file);
 }
 
-/** Save the edits as a draft. @returns false if that failed */
+/**
+ * Save the edits as a draft.
+ * @returns false if that failed
+ */
 export function saveDraft(location: string, env: Environment, workspace: Workspace, now: Date): boolean {
   const file = fileFor(location, env);
   if (file === undefined || isNewer(file)) return false;

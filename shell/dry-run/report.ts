@@ -17,7 +17,10 @@ const isChanged = ({ base, cib, erased }: PreviewClient): boolean =>
   !isSameConfiguration(base, cib) ||
   statusChanges(base, cib).length > 0;
 
-/** @param result of the commands @returns the same, or a failure if the original CIB would refuse the change */
+/**
+ * @param result of the commands
+ * @returns the same, or a failure if the original CIB would refuse the change
+ */
 export async function reportDryRun(session: Session, result: LineResult): Promise<LineResult> {
   const { previews } = session;
   if (!previews?.hasRun) return result;

@@ -82,7 +82,10 @@ export const sequence = <T extends Record<string, unknown>>(
   },
 });
 
-/** Convert a grammar's result. @param convert throws CibError for an invalid value */
+/**
+ * Convert a grammar's result.
+ * @param convert throws CibError for an invalid value
+ */
 export const mapGrammar = <A, B>(grammar: Grammar<A>, convert: (value: A) => B): Grammar<B> => ({
   ...grammar,
   read: (reader, session) => convert(grammar.read(reader, session)),

@@ -56,7 +56,10 @@ export class OptionScanner {
     return looksLikeOption(text) || Object.values(this.table).some(({ flags }) => flags.includes(text.slice(0, 2)));
   }
 
-  /** Read the option at an index. An invalid one is recorded, and skipped. @returns how many words it has */
+  /**
+   * Read the option at an index. An invalid one is recorded, and skipped.
+   * @returns how many words it has
+   */
   read(words: readonly Word[], at: number): number {
     try {
       return this.readOrThrow(words, at);
@@ -146,7 +149,10 @@ function matchesIn(table: OptionTable, flag: string): [string, OptionRow][] {
 const isProtection = ({ text, start, end }: Word): boolean =>
   end - start === text.length && PROTECTIONS.includes(text.split('=')[0] as string);
 
-/** The arguments that a grammar would accept next. @param words the command's name and its words without options */
+/**
+ * The arguments that a grammar would accept next.
+ * @param words the command's name and its words without options
+ */
 export function expectationsAfter(session: Session, { grammar }: Syntax, words: readonly Word[]): Expectation[] {
   const reader = new Reader(words);
   reader.any({ title: '<command>' });
@@ -155,7 +161,10 @@ export function expectationsAfter(session: Session, { grammar }: Syntax, words: 
   return [...new Set(reader.expected)];
 }
 
-/** Whether a word with a dash belongs to the grammar. @param words those before it, without options */
+/**
+ * Whether a word with a dash belongs to the grammar.
+ * @param words those before it, without options
+ */
 function isArgument(session: Session, command: Syntax, words: readonly Word[], rest: readonly Word[]): boolean {
   const [word, next] = rest as [Word, Word?];
   const isFinalHelp = isHelp(word.text) && !next;
@@ -202,7 +211,10 @@ export function takeOptions(session: Session, command: Syntax, typed: readonly W
 const blanked = (line: string, start: number, end: number): string =>
   line.slice(0, start) + ' '.repeat(end - start) + line.slice(end);
 
-/** @returns the command's input @throws CibError for invalid options or arguments */
+/**
+ * @returns the command's input
+ * @throws CibError for invalid options or arguments
+ */
 export function readArguments<Input>(session: Session, command: Syntax<Input>, given: Arguments): Input {
   if (given.fault) throw given.fault;
   const reader = new Reader(given.words, new Map(given.own));

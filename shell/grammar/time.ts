@@ -18,7 +18,10 @@ const time = (direction: Direction, near: string): ValueType<number> => ({
 export const PAST_TIME: ValueType<number> = { ...time('past', 'yesterday'), hasSpaces: true };
 export const TIME_AHEAD = time('ahead', 'tomorrow');
 
-/** Milliseconds. @param unit of a bare number */
+/**
+ * Milliseconds.
+ * @param unit of a bare number
+ */
 export const duration = (unit: 'seconds' | 'minutes'): ValueType<number> => ({
   expectation: { ...oneOf('<duration>', ['30s', '5min', '1h']), unlisted: /./ },
   parse: (text) => parseGivenDuration(text, unit),

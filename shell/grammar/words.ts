@@ -76,7 +76,10 @@ export function splitWords(line: string): Word[] {
   return words;
 }
 
-/** @param words the last words of the line @throws CibError as `splitWords` does */
+/**
+ * @param words the last words of the line
+ * @throws CibError as `splitWords` does
+ */
 export function checkWords(line: string, words: readonly Word[]): void {
   const invalidAt = line.search(UNPRINTABLE);
   if (invalidAt >= 0) {

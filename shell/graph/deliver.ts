@@ -23,7 +23,10 @@ export async function deliverGraph(session: Session, graph: string, { file, form
   else drawImage(graph, format, file, session.env, preferences.get('core.dot'));
 }
 
-/** Write a file, creating its directory. @throws CibError if it cannot be written */
+/**
+ * Write a file, creating its directory.
+ * @throws CibError if it cannot be written
+ */
 export function writeText(file: string, text: string): void {
   try {
     mkdirSync(dirname(file), { recursive: true });

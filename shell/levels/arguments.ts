@@ -11,7 +11,10 @@ export const NODE: Expectation = fromSources('<node>', (sources) => sources.node
 export const resource = word(RESOURCE);
 export const node = word(NODE);
 
-/** Reject unknown keywords. Options are passed on to the tool. @throws CibError `EINVAL` */
+/**
+ * Reject unknown keywords. Options are passed on to the tool.
+ * @throws CibError `EINVAL`
+ */
 export function refuseUnknown(words: readonly string[], known: readonly string[]): void {
   const unknown = words.find((each) => !known.includes(each) && !each.startsWith('-'));
   if (unknown === undefined) return;

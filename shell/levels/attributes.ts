@@ -141,7 +141,10 @@ export const ATTRIBUTES_OUTPUT: Shape = either(
   list('attribute', object({ resource: text(), name: text(), value: text() }), 'If several resources are selected'),
 );
 
-/** As `attributeFrom`, for one or several resources. @param lines the tool's arguments, by resource */
+/**
+ * As `attributeFrom`, for one or several resources.
+ * @param lines the tool's arguments, by resource
+ */
 export async function attributesFrom(
   session: Session,
   tool: string,

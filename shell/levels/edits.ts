@@ -88,7 +88,10 @@ export async function committingCib(session: Session): Promise<CibClient> {
   return committingClient(client, () => settings, await observing(session, client, reviewer));
 }
 
-/** Call it before a command's first request that changes the cluster. @throws CibError if a safeguard refuses it */
+/**
+ * Call it before a command's first request that changes the cluster.
+ * @throws CibError if a safeguard refuses it
+ */
 export async function beforeRequests(session: Session): Promise<void> {
   const { env, change, previews } = session;
   const target = { backend: env['CIB_shadow'] ? 'shadow' : env['CIB_file'] ? 'file' : 'live' } as const;
@@ -103,7 +106,10 @@ export async function changing(session: Session): Promise<ToolInput> {
   return { cib: () => committingCib(session) };
 }
 
-/** Run a tool that changes the cluster, and show its output. @returns whether it succeeded */
+/**
+ * Run a tool that changes the cluster, and show its output.
+ * @returns whether it succeeded
+ */
 export const changeByTool = async (session: Session, name: string, args: readonly string[]): Promise<boolean> =>
   showTool(session, name, args, await changing(session));
 

@@ -84,7 +84,10 @@ export function selectionAndNode(syntax: Syntax = {}): Grammar<string[]> {
   };
 }
 
-/** The configuration with any staged edits. @throws CibError if it is unreadable, and a word needs it */
+/**
+ * The configuration with any staged edits.
+ * @throws CibError if it is unreadable, and a word needs it
+ */
 export async function configurationFor(session: Session, words: readonly string[]): Promise<Configuration> {
   if (session.openWorkspace?.isChanged) return session.openWorkspace;
   const reading = session.cib().then(readCurrent);
@@ -127,7 +130,10 @@ export async function selectedForMeta(session: Session, words: readonly string[]
   return metaTargets(configuration, await selected(session, words, 'named', configuration), name);
 }
 
-/** For a command that works on one resource. @throws CibError if the word selects several, or none */
+/**
+ * For a command that works on one resource.
+ * @throws CibError if the word selects several, or none
+ */
 export const selectedOne = async (session: Session, text: string): Promise<string> =>
   onlyResource(await configurationFor(session, [text]), text);
 
@@ -143,7 +149,10 @@ export function splitNode(configuration: Configuration, words: readonly string[]
   return isNode ? { words: words.slice(0, -1), node } : { words: [...words] };
 }
 
-/** Resolves the words of `selectionAndNode`. @throws CibError as `selected` does */
+/**
+ * Resolves the words of `selectionAndNode`.
+ * @throws CibError as `selected` does
+ */
 export async function selectedOn(
   session: Session,
   given: readonly string[],

@@ -91,7 +91,10 @@ export interface Commit {
   readonly settings: TransactionSettings;
 }
 
-/** Commit with the user's review. @throws Declined, or another CibError with nothing changed */
+/**
+ * Commit with the user's review.
+ * @throws Declined, or another CibError with nothing changed
+ */
 export async function commitReviewed(session: Session, commit: Commit, options: ReviewOptions): Promise<Committed> {
   warnOfLostComment(session, commit.client, options.note);
   const held: Verdict[] = [];
@@ -139,7 +142,10 @@ export async function observing(session: Session, client: CibClient, reviewer: R
   return (await import('../outcome/observe.js')).observed(session, client, reviewer);
 }
 
-/** A commit that finds nothing to write is still awaited. @throws CibError if --if-plan names a change */
+/**
+ * A commit that finds nothing to write is still awaited.
+ * @throws CibError if --if-plan names a change
+ */
 export async function commitNothing(session: Session, client: CibClient): Promise<void> {
   session.change.hasCommitted ||= client.backend === 'live';
   if (client.backend === 'live') await (await import('../outcome/other-trial.js')).relyOnCluster(session, client);
@@ -247,7 +253,10 @@ export async function conflictPolicy(
   };
 }
 
-/** How the commands on the history commit to the cluster. @param line as for `conflictPolicy` */
+/**
+ * How the commands on the history commit to the cluster.
+ * @param line as for `conflictPolicy`
+ */
 export const historyCommit =
   (session: Session, line: string, options: ReviewOptions, advice?: string): CommitEdits =>
   async (edits) => {

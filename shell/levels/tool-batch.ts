@@ -7,7 +7,8 @@ import { changeByTool, commitNow } from './edits.js';
 /**
  * The runs edit a copy of the configuration, so nothing changes if one of them fails.
  * @param deletes a run that finds nothing to delete fails only if all do
- * @returns whether all succeeded @throws CibError if the commit is refused
+ * @returns whether all succeeded
+ * @throws CibError if the commit is refused
  */
 export async function changeAllByTool(
   session: Session,

@@ -81,7 +81,10 @@ async function sleep(milliseconds: number, signal?: AbortSignal): Promise<void> 
   }
 }
 
-/** Waits for a promise that never rejects. @throws the reason of the signal */
+/**
+ * Waits for a promise that never rejects.
+ * @throws the reason of the signal
+ */
 export async function unlessAborted(waiting: Promise<unknown>, signal: AbortSignal | undefined): Promise<void> {
   const ending = new AbortController();
   const aborted = new Promise((resolve) => ending.signal.addEventListener('abort', resolve));

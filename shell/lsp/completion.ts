@@ -73,7 +73,10 @@ function requoted({ text, open }: Candidate, typed: string, quote: string, rest:
   return text.slice(0, unquoted) + quote + text.slice(unquoted) + (isClosed || open ? '' : quote);
 }
 
-/** Shows no values, which may be passwords. @returns undefined unless the cursor is in the name of a variable */
+/**
+ * Shows no values, which may be passwords.
+ * @returns undefined unless the cursor is in the name of a variable
+ */
 function variableItems(
   variables: Variables | undefined,
   before: string,

@@ -63,7 +63,10 @@ export class Projects {
     return [...this.open.keys()].map((file) => this.keyOf(file));
   }
 
-  /** Reads the directories again. @returns the keys that have lost open documents, and then those that gained them */
+  /**
+   * Reads the directories again.
+   * @returns the keys that have lost open documents, and then those that gained them
+   */
   regroup(): string[] {
     const before = this.openKeys;
     const { HOME = '/', TMPDIR = '/tmp' } = this.session.env;

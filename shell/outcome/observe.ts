@@ -87,7 +87,10 @@ export async function observeTool(session: Session, { backend }: Pick<CibClient,
   if (backend === 'live') await openLog(session);
 }
 
-/** Asks as if the line made another change, which is only rehearsed. @throws Declined */
+/**
+ * Asks as if the line made another change, which is only rehearsed.
+ * @throws Declined
+ */
 export async function confirmRehearsed(session: Session, rerun: Rerun): Promise<void> {
   await rehearse(session, rerun, predict).catch(ignoreCibError);
   await confirmWritten(session);

@@ -60,7 +60,10 @@ export async function inTurn<T>(session: Session, deploy: () => Promise<T>): Pro
   }
 }
 
-/** For a commit that finds nothing to write. @throws CibError under --rollback-on-failure */
+/**
+ * For a commit that finds nothing to write.
+ * @throws CibError under --rollback-on-failure
+ */
 export async function relyOnCluster(session: Session, client: CibClient): Promise<void> {
   // The line has committed before it left its level, so the trial is its own.
   if (session.change.written?.version) return;

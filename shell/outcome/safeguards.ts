@@ -15,7 +15,10 @@ export async function showRefusedPlan(session: Session, error: unknown): Promise
   throw error;
 }
 
-/** For a plan that was made outside of its commit. @throws PlanRefused */
+/**
+ * For a plan that was made outside of its commit.
+ * @throws PlanRefused
+ */
 export async function admitPlan(session: Session, plan: Plan): Promise<void> {
   try {
     admit(plan);

@@ -44,7 +44,10 @@ function codeOf({ code, place }: CibError, entries: Entries | undefined): Findin
   return entry?.isBroken === false ? 'statement-invalid' : 'syntax-invalid';
 }
 
-/** For an error that has a file, and usually a line. @param meant a near miss of its word */
+/**
+ * For an error that has a file, and usually a line.
+ * @param meant a near miss of its word
+ */
 export function diagnosticOf(error: CibError, entries?: Entries, meant?: string): Diagnostic {
   const { file = '', line, column, word } = error.place;
   const hint = meant === undefined ? '' : ` (did you mean ${meant}?)`;

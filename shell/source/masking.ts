@@ -24,7 +24,10 @@ export class Masking {
     return this.mask.hide(message);
   }
 
-  /** The line of a finding, up to its first secret. @returns undefined if that leaves out the word at fault */
+  /**
+   * The line of a finding, up to its first secret.
+   * @returns undefined if that leaves out the word at fault
+   */
   sourceOf({ file, line, endLine, endColumn }: Diagnostic): string | undefined {
     if (!this.lines.has(file)) {
       const source = this.sources.find((each) => each.file === file);

@@ -30,7 +30,10 @@ export function readMonitor(reader: Reader, { roles }: Pick<Vocabulary, 'roles'>
   return { resource, ...(role ? { role } : {}), interval, ...(timeout ? { timeout } : {}) };
 }
 
-/** The operation for a resource, without an id. @throws CibError `EEXIST` if the resource has it already */
+/**
+ * The operation for a resource, without an id.
+ * @throws CibError `EEXIST` if the resource has it already
+ */
 export function newMonitor(primitive: Element, { resource, ...attributes }: Monitor): Element {
   const op = new Element('op', { name: 'monitor', ...attributes });
   const existingOps = primitive.child('operations')?.elements('op') ?? [];

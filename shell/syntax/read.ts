@@ -33,7 +33,10 @@ import { syntaxOfWord } from './kinds.js';
 import { newMonitor, readMonitor } from './monitor.js';
 import { vocabularyOf } from './vocabulary.js';
 
-/** Read `primitive d Dummy …`. @throws SyntaxFault */
+/**
+ * Read `primitive d Dummy …`.
+ * @throws SyntaxFault
+ */
 export function readObject(words: readonly Word[], context: ParseContext, reader = new Reader(words)): DraftObject {
   const keyword = words[0]?.text.toLowerCase() ?? '';
   if (keyword === 'xml') return readXml(words, context);
@@ -99,7 +102,10 @@ export interface SourceText {
 export const readText = (text: string, context: ParseContext, file?: string): PlacedDraft[] =>
   readTexts([{ text, file }], context);
 
-/** Parse several texts as one configuration. @throws CibError as `readText` does */
+/**
+ * Parse several texts as one configuration.
+ * @throws CibError as `readText` does
+ */
 export function readTexts(sources: readonly SourceText[], context: ParseContext): PlacedDraft[] {
   const { drafts, errors } = parseStatements(sources.flatMap(splitStatements), context);
   for (const { text, file } of errors.length > 0 && drafts.length === 0 ? sources : []) {
@@ -166,7 +172,10 @@ export interface Statement {
   readonly variables?: Variables | undefined;
 }
 
-/** Runs a grammar on the words of a statement, with its variables replaced. @throws CibError */
+/**
+ * Runs a grammar on the words of a statement, with its variables replaced.
+ * @throws CibError
+ */
 function withValues<T extends { readonly element: Element }>(
   { line, variables }: Statement,
   written: readonly Word[],
@@ -192,7 +201,10 @@ function withValues<T extends { readonly element: Element }>(
 
 const isMonitor = ({ text }: LogicalLine): boolean => /^monitor\s/i.test(text);
 
-/** The statements and comments of a text. @throws CibError if it is too large */
+/**
+ * The statements and comments of a text.
+ * @throws CibError if it is too large
+ */
 export const linesIn = ({ text, file }: SourceText): SourceLine[] =>
   withoutDetached(file === undefined ? logicalLines(text) : inFile(file, () => logicalLines(text)));
 

@@ -30,7 +30,10 @@ const OP_ATTRIBUTES = [
   'timeout',
 ];
 
-/** @param schema value of `validate-with`; an unknown one counts as the newest @param modern older names of roles are replaced */
+/**
+ * @param schema value of `validate-with`; an unknown one counts as the newest
+ * @param modern older names of roles are replaced
+ */
 export function vocabularyOf(schema: string | undefined, modern = false): Vocabulary {
   const at = isKnown(schema) && schema !== 'none' ? schema : LATEST_SCHEMA;
   const since = (version: `pacemaker-${string}`) => compareSchemas(at, version) >= 0;

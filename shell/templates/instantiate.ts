@@ -5,7 +5,10 @@ import { CibError } from '../../cib/result/error.js';
  * syntax that refers to them. Templates are made into a configuration file, which the user completes.
  */
 
-/** Returns a template's text. @throws CibError if the template does not exist */
+/**
+ * Returns a template's text.
+ * @throws CibError if the template does not exist
+ */
 export type LoadTemplate = (name: string) => string;
 
 const HOW_TO = `# How to fill this in:
@@ -57,7 +60,10 @@ export function instantiate(
   ].join('\n');
 }
 
-/** Adds a template and its dependencies. @returns the prefix of its parameters */
+/**
+ * Adds a template and its dependencies.
+ * @returns the prefix of its parameters
+ */
 function addTemplate(
   template: string,
   parts: Parts,

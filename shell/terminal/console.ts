@@ -76,7 +76,11 @@ async function page(pager: string, text: string): Promise<boolean> {
   return pager.trim() !== '' && (await run(...userCommand(pager), text)) === 0;
 }
 
-/** Run a program on the terminal. @param text its standard input @returns its exit status */
+/**
+ * Run a program on the terminal.
+ * @param text its standard input
+ * @returns its exit status
+ */
 async function run(program: string, args: readonly string[], text?: string): Promise<number> {
   const { spawnSync } = await import('node:child_process');
   return ignoringSigint(() => {

@@ -6,7 +6,10 @@ export type Step = readonly [host: string, line: string, says?: RegExp];
 
 const SUCCEEDED = /^exit status 0$/m;
 
-/** Take steps, one after the other. @throws at the first that fails, as the rest would only wait in vain */
+/**
+ * Take steps, one after the other.
+ * @throws at the first that fails, as the rest would only wait in vain
+ */
 export async function follow(t: Pick<Test, 'pass'>, site: Site, steps: readonly Step[]): Promise<void> {
   for (const [host, line, says] of steps) {
     const said = says ? await site.until(host, line, says) : site.on(host, `${line}\necho "\nexit status $?"`);

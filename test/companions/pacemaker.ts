@@ -50,7 +50,10 @@ export class PacemakerSite extends Site {
     super(HOSTS, '10.8.0.254', 'pacemaker', init);
   }
 
-  /** @param start the line that starts a node's daemons @returns what the cluster looks like then */
+  /**
+   * @param start the line that starts a node's daemons
+   * @returns what the cluster looks like then
+   */
   async start(start: string): Promise<string> {
     for (const node of NODES) {
       this.hosts.run(node, ['sh', '-c', 'cat > /etc/corosync/corosync.conf'], process.env, corosyncConf(HOSTS));

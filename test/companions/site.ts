@@ -52,7 +52,10 @@ export class Site {
   readonly hosts: Hosts;
   private readonly directory = mkdtempSync(join(tmpdir(), 'site-'));
 
-  /** @param addresses by name @param own the test's own on their network */
+  /**
+   * @param addresses by name
+   * @param own the test's own on their network
+   */
   constructor(
     addresses: Readonly<Record<string, string>>,
     own?: string,
@@ -72,12 +75,18 @@ export class Site {
     }
   }
 
-  /** Run a shell's line on a host. @returns what it says, also if it fails */
+  /**
+   * Run a shell's line on a host.
+   * @returns what it says, also if it fails
+   */
   on(host: string, line: string): string {
     return this.hosts.run(host, ['sh', '-c', `{ ${line}\n} 2>&1 || true`]);
   }
 
-  /** Wait until a line says what is expected. @returns what it said last */
+  /**
+   * Wait until a line says what is expected.
+   * @returns what it said last
+   */
   async until(host: string, line: string, expected: RegExp): Promise<string> {
     for (const start = performance.now(); ; await pauseBeforeRetry(start, 250)) {
       const said = this.on(host, line);

@@ -41,7 +41,10 @@ export class WatchedSite extends Site {
     }
   }
 
-  /** Make a cluster whose resource `web` likes node3, and then node1. @param sbd options of `crm cluster init` */
+  /**
+   * Make a cluster whose resource `web` likes node3, and then node1.
+   * @param sbd options of `crm cluster init`
+   */
   async setUpByCrm(t: Test, sbd: string): Promise<void> {
     this.must(t, 'node1', `crm cluster init -y --name site -i eth0 ${sbd} -w /dev/null`);
     for (const node of ['node2', 'node3']) this.must(t, node, 'crm cluster join -y -c node1 -i eth0');

@@ -26,7 +26,10 @@ const AGENT = `#!/bin/sh
 echo '<resource-agent name="Web"><parameters><parameter name="size"/></parameters><actions/></resource-agent>'
 `;
 
-/** Fill a home directory with something to complete for each kind of value. @returns the environment */
+/**
+ * Fill a home directory with something to complete for each kind of value.
+ * @returns the environment
+ */
 export function completionHome(home: string) {
   const files = {
     'cib.xml': cib('web'),

@@ -29,7 +29,10 @@ function runWith([program, ...args]: Command, settings: NodeJS.ProcessEnv, words
   return run(program, [...args, ...words], { env: { ...env, ...settings } });
 }
 
-/** Run the script's `crm` to its end, which counts for the coverage of commands. @throws with both outputs, if it fails */
+/**
+ * Run the script's `crm` to its end, which counts for the coverage of commands.
+ * @throws with both outputs, if it fails
+ */
 export const runCrm = (settings: NodeJS.ProcessEnv, words: readonly string[]) =>
   runWith([process.execPath, MAIN, 'crm'], settings, words);
 

@@ -3,7 +3,10 @@ import { setTimeout } from 'node:timers/promises';
 const POLL_INTERVAL_MS = 50;
 const TIMEOUT_MS = 120_000;
 
-/** Polls until a condition holds. @throws if it does not in time */
+/**
+ * Polls until a condition holds.
+ * @throws if it does not in time
+ */
 export async function eventually(
   what: string,
   holds: () => boolean | Promise<boolean>,

@@ -57,7 +57,11 @@ export class Hosts {
     return found;
   }
 
-  /** Run a command on a host to its end. @returns what it printed @throws if it fails */
+  /**
+   * Run a command on a host to its end.
+   * @returns what it printed
+   * @throws if it fails
+   */
   run(host: string, command: readonly string[], env: NodeJS.ProcessEnv = process.env, input = ''): string {
     const machine = this.machine(host);
     try {

@@ -17,7 +17,10 @@ interface Served {
   end(): void;
 }
 
-/** A pcsd for each host, on loopback. @param directory for files of the test */
+/**
+ * A pcsd for each host, on loopback.
+ * @param directory for files of the test
+ */
 export async function serveHosts(hosts: readonly FakeHost[], directory: string): Promise<Served> {
   const certificate = await selfSigned('host', NOW);
   const servers = hosts.map((host) => {

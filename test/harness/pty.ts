@@ -145,7 +145,10 @@ export class Terminal {
     );
   }
 
-  /** Wait until the screen shows this. @throws with the screen, if it does not in time */
+  /**
+   * Wait until the screen shows this.
+   * @throws with the screen, if it does not in time
+   */
   async shows(wanted: string | RegExp): Promise<string> {
     const found = () =>
       !this.screen.modes.synchronizedOutputMode &&

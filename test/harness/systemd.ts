@@ -94,14 +94,20 @@ function powerOn(name: string, layers: string): void {
   spawn('sh', ['-c', POWER, name, BOOT, layers, checkout], { stdio: ['pipe', 'ignore', 'inherit'] }).unref();
 }
 
-/** Boots a host from the layers of an image. @returns the process id of its systemd, once the boot is complete */
+/**
+ * Boots a host from the layers of an image.
+ * @returns the process id of its systemd, once the boot is complete
+ */
 export async function bootImage(name: string, layers: string): Promise<number> {
   powerOn(name, layers);
   const { stdout } = await promisify(execFile)('sh', ['-c', BOOTED, name], { timeout: 180_000 });
   return Number(stdout);
 }
 
-/** Switch a host on. @returns its first process, once all is started that starts with it */
+/**
+ * Switch a host on.
+ * @returns its first process, once all is started that starts with it
+ */
 export function bootSystemd(name: string): number {
   powerOn(name, '/');
   return Number(execFileSync('sh', ['-c', BOOTED, name], { encoding: 'utf8', timeout: 60_000 }));

@@ -21,7 +21,10 @@ async function timeline(hosts: DebianHosts): Promise<number> {
   return Number.parseInt(file.slice(0, 8), 16);
 }
 
-/** Checks a whole run. @param task is given the hosts in the order in which they should be patched */
+/**
+ * Checks a whole run.
+ * @param task is given the hosts in the order in which they should be patched
+ */
 async function checkRun(t: Test, hosts: DebianHosts, task: (order: [string, string, string]) => Promise<void>) {
   const primary = await waitForReplication(hosts);
   const [first = '', second = ''] = hosts.names.filter((host) => host !== primary);

@@ -42,7 +42,10 @@ interface Bench {
   readonly schedulers: Schedulers;
 }
 
-/** Causes rechecks until Pacemaker's own scheduler has no more actions. @returns whether it came to that */
+/**
+ * Causes rechecks until Pacemaker's own scheduler has no more actions.
+ * @returns whether it came to that
+ */
 async function settle({ cluster, schedulers }: Bench): Promise<boolean> {
   for (let rechecks = 0; ; rechecks++) {
     const unsettled: string[] = [];

@@ -7,7 +7,10 @@
  * @property {readonly string[]} paths below the root. Test code needs no entry: its imports select the files that use it.
  */
 
-/** @param {string} directory @param {string} names separated by spaces */
+/**
+ * @param {string} directory
+ * @param {string} names separated by spaces
+ */
 const below = (directory, names) => names.split(' ').map((name) => `${directory}/${name}`);
 
 /** The code that sets up, changes and inspects hosts. */
@@ -90,10 +93,16 @@ export const GROUPS = {
   },
 };
 
-/** @param {string} path @param {readonly string[]} prefixes */
+/**
+ * @param {string} path
+ * @param {readonly string[]} prefixes
+ */
 const startsWithAny = (path, prefixes) => prefixes.some((prefix) => path.startsWith(prefix));
 
-/** @param {string} path of a system test, below test/ @returns its groups, of which it should have one */
+/**
+ * @param {string} path of a system test, below test/
+ * @returns its groups, of which it should have one
+ */
 export const groupsOfTest = (path) =>
   Object.entries(GROUPS).flatMap(([name, { tests }]) => (startsWithAny(path, tests) ? name : []));
 

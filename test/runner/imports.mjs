@@ -24,5 +24,8 @@ export function importedBy(files) {
   return reached;
 }
 
-/** Whether one of the tests can start a process, and so needs the executable. @param {readonly string[]} files */
+/**
+ * Whether one of the tests can start a process, and so needs the executable.
+ * @param {readonly string[]} files
+ */
 export const startsProcesses = (files) => importedBy(files).has('node:child_process');

@@ -14,13 +14,19 @@ export function recordLines() {
   process.env.NODE_V8_COVERAGE = RAW;
 }
 
-/** The executable has no V8, so `dist/bin` runs on Node.js. @param {Record<string, string>} env for each command */
+/**
+ * The executable has no V8, so `dist/bin` runs on Node.js.
+ * @param {Record<string, string>} env for each command
+ */
 export function recordLinesOfCommands(env) {
   // Many tests start commands with an environment of their own.
   runCommandsOnNode({ NODE_V8_COVERAGE: RAW, ...env });
 }
 
-/** Such a module is never loaded. @param {string} file a source file */
+/**
+ * Such a module is never loaded.
+ * @param {string} file a source file
+ */
 const hasOnlyTypes = (file) =>
   readFileSync(at('dist', 'js', file.replace(/\.ts$/, '.js')), 'utf8')
     .replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')

@@ -15,7 +15,10 @@ export const lastVerdict = (id) => (existsSync(fileOf(id)) ? readFileSync(fileOf
 /** @param {string} id */
 export const forgetVerdict = (id) => rmSync(fileOf(id), { force: true });
 
-/** @param {string} id @param {'ok' | 'skip' | 'FAIL'} verdict */
+/**
+ * @param {string} id
+ * @param {'ok' | 'skip' | 'FAIL'} verdict
+ */
 export function saveVerdict(id, verdict) {
   mkdirSync(DIRECTORY, { recursive: true });
   writeFileSync(fileOf(id), verdict);

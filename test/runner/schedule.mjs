@@ -20,7 +20,10 @@ const MAX_BATCH_SECONDS = 90;
 /** @param {readonly Timed[]} tests */
 const secondsOf = (tests) => tests.reduce((sum, { seconds }) => sum + seconds, 0);
 
-/** Files with the same key can share a process. @param {string} file */
+/**
+ * Files with the same key can share a process.
+ * @param {string} file
+ */
 function processKey(file) {
   const [top = ''] = nameOf(file).split('/');
   const directory = top === 'integration' ? dirname(nameOf(file)) : top;
@@ -47,7 +50,10 @@ export function scheduleBatches(tests) {
   return [...full, ...open.values()].sort((a, b) => secondsOf(b) - secondsOf(a));
 }
 
-/** The files of each process, regardless of their times. @param {readonly string[]} files */
+/**
+ * The files of each process, regardless of their times.
+ * @param {readonly string[]} files
+ */
 export const batchesOf = (files) =>
   scheduleBatches(files.map((file) => ({ file, seconds: 0 }))).map((batch) => batch.map(({ file }) => file));
 
@@ -84,7 +90,11 @@ export function jobsFor(batches, requested) {
   return Array.from({ length }, (_, index) => ({ prefersSystem: index % 3 !== 1 }));
 }
 
-/** Removes the longest batch of the job's kind, or else of any. @param {Batch[]} waiting @param {{ prefersSystem: boolean }} job */
+/**
+ * Removes the longest batch of the job's kind, or else of any.
+ * @param {Batch[]} waiting
+ * @param {{ prefersSystem: boolean }} job
+ */
 export function takeBatch(waiting, { prefersSystem }) {
   const index = waiting.findIndex((batch) => isSystem(batch) === prefersSystem);
   return waiting.splice(Math.max(index, 0), 1)[0];

@@ -41,7 +41,10 @@ const OPTIONS = /** @type {const} */ ({
   help: { ...FLAG, short: 'h' },
 });
 
-/** @param {string[]} args @throws if they are invalid */
+/**
+ * @param {string[]} args
+ * @throws if they are invalid
+ */
 export function readOptions(args) {
   const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
   const [, part = 0, count = 0] = (/^(\d+)\/(\d{1,3})$/.exec(values.shard) ?? []).map(Number);

@@ -12,14 +12,21 @@ import { importedBy } from './imports.mjs';
  * @property {readonly string[]} changed paths below the root
  */
 
-/** @param {string} revision @param {string[]} args @returns the paths that git prints */
+/**
+ * @param {string} revision
+ * @param {string[]} args
+ * @returns the paths that git prints
+ */
 function gitPaths(revision, args) {
   const { status, stdout, stderr, error } = spawnSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 2 ** 26 });
   if (status !== 0) throw new Error(`Cannot list the changes since '${revision}': ${error?.message ?? stderr.trim()}`);
   return stdout.split('\0').filter(Boolean);
 }
 
-/** The files that differ from where HEAD and the revision diverged, committed or not. @param {string} revision */
+/**
+ * The files that differ from where HEAD and the revision diverged, committed or not.
+ * @param {string} revision
+ */
 const changedSince = (revision) => [
   // A file that has moved concerns both places.
   ...gitPaths(revision, [
@@ -50,7 +57,10 @@ export function tierOf({ all, group = [], changed: revision }) {
   return { groups: names.filter((name) => all || wanted.includes(name)), changed };
 }
 
-/** @param {Tier} tier @param {string} file a compiled system test */
+/**
+ * @param {Tier} tier
+ * @param {string} file a compiled system test
+ */
 export function isInTier({ groups, changed }, file) {
   // A file that no group lists always runs, so that a gap in the table hides no test.
   if (groupsOfTest(relative(at('dist', 'js', 'test'), file)).every((name) => groups.includes(name))) return true;

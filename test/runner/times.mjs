@@ -12,7 +12,10 @@ export const readTimes = () => JSON.parse(readFileSync(FILE, 'utf8'));
 /** @param {string} id */
 const hasSource = (id) => existsSync(at('test', `${id.split(' ')[0]}.test.ts`));
 
-/** Keeps the times of the other files. @param {readonly { id: string, seconds: number }[]} results */
+/**
+ * Keeps the times of the other files.
+ * @param {readonly { id: string, seconds: number }[]} results
+ */
 export function recordTimes(results) {
   const measured = Object.fromEntries(results.map(({ id, seconds }) => [id, seconds]));
   const times = Object.entries({ ...readTimes(), ...measured })

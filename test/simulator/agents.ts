@@ -246,7 +246,10 @@ class SimulatedAgents implements Agents {
     return { ended, kill };
   }
 
-  /** Only an executor enforces the timeout and sees the result. @returns the process id */
+  /**
+   * Only an executor enforces the timeout and sees the result.
+   * @returns the process id
+   */
   private spawn(
     action: ResourceAction,
     fault: ReturnType<Fault>,

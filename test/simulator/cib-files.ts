@@ -72,7 +72,10 @@ function addOptions(cib: Element, id: string): Element {
 
 const raise = (cib: Element, name: string): Element => cib.set(name, `${Number(cib.get(name)) + 1}`);
 
-/** @param live the running cluster's CIB @param id of the option set that the edit adds */
+/**
+ * @param live the running cluster's CIB
+ * @param id of the option set that the edit adds
+ */
 export type OfflineEdit = (disk: Disk, live: string, id: string) => Promise<Disk>;
 
 export const plainEdit: OfflineEdit = (disk, _, id) => changeWithTool(disk, (cib) => addOptions(cib, id));

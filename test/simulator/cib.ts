@@ -35,7 +35,10 @@ export class SharedCib {
     return this.cib.root;
   }
 
-  /** One request after the other. @throws CibError */
+  /**
+   * One request after the other.
+   * @throws CibError
+   */
   perform(request: Request, client = 'pacemaker-simulated'): Promise<Reply> {
     const performed = this.last.then(() => this.performNow(request, client));
     this.last = performed.catch(() => {});

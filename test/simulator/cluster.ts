@@ -272,7 +272,10 @@ export class SimulatedCluster {
     );
   }
 
-  /** Let time pass until something holds, which is asked after each step. @returns milliseconds that it took */
+  /**
+   * Let time pass until something holds, which is asked after each step.
+   * @returns milliseconds that it took
+   */
   async until(what: string, holds: () => boolean, timeoutMs = 120_000, step = 5): Promise<number> {
     const began = this.timeline.now;
     while (!holds()) {

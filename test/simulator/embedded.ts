@@ -73,7 +73,10 @@ export class EmbeddedCluster {
     for (const listener of engine?.ends ?? []) engine?.host.after(0, listener);
   }
 
-  /** The way in for a process on a node whose engine runs. @param process if it can hang without the engine */
+  /**
+   * The way in for a process on a node whose engine runs.
+   * @param process if it can hang without the engine
+   */
   connect(id: number, pid: number, process?: Host): Promise<Membership> {
     const engine = this.engines.get(id);
     if (!engine) throw new Error(`the engine of node ${id} does not run`);

@@ -11,7 +11,10 @@ type Exhaustive = typeof import('../daemon/cib/replication/exhaustive.js');
 type Operators = typeof import('./cib-operator-story.js');
 type Cibs = typeof import('./cib-story.js');
 
-/** @param query selects the mutant in `broken-modules.ts` @returns a run, which yields its violation if it has one */
+/**
+ * @param query selects the mutant in `broken-modules.ts`
+ * @returns a run, which yields its violation if it has one
+ */
 export async function simulationOf(
   mutant: Break,
   query: string,

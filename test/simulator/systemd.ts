@@ -93,7 +93,10 @@ export class FakeSystemd {
     return job.isRunning ? 'running' : 'waiting';
   }
 
-  /** A new job replaces the unit's last one. @returns its path */
+  /**
+   * A new job replaces the unit's last one.
+   * @returns its path
+   */
   private queue(resource: string, isStart: boolean): string {
     const { host, reality, node, jobMs } = this;
     const job = { id: ++this.lastJob, isStart, isRunning: false };

@@ -19,7 +19,10 @@ dpkg --install dlm.deb`;
 const configurations = (hosts: DebianHosts): Promise<string[]> =>
   hosts.each((host) => hosts.run(host, 'cat /etc/corosync/corosync.conf'));
 
-/** Joins on a terminal, and types the password once. @returns the screen */
+/**
+ * Joins on a terminal, and types the password once.
+ * @returns the screen
+ */
 async function join(hosts: DebianHosts, host: string): Promise<string> {
   const terminal = hosts.terminal(
     host,

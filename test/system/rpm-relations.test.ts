@@ -96,7 +96,10 @@ const specOf = (standIns: StandIns): string =>
     ]),
   ].join('\n');
 
-/** @param shell the distribution's own @param clients packages that need Pacemaker */
+/**
+ * @param shell the distribution's own
+ * @param clients packages that need Pacemaker
+ */
 const resolves =
   (manager: PackageManager, standIns: StandIns, shell: string, clients: string): Stage =>
   async (t, hosts) => {

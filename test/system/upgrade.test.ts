@@ -40,7 +40,10 @@ async function install(hosts: DebianHosts, file: string): Promise<void> {
 
 const status = (hosts: DebianHosts): Promise<string> => hosts.run('node1', '/usr/sbin/crm cluster upgrade --status');
 
-/** Starts node3 on a build that the others cannot work with, then on its own again. @returns `crm status` meanwhile */
+/**
+ * Starts node3 on a build that the others cannot work with, then on its own again.
+ * @returns `crm status` meanwhile
+ */
 async function startIncompatible(hosts: DebianHosts, launcher: string, observer: string): Promise<string> {
   await hosts.run(
     'node3',

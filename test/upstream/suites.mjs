@@ -72,7 +72,10 @@ export const SUITES = [
 const isInstalled = (name) =>
   /^Status: .* installed$/m.test(spawnSync('dpkg-query', ['--status', name], { encoding: 'utf8' }).stdout ?? '');
 
-/** A clone may be bare. @param {Source} source */
+/**
+ * A clone may be bare.
+ * @param {Source} source
+ */
 function gitDirectory({ repository }) {
   const clone = join(CLONES, repository);
   return existsSync(join(clone, '.git')) ? join(clone, '.git') : clone;
@@ -92,7 +95,10 @@ function missingSource(source) {
   ];
 }
 
-/** One message for each missing requirement, with the command that supplies it. @param {Suite[]} suites */
+/**
+ * One message for each missing requirement, with the command that supplies it.
+ * @param {Suite[]} suites
+ */
 export function missingRequirements(suites) {
   const messages = suites.flatMap(({ sources }) => sources.flatMap(missingSource));
   const packages = [...COMMON_PACKAGES, ...suites.flatMap((each) => each.packages)].filter(
@@ -107,7 +113,10 @@ export function missingRequirements(suites) {
   return messages;
 }
 
-/** The pinned files as a tar archive, in a directory named after the repository. @param {Source} source */
+/**
+ * The pinned files as a tar archive, in a directory named after the repository.
+ * @param {Source} source
+ */
 export function archive(source) {
   const args = ['archive', `--prefix=${source.repository}/`, source.commit, ...source.paths];
   return execFileSync('git', ['--git-dir', gitDirectory(source), ...args], { maxBuffer: Infinity });

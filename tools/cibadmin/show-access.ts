@@ -28,7 +28,10 @@ export function accessWarning(user: string): string[] {
   ];
 }
 
-/** The CIB as text, annotated with the user's permissions. @throws RenderError */
+/**
+ * The CIB as text, annotated with the user's permissions.
+ * @throws RenderError
+ */
 export function showAccess(root: Element, user: string, rendering: Rendering): string {
   const accounts = systemAccounts();
   const account = accounts.byName(user);

@@ -22,7 +22,10 @@ export class Peers {
     private readonly note: (line: string) => void,
   ) {}
 
-  /** Must precede a change. @throws CibError if an online node cannot be reached: its resources would fail to start */
+  /**
+   * Must precede a change.
+   * @throws CibError if an online node cannot be reached: its resources would fail to start
+   */
   async check(): Promise<void> {
     const names = this.peers.map(({ name }) => name);
     const results = await onEach(names, (node) => runOrThrow({ runner: this.runner }, node, ['true']));
@@ -39,7 +42,10 @@ export class Peers {
     this.reachable = results.flatMap(({ node, ok }) => (ok ? node : []));
   }
 
-  /** Makes a change on the nodes. @param announcement precedes their names */
+  /**
+   * Makes a change on the nodes.
+   * @param announcement precedes their names
+   */
   async run(announcement: string, { args, input }: SecretCommand): Promise<void> {
     const { runner, reachable } = this;
     if (reachable.length === 0) return;

@@ -46,7 +46,10 @@ export class RoleChecker {
     return { at, snapshot, isPlannedRestart: this.reader.isRestartPlanned && (await this.readMembership()) === true };
   }
 
-  /** Quorum is not enough: both halves of a two-node cluster keep it. @throws CibError */
+  /**
+   * Quorum is not enough: both halves of a two-node cluster keep it.
+   * @throws CibError
+   */
   private async hasAllNodes(): Promise<boolean> {
     if (!this.membership) {
       this.membership = await openMembership({ ...this.env }, this.clock);

@@ -30,7 +30,10 @@ export class CibMirror {
 
   private constructor(private readonly client: CibClient) {}
 
-  /** Without notifications, as under ACLs or on Pacemaker, every read transfers the whole CIB. @throws CibError */
+  /**
+   * Without notifications, as under ACLs or on Pacemaker, every read transfers the whole CIB.
+   * @throws CibError
+   */
   static async of(client: CibClient): Promise<CibMirror> {
     const mirror = new CibMirror(client);
     if (client.backend !== 'live' || client.readsWholeCib) return mirror;
@@ -43,7 +46,10 @@ export class CibMirror {
     return mirror;
   }
 
-  /** Calls must not overlap. The result includes every change made before the call. @throws CibError */
+  /**
+   * Calls must not overlap. The result includes every change made before the call.
+   * @throws CibError
+   */
   async read(): Promise<MirroredCib> {
     this.current = (await this.catchUp()) ?? (await this.readWhole());
     return this.current;
@@ -56,7 +62,10 @@ export class CibMirror {
     this.queue?.push(readPatchset(patch));
   }
 
-  /** Applies the queued patchsets. @returns undefined if they have a gap or do not reach the daemon's version */
+  /**
+   * Applies the queued patchsets.
+   * @returns undefined if they have a gap or do not reach the daemon's version
+   */
   private async catchUp(): Promise<MirroredCib | undefined> {
     if (!this.current || !this.queue) return undefined;
     const { output } = await this.client.call({ operation: 'query', options: { noChildren: true } });

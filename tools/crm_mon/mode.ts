@@ -16,7 +16,10 @@ export interface Mode {
 
 const DEFAULT_INTERVAL_MS = 5000;
 
-/** Derive the mode from the options and the environment. @throws UsageError for conflicting options */
+/**
+ * Derive the mode from the options and the environment.
+ * @throws UsageError for conflicting options
+ */
 export function modeOf(args: Args<Name>, context: Context): Mode {
   const intervalMs = intervalOf(args);
   const output = args.value('as-html') ?? args.value('output-to' as Name);

@@ -40,7 +40,10 @@ export function processWatchIo({ format, to }: Mode, args: Args<Name>, { env, pr
   };
 }
 
-/** Replace a file atomically, because it may have readers. @throws CibError */
+/**
+ * Replace a file atomically, because it may have readers.
+ * @throws CibError
+ */
 export function writePage(file: string, text: string, format: Mode['format']): void {
   try {
     writeDurably(file, text, outputFileMode(format));

@@ -11,7 +11,10 @@ export class Refresh {
 
   constructor(private readonly intervalMs: number) {}
 
-  /** Record a change. @returns the milliseconds until the next refresh */
+  /**
+   * Record a change.
+   * @returns the milliseconds until the next refresh
+   */
   changed(now: number): number {
     this.changes++;
     return this.changes >= MAX_PENDING_CHANGES || now - this.last > this.intervalMs ? 0 : DEBOUNCE_MS;

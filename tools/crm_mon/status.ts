@@ -50,7 +50,10 @@ export class UpgradeError extends Error {
   }
 }
 
-/** Unpack a CIB and collect the data to display. @throws UpgradeError */
+/**
+ * Unpack a CIB and collect the data to display.
+ * @throws UpgradeError
+ */
 export async function collectStatus(
   cib: Element,
   display: DisplayOptions,

@@ -17,7 +17,10 @@ import { collectStatus, type DisplayOptions, UpgradeError } from './status.js';
 
 /** The I/O of a `Watch`, which tests replace. */
 export interface WatchIo {
-  /** Open a new CIB connection. @throws CibError */
+  /**
+   * Open a new CIB connection.
+   * @throws CibError
+   */
   connect(): Promise<LiveClient>;
   /** Present in console mode. */
   readonly terminal?: Terminal;
@@ -25,7 +28,10 @@ export interface WatchIo {
   write(text: string): void;
   /** Run the external agent with these additional variables. */
   notify(environment: Readonly<Record<string, string>>): void;
-  /** Start a timer. @returns a function that cancels it */
+  /**
+   * Start a timer.
+   * @returns a function that cancels it
+   */
   after(milliseconds: number, callback: () => void): () => void;
   /** Register a handler for termination signals. */
   onEnd(callback: () => void): void;

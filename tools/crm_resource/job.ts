@@ -44,7 +44,10 @@ export interface ResourceJob extends ClusterJob {
 
 export type CibReader = Pick<CibJob, 'client' | 'context' | 'report'>;
 
-/** Read the CIB and upgrade it to the scheduler's schema. @throws CibError after reporting it */
+/**
+ * Read the CIB and upgrade it to the scheduler's schema.
+ * @throws CibError after reporting it
+ */
 export async function readInput({ client, context, report }: CibReader): Promise<{ cib: Element; root: Element }> {
   let cib: Element;
   try {
@@ -76,7 +79,10 @@ export async function readState(reading: CibReader): Promise<State> {
   return { cluster, cib };
 }
 
-/** Connect for --cleanup, --refresh or --fail. @throws Fault if a daemon is not running */
+/**
+ * Connect for --cleanup, --refresh or --fail.
+ * @throws Fault if a daemon is not running
+ */
 export async function connectDaemons(client: CibClient, context: Context): Promise<HistoryDaemons> {
   let controller: HistoryDaemons['controller'] | undefined;
   try {

@@ -33,7 +33,10 @@ export async function readChange(args: Args): Promise<TableChange> {
   return change;
 }
 
-/** Parse one command per line. @throws CibError `EINVAL` with the line number */
+/**
+ * Parse one command per line.
+ * @throws CibError `EINVAL` with the line number
+ */
 export async function readChanges(text: string): Promise<TableChange[]> {
   const changes: TableChange[] = [];
   for (const [index, line] of text.split('\n').entries()) {

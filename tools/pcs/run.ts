@@ -33,7 +33,10 @@ interface Route {
   readonly actsLive?: boolean;
 }
 
-/** Run a pcs command line. @returns the exit status */
+/**
+ * Run a pcs command line.
+ * @returns the exit status
+ */
 export async function runLine(
   nouns: NounIndex,
   typed: readonly string[],

@@ -62,7 +62,10 @@ const ACTIONS: Readonly<Partial<Record<CommandName, FencingActionName>>> = {
   unfence: 'on',
 };
 
-/** Run a command that needs the fencer. @throws CibError */
+/**
+ * Run a command that needs the fencer.
+ * @throws CibError
+ */
 export async function runFencerCommand(
   fencer: Fencer,
   name: CommandName,

@@ -48,7 +48,10 @@ export async function runOn(file: string, words: readonly string[], now: () => n
   return run(['-f', file, ...words], undefined, now);
 }
 
-/** Runs a `pcs` command on the cluster. @throws CibError with its messages if it fails */
+/**
+ * Runs a `pcs` command on the cluster.
+ * @throws CibError with its messages if it fails
+ */
 export async function run(
   words: readonly string[],
   client: CibClient | undefined,

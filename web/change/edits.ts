@@ -14,7 +14,10 @@ import { runOn, wordsOf } from './commands.js';
 const MISLEADING_WARNING =
   /^A move constraint has been created|^Validation for node existence|the command does not run on a live cluster/;
 
-/** A CIB after pcs has run these lines on it, and their output and warnings. @throws CibError if one fails */
+/**
+ * A CIB after pcs has run these lines on it, and their output and warnings.
+ * @throws CibError if one fails
+ */
 export async function editedBy(
   lines: readonly string[],
   base: Element,

@@ -33,7 +33,10 @@ export async function blockedMoves(client: CibClient, { base, cib }: Edits, now:
   });
 }
 
-/** The pin and the bans that a passing move ends. @param moved the CIB with the move's own constraint */
+/**
+ * The pin and the bans that a passing move ends.
+ * @param moved the CIB with the move's own constraint
+ */
 export function endedRelocations(cib: Element, moved: Element, resource: string): string[] {
   const kept = new Set(locationsIn(moved).flatMap((each) => (movedResource(each) === resource ? [] : each.id)));
   return locationsIn(cib).flatMap(({ id }) => (id === undefined || kept.has(id) ? [] : id));

@@ -66,7 +66,10 @@ export async function plan(client: LiveClient, given: ChangeRequest, planner: Pl
   }
 }
 
-/** Adds commands to the user's draft, which they start if there is none. @throws CibError with the draft unchanged */
+/**
+ * Adds commands to the user's draft, which they start if there is none.
+ * @throws CibError with the draft unchanged
+ */
 export async function stage(client: LiveClient, lines: readonly string[], planner: Planner): Promise<void> {
   const shadow = await UserShadow.open(client, planner.user);
   const { edits } = await draftOn(client, await shadow.rebased(), { kind: 'draft', lines }, planner);

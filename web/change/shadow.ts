@@ -53,7 +53,10 @@ export class UserShadow {
     return { base, cib: withStatus(cib, base.child('status')), renames, shadow: this.store.name };
   }
 
-  /** Replaces the staged edits. @throws CibError `EAGAIN` if the copy has changed since it was opened */
+  /**
+   * Replaces the staged edits.
+   * @throws CibError `EAGAIN` if the copy has changed since it was opened
+   */
   async write({ base, cib, renames }: Edits, now: Date): Promise<void> {
     if (!this.branch) await createShadow(this.store, this.client, base, now);
     const { shadow, base: record } = this.branch ?? (await Branch.require(await this.store.read(), this.client));

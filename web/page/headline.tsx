@@ -71,7 +71,10 @@ export function countsOf({ nodes, services }: ClusterView): string {
 
 const MARKS: Readonly<Record<Headline['level'], string>> = { critical: '🔴', warning: '🟠', busy: '', good: '' };
 
-/** The title of the browser's tab. @param warning why the status may be out of date */
+/**
+ * The title of the browser's tab.
+ * @param warning why the status may be out of date
+ */
 export function titleOf(name: string, headline: Headline | undefined, warning: string | undefined): string {
   if (warning !== undefined) return `${MARKS.warning} No status · ${name}`;
   return headline && MARKS[headline.level] ? `${MARKS[headline.level]} ${headline.text} · ${name}` : name;

@@ -28,7 +28,10 @@ export function applyUpdate(live: Live, update: Update): Live {
   return { view: live.view && withDifference(live.view, update.change), version: update.version };
 }
 
-/** A hidden tab asks for the state now and then, to keep its title true. @returns a function that ends this */
+/**
+ * A hidden tab asks for the state now and then, to keep its title true.
+ * @returns a function that ends this
+ */
 function pollState(show: (state: State) => void, fail: () => void): () => void {
   let isOn = true;
   const timer = setInterval(() => {

@@ -8,7 +8,10 @@ import { readCib } from '../access.js';
 
 const MAX_FAILURES = 10;
 
-/** As `crm resource logs`. Only root and hacluster get the agents' output. @throws CibError */
+/**
+ * As `crm resource logs`. Only root and hacluster get the agents' output.
+ * @throws CibError
+ */
 export async function logsOf(
   client: CibClient,
   resource: string,

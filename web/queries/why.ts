@@ -7,7 +7,10 @@ import { schedule } from '../../lib/scheduler/schedule.js';
 import { pcsArguments, pcsCommand } from '../../tools/pcs/resource/why.js';
 import { readCib } from '../access.js';
 
-/** Explains a resource's placement, with suggestions as `pcs` commands. @throws CibError */
+/**
+ * Explains a resource's placement, with suggestions as `pcs` commands.
+ * @throws CibError
+ */
 export async function explainPlacement(
   client: CibClient,
   resource: string,

@@ -68,7 +68,10 @@ const RENAMED: Readonly<Record<string, string>> = {
 /** Whether a cluster option has been removed. */
 export const isRemovedOption = (name: string | undefined): boolean => name === 'remove-after-stop';
 
-/** Update an obsolete name or value of a cluster option. @returns whether it changed */
+/**
+ * Update an obsolete name or value of a cluster option.
+ * @returns whether it changed
+ */
 export function upgradeOption(pair: Element): boolean {
   const name = pair.get('name') ?? '';
   if (Object.hasOwn(RENAMED, name)) pair.set('name', RENAMED[name] as string);

@@ -55,7 +55,10 @@ export class Tree {
     return index;
   }
 
-  /** The message gives no total, which would tell a user the size of what ACLs hide. @throws CibError `E2BIG` */
+  /**
+   * The message gives no total, which would tell a user the size of what ACLs hide.
+   * @throws CibError `E2BIG`
+   */
   spend(steps: number): void {
     this.stepsLeft -= steps;
     if (this.stepsLeft >= 0) return;

@@ -10,7 +10,10 @@ export class Audit {
   /** The latest audit, and the first digest that was reported for it. */
   private reference: { readonly sequence: number; readonly digest: string } | undefined;
 
-  /** @param sequence the last change's sequence number @returns whether an audit is due */
+  /**
+   * @param sequence the last change's sequence number
+   * @returns whether an audit is due
+   */
   tick(sequence: number): boolean {
     return ++this.ticks % AUDIT_INTERVAL_TICKS === 0 && sequence !== this.reference?.sequence;
   }

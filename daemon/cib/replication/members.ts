@@ -30,7 +30,10 @@ export class Members {
     this.update();
   }
 
-  /** End all exclusions. @returns how many there were */
+  /**
+   * End all exclusions.
+   * @returns how many there were
+   */
   readmit(): number {
     const returning = this.silence.excludedMembers.length;
     if (returning > 0) this.silence.readmit();

@@ -50,7 +50,10 @@ export class Round<Update> {
     return 'winner' in this.state ? this.state.winner : undefined;
   }
 
-  /** Start a new round. @returns the local changes that peers may have performed, but this replica has not */
+  /**
+   * Start a new round.
+   * @returns the local changes that peers may have performed, but this replica has not
+   */
   begin(): Update[] {
     const backlog = this.state.name === 'receiving' ? this.state.backlog : [];
     this.state = { name: 'comparing', reports: new Map() };
@@ -121,7 +124,10 @@ export class Round<Update> {
     return { document, running: running.text };
   }
 
-  /** The winning CIB has arrived. @returns the changes to perform on it */
+  /**
+   * The winning CIB has arrived.
+   * @returns the changes to perform on it
+   */
   install(): readonly Change<Update>[] {
     invariant(this.state.name === 'receiving', 'only a replica that waits for the CIB installs it');
     const { winner, backlog } = this.state;

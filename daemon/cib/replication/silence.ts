@@ -22,7 +22,10 @@ export class Silence {
     return this.excluded.size > 0 && this.excluded.has(memberKey(member));
   }
 
-  /** @param awaited the members that this replica is blocked on @returns whether they have just timed out */
+  /**
+   * @param awaited the members that this replica is blocked on
+   * @returns whether they have just timed out
+   */
   tick(awaited: readonly MemberKey[]): boolean {
     const key = awaited.join(' ');
     this.ticks = key === this.awaited ? this.ticks + 1 : 1;

@@ -75,7 +75,10 @@ export class Term {
     this.state = { name: 'storing', ticks: awaitsDaemons ? 0 : this.state.ticks + 1 };
   }
 
-  /** The required disks have the journal up to `sequence`. @returns the report to send, once per announcement */
+  /**
+   * The required disks have the journal up to `sequence`.
+   * @returns the report to send, once per announcement
+   */
   stored(sequence: number): TermReport | undefined {
     if (!this.hasQuorum || sequence < this.firstSequence || this.reported === this.announcements) return undefined;
     this.reported = this.announcements;

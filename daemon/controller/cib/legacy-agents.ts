@@ -12,7 +12,10 @@ const LEGACY_AGENTS: readonly string[] = ['drbd', 'rabbitmq-cluster'];
 export const mentionsLegacyAgent = (patch: Element): boolean =>
   patch.some((element) => LEGACY_AGENTS.includes(element.get('type') ?? ''));
 
-/** Searches primitives and templates. @throws CibError */
+/**
+ * Searches primitives and templates.
+ * @throws CibError
+ */
 export async function usesLegacyAgent(cib: LiveClient): Promise<boolean> {
   const isLegacy = LEGACY_AGENTS.map((type) => `@type='${type}'`).join(' or ');
   return (await findElements(cib, `/cib/configuration/resources//*[${isLegacy}]`, true)).length > 0;

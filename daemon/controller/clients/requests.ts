@@ -35,7 +35,10 @@ export class ClientRequests {
 
   constructor(private readonly host: RequestHost) {}
 
-  /** Handles a local client's request. @param remote the remote node where the client runs */
+  /**
+   * Handles a local client's request.
+   * @param remote the remote node where the client runs
+   */
   handleLocalRequest(id: number, request: ControllerRequest, remote?: string): void {
     const { self, nodes, emit } = this.host;
     const node = request.node === undefined ? self : nodes.byName(request.node);
@@ -113,7 +116,10 @@ export class ClientRequests {
   }
 }
 
-/** The value of an outcome. @throws CibError */
+/**
+ * The value of an outcome.
+ * @throws CibError
+ */
 export function resultOf({ value, error }: RequestResult): unknown {
   if (error) throw new CibError(error.code, error.message);
   return value;

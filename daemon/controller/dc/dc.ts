@@ -242,7 +242,10 @@ export class Dc {
     }
   }
 
-  /** Calculate another transition once the running one has finished. @param path XPath of the CIB change */
+  /**
+   * Calculate another transition once the running one has finished.
+   * @param path XPath of the CIB change
+   */
   recalculate(reason: string, path = '', completion: CompletionAction = 'restart'): void {
     this.transitionLog.addReason(reason, path);
     if (this.running) this.running.requestCompletion(completion);

@@ -16,7 +16,10 @@ export class DelayTimes {
 
   constructor(private readonly minimumMs: number) {}
 
-  /** Called after every event. @returns the delays that have lasted for the minimum */
+  /**
+   * Called after every event.
+   * @returns the delays that have lasted for the minimum
+   */
   update(
     delays: readonly Delay[],
     { now, time }: { readonly now: number; readonly time: () => number },

@@ -20,7 +20,10 @@ export class Rechecks {
     this.due.set(cause, Math.min(at, this.due.get(cause) ?? at));
   }
 
-  /** Nodes have joined or left. @param timeout `node-pending-timeout` in milliseconds; 0 for none */
+  /**
+   * Nodes have joined or left.
+   * @param timeout `node-pending-timeout` in milliseconds; 0 for none
+   */
   awaitControllers(nodes: readonly NodeRecord[], timeout: number, now: number): void {
     for (const { id, member, online } of nodes) {
       if (timeout > 0 && member > 0 && online === 0) this.plan(id, now + timeout);
@@ -32,7 +35,10 @@ export class Rechecks {
     for (const cause of causes) this.due.delete(cause);
   }
 
-  /** Removes the rechecks that are due. @returns whether there were any */
+  /**
+   * Removes the rechecks that are due.
+   * @returns whether there were any
+   */
   removeDue(now: number): boolean {
     const causes = [...this.due].filter(([, at]) => at <= now).map(([cause]) => cause);
     this.cancel(...causes);

@@ -90,7 +90,10 @@ export const withoutAttributes = (id: string): Request => remove(`${statePath(id
 export const fencedBoot = (id: string, boot: string): Request =>
   merge('status', new Element(FENCED_BOOT, { id, [BOOT]: boot }));
 
-/** The requests that record a node as fenced and erase its history. @param time seconds since 1970-01-01 UTC */
+/**
+ * The requests that record a node as fenced and erase its history.
+ * @param time seconds since 1970-01-01 UTC
+ */
 export function fenced({ id, name, kind, boot }: FencedNode, time: number): Request[] {
   // Erase the attributes too, or `terminate` would get the node fenced again.
   const erasure = [...migrationsInterrupted(id), ...removeHistory(id, false), withoutAttributes(id)];
@@ -101,7 +104,10 @@ export function fenced({ id, name, kind, boot }: FencedNode, time: number): Requ
   return [remoteState(name, state), ...erasure];
 }
 
-/** Records why a boot is about to be fenced. @param time seconds since 1970-01-01 UTC */
+/**
+ * Records why a boot is about to be fenced.
+ * @param time seconds since 1970-01-01 UTC
+ */
 export function fencingCause({ reason, parameters }: GraphAction, node: string, boot: string, time: number): Request[] {
   if (reason === undefined || parameters['CRM_meta_stonith_action'] === 'on') return [];
   return [reason === FENCING_REQUESTED ? excuseFencing(node, boot, time) : updateFencingRecord({ node, boot, reason })];

@@ -70,7 +70,10 @@ export class Candidacy {
     );
   }
 
-  /** All members send their candidacy again. @param members the group, if it has changed */
+  /**
+   * All members send their candidacy again.
+   * @param members the group, if it has changed
+   */
   begin(members: readonly GroupMember[] = this.members): void {
     const { candidate, now, emit } = this.host;
     this.members = members;

@@ -61,7 +61,10 @@ export class FencingLedger {
     return node && this.serving.get(node.id);
   }
 
-  /** Record the boot id from a controller's candidacy. @returns whether the boot id has changed */
+  /**
+   * Record the boot id from a controller's candidacy.
+   * @returns whether the boot id has changed
+   */
   noteBoot(node: NodeRecord, { boot, hasServed }: Candidate): boolean {
     const hasBootChanged = !mayBeSameBoot(boot, node.boot);
     const hasRebooted = node.expected === 'member' && !mayBeSameBoot(boot, this.servingBoot(node));
@@ -114,7 +117,10 @@ export class FencingLedger {
     return mayBeSameBoot(boot, this.servingBoot(node)) || boot === node?.boot;
   }
 
-  /** Note a result, which may arrive by several routes. @returns whether it is new */
+  /**
+   * Note a result, which may arrive by several routes.
+   * @returns whether it is new
+   */
   end(id: string): boolean {
     if (this.known.has(id)) return false;
     this.pending = this.pending.filter((action) => action.id !== id);

@@ -14,7 +14,10 @@ import type { LoopFacts } from './loop-limit.js';
 export interface LoopFactsHost {
   readonly cib: LiveClient;
   readonly membership: Pick<Membership, 'view'>;
-  /** The running votes of these nodes. @throws CibError */
+  /**
+   * The running votes of these nodes.
+   * @throws CibError
+   */
   readonly readVotes?: (nodes: readonly Member[]) => Promise<QuorumVotes | undefined>;
 }
 

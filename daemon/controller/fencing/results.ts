@@ -39,7 +39,10 @@ export function handleForwardedResult(host: ResultHost, action: FencingAction, i
     host.emit({ kind: 'send', message: { kind: 'rejoin' } });
 }
 
-/** Handle a fencing result, ignoring duplicates. @returns whether another node now counts as fenced */
+/**
+ * Handle a fencing result, ignoring duplicates.
+ * @returns whether another node now counts as fenced
+ */
 export function handleFencingResult(host: ResultHost, action: FencingAction): boolean {
   const { ledger, dc } = host;
   if (!ledger.end(action.id) || action.state !== 'success') return false;

@@ -13,7 +13,10 @@ export const changesNodeList = (patch: Element): boolean =>
   touches(patch, ['configuration/nodes']) &&
   !patch.elements('change').every((change) => UNRELATED.test(`${change.get('operation')} ${change.get('path')}`));
 
-/** Read the nodes from Corosync's nodelist and from the CIB. @throws CibError */
+/**
+ * Read the nodes from Corosync's nodelist and from the CIB.
+ * @throws CibError
+ */
 export async function readConfiguredNodes(membership: Membership, cib: LiveClient): Promise<ConfiguredNodes> {
   const [nodelist, entries, remotes] = await Promise.all([
     membership.nodes(),

@@ -134,7 +134,10 @@ export class ClusterNodes {
     return [...joined, ...left];
   }
 
-  /** @param members all controllers in the group @returns the nodes whose controllers are new */
+  /**
+   * @param members all controllers in the group
+   * @returns the nodes whose controllers are new
+   */
   controllersJoined(members: readonly GroupMember[]): NodeRecord[] {
     const joined = members.map(({ node }) => this.recordOf(node)).filter(({ online }) => online === 0);
     for (const node of joined) {
@@ -144,7 +147,10 @@ export class ClusterNodes {
     return joined;
   }
 
-  /** Controllers have left the group. @returns their nodes */
+  /**
+   * Controllers have left the group.
+   * @returns their nodes
+   */
   controllersLeft(left: readonly GroupMember[]): NodeRecord[] {
     const nodes = left.flatMap(({ node }) => this.byId.get(node) ?? []);
     for (const node of nodes) {
@@ -157,7 +163,10 @@ export class ClusterNodes {
     return nodes;
   }
 
-  /** Mark controllers as unresponsive. Their nodes may be running any resource. @returns the newly marked nodes */
+  /**
+   * Mark controllers as unresponsive. Their nodes may be running any resource.
+   * @returns the newly marked nodes
+   */
   markSilent(ids: readonly number[]): NodeRecord[] {
     const nodes = ids.map((id) => this.recordOf(id)).filter(({ controller }) => controller !== 'silent');
     for (const node of nodes) {

@@ -80,7 +80,10 @@ export class StartState {
     host.emit({ kind: 'write-standby', stamp: ++this.stamp, request: setStandby(host.self, value) });
   }
 
-  /** Called when this node reports its join. @returns the value that the DC must assume */
+  /**
+   * Called when this node reports its join.
+   * @returns the value that the DC must assume
+   */
   finishJoin(): string | undefined {
     this.isAssumed = this.unstored !== undefined;
     return this.unstored;

@@ -52,7 +52,10 @@ export class HistoryBatch {
     return Math.min(Math.max(2 * this.lastWriteMs, RESULT_DELAY_MS), MAX_DELAY_MS);
   }
 
-  /** Called when a CIB write completes. @returns whether this batch sent the write */
+  /**
+   * Called when a CIB write completes.
+   * @returns whether this batch sent the write
+   */
   written(id: number): boolean {
     const sentAt = this.inFlight.get(id);
     if (sentAt === undefined) return false;

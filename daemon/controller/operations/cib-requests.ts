@@ -55,7 +55,10 @@ export function migrationTargetsPath(source: string, resource?: string): string 
   return `/cib/status/node_state/lrm/lrm_resources/lrm_resource${predicate}[@${MIGRATION_SOURCE}=${xpathLiteral(source)}]`;
 }
 
-/** Deletes a node's resource history. @param keepsLocks keep its shutdown locks */
+/**
+ * Deletes a node's resource history.
+ * @param keepsLocks keep its shutdown locks
+ */
 export function removeHistory(id: string, keepsLocks: boolean): Request[] {
   const history = `${statePath(id)}/lrm`;
   const resources = `${history}/lrm_resources/lrm_resource`;

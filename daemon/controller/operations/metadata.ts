@@ -45,7 +45,10 @@ export class AgentMetadata {
     return needsMetadata(agent, task) ? this.traits.get(agentName(agent)) : undefined;
   }
 
-  /** Queue the action if it must wait for metadata; `received` returns it later. @returns whether it was queued */
+  /**
+   * Queue the action if it must wait for metadata; `received` returns it later.
+   * @returns whether it was queued
+   */
   deferIfNeeded(ordered: Ordered, { id, agent }: NonNullable<GraphAction['resource']>): boolean {
     const name = agentName(agent);
     const waiting = this.waiting.get(name);

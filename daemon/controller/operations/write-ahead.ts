@@ -34,7 +34,10 @@ export class WriteAhead {
     return this.queue.splice(0, next < 0 ? this.queue.length : next) as ExecutorEffect[];
   }
 
-  /** Stop waiting. @returns all effects that were held */
+  /**
+   * Stop waiting.
+   * @returns all effects that were held
+   */
   clear(): readonly ExecutorEffect[] {
     return this.queue.splice(0).filter((entry) => typeof entry !== 'number');
   }

@@ -269,7 +269,10 @@ export class TransitionExecution {
     return this.byId.get(id)?.state === 'confirmed';
   }
 
-  /** Records an action's result. @returns false if it had ended before */
+  /**
+   * Records an action's result.
+   * @returns false if it had ended before
+   */
   confirm(id: number, succeeded: boolean): boolean {
     const job = this.byId.get(id);
     if (!job || job.state === 'confirmed' || job.state === 'lost') return false;
@@ -277,7 +280,10 @@ export class TransitionExecution {
     return true;
   }
 
-  /** No further action begins. @returns whether this is the first abort */
+  /**
+   * No further action begins.
+   * @returns whether this is the first abort
+   */
   abort(reason: string): boolean {
     if (this.isComplete || this.abortReason !== undefined) return false;
     this.abortReason = reason;
@@ -383,7 +389,10 @@ export class TransitionExecution {
     this.dependents.clear();
   }
 
-  /** The transition's summary for the log. @param source where its input is saved */
+  /**
+   * The transition's summary for the log.
+   * @param source where its input is saved
+   */
   describe(source: string): string {
     const { complete, pending, skipped, incomplete } = this.counts;
     const counts = `Complete=${complete}, Pending=${pending}, Fired=0, Skipped=${skipped}, Incomplete=${incomplete}`;

@@ -11,7 +11,10 @@ export class TransitionLog {
 
   constructor(private readonly term: string) {}
 
-  /** Records a reason for the next transition. @param path XPath of the CIB change */
+  /**
+   * Records a reason for the next transition.
+   * @param path XPath of the CIB change
+   */
   addReason(reason: string, path = ''): void {
     const id = path.match(/(?<=@id=')[^']*/g)?.at(-1) ?? '';
     // A numeric node id would not help the reader.

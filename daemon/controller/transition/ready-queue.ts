@@ -18,7 +18,10 @@ export class ReadyQueue<Job extends { readonly index: number }> {
     return [...this.lanes.values()].some(({ first }) => first !== undefined && matches(first));
   }
 
-  /** Remove the first job that may begin. @param mayBegin must give the same result for all jobs of a lane */
+  /**
+   * Remove the first job that may begin.
+   * @param mayBegin must give the same result for all jobs of a lane
+   */
   take(mayBegin: (job: Job) => boolean): Job | undefined {
     let best: Heap<Job> | undefined;
     this.lanes.forEach((jobs, lane) => {

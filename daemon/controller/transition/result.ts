@@ -107,7 +107,10 @@ export function countFailure(
   return [...(isIgnored ? [] : [count]), { name: `last-failure-${suffix}`, value: String(now), node }];
 }
 
-/** The log message for an overdue result. @param delay `cluster-delay` in milliseconds */
+/**
+ * The log message for an overdue result.
+ * @param delay `cluster-delay` in milliseconds
+ */
 export function describeOverdue({ task, node, timeout }: GraphAction, delay: number): string {
   const within = `${timeout + delay}ms (action timeout plus cluster-delay)`;
   return `Node ${node?.name} did not send ${task} result (via controller) within ${within}`;

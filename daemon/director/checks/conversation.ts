@@ -11,7 +11,10 @@ interface Server {
   readonly port: number;
 }
 
-/** @param signal destroys the socket @throws if the connection fails */
+/**
+ * @param signal destroys the socket
+ * @throws if the connection fails
+ */
 export async function openSocket({ address, port }: Server, signal: AbortSignal, secure: boolean): Promise<Socket> {
   // Real servers are identified by address, so there is no name to verify a certificate against
   const socket = secure
@@ -54,7 +57,10 @@ export class Conversation {
     });
   }
 
-  /** @param signal closes the connection @throws if the connection fails */
+  /**
+   * @param signal closes the connection
+   * @throws if the connection fails
+   */
   static async open(server: Server, signal: AbortSignal, secure = false): Promise<Conversation> {
     return new Conversation(await openSocket(server, signal, secure));
   }
@@ -91,7 +97,10 @@ export class Conversation {
     return this.take(length);
   }
 
-  /** Read a line that must match a pattern. @throws with the line if it does not */
+  /**
+   * Read a line that must match a pattern.
+   * @throws with the line if it does not
+   */
   async expect(pattern: RegExp): Promise<string> {
     const rawLine = await this.line();
     if (rawLine === undefined) throw new Error('connection closed without a response');
@@ -106,7 +115,10 @@ export class Conversation {
     return taken;
   }
 
-  /** Wait for more data. @returns false at the end of the stream */
+  /**
+   * Wait for more data.
+   * @returns false at the end of the stream
+   */
   private async waitForData(): Promise<boolean> {
     const before = this.received.length;
     while (this.received.length === before) {

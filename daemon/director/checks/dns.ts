@@ -14,7 +14,10 @@ const ONE_QUESTION = [1, 0, 0, 1, 0, 0, 0, 0, 0, 0];
 /** A length byte of at least this value starts a compression pointer. */
 const COMPRESSED = 0xc0;
 
-/** Query the A records of a name, or the PTR records of an address. @throws unless one of them matches */
+/**
+ * Query the A records of a name, or the PTR records of an address.
+ * @throws unless one of them matches
+ */
 export async function checkDns(check: Check, signal: AbortSignal): Promise<string> {
   const query = writeQuery(check.request.replace(/^\//, ''));
   const answer = await (check.transport === 'udp'
@@ -52,7 +55,10 @@ function reverseLabels(address: string): string[] | undefined {
   return [...[...head, ...tail.padStart(32 - head.length, '0')].reverse(), 'ip6', 'arpa'];
 }
 
-/** The data of the A and PTR records. @throws RangeError if the message is truncated */
+/**
+ * The data of the A and PTR records.
+ * @throws RangeError if the message is truncated
+ */
 function readAnswers(message: Buffer): string[] {
   const found: string[] = [];
   // Skip the question's type and class. Each record has a type, class, TTL and length before its data.

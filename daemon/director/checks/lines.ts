@@ -95,7 +95,10 @@ const redis: LineCheck = async (connection, { login, password, request, receive 
   if (!patternOf(receive).test(answer)) throw new Error(`Response mismatch: ${answer.slice(0, 80)}`);
 };
 
-/** A reply (RESP 2) as `redis-cli --raw` shows it: lists with a line for each item. @throws if it is an error */
+/**
+ * A reply (RESP 2) as `redis-cli --raw` shows it: lists with a line for each item.
+ * @throws if it is an error
+ */
 async function redisReply(connection: Conversation): Promise<string> {
   const line = await connection.expect(/^[+:$*]/);
   const kind = line[0];

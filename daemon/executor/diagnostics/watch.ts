@@ -7,7 +7,10 @@ import { condense } from '../../../lib/os/logging/printable.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 
 export interface MessageSource {
-  /** Reads a log. It may fail or hang. @param hasEnded whether the operation has its result */
+  /**
+   * Reads a log. It may fail or hang.
+   * @param hasEnded whether the operation has its result
+   */
   refresh(hasEnded: boolean): Promise<void>;
   /** The messages known so far, oldest first. */
   lines(result?: Execution): readonly string[];

@@ -31,7 +31,10 @@ export class Lease {
     return this.isPromised && this.active.size > 0;
   }
 
-  /** Call when a reply confirms that this node is not being fenced. @param requestedAt when the request was sent */
+  /**
+   * Call when a reply confirms that this node is not being fenced.
+   * @param requestedAt when the request was sent
+   */
   renew(requestedAt: number): void {
     this.renewedAt = Math.max(this.renewedAt, requestedAt);
   }

@@ -36,7 +36,10 @@ async function connect(env: NodeJS.ProcessEnv): Promise<ClusterLink> {
   }
 }
 
-/** Starts to answer sbd, which may start later or never. @returns undefined if that is impossible */
+/**
+ * Starts to answer sbd, which may start later or never.
+ * @returns undefined if that is impossible
+ */
 export async function startWatchdog({ seconds, node }: DisklessSbd, log: Log): Promise<RemoteWatchdog | undefined> {
   const { env } = process;
   const selfFence = (reason: string): never => {

@@ -8,7 +8,10 @@ export interface DisklessSbd {
   readonly node: string | undefined;
 }
 
-/** Reads sbd's settings from the environment. @returns undefined if there are none, or if sbd uses disks */
+/**
+ * Reads sbd's settings from the environment.
+ * @returns undefined if there are none, or if sbd uses disks
+ */
 export function disklessSbd(env: NodeJS.ProcessEnv): DisklessSbd | undefined {
   const option = (letter: string) => sbdOption(env, letter);
   const seconds = watchdogSeconds(option('1') ?? env['SBD_WATCHDOG_TIMEOUT']);

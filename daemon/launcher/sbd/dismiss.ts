@@ -17,7 +17,10 @@ const SERVICE = 'pacemaker';
 const TIMEOUT_MS = 30_000;
 const POLL_INTERVAL_MS = 100;
 
-/** The caller must exit afterwards, to free the socket of `pacemakerd`. @throws CibError */
+/**
+ * The caller must exit afterwards, to free the socket of `pacemakerd`.
+ * @throws CibError
+ */
 export async function stopAndDismissSbd(env: NodeJS.ProcessEnv, runner: ProgramRunner): Promise<void> {
   const services = servicesBy(runner);
   // Report nothing if Pacemaker has crashed: the other nodes then rely on sbd to reset this node.

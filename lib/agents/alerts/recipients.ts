@@ -56,7 +56,10 @@ export function readRecipients(alerts: Element | undefined, now: Date): Recipien
   });
 }
 
-/** Applies the settings of an alert or recipient element. @returns undefined if it is disabled */
+/**
+ * Applies the settings of an alert or recipient element.
+ * @returns undefined if it is disabled
+ */
 function applySettings(base: Recipient, xml: Element, now: Date): Recipient | undefined {
   const meta = unpackNvpairs(xml, 'meta_attributes', { now: localTime(now) }).values;
   const enabled = meta.get('enabled');

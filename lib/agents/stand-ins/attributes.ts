@@ -22,7 +22,10 @@ interface Change {
   readonly unlessAtLeast?: number;
 }
 
-/** The attribute that an agent maintains, if any. @param given the resource's `name` parameter */
+/**
+ * The attribute that an agent maintains, if any.
+ * @param given the resource's `name` parameter
+ */
 export function maintainedAttribute(
   { provider, type }: Omit<AgentReference, 'standard'>,
   resource: string,

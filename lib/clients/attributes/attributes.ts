@@ -45,9 +45,15 @@ export interface FailureFilter {
 
 /** The local attribute manager; all nodes' managers hold the same values. */
 export interface Attributes {
-  /** Several changes are one message and one write. @throws CibError */
+  /**
+   * Several changes are one message and one write.
+   * @throws CibError
+   */
   update(updates: readonly AttributeUpdate[], wait?: SyncPoint): Promise<void>;
-  /** Values on one node, or on all. @throws CibError `ENXIO` if there is no such attribute */
+  /**
+   * Values on one node, or on all.
+   * @throws CibError `ENXIO` if there is no such attribute
+   */
   query(name: string, node?: string): Promise<readonly AttributeValue[]>;
   /** Deletes fail counts and the times of last failures. */
   clearFailures(filter: FailureFilter): Promise<void>;

@@ -17,7 +17,10 @@ export type AttributesRequest =
     }
   | { readonly kind: 'refresh' };
 
-/** The attribute manager of this host. @throws CibError as `connectDaemon` */
+/**
+ * The attribute manager of this host.
+ * @throws CibError as `connectDaemon`
+ */
 export async function connectAttributes(env: ClientEnvironment, program: string): Promise<Attributes> {
   const ours = connectDaemon('attributes', env, program).then(attributesOver);
   return oursOrPacemakers(env, ours, async (commands) =>

@@ -28,7 +28,8 @@ export interface InstalledScheduler {
   /**
    * Run its `crm_simulate` on a CIB.
    * @param isSanitized secrets in the CIB are masked, so differences in them are ignored
-   * @returns the standard output @throws CibError with the command's message
+   * @returns the standard output
+   * @throws CibError with the command's message
    */
   simulate(cib: Element, args: readonly string[], isSanitized?: boolean): Promise<string>;
 }

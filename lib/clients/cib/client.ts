@@ -46,7 +46,10 @@ export interface CibClient {
   readonly verifies?: boolean | undefined;
   /** The scheduler that acts on this CIB, or will once it is committed; undefined for metronome's scheduler. */
   installedScheduler?(): Promise<InstalledScheduler | undefined>;
-  /** Perform one request. @throws CibError with the daemon's or the operation's return code */
+  /**
+   * Perform one request.
+   * @throws CibError with the daemon's or the operation's return code
+   */
   call(request: Request): Promise<Reply>;
   /**
    * The text of a whole-CIB query, as `cibadmin --query` prints it: passed through from the daemon without being

@@ -5,7 +5,10 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from './client.js';
 import { fileEnvironment } from './file-environment.js';
 
-/** A client for queries of a CIB that is already in memory. @param now milliseconds since 1970 */
+/**
+ * A client for queries of a CIB that is already in memory.
+ * @param now milliseconds since 1970
+ */
 export function documentClient(root: Element, now: number): CibClient {
   const cib = new Cib(root);
   const call: CibClient['call'] = (request) => perform(cib, request, fileEnvironment(now, [], undefined));

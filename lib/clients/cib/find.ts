@@ -2,7 +2,10 @@ import { CibError, ignoreCode } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from './client.js';
 
-/** The elements that match an XPath, with or without their children. Empty if nothing matches. @throws CibError */
+/**
+ * The elements that match an XPath, with or without their children. Empty if nothing matches.
+ * @throws CibError
+ */
 export async function findElements(
   cib: Pick<CibClient, 'call'>,
   xpath: string,
@@ -33,7 +36,10 @@ export function requireVisibleRoot(cib: Element): Element {
   throw new HiddenRoot();
 }
 
-/** The whole CIB, with its status. @throws CibError */
+/**
+ * The whole CIB, with its status.
+ * @throws CibError
+ */
 export async function queryCib(client: Pick<CibClient, 'call'>): Promise<Element> {
   const { output } = await client.call({ operation: 'query' });
   if (!output) throw new CibError('ENXIO', 'No CIB!');

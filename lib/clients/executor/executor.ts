@@ -115,7 +115,10 @@ export interface Executor {
    * @throws CibError `EINVAL` from an executor of an earlier release
    */
   unreported(node?: string): Promise<readonly ResourceAction[]>;
-  /** The agent's metadata as XML. @throws CibError */
+  /**
+   * The agent's metadata as XML.
+   * @throws CibError
+   */
   metadata(agent: AgentReference, node?: string): Promise<string>;
   /** Starts an alert agent, without waiting for its result. */
   alert(alert: AlertRun): Promise<void>;

@@ -65,7 +65,10 @@ export type RemoteEvent =
   /** The node requests to shut down once its resources have stopped. */
   | { readonly kind: 'shutdown' };
 
-/** The executor of this host. @throws CibError as `connectDaemon` */
+/**
+ * The executor of this host.
+ * @throws CibError as `connectDaemon`
+ */
 export async function connectExecutor(env: ClientEnvironment, program: string): Promise<Executor> {
   return executorOver(await connectDaemon('executor', env, program));
 }

@@ -34,7 +34,10 @@ export interface RemoteNode {
 
 /** The executor of a node without the cluster stack (`pacemaker-remoted`). */
 export interface RemoteExecutor extends Executor, RemoteGreeting {
-  /** Resolves if the node still answers. @throws CibError */
+  /**
+   * Resolves if the node still answers.
+   * @throws CibError
+   */
   ping(): Promise<void>;
   /** The node requests its shutdown, and exits when this connection is closed. */
   onShutdown(listener: () => void): void;
@@ -79,7 +82,10 @@ export async function connectRemoteExecutor(
   };
 }
 
-/** As `connectRemoteExecutor`, but returns the raw connection. @throws CibError */
+/**
+ * As `connectRemoteExecutor`, but returns the raw connection.
+ * @throws CibError
+ */
 export async function connectRemote(node: RemoteNode, env: LocationEnvironment, program: string): Promise<Connection> {
   return attach(await openSecureSocket(node), node, env, program);
 }

@@ -23,7 +23,10 @@ export type FencerRequest =
       readonly target?: string | undefined;
     };
 
-/** The fencer of this host. @throws CibError as `connectDaemon` */
+/**
+ * The fencer of this host.
+ * @throws CibError as `connectDaemon`
+ */
 export async function connectFencer(env: ClientEnvironment, program: string): Promise<Fencer> {
   const ours = connectDaemon('fencer', env, program).then(fencerOver);
   return oursOrPacemakers(env, ours, async (commands) =>

@@ -76,12 +76,18 @@ export interface Administration {
   get(key: string, map?: MapName): Promise<MapValue | undefined>;
   set(key: string, value: MapValue, map?: MapName): Promise<void>;
   delete(key: string, map?: MapName): Promise<void>;
-  /** Reload corosync.conf on all nodes. @returns the reload error, if any */
+  /**
+   * Reload corosync.conf on all nodes.
+   * @returns the reload error, if any
+   */
   reload(): Promise<string | undefined>;
   reopenLogs(): Promise<void>;
   /** Kill the engine of a node. */
   kill(node: number): Promise<void>;
-  /** Shut down the local engine. @param force ignore the vetoes of clients */
+  /**
+   * Shut down the local engine.
+   * @param force ignore the vetoes of clients
+   */
   shutDown(force: boolean): Promise<void>;
   close(): void;
 }

@@ -37,7 +37,10 @@ export class DeliveryClock {
     this.stopsAt = undefined;
   }
 
-  /** @param isWaiting a timeout for a peer is running @returns whether to send an echo now */
+  /**
+   * @param isWaiting a timeout for a peer is running
+   * @returns whether to send an echo now
+   */
   needsEcho(isWaiting: boolean): boolean {
     const { monotonic } = this;
     if (!isWaiting && this.stopsAt === undefined) {
@@ -51,7 +54,10 @@ export class DeliveryClock {
     return true;
   }
 
-  /** @param deadline on this clock @returns the monotonic time at which it, or the next echo, is due */
+  /**
+   * @param deadline on this clock
+   * @returns the monotonic time at which it, or the next echo, is due
+   */
   wakeUpFor(deadline: number | undefined): number | undefined {
     if (deadline === undefined) return this.echoAt;
     const dueAt = this.lag === 0 ? deadline : Math.ceil(deadline) + this.lag;

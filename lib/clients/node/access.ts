@@ -33,9 +33,16 @@ export interface NodeAccess {
   list(directory: string): Promise<readonly string[]>;
   isPresent(path: string, kind: 'directory' | 'disk'): Promise<boolean>;
   remove(paths: readonly string[]): Promise<unknown>;
-  /** Runs a script with `sh -e`. @param args its name and arguments @returns its standard output */
+  /**
+   * Runs a script with `sh -e`.
+   * @param args its name and arguments
+   * @returns its standard output
+   */
   script(text: string, args: readonly string[], input?: string): Promise<string>;
-  /** For a program that may fail. @returns its standard output; undefined if it failed */
+  /**
+   * For a program that may fail.
+   * @returns its standard output; undefined if it failed
+   */
   run(...argv: string[]): Promise<string | undefined>;
   state(unit: NodeUnit): Promise<{ readonly running: boolean; readonly enabled: boolean }>;
   disable(unit: Unit): Promise<unknown>;

@@ -142,7 +142,8 @@ export class PacemakerCib implements LiveClient {
 
   /**
    * From 2.1.7, the DC answers `cibadmin`'s change of the resource history by restoring that history, while the rest of
-   * the patch stays. Later releases have an option against that. @throws CibError `ENOTSUP`
+   * the patch stays. Later releases have an option against that.
+   * @throws CibError `ENOTSUP`
    */
   private async optionsFor(patch: Element, before: Element): Promise<string[]> {
     const version = dcVersionOf(before);

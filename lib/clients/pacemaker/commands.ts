@@ -10,7 +10,10 @@ import { awaitReply } from '../reply.js';
 export interface Commands {
   /** The user whom Pacemaker is asked to act as, if not the caller. */
   readonly user: string | undefined;
-  /** @returns the standard output @throws CibError with the command's message */
+  /**
+   * @returns the standard output
+   * @throws CibError with the command's message
+   */
   run(name: string, args: readonly string[], options?: RunOptions): Promise<string>;
 }
 

@@ -42,7 +42,10 @@ export const isKnownHost = (value: unknown): value is KnownHost => {
   );
 };
 
-/** Adds and removes hosts, and increments the version. @throws CibError if the file is damaged or too new */
+/**
+ * Adds and removes hosts, and increments the version.
+ * @throws CibError if the file is damaged or too new
+ */
 export function changedHosts(
   before: KnownHosts,
   added: Readonly<Record<string, KnownHost>>,

@@ -7,7 +7,10 @@ const OPERATIONS: readonly string[] = ['register', 'cib_notify', 'noop', 'cib_qu
 /** `-EOPNOTSUPP` */
 const UNSUPPORTED = '-95';
 
-/** The reply to a request on the socket `cib_ro`. @param cib the result of a query */
+/**
+ * The reply to a request on the socket `cib_ro`.
+ * @param cib the result of a query
+ */
 export function cibReply(request: Element, cib?: Element): Element {
   const operation = request.get('cib_op') ?? '';
   const attributes = {
@@ -23,7 +26,10 @@ export function cibReply(request: Element, cib?: Element): Element {
 /** A CIB change notification. It has no patchset, so sbd queries the whole CIB. */
 export const CHANGED = new Element('notify', { t: 'cib_notify', subt: 'cib_diff_notify', cib_rc: '0' });
 
-/** The reply to a ping on the socket `pacemakerd`. @param now milliseconds since 1970-01-01 UTC */
+/**
+ * The reply to a ping on the socket `pacemakerd`.
+ * @param now milliseconds since 1970-01-01 UTC
+ */
 export function pingReply(request: Element, state: LauncherState, now: number): Element {
   const response = new Element('ping_response', {
     crm_subsystem: 'pacemakerd',

@@ -11,7 +11,10 @@ import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, finding } from './finding.js';
 import { schemaFaults } from './values.js';
 
-/** Validate a configuration against its schema, and check its references. @returns the errors */
+/**
+ * Validate a configuration against its schema, and check its references.
+ * @returns the errors
+ */
 export const validate = async (workspace: Pick<Workspace, 'cib'>): Promise<string[]> =>
   (await violationsIn(workspace)).map(({ text }) => text);
 

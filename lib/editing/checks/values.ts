@@ -32,7 +32,10 @@ const PART_NAMES: Readonly<Record<string, string>> = {
   'storage-mapping': 'storage',
 };
 
-/** A message for each schema violation that can be traced to one word. @param part the subtree to check */
+/**
+ * A message for each schema violation that can be traced to one word.
+ * @param part the subtree to check
+ */
 export function schemaFaults(cib: Element, part = cib.child('configuration')): CheckFinding[] {
   const version = versionOf(cib.get('validate-with'));
   const schema = part && schemaAt(version ?? LATEST_VERSION, part);

@@ -29,7 +29,10 @@ const notices = (client: CibClient, name: string): Promise<Element[]> => findRea
 export const droppedChanges = async (client: CibClient): Promise<DroppedChange[]> =>
   unresolvedChanges(await notices(client, DROPPED_CHANGE));
 
-/** The stored entry of one of these notices. @throws CibError `ENXIO` if only another node has it */
+/**
+ * The stored entry of one of these notices.
+ * @throws CibError `ENXIO` if only another node has it
+ */
 export async function storedEntry(
   client: CibClient,
   announced: readonly DroppedChange[],
@@ -99,7 +102,10 @@ async function storedConfiguration(
 export const failedRollbacks = async (client: CibClient): Promise<FailedRollback[]> =>
   unresolvedFailures(await notices(client, FAILED_ROLLBACK));
 
-/** @param revision or `all` @returns how many of each kind were dismissed */
+/**
+ * @param revision or `all`
+ * @returns how many of each kind were dismissed
+ */
 export async function dismissNotices(
   client: CibClient,
   revision: string,

@@ -131,7 +131,10 @@ export function versionsAround({ cib, entries }: Journal, entry: JournalEntry): 
 const changesOf = (patch: string): PatchChange[] =>
   readPatchset(parseXml(patch)).changes.filter((change) => !isStatusPath(change));
 
-/** A copy of a configuration with a patchset of the journal applied. @throws CibError `diff_failed` if it does not fit */
+/**
+ * A copy of a configuration with a patchset of the journal applied.
+ * @throws CibError `diff_failed` if it does not fit
+ */
 export const patched = (cib: Element, patch: string): Element => applyPatch(cib.clone(), { changes: changesOf(patch) });
 
 /** Revert, in place, the changes that led to a configuration. */

@@ -22,7 +22,10 @@ export interface RestartRequest {
   readonly ids: readonly string[];
   /** Restart only the instances on one node, or only demote and promote them. */
   readonly on?: { readonly node: string; readonly method: HoldMethod; readonly promoted: boolean } | undefined;
-  /** Called before each wait with the resources that it concerns. @returns a timeout instead of the waiter's */
+  /**
+   * Called before each wait with the resources that it concerns.
+   * @returns a timeout instead of the waiter's
+   */
   announce?(phase: Phase, affected: readonly string[]): number;
 }
 
@@ -44,7 +47,10 @@ interface Plan extends RestartRequest {
   readonly affected: readonly string[];
 }
 
-/** Unrelated resources neither delay nor fail the restart. @throws WaitTimeout, NoDc, after releasing the hold */
+/**
+ * Unrelated resources neither delay nor fail the restart.
+ * @throws WaitTimeout, NoDc, after releasing the hold
+ */
 export async function restartResources(
   client: CibClient,
   waiter: Waiter,

@@ -13,7 +13,10 @@ export class InvalidLifetime extends CibError {
   }
 }
 
-/** The date at which a duration from now ends. @throws InvalidLifetime */
+/**
+ * The date at which a duration from now ends.
+ * @throws InvalidLifetime
+ */
 export function endOf(lifetime: string | undefined, now: Date): string | undefined {
   if (lifetime === undefined) return undefined;
   try {

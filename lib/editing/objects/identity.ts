@@ -99,7 +99,10 @@ export function assignIds(draft: Element, old: Element | undefined, used: TakenI
   visit(draft, old, PREFIX[draft.name] ?? '');
 }
 
-/** Keep the ids that a draft spells out from being generated for another element. @returns those ids */
+/**
+ * Keep the ids that a draft spells out from being generated for another element.
+ * @returns those ids
+ */
 export function reserveIds(draft: Element, used: TakenIds, given = new Set<string>()): Set<string> {
   const { id } = draft;
   if (id && !REFERENCES.has(draft.name)) {

@@ -45,7 +45,10 @@ export class Branch {
     this.hasEdits = !isSameConfiguration(base.cib, this.mine);
   }
 
-  /** @returns undefined if the copy has no base @throws CibError if its base is damaged */
+  /**
+   * @returns undefined if the copy has no base
+   * @throws CibError if its base is damaged
+   */
   static async open(shadow: Shadow, client: CibClient): Promise<Branch | undefined> {
     const { base, damage, store } = shadow;
     if (damage) {

@@ -27,7 +27,10 @@ export interface Change<Staged extends Edits = Edits> {
   adapt?(settings: TransactionSettings): TransactionSettings;
   /** Warnings for a plan. */
   readonly warnings?: readonly string[];
-  /** Runs after the write. @returns warnings */
+  /**
+   * Runs after the write.
+   * @returns warnings
+   */
   committed?(version: Version | undefined, settings: TransactionSettings): Promise<readonly string[]>;
   /** Runs after a commit that failed or was declined. */
   failed?(): Promise<void>;

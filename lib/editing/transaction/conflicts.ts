@@ -25,7 +25,10 @@ export interface Question extends AttributedConflict {
 export interface Chooser {
   /** @returns undefined to abort */
   choose(question: Question): Promise<Side | 'edit' | undefined>;
-  /** Open the conflicting objects in an editor. @returns the edited CIB, or undefined to abort */
+  /**
+   * Open the conflicting objects in an editor.
+   * @returns the edited CIB, or undefined to abort
+   */
   edit(merged: Element, conflicts: readonly Conflict[]): Promise<Element | undefined>;
 }
 

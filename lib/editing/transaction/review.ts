@@ -30,7 +30,10 @@ interface MergedEdits {
 export interface Reviewer {
   /** Precedes the verification. */
   merged?: ((merged: MergedEdits) => Promise<void> | void) | undefined;
-  /** Called if there are findings. @returns true to commit although they refuse the change */
+  /**
+   * Called if there are findings.
+   * @returns true to commit although they refuse the change
+   */
   verified?(verdict: Verdict): Promise<unknown> | unknown;
   /** Gets each new impact that the safeguards have passed. Without it and them, the impact is not calculated. */
   planned?: ((impact: Impact, edits: Edits) => Promise<void> | void) | undefined;

@@ -114,7 +114,10 @@ function refuseMissing(id: string, missing: readonly string[], problem: (name: s
   throwAll(errors);
 }
 
-/** Move the resources that a container names into it. @returns their ids */
+/**
+ * Move the resources that a container names into it.
+ * @returns their ids
+ */
 function gatherMembers(
   editor: ConfigurationEditor,
   id: string,

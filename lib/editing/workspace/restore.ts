@@ -74,7 +74,10 @@ export function restoreObjects(
   return warnings;
 }
 
-/** Gives the earlier objects their present ids. @returns the ids that stand for two different objects */
+/**
+ * Gives the earlier objects their present ids.
+ * @returns the ids that stand for two different objects
+ */
 function followRenames(past: ConfigurationEditor, present: Configuration, renames: Renames): Set<string> {
   const reused = new Set<string>();
   for (const [from, to] of renames) {

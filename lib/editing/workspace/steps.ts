@@ -6,7 +6,10 @@ export type Step =
   | { readonly element: Element; readonly flat: readonly string[] }
   | { readonly parent: Element; readonly at: number; readonly removes: boolean; readonly inserts: Node | undefined };
 
-/** Perform a step, keeping the indexes current if it is inside their CIB. @returns the step that reverts it */
+/**
+ * Perform a step, keeping the indexes current if it is inside their CIB.
+ * @returns the step that reverts it
+ */
 export function perform(lookup: Lookup, step: Step): Step {
   lookup.touch('element' in step ? step.element : step.parent);
   if ('element' in step) {
@@ -34,6 +37,9 @@ export function perform(lookup: Lookup, step: Step): Step {
   return { parent, at, removes: inserts !== undefined, inserts: removed };
 }
 
-/** Perform the inverse steps of a change in reverse order. @returns the steps that redo it */
+/**
+ * Perform the inverse steps of a change in reverse order.
+ * @returns the steps that redo it
+ */
 export const revert = (lookup: Lookup, steps: readonly Step[]): Step[] =>
   steps.toReversed().map((step) => perform(lookup, step));

@@ -299,7 +299,10 @@ export class Workspace extends Configuration {
     return moved.label;
   }
 
-  /** Revert edits in reverse order. @returns the data that redoes them */
+  /**
+   * Revert edits in reverse order.
+   * @returns the data that redoes them
+   */
   private reverse(reversals: readonly Reversal[]): Reversal[] {
     return reversals.toReversed().map((reversal) => {
       if (Array.isArray(reversal)) return revert(this.lookup, reversal);

@@ -32,7 +32,10 @@ export async function remoteFacts(context: SetupContext, node: string, isDrill =
 const throughPcsd = (context: SetupContext, node: string, isDrill: boolean): Promise<string | undefined> =>
   askPcsd(context, node, 'health_facts', { node, ...(isDrill && { drill: '1' }) }, TIMEOUT_SECONDS);
 
-/** @returns undefined if the node is not authenticated @throws CibError if the request fails */
+/**
+ * @returns undefined if the node is not authenticated
+ * @throws CibError if the request fails
+ */
 export async function askPcsd(
   context: SetupContext,
   node: string,

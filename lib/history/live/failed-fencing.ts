@@ -19,7 +19,10 @@ export type DeviceFailure = FencingAction & { readonly device: string; readonly 
 export const isDeviceFailure = (action: FencingAction): action is DeviceFailure =>
   action.state === 'failed' && !action.merged && action.device !== undefined && action.delegate !== undefined;
 
-/** @returns newest first @throws CibError */
+/**
+ * @returns newest first
+ * @throws CibError
+ */
 export async function fencingHistory(context: EventContext): Promise<readonly FencingAction[]> {
   const opening =
     context.fencer?.() ?? (await import('../../clients/fencer/live.js')).connectFencer(context.env, 'events');
@@ -29,7 +32,10 @@ export async function fencingHistory(context: EventContext): Promise<readonly Fe
   );
 }
 
-/** The last failure for each target, unless it has been fenced or unfenced since. @param history newest first */
+/**
+ * The last failure for each target, unless it has been fenced or unfenced since.
+ * @param history newest first
+ */
 export function unresolvedFailures(history: readonly FencingAction[]): DeviceFailure[] {
   const decisive = history.filter((action) => action.state === 'success' || isDeviceFailure(action));
   const latestFor = (node: string) => decisive.find(({ target }) => isSameName(target, node));

@@ -6,7 +6,10 @@ export type Files = Map<string, Buffer>;
 const BLOCK = 512;
 const OWNER = { uid: 0, gid: 0, uname: 'root', gname: 'root' } as const;
 
-/** A tar archive of files in memory. @param time of all files, in milliseconds since 1970 */
+/**
+ * A tar archive of files in memory.
+ * @param time of all files, in milliseconds since 1970
+ */
 export async function tar(files: ReadonlyMap<string, Buffer>, time: number): Promise<Buffer> {
   const { Header, Pax } = await import('tar');
   const parts: Buffer[] = [];
@@ -31,7 +34,10 @@ export async function tar(files: ReadonlyMap<string, Buffer>, time: number): Pro
   return Buffer.concat([...parts, Buffer.alloc(2 * BLOCK)]);
 }
 
-/** The regular files of a tar archive. @throws CibError `EINVAL` */
+/**
+ * The regular files of a tar archive.
+ * @throws CibError `EINVAL`
+ */
 export async function untar(bytes: Buffer): Promise<Files> {
   const { Parser } = await import('tar');
   const files: Files = new Map();

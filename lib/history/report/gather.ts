@@ -47,7 +47,10 @@ const LOG_COLLECTORS: typeof COLLECTORS = [cluster, logs, events, journal];
 /** Host-wide collectors, which are skipped for lab nodes. */
 const HOST_COLLECTORS: ReadonlySet<(typeof COLLECTORS)[number]> = new Set([journal, sbd, permissions]);
 
-/** Collects the local node's files. @param warn receives the errors of collectors */
+/**
+ * Collects the local node's files.
+ * @param warn receives the errors of collectors
+ */
 export async function gather(
   context: ReportContext,
   request: GatherOptions,

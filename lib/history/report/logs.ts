@@ -27,7 +27,10 @@ export function eventsDenial(directory: string): string | undefined {
   }
 }
 
-/** A line's timestamp in milliseconds since 1970, if it has one. @param now supplies a missing year */
+/**
+ * A line's timestamp in milliseconds since 1970, if it has one.
+ * @param now supplies a missing year
+ */
 export function lineTime(line: string, now: Date): number | undefined {
   // Events are lines of JSON that begin with their time
   const exact = /^(?:\{"time":")?(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d))/.exec(line)?.[1];

@@ -162,7 +162,10 @@ async function hideSecrets(context: ReportContext, files: Files, { hidden }: Rep
   }
 }
 
-/** Masks a compressed scheduler input. @throws CibError `EIO` if it is unreadable, and so must be omitted */
+/**
+ * Masks a compressed scheduler input.
+ * @throws CibError `EIO` if it is unreadable, and so must be omitted
+ */
 async function maskedInput(path: string, content: Buffer, hide: (text: string) => Promise<string>) {
   const { compress, decompress } = await import('../../os/fs/compression.js');
   const text = Buffer.from(decompress('bzip2', content, path)).toString('utf8');

@@ -99,7 +99,10 @@ function parseDate(text: string): Date | undefined {
  */
 const UNTRUSTED = ['--no-same-owner', '--no-same-permissions', '--no-overwrite-dir', '--strip-components=1'];
 
-/** Extracts an archive next to itself, unless an up-to-date copy is there. @returns the directory */
+/**
+ * Extracts an archive next to itself, unless an up-to-date copy is there.
+ * @returns the directory
+ */
 function extract(archive: string): string {
   if (!ARCHIVE.test(archive)) throw new CibError('EINVAL', `${archive}: this doesn't look like a report tarball`);
   const directory = archive.replace(ARCHIVE, '');

@@ -53,7 +53,10 @@ export function linkNumbers(root: Section): number[] {
     .sort((a, b) => a - b);
 }
 
-/** Adds a node with the lowest free id. @param addresses one for each link, in the order of their numbers */
+/**
+ * Adds a node with the lowest free id.
+ * @param addresses one for each link, in the order of their numbers
+ */
 export function insertNode(root: Section, name: string | undefined, addresses: readonly string[]): void {
   const ids = new Set(nodeSections(root).map((node) => Number(valueIn(node, 'nodeid'))));
   let id = 1;
@@ -103,7 +106,10 @@ export function deleteLink(root: Section, link: number | string): void {
   for (const node of nodeSections(root)) setValue(node, addressKey(link), undefined);
 }
 
-/** Configures the quorum device, replacing any other. @param subsections the model's options and the heuristics */
+/**
+ * Configures the quorum device, replacing any other.
+ * @param subsections the model's options and the heuristics
+ */
 export function replaceDevice(root: Section, values: Values, subsections: Readonly<Record<string, Values>>): void {
   deleteDevice(root);
   const device = appendTo(root, 'quorum', 'device');

@@ -23,7 +23,10 @@ export function configurationText(env: Environment): string {
   }
 }
 
-/** Replaces the file atomically. @throws CibError if it cannot be written */
+/**
+ * Replaces the file atomically.
+ * @throws CibError if it cannot be written
+ */
 export function writeConfiguration(text: string, env: Environment): void {
   const file = configurationFile(env);
   try {

@@ -64,7 +64,10 @@ export function updateLink(root: Section, number: number, addresses: Addresses, 
   setOptions(root, number, options);
 }
 
-/** @returns the number of the new link @throws CibError `EINVAL` */
+/**
+ * @returns the number of the new link
+ * @throws CibError `EINVAL`
+ */
 export function addLink(root: Section, addresses: Addresses, options: LinkOptions): number {
   const taken = new Set(linksOf(root).map(({ number }) => number));
   const number = Array.from({ length: MAX_LINKS }, (_, at) => at).find((at) => !taken.has(at));

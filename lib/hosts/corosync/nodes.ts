@@ -13,7 +13,10 @@ export const labelsOf = (node: Section): string[] =>
 export const nodeNamed = (root: Section, nameOrAddress: string): Section | undefined =>
   nodeSections(root).find((node) => labelsOf(node).includes(nameOrAddress));
 
-/** Adds a node with the lowest free id. @throws CibError `EEXIST` if its name or an address is in use */
+/**
+ * Adds a node with the lowest free id.
+ * @throws CibError `EEXIST` if its name or an address is in use
+ */
 export function addNode(root: Section, addresses: readonly string[], name: string | undefined): void {
   const taken = [name, ...addresses].find((label) => label !== undefined && nodeNamed(root, label));
   if (taken !== undefined) throw new CibError('EEXIST', `node ${name ?? taken} is already configured`);

@@ -76,7 +76,11 @@ export function quorumCaller(env: Environment, log: Log): (from: number, ids: re
   };
 }
 
-/** Waits for a call from a configured node, and then frees the ports. @returns the caller's address @throws system errors */
+/**
+ * Waits for a call from a configured node, and then frees the ports.
+ * @returns the caller's address
+ * @throws system errors
+ */
 export async function awaitQuorumCall(root: Section): Promise<string> {
   const peers = await endpointsOf(root, nodeSections(root));
   const ports = new Map(

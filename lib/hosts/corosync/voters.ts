@@ -26,7 +26,10 @@ export function updateTwoNode(root: Section, style: OptionStyle): void {
   else setOption(root, 'two_node', style === 'explicit' ? '0' : undefined);
 }
 
-/** Recalculates the votes after the nodes or the quorum device change. @throws CibError as `checkQuorumSection` */
+/**
+ * Recalculates the votes after the nodes or the quorum device change.
+ * @throws CibError as `checkQuorumSection`
+ */
 export function updateVotes(root: Section, style: OptionStyle = 'explicit'): void {
   checkQuorumSection(root);
   updateTwoNode(root, style);
@@ -65,7 +68,10 @@ interface QuorumError {
 export const quorumSectionError = (root: Section): QuorumError | undefined =>
   chosenOptionsError(root) ?? (hasDevice(root) ? derivedOptionsError(root) : undefined);
 
-/** Checks the options that `updateVotes` does not derive. @throws CibError `EINVAL` */
+/**
+ * Checks the options that `updateVotes` does not derive.
+ * @throws CibError `EINVAL`
+ */
 export function checkQuorumSection(root: Section): void {
   const error = chosenOptionsError(root);
   if (error) throw new CibError('EINVAL', `${error.text}: ${error.remedy}`);

@@ -26,7 +26,10 @@ export function checkDiskList(disks: readonly string[]): void {
   if (new Set(disks).size < disks.length) throw new CibError('EINVAL', 'Duplicated input for SBD device');
 }
 
-/** For disks that sbd does not use yet. @throws CibError `EBUSY` unless the operation is forced */
+/**
+ * For disks that sbd does not use yet.
+ * @throws CibError `EBUSY` unless the operation is forced
+ */
 export function checkNewDisks(
   engine: Pick<HostEngine, 'isForced' | 'warn'>,
   node: string,
@@ -41,7 +44,10 @@ export function checkNewDisks(
 export const headersOf = ({ headers, isPartial }: SbdReport, disks: readonly string[]): Header[] | undefined =>
   isPartial ? undefined : headers.filter(({ path }) => disks.includes(path));
 
-/** One path can name different disks on two nodes. @throws CibError `ENXIO` */
+/**
+ * One path can name different disks on two nodes.
+ * @throws CibError `ENXIO`
+ */
 export function checkSameDisks(node: string, own: readonly Header[] | undefined, wanted: readonly Header[] = []): void {
   for (const { path, uuid } of wanted)
     if (own?.every((header) => header.uuid !== uuid))

@@ -74,7 +74,10 @@ export async function newNodeSbdSteps(
   return [step, ...slots, ...(active === undefined ? [] : [hostListStep({ hosts }, active, members, node)])];
 }
 
-/** A new node never gets a slot on a removed disk that has failed. @param written the disks of the fence devices */
+/**
+ * A new node never gets a slot on a removed disk that has failed.
+ * @param written the disks of the fence devices
+ */
 async function checkRemovedDisks(
   engine: HostEngine,
   member: string,

@@ -13,7 +13,10 @@ export async function installCertificate({ certificate }: Hosts, node: string, e
   if (bundle) await certificate(node, 'import', bundle);
 }
 
-/** Generates a key for the cluster, which the qnetd host signs. @param local one of the nodes */
+/**
+ * Generates a key for the cluster, which the qnetd host signs.
+ * @param local one of the nodes
+ */
 export function certificateStep(
   hosts: Hosts,
   local: NodeAccess,

@@ -41,7 +41,10 @@ export function applyEdit(cib: Element, edit: CibEdit): boolean {
   return serialize(cib) !== before;
 }
 
-/** Edits the CIB of this host's cluster. @returns whether it changed */
+/**
+ * Edits the CIB of this host's cluster.
+ * @returns whether it changed
+ */
 export async function editCib({ hosts }: HostEngine, edit: CibEdit): Promise<boolean> {
   const client = await hosts.openCib().catch((error) => {
     if (!(error instanceof CibError) || error.code !== 'ENOTCONN') throw error;

@@ -24,7 +24,10 @@ export async function isLinkHalfApplied(
   return isInAnyFile(engine, nodes, (other) => hasLink(other, link) !== isWanted);
 }
 
-/** The ids of the peers that a node reaches over these links only. @param status the output of `corosync-cfgtool -s` */
+/**
+ * The ids of the peers that a node reaches over these links only.
+ * @param status the output of `corosync-cfgtool -s`
+ */
 export function peersDependingOn(links: readonly number[], status: string): string[] {
   const sections = status.split(/^LINK ID /m).slice(1);
   const connected = (isListed: boolean): string[] =>

@@ -24,7 +24,10 @@ export interface NodeRemoval {
   readonly configuration: string;
   /** Throws unless the removal may go on without a node that is down. */
   onUnreachable(node: string, error: CibError): void;
-  /** Removes a node from the CIB and the daemons' caches. @param via a remaining node that runs the cluster */
+  /**
+   * Removes a node from the CIB and the daemons' caches.
+   * @param via a remaining node that runs the cluster
+   */
   forget(node: string, via: string): Promise<void>;
 }
 

@@ -33,7 +33,10 @@ function declare(native: Native) {
 
 export type Libqb = ReturnType<typeof declare>;
 
-/** Call only once, because native type names are global. @throws CibError `ELIBACC` if libqb is not installed */
+/**
+ * Call only once, because native type names are global.
+ * @throws CibError `ELIBACC` if libqb is not installed
+ */
 export async function loadLibqb(): Promise<Libqb> {
   const native = await loadNative();
   try {

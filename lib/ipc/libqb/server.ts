@@ -13,7 +13,10 @@ import { type Packet, readPacket, writePacket } from './packet.js';
 export interface QbClient {
   /** Send a response if the client waits for one, and otherwise an event. */
   reply(request: Packet, message: Element): void;
-  /** Send an event. @param request any request of this client, for its header layout */
+  /**
+   * Send an event.
+   * @param request any request of this client, for its header layout
+   */
   sendEvent(request: Packet, message: Element): void;
   close(): void;
 }

@@ -132,7 +132,10 @@ async function observe(lab: Lab, store: CopyStore, accepts: (state: string) => b
   return partitions.sort((a, b) => Number(b.isQuorate) - Number(a.isQuorate) || b.members.length - a.members.length);
 }
 
-/** A round trip through the fencer, every attribute manager and every CIB manager. @returns the CIB's version */
+/**
+ * A round trip through the fencer, every attribute manager and every CIB manager.
+ * @returns the CIB's version
+ */
 async function flush(lab: Lab, dc: string, members: readonly string[]): Promise<string> {
   const [pending] = await withDaemon(lab, dc, connectFencer, (fencer) => fencer.pending());
   if (pending) throw busy(`the fencing of ${pending.target} is pending`);

@@ -24,7 +24,10 @@ function pendingActions(cluster: Cluster, faults: readonly Fault[]): Set<string>
   return new Set(operations.map(({ resource, action, node }) => `${action} of ${resource} on ${node}`));
 }
 
-/** Both clusters must already be scheduled. @returns the first difference, worded like `CopyPlan.lostState` */
+/**
+ * Both clusters must already be scheduled.
+ * @returns the first difference, worded like `CopyPlan.lostState`
+ */
 export function pendingDifference(original: Cluster, copy: Cluster, faults: readonly Fault[]): string | undefined {
   const expected = pendingActions(original, faults);
   const actual = pendingActions(copy, faults);

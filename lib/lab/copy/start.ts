@@ -93,7 +93,10 @@ export async function requestShutdown(lab: Lab, node: string): Promise<void> {
   else signalNode(lab.layout.nodeDirectory(node), 'SIGTERM');
 }
 
-/** Powers off the nodes that have finished shutting down. @returns whether any node was powered off */
+/**
+ * Powers off the nodes that have finished shutting down.
+ * @returns whether any node was powered off
+ */
 export async function completeShutdowns(lab: Lab, store: CopyStore, nodes: readonly string[]): Promise<boolean> {
   const runsCluster = (node: string): boolean =>
     lab.nodes.includes(node) ? runsProgram(lab.layout.nodeDirectory(node), 'pacemakerd') : lab.runs(node);

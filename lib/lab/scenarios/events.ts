@@ -23,7 +23,10 @@ import { NotCopied, type Rehearsal } from './rehearsal.js';
 
 type Event<Kind> = ScenarioEvent & { readonly kind: Kind };
 
-/** Does not wait for the cluster's reaction. @throws StepFailure, NotCopied */
+/**
+ * Does not wait for the cluster's reaction.
+ * @throws StepFailure, NotCopied
+ */
 export async function perform(rehearsal: Rehearsal, event: ScenarioEvent): Promise<void> {
   const { lab, store, plan } = rehearsal;
   const nodes = 'node' in event && event.node ? nodesOf(rehearsal, event.node) : [];
@@ -83,7 +86,10 @@ function applyTogether<T>(
   return items.length > 1 ? inOneTransition(lab, store, changeAll) : changeAll();
 }
 
-/** The operations to fail for a resource, or for a group's first member. @param nodes empty for any node */
+/**
+ * The operations to fail for a resource, or for a group's first member.
+ * @param nodes empty for any node
+ */
 export function faultsOf({ plan }: Rehearsal, id: string, action: string, nodes: readonly string[]): OperationFilter[] {
   return [...new Set(failureTargets(plan.cluster, id).map((each) => withoutInstance(each.id)))].flatMap((resource) =>
     (nodes.length > 0 ? nodes : [undefined]).map((node) => ({ resource, action, node })),

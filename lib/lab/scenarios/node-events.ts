@@ -80,7 +80,10 @@ function restoreAttributes({ lab, store, plan, dc }: Rehearsal, nodes: readonly 
   return setAttributes(lab, dc, Object.fromEntries(restored));
 }
 
-/** @param cuts none to heal the network @param isolated the nodes that lose the quorum device too */
+/**
+ * @param cuts none to heal the network
+ * @param isolated the nodes that lose the quorum device too
+ */
 export async function setNetwork(
   rehearsal: Rehearsal,
   cuts: readonly (readonly string[])[],

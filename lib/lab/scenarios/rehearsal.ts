@@ -63,7 +63,10 @@ export class Rehearsal implements Scope {
     return this.store.records.slice(this.events.at(-1) ?? 0);
   }
 
-  /** The DC on which commands run: in the quorate partition, or else in the largest one. @throws StepFailure */
+  /**
+   * The DC on which commands run: in the quorate partition, or else in the largest one.
+   * @throws StepFailure
+   */
   get dc(): string {
     const [partition] = this.partitions;
     if (!partition) throw new StepFailure('no cluster node is running');
@@ -78,7 +81,10 @@ export class Rehearsal implements Scope {
     this.events.push(this.store.records.length);
   }
 
-  /** Runs one of our commands as an operator would. @throws StepFailure */
+  /**
+   * Runs one of our commands as an operator would.
+   * @throws StepFailure
+   */
   async run(program: string, ...words: readonly string[]): Promise<void> {
     const [file, ...args] = commandFor(program);
     const env = { ...this.lab.layout.environment(this.dc, this.lab.env), [NODE_MARK]: this.store.directory };
@@ -87,7 +93,10 @@ export class Rehearsal implements Scope {
       throw new StepFailure(`${[program, ...words].join(' ')}: ${end.stderr.trim() || endText(end)}`);
   }
 
-  /** Waits for the cluster, and reads what has happened. @throws NotCopied; CibError `ETIME` */
+  /**
+   * Waits for the cluster, and reads what has happened.
+   * @throws NotCopied; CibError `ETIME`
+   */
   async waitForIdle(): Promise<void> {
     const { lab, store } = this;
     do this.partitions = await untilIdle(lab, store, (state) => state === 'S_IDLE' || this.waitingHold() >= 0);

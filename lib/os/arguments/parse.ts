@@ -7,7 +7,10 @@ export class UsageError extends Error {
 
 /** An option that the table lacks, or that lacks its value. */
 export class OptionError extends UsageError {
-  /** @param option with its dashes @param word as it was typed, with any `=value` */
+  /**
+   * @param option with its dashes
+   * @param word as it was typed, with any `=value`
+   */
   constructor(
     readonly fault: 'unknown' | 'no-value',
     readonly option: string,

@@ -11,7 +11,10 @@ export type Position =
 /** No word of a command line can contain it. */
 const CURSOR = '\0';
 
-/** Parses the line with a mark at the cursor, and looks where the mark went. @returns undefined for an invalid line */
+/**
+ * Parses the line with a mark at the cursor, and looks where the mark went.
+ * @returns undefined for an invalid line
+ */
 export function positionOf(
   table: OptionTable,
   before: readonly string[],

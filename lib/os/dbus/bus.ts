@@ -22,7 +22,10 @@ export interface BusObject {
 
 /** A connection to a message bus. */
 export interface Bus {
-  /** Calls a method with string arguments. @throws BusError */
+  /**
+   * Calls a method with string arguments.
+   * @throws BusError
+   */
   call(object: BusObject, method: string, ...texts: readonly string[]): Promise<readonly BusValue[]>;
   /** Receives the signals that match an `AddMatch` rule. */
   onSignal(listener: (signal: BusMessage) => void): void;
@@ -38,7 +41,10 @@ export const BUS: BusObject = {
   interface: 'org.freedesktop.DBus',
 };
 
-/** The bus of this host's system services. @throws BusError if it cannot be reached */
+/**
+ * The bus of this host's system services.
+ * @throws BusError if it cannot be reached
+ */
 export async function connectSystemBus(env: Readonly<Record<string, string | undefined>>): Promise<Bus> {
   const [, given] = /^unix:path=([^,;]+)/.exec(env['DBUS_SYSTEM_BUS_ADDRESS'] ?? '') ?? [];
   const socket = connect(given ?? SYSTEM_BUS);

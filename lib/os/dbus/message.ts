@@ -134,7 +134,10 @@ class Writer {
     return this.buffer.subarray(0, this.size);
   }
 
-  /** May replace `buffer`, so call it before reading that. @returns where the new bytes, all zero, begin */
+  /**
+   * May replace `buffer`, so call it before reading that.
+   * @returns where the new bytes, all zero, begin
+   */
   private reserve(bytes: number): number {
     const at = this.size;
     this.size += bytes;
@@ -251,7 +254,8 @@ export function writeMessage(message: BusMessage): Buffer {
 
 /**
  * Take the first message off a stream.
- * @returns undefined if it is not complete. @throws Error if it is malformed
+ * @returns undefined if it is not complete.
+ * @throws Error if it is malformed
  */
 export function readMessage(data: Buffer): { readonly message: BusMessage; readonly size: number } | undefined {
   if (data.length < PREFIX_SIZE) return undefined;

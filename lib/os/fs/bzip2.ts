@@ -19,7 +19,10 @@ function deprioritise(pid: number, hasOwnSession: boolean): void {
   }
 }
 
-/** Compresses a text into a file, asynchronously. @throws CibError `compression`, and system errors */
+/**
+ * Compresses a text into a file, asynchronously.
+ * @throws CibError `compression`, and system errors
+ */
 export async function bzip2To(path: string, text: string): Promise<void> {
   // The existing file may be a link to another user's.
   await rm(path, { force: true });

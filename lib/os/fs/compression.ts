@@ -11,13 +11,19 @@ import type { CompressionFormat } from './text.js';
 const MIN_OUTPUT_BYTES = 32 * MIB;
 const MAX_RATIO = 1000;
 
-/** @param path for messages @throws CibError `compression`, `EFBIG` */
+/**
+ * @param path for messages
+ * @throws CibError `compression`, `EFBIG`
+ */
 export function decompress(format: CompressionFormat, input: Uint8Array, path: string): Uint8Array {
   const limit = Math.min(MAX_INPUT_BYTES, Math.max(MIN_OUTPUT_BYTES, input.length * MAX_RATIO));
   return format === 'gzip' ? unzip(input, path, limit) : run(format, '-dc', input, path, limit);
 }
 
-/** @param path for messages @throws CibError `compression` */
+/**
+ * @param path for messages
+ * @throws CibError `compression`
+ */
 export const compress = (format: CompressionFormat, input: Uint8Array, path: string): Uint8Array =>
   format === 'gzip' ? gzipSync(input) : run(format, '-c', input, path, MAX_INPUT_BYTES);
 

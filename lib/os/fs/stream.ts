@@ -7,7 +7,10 @@ const CHUNK_BYTES = 64 * 1024;
 const RETRY_MS = 10;
 const LINE_FEED = 0x0a;
 
-/** The next bytes, or none at the end of the input. The event loop keeps running meanwhile. @throws system errors */
+/**
+ * The next bytes, or none at the end of the input. The event loop keeps running meanwhile.
+ * @throws system errors
+ */
 export async function readChunk(fd: number): Promise<Buffer> {
   const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
   for (;;) {

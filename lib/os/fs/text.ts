@@ -32,7 +32,10 @@ const compressionOf = (bytes: Uint8Array): CompressionFormat | undefined =>
 export const isPlainText = (start: Uint8Array): boolean =>
   compressionOf(start) === undefined && encodingOf(start) === 'utf-8';
 
-/** Like `readText`, for content that is already in memory. @param path for error messages */
+/**
+ * Like `readText`, for content that is already in memory.
+ * @param path for error messages
+ */
 export async function decodeContent(bytes: Uint8Array, path: string): Promise<string> {
   const format = compressionOf(bytes);
   const decode = (content: Uint8Array) => inFile(path, () => withinLimits(decodeText(content)));
@@ -47,7 +50,10 @@ function withinLimits(text: string): string {
   return text;
 }
 
-/** Compresses a text if the path has a compression suffix. @throws CibError `compression` */
+/**
+ * Compresses a text if the path has a compression suffix.
+ * @throws CibError `compression`
+ */
 export async function compressed(text: string, path: string): Promise<string | Uint8Array> {
   const format = NAMES.find((name) => path.endsWith(FORMATS[name].suffix));
   if (format === undefined) return text;

@@ -109,7 +109,10 @@ export class FailureCollector {
   }
 }
 
-/** @param events oldest first @returns newest first */
+/**
+ * @param events oldest first
+ * @returns newest first
+ */
 export function selectFailures(events: readonly EventRecord[], search: FailureSearch): FailureRecord[] {
   const collector = new FailureCollector(search);
   for (const event of [...events].reverse()) collector.add(event);

@@ -37,7 +37,10 @@ export class Lifetime {
   }
 }
 
-/** Starts the daemon. @returns its cleanup function */
+/**
+ * Starts the daemon.
+ * @returns its cleanup function
+ */
 export type Start = (settings: DaemonSettings, lifetime: Lifetime) => Promise<() => void | Promise<void>>;
 
 /**

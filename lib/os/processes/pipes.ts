@@ -32,7 +32,10 @@ export class Pipe {
   private size = 0;
   private isEnlarged = false;
 
-  /** @param input the child's standard input; if absent, the child writes @throws system errors */
+  /**
+   * @param input the child's standard input; if absent, the child writes
+   * @throws system errors
+   */
   constructor(
     private readonly libc: Libc,
     private input?: Uint8Array,
@@ -58,7 +61,10 @@ export class Pipe {
     fchownSync(this.childEnd, uid, gid);
   }
 
-  /** Read or write as much as is possible now. @returns whether any data has moved */
+  /**
+   * Read or write as much as is possible now.
+   * @returns whether any data has moved
+   */
   transfer(): boolean {
     if (this.ownEnd === undefined) return false;
     return this.input ? this.write(this.ownEnd, this.input) : this.read(this.ownEnd);

@@ -22,7 +22,10 @@ export async function prepareReset(): Promise<void> {
   hostKernel.libc = await loadLibc();
 }
 
-/** @param wanted `PCMK_panic_action`; the prefix `sync-` syncs the file systems first @returns only if it failed */
+/**
+ * @param wanted `PCMK_panic_action`; the prefix `sync-` syncs the file systems first
+ * @returns only if it failed
+ */
 export function resetHost(wanted: string, { sysrq, libc }: Kernel, log: Log): void {
   const action = wanted.replace(/^sync-/, '');
   log('error', `Panicking the system directly: ${wanted}`);

@@ -113,7 +113,10 @@ async function journalOf(runner: ProgramRunner, host: ServiceHost, since: string
   return stdout.split('\n').filter(Boolean).slice(-JOURNAL_LINES);
 }
 
-/** systemctl reports success for a unit that it has skipped. @throws CibError */
+/**
+ * systemctl reports success for a unit that it has skipped.
+ * @throws CibError
+ */
 async function checkStartCondition(runner: ProgramRunner, host: ServiceHost, service: string): Promise<void> {
   const properties = '--property=ActiveState,Result,ConditionResult,ConditionTimestamp';
   const { stdout } = await runner.run(host, ['systemctl', 'show', properties, unit(service)]);

@@ -36,7 +36,10 @@ export interface LocalSystem {
   /** The ids of the processes in a process group. */
   membersOf(group: number): number[];
   uptimeMs(): number;
-  /** A negative id names a process group. @throws if the process has exited */
+  /**
+   * A negative id names a process group.
+   * @throws if the process has exited
+   */
   kill(pid: number, signal: NodeJS.Signals): void;
 }
 

@@ -1,7 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
 import { systemClock } from './clock.js';
 
-/** @param timeoutMs 0 waits forever. @throws CibError `ETIME` */
+/**
+ * @param timeoutMs 0 waits forever.
+ * @throws CibError `ETIME`
+ */
 export function withTimeout<Result>(timeoutMs: number, work: Promise<Result>, message?: string): Promise<Result> {
   return new Promise((resolve, reject) => {
     const cancel =

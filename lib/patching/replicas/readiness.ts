@@ -35,7 +35,10 @@ export const replicatedServices = (cluster: Cluster): Replicated[] =>
 export const isPrimaryOn = ({ primaries }: Replicated, node: string): boolean =>
   primaries.some((each) => each.node === node);
 
-/** @param node checks only this node's replicas @returns why replicas are not ready; undefined if all are ready */
+/**
+ * @param node checks only this node's replicas
+ * @returns why replicas are not ready; undefined if all are ready
+ */
 export function unready(services: readonly Replicated[], readiness: Readiness, node?: string): string | undefined {
   const problems = services.flatMap(({ service, replicas }) =>
     replicas.flatMap((replica) => {
@@ -75,7 +78,10 @@ export function readinessPlan(services: readonly Replicated[], commands: ReadyCo
   });
 }
 
-/** @param exempt services that need not have a primary now @throws CibError if `--ready` names another resource */
+/**
+ * @param exempt services that need not have a primary now
+ * @throws CibError if `--ready` names another resource
+ */
 export function checkReadyNames(
   services: readonly Replicated[],
   commands: ReadyCommands,

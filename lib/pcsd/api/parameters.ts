@@ -1,7 +1,10 @@
 import { isJsonObject } from '../../os/json.js';
 import { BadRequest } from '../files.js';
 
-/** The parameters of an API command. Each accessor checks the type. @throws BadRequest */
+/**
+ * The parameters of an API command. Each accessor checks the type.
+ * @throws BadRequest
+ */
 export class Parameters {
   private readonly unread: Set<string>;
 
@@ -74,7 +77,10 @@ export class Parameters {
     return pairsOf(Object.fromEntries(names.map((name) => [name, this.given[name]])));
   }
 
-  /** Rejects unread parameters, which would otherwise be silently ignored. @throws BadRequest */
+  /**
+   * Rejects unread parameters, which would otherwise be silently ignored.
+   * @throws BadRequest
+   */
   end(): void {
     if (this.unread.size > 0) throw new BadRequest(`unknown parameters: ${[...this.unread].join(', ')}`);
   }

@@ -50,7 +50,11 @@ export const failed = (text: string, code?: string): CommandOutcome => ({
 
 const NOT_AUTHORIZED = failed('Current user is not authorized for this operation', 'NOT_AUTHORIZED');
 
-/** Runs an API command as a user. @returns undefined for an unknown command @throws BadRequest */
+/**
+ * Runs an API command as a user.
+ * @returns undefined for an unknown command
+ * @throws BadRequest
+ */
 export async function runCommand(
   host: PcsdHost,
   user: User,

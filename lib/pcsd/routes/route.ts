@@ -39,7 +39,10 @@ export function dataOf(form: Form): Readonly<Record<string, unknown>> {
   return data;
 }
 
-/** The items of `data_json` by their keys. @throws BadRequest */
+/**
+ * The items of `data_json` by their keys.
+ * @throws BadRequest
+ */
 export function itemsOf(form: Form): ReadonlyMap<string, Readonly<Record<string, unknown>>> {
   const items = Object.entries(dataOf(form));
   const wrong = items.find(([, item]) => typeof item !== 'object' || item === null);
@@ -50,7 +53,10 @@ export function itemsOf(form: Form): ReadonlyMap<string, Readonly<Record<string,
 export const results = (key: string, items: ReadonlyMap<string, ItemResult>): HttpResponse =>
   json({ [key]: Object.fromEntries(items) });
 
-/** Decodes a base64 form field. @throws BadRequest */
+/**
+ * Decodes a base64 form field.
+ * @throws BadRequest
+ */
 export function decoded(form: Form, name: string): Buffer {
   const text = (form.get(name) ?? '').replace(/\s/g, '');
   if (text === '' || !/^[A-Za-z0-9+/]+={0,2}$/.test(text)) throw new BadRequest(`'${name}' is not valid base64`);

@@ -111,7 +111,10 @@ export function clearFailures(world: World, primitive: Primitive, node: Node): v
   eraseHistory(world, primitive, node, (entry) => isFailureEntry(entry) || hasFailed(entry));
 }
 
-/** Records the pending operations as successful. @returns whether there were any */
+/**
+ * Records the pending operations as successful.
+ * @returns whether there were any
+ */
 export function completePending({ cib, simulated, assumptions }: World): boolean {
   const isPending = (entry: Element): boolean =>
     entry.name === 'lrm_rsc_op' && entry.get('op-status') === '-1' && !isEndedMonitor(entry);

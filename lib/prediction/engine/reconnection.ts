@@ -22,7 +22,10 @@ export function disconnect(world: World, { primitive, task }: Operation, earlier
   else for (const each of node.running) if (!each.managed) world.facts.crashed.add(instanceKey(each, node));
 }
 
-/** @param earlier the operations of this transition @returns whether the history had active instances */
+/**
+ * @param earlier the operations of this transition
+ * @returns whether the history had active instances
+ */
 export function eraseRemoteHistory(
   world: World,
   { primitive: connection, task }: Operation,

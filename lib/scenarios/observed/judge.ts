@@ -22,7 +22,10 @@ function stateText({ facts }: Scope, service: string): string {
   return `${service} ${parts.join(', and ') || 'is stopped'}`;
 }
 
-/** @param latest the records of the latest event @returns undefined if the expectation holds */
+/**
+ * @param latest the records of the latest event
+ * @returns undefined if the expectation holds
+ */
 export function judge(scope: Scope, expectation: ScenarioExpectation, latest: readonly StandInRecord[]): Problem {
   if (isAboutCluster(expectation))
     return clusterFailure(scope.isDown ? undefined : scope.cluster, expectation, (node) => nodesOf(scope, node))

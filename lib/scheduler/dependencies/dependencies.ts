@@ -47,7 +47,10 @@ export interface DependencyGraph {
   readonly dependencies: readonly Dependency[];
 }
 
-/** The input of `dependencyGraph`. @param now milliseconds since 1970-01-01 UTC */
+/**
+ * The input of `dependencyGraph`.
+ * @param now milliseconds since 1970-01-01 UTC
+ */
 export function unpackWithConstraints(cib: Element, now: number): Cluster {
   const cluster = unpack(cib, { now, noCounts: true });
   unpackConstraints(cluster);

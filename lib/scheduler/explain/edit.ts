@@ -14,7 +14,10 @@ export interface Edit {
   /** E.g. `remove the constraint ban-web`. */
   readonly text: string;
   readonly corrections: readonly Correction[];
-  /** Applies the change to a copy. @returns false if there is nothing to change */
+  /**
+   * Applies the change to a copy.
+   * @returns false if there is nothing to change
+   */
   apply(cib: Element): boolean;
 }
 

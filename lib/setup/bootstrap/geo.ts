@@ -32,7 +32,10 @@ export interface Geo {
   readonly tickets: readonly string[];
 }
 
-/** `paris=192.168.10.10,amsterdam=…` @throws CibError `EINVAL` */
+/**
+ * `paris=192.168.10.10,amsterdam=…`
+ * @throws CibError `EINVAL`
+ */
 export function parseClusters(text: string): ReadonlyMap<string, string> {
   const pairs = text
     .split(/[ ,;]+/)
@@ -83,7 +86,10 @@ export function initGeo(setup: Setup, geo: Geo): Promise<void> {
   });
 }
 
-/** Adds this cluster to a geo cluster. @param address `[user@]host` of a node at another site */
+/**
+ * Adds this cluster to a geo cluster.
+ * @param address `[user@]host` of a node at another site
+ */
 export const joinGeo = (setup: Setup, address: string, clusters: Geo['clusters']): Promise<void> =>
   setUpSite(setup, clusters, () => fetchFiles(setup, address));
 
@@ -109,7 +115,10 @@ async function setUpSite(
   await runOperation(setup, { name: 'geo', nodes, plan });
 }
 
-/** Makes this host the arbitrator. @param address as for `joinGeo` */
+/**
+ * Makes this host the arbitrator.
+ * @param address as for `joinGeo`
+ */
 export async function initArbitrator(setup: Setup, address: string): Promise<void> {
   const { context, services } = setup;
   await requireBooth(setup, context.host);

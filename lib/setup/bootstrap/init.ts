@@ -59,7 +59,10 @@ export type InitStage = (typeof INIT_STAGES)[number];
 const RUNNING_STAGES: readonly InitStage[] = ['admin', 'qdevice'];
 const ANY_STATE_STAGES: readonly InitStage[] = ['ssh', 'firewalld', 'csync2', 'sbd'];
 
-/** Creates a cluster on this node, or runs one stage of that. @throws CibError with the failed step and node */
+/**
+ * Creates a cluster on this node, or runs one stage of that.
+ * @throws CibError with the failed step and node
+ */
 export async function init(setup: Setup, request: InitRequest, stage: InitStage | undefined): Promise<void> {
   const { context } = setup;
   const isResumed = (stage === undefined || stage === 'cluster') && (await isUnfinished(setup, 'init'));
@@ -170,7 +173,10 @@ async function makeKey({ context, hosts, runner, confirm }: Setup, path: string,
   await hosts.installFiles([context.host], [{ path, content: randomBytes(bytes) }]);
 }
 
-/** A resumed run must not replace the files of a running node. @param text of corosync.conf */
+/**
+ * A resumed run must not replace the files of a running node.
+ * @param text of corosync.conf
+ */
 function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: string): Step[] {
   const steps: Step[] = [
     {

@@ -38,7 +38,10 @@ export interface JoinOptions {
 export const JOIN_STAGES = ['ssh', 'firewalld', 'csync2', 'ssh_merge', 'cluster'] as const;
 export type JoinStage = (typeof JOIN_STAGES)[number];
 
-/** Adds this node to the cluster of another node. @throws CibError with the step and the node */
+/**
+ * Adds this node to the cluster of another node.
+ * @throws CibError with the step and the node
+ */
 export async function join(setup: Setup, options: JoinOptions, stage: JoinStage | undefined): Promise<void> {
   const isResumed = await isUnfinished(setup, 'join');
   if (!stage?.startsWith('ssh') && !isResumed && (await isClusterActive(setup))) throw alreadyActive();

@@ -28,7 +28,10 @@ function authorizeHere(setup: Setup, user: string, key: string): Promise<string>
   ]);
 }
 
-/** Uses the user of `[user@]host` for that host from now on. @returns the host */
+/**
+ * Uses the user of `[user@]host` for that host from now on.
+ * @returns the host
+ */
 export function useAddress(setup: Setup, address: string): string {
   const { user = 'root', host } = parseAddress(address);
   setup.setLogin(host, user);

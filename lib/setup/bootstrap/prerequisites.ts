@@ -10,7 +10,10 @@ import { commitWarning } from '../memory.js';
 const PROGRAMS = { ip: 'iproute2', ssh: 'the OpenSSH client', tar: 'tar' };
 const SERVICES = { corosync: 'corosync', pacemaker: 'metronome' };
 
-/** Changes nothing. @throws CibError `ENOENT` with everything that is missing */
+/**
+ * Changes nothing.
+ * @throws CibError `ENOENT` with everything that is missing
+ */
 export async function checkPrerequisites(setup: Setup): Promise<void> {
   const succeeds = async (...argv: string[]) => (await setup.runner.run(undefined, argv)).status === 0;
   if (!(await succeeds('test', '-w', '/etc'))) throw new CibError('EACCES', 'Cannot write to /etc: run this as root');

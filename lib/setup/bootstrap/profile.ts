@@ -38,7 +38,10 @@ async function platformOf(setup: Setup): Promise<string | undefined> {
   return process.arch === 's390x' ? 's390' : undefined;
 }
 
-/** `default`, overridden by `knet-default` and then by the platform's profile. @throws CibError `EINVAL` */
+/**
+ * `default`, overridden by `knet-default` and then by the platform's profile.
+ * @throws CibError `EINVAL`
+ */
 export async function readProfile(setup: Setup, isKnet: boolean): Promise<ReadonlyMap<string, string>> {
   const text = (await setup.runner.read(undefined, FILE))?.toString('utf8').replace(/^\uFEFF/, '') ?? BUILT_IN;
   const names = ['default', isKnet && 'knet-default', await platformOf(setup)];

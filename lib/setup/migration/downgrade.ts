@@ -61,7 +61,10 @@ async function downgrade(cib: Element, given: string): Promise<string[]> {
   );
 }
 
-/** @returns warnings @throws CibError before any change if Pacemaker would reject the result */
+/**
+ * @returns warnings
+ * @throws CibError before any change if Pacemaker would reject the result
+ */
 export async function downgradeStoredCib(directory: string, version: string, isDryRun: boolean): Promise<string[]> {
   try {
     const text = await readStoredCib(directory);

@@ -87,7 +87,10 @@ export class StackTools {
     );
   }
 
-  /** Runs a command that changes the CIB. @param comment explains the change in `cib log`; Pacemaker ignores it */
+  /**
+   * Runs a command that changes the CIB.
+   * @param comment explains the change in `cib log`; Pacemaker ignores it
+   */
   private change(comment: string, words: readonly string[], input?: string): Promise<string> {
     const { runner } = this.setup;
     const run: Runner['run'] = (host, argv, text) => runner.run(host, ['env', `CIB_comment=${comment}`, ...argv], text);
@@ -116,7 +119,10 @@ export class StackTools {
   }
 }
 
-/** Parses the output of `crm_mon --output-as=xml`. @throws CibError if it lists no nodes */
+/**
+ * Parses the output of `crm_mon --output-as=xml`.
+ * @throws CibError if it lists no nodes
+ */
 export function readState(root: Element): ClusterState {
   const nodes = root.child('nodes')?.elements('node') ?? [];
   if (nodes.length === 0) throw new CibError('EPROTO', 'crm_mon reported no nodes');

@@ -66,7 +66,10 @@ async function missingCibManager(setup: Setup, node: string, { command }: StackT
   return status === 0 ? undefined : stillJoining(setup, node);
 }
 
-/** @returns the error to report if the wait times out @throws CibError `EHOSTDOWN` if its service has stopped */
+/**
+ * @returns the error to report if the wait times out
+ * @throws CibError `EHOSTDOWN` if its service has stopped
+ */
 export async function stillJoining({ services }: Setup, node: string): Promise<string> {
   if (await isActive(services, node, SERVICE)) return NOT_REJOINED;
   throw new CibError('EHOSTDOWN', NOT_REJOINED);

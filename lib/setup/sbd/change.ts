@@ -20,7 +20,10 @@ export interface SbdOperation extends Pick<HostOperation, 'nodes' | 'tolerated'>
   /** Identifies the command and its arguments. */
   readonly command: string;
   readonly restarts: boolean;
-  /** Runs under the lock. @returns undefined if there is nothing to change */
+  /**
+   * Runs under the lock.
+   * @returns undefined if there is nothing to change
+   */
   plan(local: SbdReport, setup: Setup): Promise<SbdRecord | undefined>;
 }
 

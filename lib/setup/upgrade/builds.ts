@@ -35,7 +35,10 @@ const UNKNOWN_COMMAND = 127;
 export const isExecutable = async ({ runner }: Setup, node: string, path: string): Promise<boolean> =>
   (await runner.run(node, ['test', '-x', path])).status === 0;
 
-/** @param path where the executable is or was installed @throws CibError */
+/**
+ * @param path where the executable is or was installed
+ * @throws CibError
+ */
 async function describe(setup: Setup, node: string, executable: string, path = executable): Promise<NodeBuild> {
   const { status, stdout, stderr } = await setup.runner.run(node, [executable, '--version', '--json']);
   if (status === 0 && stdout.startsWith('{')) return JSON.parse(stdout) as NodeBuild;

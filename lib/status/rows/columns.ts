@@ -142,7 +142,10 @@ export type Row<Name extends TableName> = {
   readonly [Key in keyof (typeof COLUMNS)[Name]]: CellOf<(typeof COLUMNS)[Name][Key]>;
 };
 
-/** The value of a time column. @param seconds since 1970; 0 or less if the time is unknown */
+/**
+ * The value of a time column.
+ * @param seconds since 1970; 0 or less if the time is unknown
+ */
 export function timeCell(seconds: number): string | null {
   // `toJSON` gives null for a time that is out of range.
   const text: string | null = seconds > 0 ? new Date(seconds * 1000).toJSON() : null;

@@ -62,7 +62,10 @@ export interface LoggedChange {
   readonly rollbackFailure?: string;
 }
 
-/** The live CIB or its preview, since only the daemon keeps a journal. @throws CibError if another CIB is in use */
+/**
+ * The live CIB or its preview, since only the daemon keeps a journal.
+ * @throws CibError if another CIB is in use
+ */
 export async function journalOf(session: Session): Promise<CibClient> {
   const client = await session.cib();
   if (!liveSource(client)) throw noHistory(client);
@@ -119,7 +122,10 @@ async function linesOf(change: PastChange, session: Session): Promise<string[]> 
   return (await planOfPast(change, await secretNames(session))).flatMap(({ lines }) => lines);
 }
 
-/** A pattern also selects deleted objects. @throws CibError if the word selects nothing, now or in the history */
+/**
+ * A pattern also selects deleted objects.
+ * @throws CibError if the word selects nothing, now or in the history
+ */
 async function subjectsOf(session: Session, journal: Journal, word: string): Promise<ChangeSubject[]> {
   const { cib, entries } = journal;
   const configuration = new Configuration(cib);
@@ -136,7 +142,10 @@ async function subjectsOf(session: Session, journal: Journal, word: string): Pro
   throw new CibError('ENXIO', `object ${word} is neither configured nor in the history`, { object: word });
 }
 
-/** Oldest first. @throws CibError as `subjectsOf` does */
+/**
+ * Oldest first.
+ * @throws CibError as `subjectsOf` does
+ */
 async function selectChanges(session: Session, client: CibClient, selection: Selection): Promise<LoggedChange[]> {
   const { words, count, user } = selection;
   const isFiltered = words.length > 0 || user !== undefined || isBounded(selection.range);

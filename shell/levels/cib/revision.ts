@@ -50,7 +50,10 @@ function numberedRevision(session: Session, journal: Journal, text: string): str
   return revision;
 }
 
-/** The revision with this number, or the one that was current at this time. @throws CibError if there is none */
+/**
+ * The revision with this number, or the one that was current at this time.
+ * @throws CibError if there is none
+ */
 export function revisionFor(session: Session, journal: Journal, text: string): string {
   if (isRevision(text)) return numberedRevision(session, journal, text);
   const timeOf = (moment: string): number => parseTime(moment, session.now(), 'past') + REST_OF_SECOND_MS;

@@ -82,7 +82,11 @@ export function requireShadow(name: string, { env }: Session): void {
   }
 }
 
-/** Run `crm_shadow` in this process. @returns its stdout @throws CibError with its stderr */
+/**
+ * Run `crm_shadow` in this process.
+ * @returns its stdout
+ * @throws CibError with its stderr
+ */
 export async function crmShadow(session: Session, args: readonly string[], failure: string): Promise<string> {
   const { status, output, errorOutput } = await runTool(session, 'crm_shadow', ['--batch', ...args]);
   if (status !== 0 && !(args.includes('--diff') && status === 1)) {

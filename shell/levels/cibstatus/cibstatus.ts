@@ -215,7 +215,10 @@ const OP = command({
   },
 });
 
-/** Resolve the operation's node and interval from the history. @throws CibError unless they are unique */
+/**
+ * Resolve the operation's node and interval from the history.
+ * @throws CibError unless they are unique
+ */
 async function resolveOperation(session: Session, operation: string, id: string, node: string | undefined) {
   const [, task = operation, given] = /^(monitor):(\d+)$/.exec(operation) ?? [];
   const name = task === 'probe' ? 'monitor' : task;

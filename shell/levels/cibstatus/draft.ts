@@ -38,7 +38,10 @@ export async function simulatedStatus(session: Session): Promise<Element | undef
 export const pathOf = (origin: string, { env }: Session): string =>
   origin.startsWith('shadow:') ? shadowFile(origin.slice('shadow:'.length), env) : origin;
 
-/** Replace the draft with a copy of a CIB. @throws CibError if it cannot be read */
+/**
+ * Replace the draft with a copy of a CIB.
+ * @throws CibError if it cannot be read
+ */
 export async function load(session: Session, origin: string): Promise<StatusDraft> {
   const cib = origin === 'live' ? await withCluster(session, queryCib) : await readCib(pathOf(origin, session));
   if (!cib.child('status')) throw new CibError('ENXIO', 'the cib contains no status');
@@ -65,7 +68,10 @@ function temporaryFile(): string {
   return join(directory, 'cib.xml');
 }
 
-/** Inject an event with crm_simulate. @throws CibError with its error output */
+/**
+ * Inject an event with crm_simulate.
+ * @throws CibError with its error output
+ */
 export async function inject(session: Session, args: readonly string[], what: string, change: string): Promise<void> {
   const { file, changes } = await draftOf(session);
   const { status, errorOutput } = await runTool(session, 'crm_simulate', ['-x', file, '-I', file, ...args]);

@@ -115,7 +115,10 @@ async function killRepeatedly(session: Session, name: string, count: number): Pr
   }
 }
 
-/** Waits for the process to restart, and returns its new pid. @throws CibError `ETIME` */
+/**
+ * Waits for the process to restart, and returns its new pid.
+ * @throws CibError `ETIME`
+ */
 async function waitForRestart(session: Session, name: string, before: readonly string[]): Promise<string> {
   const deadline = session.now().getTime() + longestStallMs(session.env) + FENCING_TIMEOUT_MS;
   for (;;) {

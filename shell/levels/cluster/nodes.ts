@@ -19,7 +19,10 @@ export interface NodeChoice {
 const NODES = orAnyName(fromSources('<node>', (sources) => sources.nodes()));
 const NOW = { flags: ['--now'], summary: 'also start or stop the services at once' } as const;
 
-/** `[--now] [--all | <node> ...]` @param withNow accept --now instead of --dry-run */
+/**
+ * `[--now] [--all | <node> ...]`
+ * @param withNow accept --now instead of --dry-run
+ */
 export function nodeChoice(withNow = false): Grammar<NodeChoice> {
   const table: OptionTable = { ...(withNow ? { now: NOW } : { dryRun: DRY_RUN }), all: ALL_NODES };
   const usage = `${withNow ? '[--now]' : '[--dry-run]'} [--all | <node> ...]`;

@@ -14,7 +14,10 @@ export interface Excerpt {
   readonly text: string;
   readonly xml: boolean;
   readonly context: ExcerptContext;
-  /** Stage the edited text. @throws CibError with line and column */
+  /**
+   * Stage the edited text.
+   * @throws CibError with line and column
+   */
   take(changed: string): Promise<void>;
 }
 

@@ -118,7 +118,10 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
 /** Together, these schemas cover every object kind that was ever added or removed. */
 const REFERENCE_SCHEMAS: readonly Version[] = ['1.2', '4.0'];
 
-/** Check that the schema supports the object type. @throws CibError `ENOTSUP` */
+/**
+ * Check that the schema supports the object type.
+ * @throws CibError `ENOTSUP`
+ */
 function checkSupport({ kind }: DraftObject, workspace: Workspace): void {
   const version = versionOf(workspace.cib.get('validate-with'));
   // A schema without `ms` stores it as a promotable clone.

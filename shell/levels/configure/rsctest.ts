@@ -38,7 +38,10 @@ export const RSCTEST = command({
   },
 });
 
-/** Resources first, then nodes. @throws CibError */
+/**
+ * Resources first, then nodes.
+ * @throws CibError
+ */
 function parseTargets(workspace: Workspace, ids: readonly string[]): { primitives: string[]; nodes: string[] } {
   const primitives: string[] = [];
   const nodes: string[] = [];

@@ -75,7 +75,10 @@ export async function readSources(
   return drafts;
 }
 
-/** The top-level objects in a CIB's XML, with their members nested. @throws CibError if the root is not `cib` */
+/**
+ * The top-level objects in a CIB's XML, with their members nested.
+ * @throws CibError if the root is not `cib`
+ */
 export function draftsOfXml(text: string, file?: string, variables?: Variables): PlacedDraft[] {
   if (file !== undefined)
     return inFile(file, () => draftsOfXml(text, undefined, variables)).map((draft) => ({ ...draft, file }));

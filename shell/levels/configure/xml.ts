@@ -15,7 +15,10 @@ export const xmlOf = (workspace: Workspace, selectors: readonly string[]): strin
 
 export const textOf = (cib: Element): string => `<?xml version="1.0" ?>\n${xmlLines(cib).join('\n')}\n`;
 
-/** As `xmlOf`, but returns the tree. @param secret matches the names of attributes to mask */
+/**
+ * As `xmlOf`, but returns the tree.
+ * @param secret matches the names of attributes to mask
+ */
 export function partOf(workspace: Workspace, selectors: readonly string[], secret?: RegExp): Element {
   const selectedKeys = new Set(selectShown(workspace, selectors).map(objectKey));
   const objects = objectsOf(normalized(workspace.cib));

@@ -27,7 +27,10 @@ export async function checkLocalFile({ context, runner, isForced }: Setup): Prom
   if (rejection && !isForced) throw rejection;
 }
 
-/** Writes the local file, and warns of what it would do to the cluster. @param before the text that was edited */
+/**
+ * Writes the local file, and warns of what it would do to the cluster.
+ * @param before the text that was edited
+ */
 export async function saveLocalFile(session: Session, text: string, before?: string): Promise<void> {
   const { env } = session;
   const current = existsSync(configurationFile(env)) ? configurationText(env) : undefined;

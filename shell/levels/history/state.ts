@@ -25,7 +25,10 @@ export async function explorerOf(session: Session): Promise<Explorer> {
   return selectSource(session, session.options.history ?? LIVE);
 }
 
-/** Selects the live cluster, a report or a saved session. @throws CibError if it does not exist */
+/**
+ * Selects the live cluster, a report or a saved session.
+ * @throws CibError if it does not exist
+ */
 export async function selectSource(session: Session, source: string): Promise<Explorer> {
   const explorer = source === LIVE ? await openLive(session) : await openSource(session, source);
   setExplorer(session, explorer);

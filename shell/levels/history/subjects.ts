@@ -30,7 +30,10 @@ export function subjectsIn(report: Report, words: readonly string[]): Subjects {
   };
 }
 
-/** An empty list would be a wrong answer to these. @throws CibError for a node or a time of day */
+/**
+ * An empty list would be a wrong answer to these.
+ * @throws CibError for a node or a time of day
+ */
 export function requireResources(report: Report, words: readonly string[]): void {
   for (const text of subjectsIn(report, words).unknown) {
     if (report.nodes.includes(text)) throw new CibError('EINVAL', `${text} is a node: use \`history node ${text}\``);

@@ -32,7 +32,10 @@ function openLabCopy(session: Session): { readonly lab: Lab; readonly store: Cop
   return { lab, store };
 }
 
-/** The lab's cluster, and the resource that a word names. @throws CibError unless it names one */
+/**
+ * The lab's cluster, and the resource that a word names.
+ * @throws CibError unless it names one
+ */
 async function loadResource(session: Session, lab: Lab, name: string): Promise<{ cluster: Cluster; id: string }> {
   const { unpack } = await import('../../../cib/cluster/unpack.js');
   const { upgradeConfigured } = await import('../../../cib/upgrade/configured.js');

@@ -49,7 +49,10 @@ export const RESTART = command({
   },
 });
 
-/** A restart has no plan, but it interrupts what a stop would. @throws Declined */
+/**
+ * A restart has no plan, but it interrupts what a stop would.
+ * @throws Declined
+ */
 async function confirmStop(session: Session, ids: readonly string[]): Promise<void> {
   const { confirmRehearsed } = await import('../../outcome/observe.js');
   await confirmRehearsed(session, async (other) => succeeded(await setMeta(other, ids, 'target-role', 'Stopped')));

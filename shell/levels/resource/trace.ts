@@ -54,7 +54,10 @@ function operationsOf(resource: Element, { name, interval }: Selector): Element[
     );
 }
 
-/** After a resource, a last word that names none is meant as the operation. @throws CibError */
+/**
+ * After a resource, a last word that names none is meant as the operation.
+ * @throws CibError
+ */
 async function selectedPrimitives(session: Session, words: readonly string[], usage = ''): Promise<string[]> {
   const configuration = await configurationFor(session, words);
   const last = words.at(-1) ?? '';

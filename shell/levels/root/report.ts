@@ -6,7 +6,10 @@ import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { REPORT_GRAMMAR, reportOptions } from './report_options.js';
 
-/** Decode a peer's collection request. @throws CibError `EINVAL` */
+/**
+ * Decode a peer's collection request.
+ * @throws CibError `EINVAL`
+ */
 function decodeRequest(word: string | undefined, decode: (word: string) => GatherOptions): GatherOptions {
   try {
     return decode(word ?? '');

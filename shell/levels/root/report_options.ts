@@ -47,7 +47,10 @@ type ReportArguments = GivenOptions<typeof REPORT_OPTIONS>;
 
 export const REPORT_GRAMMAR: Grammar<ReportArguments> = withOptions(REPORT_OPTIONS, FILE);
 
-/** Combine the command's options with the user's preferences. @throws CibError `EINVAL` */
+/**
+ * Combine the command's options with the user's preferences.
+ * @throws CibError `EINVAL`
+ */
 export async function reportOptions(session: Session, { options, words }: ReportArguments): Promise<ReportOptions> {
   const preferences = await session.preferences();
   const now = session.now();

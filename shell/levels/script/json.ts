@@ -14,7 +14,10 @@ import { describe } from './describe.js';
 import { scriptHostOf } from './run.js';
 import { verifyScript } from './verify.js';
 
-/** Handles a request and writes JSON lines. @returns whether it succeeded */
+/**
+ * Handles a request and writes JSON lines.
+ * @returns whether it succeeded
+ */
 type RequestHandler = (parts: readonly unknown[], session: Session, write: (line: string) => void) => Promise<boolean>;
 
 const REQUESTS: Readonly<Record<string, { readonly length: number; readonly answer: RequestHandler }>> = {

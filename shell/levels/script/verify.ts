@@ -61,7 +61,10 @@ function actionText({ shortdesc, longdesc, text: content }: PlannedAction, numbe
   return `${number}. ${shortdesc}\n\n${indented(longdesc)}${indented(content)}`;
 }
 
-/** The planned actions. @throws CibError if the parameters or the resulting configuration are invalid */
+/**
+ * The planned actions.
+ * @throws CibError if the parameters or the resulting configuration are invalid
+ */
 export async function verifyScript(session: Session, script: Script, given: UserValues): Promise<Action[]> {
   const actions = actionsOf(script, resolve(script, given));
   if (actions.length > 0 && actions.every(({ kind }) => kind === 'cib')) await verifyConfiguration(session, actions);

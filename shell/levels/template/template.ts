@@ -31,7 +31,10 @@ const pathOf = (session: Session, name: string): string => {
   return join(directoryOf(session), name);
 };
 
-/** The named configuration, or else the loaded one. @throws CibError if there is none */
+/**
+ * The named configuration, or else the loaded one.
+ * @throws CibError if there is none
+ */
 function resolveConfigName(session: Session, name: string | undefined): string {
   const wanted = name ?? loaded.get(session);
   if (wanted === undefined) throw new CibError('EINVAL', 'please load a config first');

@@ -218,7 +218,10 @@ export class Editor {
     }
   }
 
-  /** Discard the pasted lines that were not entered yet. @returns their number */
+  /**
+   * Discard the pasted lines that were not entered yet.
+   * @returns their number
+   */
   dropPasted(): number {
     return this.pasted.clear();
   }
@@ -383,7 +386,10 @@ export class Editor {
     return this.menu !== undefined;
   }
 
-  /** A key that is not for the menu accepts the selection and closes it. @returns false if the key is not consumed */
+  /**
+   * A key that is not for the menu accepts the selection and closes it.
+   * @returns false if the key is not consumed
+   */
   private handledByMenu(menu: Menu, key: Key): boolean {
     const choice = menu.choices[menu.selected ?? -1];
     // A second `?` inserts a literal question mark.

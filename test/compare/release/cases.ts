@@ -147,7 +147,10 @@ const NEW_OBJECT =
   /^crm configure ((?:primitive|rsc_template|group|clone|ms|bundle|location|colocation|order|rsc_ticket|tag|role|alert) [^;&|]*)$/;
 const PCS_CREATION = /^pcs [^;&|]* (?:create|add|clone|promotable|rule) [^;&|]*$/;
 
-/** Plans of files that the previous release has saved or applied. @param others supply statements and pcs's objects */
+/**
+ * Plans of files that the previous release has saved or applied.
+ * @param others supply statements and pcs's objects
+ */
 function driftCases(starts: readonly Start[], others: readonly Case[]): Case[] {
   const examples = readdirSync(join(CHECKOUT, 'examples')).filter((name) => name.endsWith('.crm'));
   return [

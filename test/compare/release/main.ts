@@ -85,7 +85,10 @@ function temporaryDirectory(): string {
   return directory;
 }
 
-/** @param build builds this tree, and returns its `dist` @returns 0 without differences, 1 with some, 2 for an error */
+/**
+ * @param build builds this tree, and returns its `dist`
+ * @returns 0 without differences, 1 with some, 2 for an error
+ */
 export async function main(args: string[], build: () => Promise<string>): Promise<number> {
   try {
     const { seed, verbose, help, filters } = parseOptions(args);

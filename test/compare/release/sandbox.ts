@@ -54,7 +54,10 @@ const ENVIRONMENT = {
 const fstabField = (path: string): string => path.replaceAll(' ', '\\040');
 
 export class Sandbox {
-  /** @param root a new directory @param dist the build */
+  /**
+   * @param root a new directory
+   * @param dist the build
+   */
   constructor(
     private readonly root: string,
     private readonly dist: string,

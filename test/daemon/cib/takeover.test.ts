@@ -24,7 +24,10 @@ const TAKEOVER: Entry = {
   term: 7,
 };
 
-/** Run a daemon of a cluster that tells it these, until its power is cut. @returns what it says it holds at the end */
+/**
+ * Run a daemon of a cluster that tells it these, until its power is cut.
+ * @returns what it says it holds at the end
+ */
 async function live(disk: Disk, entries: readonly Entry[]): Promise<DocumentState | undefined> {
   let tell = (_: Ordered) => {};
   let state: DocumentState | undefined;

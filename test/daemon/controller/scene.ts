@@ -43,7 +43,10 @@ export class Scene extends SimulatedCluster {
     return scene;
   }
 
-  /** Let simulated seconds pass. @returns what was logged in them */
+  /**
+   * Let simulated seconds pass.
+   * @returns what was logged in them
+   */
   async pass(seconds = 15): Promise<string> {
     const before = this.log.length;
     await this.timeline.play(seconds * 1000);

@@ -24,7 +24,10 @@ class LauncherRun {
     return done;
   }
 
-  /** Let time pass. @returns the effects, with their times */
+  /**
+   * Let time pass.
+   * @returns the effects, with their times
+   */
   until(end: number): string[] {
     const done: string[] = [];
     for (let at = this.launcher.deadline; at !== undefined && at <= end; at = this.launcher.deadline)

@@ -5,7 +5,10 @@ import type { Chapter, Run, Story } from './story.js';
 /** The time allowed for all nodes to merge after the last fault, in milliseconds. */
 const WAIT_TIMEOUT_MS = 10_000;
 
-/** Run a simulation. @returns the violations */
+/**
+ * Run a simulation.
+ * @returns the violations
+ */
 export function judge(story: Story, minutes: number): string[] {
   story.tell(minutes);
   const isWhole = story.settle(WAIT_TIMEOUT_MS);

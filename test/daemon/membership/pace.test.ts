@@ -5,7 +5,10 @@ import { Network } from '../../simulator/network.js';
 import { Random } from '../../simulator/random.js';
 import { Timeline } from '../../simulator/timeline.js';
 
-/** Node 2 of an idle ring sends messages at an interval. @returns how often the token passes it, and the worst delay */
+/**
+ * Node 2 of an idle ring sends messages at an interval.
+ * @returns how often the token passes it, and the worst delay
+ */
 async function traffic(count: number, messages: number, intervalMs: number, size = 100) {
   const timeline = new Timeline();
   const nodes = Array.from({ length: count }, (_, at) => ({ id: at + 1, name: `node${at + 1}` }));

@@ -87,7 +87,10 @@ export class Story {
     }
   }
 
-  /** End all faults, and wait until all running nodes share a view. @returns false at a timeout */
+  /**
+   * End all faults, and wait until all running nodes share a view.
+   * @returns false at a timeout
+   */
   settle(timeoutMs: number): boolean {
     const { timeline, network } = this;
     network.heal();

@@ -31,7 +31,10 @@ async function importBaseImage(hosts: DebianHosts): Promise<void> {
   await hosts.run('node1', 'rm /mnt/shared/debian.tar');
 }
 
-/** Builds the recipe's image on every host, and forms the cluster. @returns the output of the builds */
+/**
+ * Builds the recipe's image on every host, and forms the cluster.
+ * @returns the output of the builds
+ */
 export async function setUpBundleHosts(hosts: DebianHosts): Promise<string> {
   const file = buildPackage('deb');
   await installPackage(hosts, file);

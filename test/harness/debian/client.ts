@@ -41,13 +41,19 @@ export abstract class Client {
       if (performance.now() > deadline) throw new Error(`${problem}; last error: ${this.lastError}`);
   }
 
-  /** Waits until further requests are acknowledged. @throws on timeout */
+  /**
+   * Waits until further requests are acknowledged.
+   * @throws on timeout
+   */
   served(): Promise<void> {
     const wanted = this.acknowledged.length + REQUESTS_PER_CHECK;
     return this.waitUntil(() => this.acknowledged.length >= wanted, 'The service acknowledges no requests');
   }
 
-  /** Waits until a further request has failed. @throws on timeout */
+  /**
+   * Waits until a further request has failed.
+   * @throws on timeout
+   */
   refused(): Promise<void> {
     const before = this.failures;
     return this.waitUntil(() => this.failures > before, 'The service still acknowledges requests');

@@ -122,14 +122,20 @@ export class DebianHosts {
     return { status: status ?? 255, output };
   }
 
-  /** @returns the output @throws if the script fails */
+  /**
+   * @returns the output
+   * @throws if the script fails
+   */
   async run(host: string, script: string, input?: string | Buffer): Promise<string> {
     const { status, output } = await this.attempt(host, script, input);
     if (status !== 0) throw new Error(`${host}# ${script}\n${output}\nexit status ${status}`);
     return output;
   }
 
-  /** Repeats a script until its output matches or, without a pattern, until it succeeds. @throws on timeout */
+  /**
+   * Repeats a script until its output matches or, without a pattern, until it succeeds.
+   * @throws on timeout
+   */
   async until(host: string, script: string, expected?: RegExp): Promise<string> {
     for (const start = performance.now(); ; await pauseBeforeRetry(start, this.polling.intervalMs)) {
       const { status, output } = await this.attempt(host, script);
@@ -204,7 +210,10 @@ export class DebianHosts {
     if (action === 'reboot' && this.bootsAfterFencing) void this.boot(host);
   }
 
-  /** Waits until a host is off. @throws on timeout */
+  /**
+   * Waits until a host is off.
+   * @throws on timeout
+   */
   async poweredOff(host: string): Promise<void> {
     for (const deadline = performance.now() + this.polling.timeoutMs; this.isOn(host); await sleep(10))
       if (performance.now() > deadline) throw new Error(`${host} is still on`);

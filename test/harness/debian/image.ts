@@ -72,7 +72,10 @@ export function debianImage(packages: readonly string[] = [], release = process.
 /** The directory of an apt repository with these packages. The first call needs the package mirror. */
 export const debianRepository = (packages: readonly string[]): string => layer(DOWNLOAD, [debianImage(), ...packages]);
 
-/** Mounts an image read-only in the test's namespace. @param packages at least one */
+/**
+ * Mounts an image read-only in the test's namespace.
+ * @param packages at least one
+ */
 export function mountImage(packages: readonly string[], directory: string, release?: string): void {
   mkdirSync(directory, { recursive: true });
   execFileSync('mount', ['-t', 'overlay', '-o', `lowerdir=${debianImage(packages, release)}`, 'overlay', directory]);

@@ -18,13 +18,19 @@ export function blocksOf(page: string, heading: string): [Block, ...Block[]] {
   return [first, ...rest];
 }
 
-/** Runs a block on its hosts at the same time. @returns their output */
+/**
+ * Runs a block on its hosts at the same time.
+ * @returns their output
+ */
 export async function runBlock(hosts: DebianHosts, block: Block): Promise<string> {
   const names = block.hosts.includes('all') ? hosts.names : block.hosts;
   return (await Promise.all(names.map((host) => hosts.run(host, block.script)))).join('');
 }
 
-/** Runs the commands of a section of the manual. @returns their output */
+/**
+ * Runs the commands of a section of the manual.
+ * @returns their output
+ */
 export async function followManual(hosts: DebianHosts, page: string, heading: string): Promise<string> {
   const outputs: string[] = [];
   for (const block of blocksOf(page, heading)) outputs.push(await runBlock(hosts, block));

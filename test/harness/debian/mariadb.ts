@@ -54,7 +54,10 @@ export class DatabaseWriter extends Client {
     return this.client.query(DATABASE_ADDRESS, `INSERT INTO writes VALUES (${id}, '${padding}')`);
   }
 
-  /** Waits until further writes are acknowledged. @returns the acknowledged rows that a server lacks */
+  /**
+   * Waits until further writes are acknowledged.
+   * @returns the acknowledged rows that a server lacks
+   */
   async lostWrites(address = DATABASE_ADDRESS): Promise<number[]> {
     await this.served();
     const expected = [...this.acknowledged];

@@ -17,7 +17,10 @@ export interface Database {
 export const disableThrottling = (hosts: DebianHosts): Promise<string> =>
   hosts.run('node1', 'crm_attribute -n load-threshold -v 10000%');
 
-/** The host that has the database's address. @throws unless there is exactly one */
+/**
+ * The host that has the database's address.
+ * @throws unless there is exactly one
+ */
 export async function activeHost(hosts: DebianHosts): Promise<string> {
   const addresses = await hosts.each((host) => hosts.attempt(host, 'ip -o address'));
   const [host, ...others] = hosts.names.filter((_, index) => addresses[index]?.output.includes(DATABASE_ADDRESS));
@@ -39,7 +42,10 @@ export async function waitForDatabase(
   await hosts.until('node1', 'crm_resource --wait --timeout 60s; crm_mon --output-as=xml', instances);
 }
 
-/** Asserts that the database is complete again. @param fenced the hosts fenced since the last check */
+/**
+ * Asserts that the database is complete again.
+ * @param fenced the hosts fenced since the last check
+ */
 export async function assertRecovered(
   t: Test,
   hosts: DebianHosts,

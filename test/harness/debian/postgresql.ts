@@ -29,7 +29,10 @@ export const postgresqlWriter = (paddingBytes = 0): DatabaseWriter =>
 
 export const psql = (sql: string): string => `cd /; runuser -u postgres -- psql -XAtc "${sql}"`;
 
-/** Waits until the cluster is idle, both standbys stream, and PAF has scored them. @returns the primary's host */
+/**
+ * Waits until the cluster is idle, both standbys stream, and PAF has scored them.
+ * @returns the primary's host
+ */
 export async function waitForReplication(hosts: DebianHosts): Promise<string> {
   await waitForNodes(hosts);
   const scores = blocksOf(PAGE, 'Check the replication')[0].script;

@@ -17,7 +17,10 @@ git -C "$1" archive "$2" | tar -x -C source
 tar -cf release.tar -C source/staged/usr/local .
 rm -rf source`;
 
-/** Builds the release from git, once; that needs the npm registry. @returns a tar file of its /usr/local */
+/**
+ * Builds the release from git, once; that needs the npm registry.
+ * @returns a tar file of its /usr/local
+ */
 export const releasedBuild = (): string =>
   join(cachedDirectory(`release-${RELEASED_COMMIT}`, BUILD_RELEASE, [ROOT, RELEASED_COMMIT]), 'release.tar');
 
@@ -28,7 +31,10 @@ const BUILD_PREVIOUS = `git clone -q "$1" source
 git -C source checkout -q "$2"
 (cd source && METRONOME_BYTECODE=1 node build/build.mjs)`;
 
-/** Builds it from git, once, unless `METRONOME_PREVIOUS` names a build of it. @returns its `dist` */
+/**
+ * Builds it from git, once, unless `METRONOME_PREVIOUS` names a build of it.
+ * @returns its `dist`
+ */
 export const previousBuild = (): string =>
   process.env['METRONOME_PREVIOUS'] ??
   join(cachedDirectory(`release-${PREVIOUS_COMMIT}`, BUILD_PREVIOUS, [ROOT, PREVIOUS_COMMIT]), 'source', 'dist');

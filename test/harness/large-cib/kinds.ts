@@ -1,7 +1,10 @@
 /** Each kind fills a layout up to about a number of instances, so that their sizes are comparable. */
 import { type Layout, pairs } from './layout.js';
 
-/** @param add gets the id that it returned last @returns all of them */
+/**
+ * @param add gets the id that it returned last
+ * @returns all of them
+ */
 function fill(layout: Layout, size: number, add: (previous: string | undefined) => string): string[] {
   const ids = [add(undefined)];
   while (layout.instances < size) ids.push(add(ids.at(-1)));

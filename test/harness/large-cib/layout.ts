@@ -166,7 +166,10 @@ export class Layout {
     return id;
   }
 
-  /** Five primitives, each depending on the one before. @returns the first */
+  /**
+   * Five primitives, each depending on the one before.
+   * @returns the first
+   */
   chain(): string {
     const node = this.nextHome();
     const first = this.service('fs', [node]).id;

@@ -8,7 +8,10 @@ import { GUEST_PACKAGES, guestImage } from './image.js';
 const PROGRAMS = ['mmdebstrap', 'dpkg-deb', 'nft', 'qemu-system-x86_64', 'qemu-img', 'mke2fs', 'ssh'];
 const POLLING = { timeoutMs: 900_000, intervalMs: 5000 };
 
-/** Guards a test file that boots guests, as `withDebianHosts` does. @param programs that the test itself runs */
+/**
+ * Guards a test file that boots guests, as `withDebianHosts` does.
+ * @param programs that the test itself runs
+ */
 export const withGuests = (programs: readonly string[] = []): boolean =>
   inNamespace([...PROGRAMS, ...programs], () => debianImage(GUEST_PACKAGES));
 

@@ -40,7 +40,10 @@ export class Writer {
     this.isStopped = true;
   }
 
-  /** Waits until a write that has not yet begun is acknowledged. @throws on timeout */
+  /**
+   * Waits until a write that has not yet begun is acknowledged.
+   * @throws on timeout
+   */
   async progress(): Promise<void> {
     const goal = this.acknowledged.length + 2;
     for (const deadline = performance.now() + PROGRESS_TIMEOUT_MS; this.acknowledged.length < goal; await sleep(100))

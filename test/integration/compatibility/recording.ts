@@ -48,7 +48,10 @@ export const currentSchemas = (): Recording['schemas'] =>
     ),
   );
 
-/** Executes requests on an empty CIB. @returns the version or the error after each, then the lines of the CIB */
+/**
+ * Executes requests on an empty CIB.
+ * @returns the version or the error after each, then the lines of the CIB
+ */
 export async function replay(requests: readonly string[]): Promise<string[]> {
   const directory = mkdtempSync(join(tmpdir(), 'replay-'));
   const daemon = await DaemonProcess.start(directory);

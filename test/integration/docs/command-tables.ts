@@ -18,7 +18,10 @@ import { TOOLS } from '../../../tools/registry.js';
 export const hasCommandTable = (line: string): boolean =>
   ['crm', 'pcs', ...Object.keys(TOOLS)].some((program) => line.startsWith(`${program} `));
 
-/** A command without arguments counts as a mention of its name. @throws if the line would be a usage error */
+/**
+ * A command without arguments counts as a mention of its name.
+ * @throws if the line would be a usage error
+ */
 export async function checkUsage(line: string, session: Session): Promise<void> {
   const [program = '', ...args] = splitWords(line).map(({ text }) => text);
   if (program === 'crm') return checkCrm(line, parseCommandLine(args).words.length, session);

@@ -4,7 +4,10 @@ import type { ShellRun } from '../../harness/lab-shell.js';
 const WAIT_TIMEOUT_MS = 60_000;
 const POLL_INTERVAL_MS = 200;
 
-/** Repeats a command until its output is as expected. @returns the last run, also after the timeout */
+/**
+ * Repeats a command until its output is as expected.
+ * @returns the last run, also after the timeout
+ */
 export async function runUntil(
   run: () => Promise<ShellRun>,
   isExpected: (output: string) => boolean,

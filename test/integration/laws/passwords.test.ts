@@ -20,7 +20,10 @@ const top = t.testdir();
 const { cib, run } = await openCluster(top);
 const env = { OCF_ROOT: join(top, 'ocf'), METRONOME_FENCE_AGENTS: join(top, 'bin'), PATH: join(top, 'bin') };
 
-/** Gives a text to the program. @returns what it prints */
+/**
+ * Gives a text to the program.
+ * @returns what it prints
+ */
 type Route = (text: string) => Promise<string>;
 
 const crm =

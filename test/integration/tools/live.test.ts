@@ -16,7 +16,10 @@ const env = { PATH: `${dirname(crm)}:${process.env['PATH']}`, HOME: directory, M
 const lab = (...words: string[]): string =>
   spawnSync(crm, [...crmArgs, 'lab', ...words], { env, encoding: 'utf8', timeout: TIMEOUT_MS }).stdout;
 
-/** Run a shell line on node1. @returns both outputs, then `rc=N` */
+/**
+ * Run a shell line on node1.
+ * @returns both outputs, then `rc=N`
+ */
 const run = (line: string): string => lab('sh', 'node1', 'sh', '-c', `{ ${line}; } 2>&1; echo rc=$?`);
 
 function succeeds(t: Test, ...lines: string[]): void {

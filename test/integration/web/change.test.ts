@@ -33,7 +33,10 @@ async function cluster(t: Tap, cib = CIB): Promise<LiveClient> {
 }
 type Tap = Pick<typeof t, 'testdir' | 'teardown'>;
 
-/** Install `ocf:test:NAME`, which leaves `NAME.ran` if it is run for more than its metadata. @returns OCF_ROOT */
+/**
+ * Install `ocf:test:NAME`, which leaves `NAME.ran` if it is run for more than its metadata.
+ * @returns OCF_ROOT
+ */
 function useAgent(t: Tap, name: string, parameters = ''): string {
   const script = `#!/bin/sh
     [ "$1" = meta-data ] || exec touch "$0.ran"

@@ -2,7 +2,10 @@ import { spawnSync } from 'node:child_process';
 import type { Runner } from '../../../lib/hosts/runner.js';
 import { fakeCluster } from '../hosts/fake.js';
 
-/** Runs the programs of every host here, in the environment of a fresh login. @param log collects command lines */
+/**
+ * Runs the programs of every host here, in the environment of a fresh login.
+ * @param log collects command lines
+ */
 export const localRunner = (env: Readonly<Record<string, string>>, log: string[] = []): Runner => ({
   ...fakeCluster([]).runner,
   async run(_host, [program = '', ...args], input) {

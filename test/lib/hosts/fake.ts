@@ -30,7 +30,10 @@ const NODE_FILE = /^\/(etc\/corosync|var\/lib\/(corosync|cluster-backups|pacemak
 export const CERTIFICATE = '/etc/corosync/qdevice/net/nssdb/imported';
 export const LOCK = '/run/cluster-upgrade';
 
-/** Nodes that are made up: files in memory, services that start and stop, other programs as given. @param directory of the test */
+/**
+ * Nodes that are made up: files in memory, services that start and stop, other programs as given.
+ * @param directory of the test
+ */
 export function fakeCluster(
   names: readonly string[],
   program: Program = () => undefined,

@@ -4,7 +4,10 @@ import { loadLibc } from '../../../lib/os/ffi/libc.js';
 import { loadNative } from '../../../lib/os/ffi/native.js';
 import { openSyslog } from '../../../lib/os/logging/syslog.js';
 
-/** Node has no sockets for datagrams within a host. @returns its descriptor, which does not wait */
+/**
+ * Node has no sockets for datagrams within a host.
+ * @returns its descriptor, which does not wait
+ */
 async function listenAt(path: string): Promise<number> {
   const bind = (await loadNative()).load('libc.so.6').func('int bind(int fd, const void *address, uint32_t size)');
   const fd = (await loadLibc()).socket(1, 0o4002, 0);

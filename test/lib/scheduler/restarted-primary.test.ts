@@ -12,7 +12,10 @@ const promotable = (child: string, more: Record<string, string> = {}) =>
   clone('dbs', child, { promotable: 'true', ...more });
 const AFTER_PROMOTION = '<rsc_order id="dbs-app" first="dbs" first-action="promote" then="app" then-action="start"/>';
 
-/** `fs` starts, and an order restarts the primary of `dbs`. @returns whether one action waits for another */
+/**
+ * `fs` starts, and an order restarts the primary of `dbs`.
+ * @returns whether one action waits for another
+ */
 function restart(resources: string, first: string, active: Situation['active'] = {}, edit = (xml: string) => xml) {
   const cib = cibOf({
     nodes: 'dbs-0' in active ? ['n1', 'dbs-0'] : ['n1'],

@@ -27,7 +27,10 @@ export interface Service {
   readonly packages: readonly string[];
   /** Those of another image that the test needs. */
   readonly clientPackages?: readonly string[];
-  /** Follows the recipe on fresh hosts, with the data on their disks. @returns a client that has not started */
+  /**
+   * Follows the recipe on fresh hosts, with the data on their disks.
+   * @returns a client that has not started
+   */
   setUp(hosts: DebianHosts): Promise<Client>;
   /** A script that prints the process ids of the service, that of the main process first. */
   readonly processes: string;
@@ -35,7 +38,10 @@ export interface Service {
   readonly sharedDisk?: string;
   /** Does what the recipe asks of the operator to bring the victim back, while the service runs elsewhere. */
   rejoin?(t: Test, site: Site): Promise<unknown>;
-  /** Waits until all hosts and instances are back. @returns the addresses of the servers that must have every write */
+  /**
+   * Waits until all hosts and instances are back.
+   * @returns the addresses of the servers that must have every write
+   */
   complete(hosts: DebianHosts): Promise<readonly string[]>;
   readonly outcomes: Readonly<Record<FaultName, Outcome>>;
   /** Cases that only this service has. */

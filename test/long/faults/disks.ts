@@ -12,7 +12,10 @@ const FILLER_MIB = 4;
 /** The hosts see /run/shared-volume as /mnt/shared. */
 const pathOf = (disk: string): string => `/run/shared-volume/disk-${disk}`;
 
-/** Call it before the hosts boot. @returns what removes the disks */
+/**
+ * Call it before the hosts boot.
+ * @returns what removes the disks
+ */
 export function createDisks(disks: readonly string[]): () => void {
   for (const disk of disks) {
     mkdirSync(pathOf(disk), { recursive: true });

@@ -22,7 +22,10 @@ const DATA = '/var/lib/postgresql/15/main';
 const STAYS_OUT = `journalctl -q -b -u pacemaker | grep 'not shut down cleanly' && ! systemctl is-active pacemaker`;
 const HAS_DIVERGED = `journalctl -q -t postgres _PID=$(pgrep -f '^postgres:.* startup') | grep 'forked off current'`;
 
-/** Waits until that is clear. @returns why a former primary must copy the database again, or nothing */
+/**
+ * Waits until that is clear.
+ * @returns why a former primary must copy the database again, or nothing
+ */
 async function reasonToCopy({ hosts, victim }: Site): Promise<string | undefined> {
   const primary = await activeHost(hosts);
   if (primary === victim) return undefined;

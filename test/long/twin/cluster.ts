@@ -119,7 +119,11 @@ export class Cluster {
     return this.configuration.voters.filter((node) => this.stateOf(node) === 'up');
   }
 
-  /** Runs a script, by default on the first member. @returns its output @throws CommandError */
+  /**
+   * Runs a script, by default on the first member.
+   * @returns its output
+   * @throws CommandError
+   */
   async sh(script: string, node = this.members[0]): Promise<string> {
     if (node === undefined) throw new CommandError(`${script}: no node is up`);
     const env = {

@@ -27,7 +27,10 @@ const readLog = () =>
     .slice(0, -1)
     .map((line) => JSON.parse(line));
 
-/** @param {readonly string[]} files @param {boolean} bails */
+/**
+ * @param {readonly string[]} files
+ * @param {boolean} bails
+ */
 function start(files, bails) {
   writeFileSync(LOG, `${JSON.stringify({ began: files[0], time: Date.now() })}\n`);
   // Tests start processes as other users.

@@ -24,14 +24,20 @@ import { Trials } from './trial.mjs';
 /** It edits the compiled text itself. */
 const HAND_PICKED_MUTANTS = /breaks/;
 
-/** @param {string} path @returns {string[]} */
+/**
+ * @param {string} path
+ * @returns {string[]}
+ */
 function sourcesIn(path) {
   if (path.endsWith('.ts')) return [path];
   const names = readdirSync(at(path), { recursive: true, encoding: 'utf8' });
   return names.filter((name) => /(?<!\.d)\.ts$/.test(name)).map((name) => join(path, name));
 }
 
-/** The unit tests, the simulations, and the integration tests that mirror the paths. @param {Options} options */
+/**
+ * The unit tests, the simulations, and the integration tests that mirror the paths.
+ * @param {Options} options
+ */
 function testFiles({ paths, tests }) {
   const directory = at('dist', 'js', 'test');
   const mirrors = paths.map((path) => path.split('/').slice(0, 2).join('/').replace(/\.ts$/, ''));
@@ -47,7 +53,11 @@ function testFiles({ paths, tests }) {
     .map((name) => join(directory, name));
 }
 
-/** Every mutant is equally likely. @param {import('./sites.mjs').Mutant[]} mutants @param {Options} options */
+/**
+ * Every mutant is equally likely.
+ * @param {import('./sites.mjs').Mutant[]} mutants
+ * @param {Options} options
+ */
 function draw(mutants, { seed, count, only }) {
   if (only.length > 0) return mutants.filter(({ id, place }) => only.includes(id) || only.includes(place));
   return mutants
@@ -57,7 +67,10 @@ function draw(mutants, { seed, count, only }) {
     .map(({ mutant }) => mutant);
 }
 
-/** @param {Options} options @returns whether every mutant died */
+/**
+ * @param {Options} options
+ * @returns whether every mutant died
+ */
 export async function runCampaign(options) {
   const modules = [...new Set(options.paths.flatMap(sourcesIn))].map(readModule);
   const all = modules.flatMap(({ mutants }) => mutants);

@@ -16,7 +16,10 @@ const COPY = join(HOME, String(process.pid));
 /** The executable cannot be mutated, so the copy's commands run on Node.js. */
 const NOT_COPIED = /^(?:\..*|node_modules|dist|mutate|metronome)$/;
 
-/** @param {string} message @returns {never} */
+/**
+ * @param {string} message
+ * @returns {never}
+ */
 function fail(message) {
   console.error(`${message}\n${USAGE}`);
   process.exit(2);
@@ -39,7 +42,10 @@ function parseArguments() {
   }
 }
 
-/** @param {string} option @param {string} text */
+/**
+ * @param {string} option
+ * @param {string} text
+ */
 const positive = (option, text) =>
   /^[1-9]\d*$/.test(text) ? Number(text) : fail(`Invalid ${option} '${text}': expected a positive integer`);
 
@@ -59,7 +65,10 @@ function copyCheckout() {
   symlinkSync(at('node_modules'), join(COPY, 'node_modules'));
 }
 
-/** Removes the copy after the other exit handlers, which use it. @param {number} status */
+/**
+ * Removes the copy after the other exit handlers, which use it.
+ * @param {number} status
+ */
 function exit(status) {
   process.on('exit', () => rmSync(COPY, { recursive: true, force: true, maxRetries: 3 }));
   process.exit(status);

@@ -43,11 +43,19 @@ const PROBE = new URL('./probe.mjs', import.meta.url).href;
 /** @param {string} text */
 export const digest = (text) => createHash('sha256').update(text).digest('hex').slice(0, 10);
 
-/** @param {import('acorn').AnyNode} node @param {string} text @returns {Site | undefined} */
+/**
+ * @param {import('acorn').AnyNode} node
+ * @param {string} text
+ * @returns {Site | undefined}
+ */
 function siteOf(node, text) {
   /** @param {import('acorn').Node} part */
   const code = (part) => text.slice(part.start, part.end);
-  /** @param {import('acorn').Node} part @param {string} verb @param {string} replacement */
+  /**
+   * @param {import('acorn').Node} part
+   * @param {string} verb
+   * @param {string} replacement
+   */
   const site = (part, verb, replacement) => {
     const change = `${verb}: ${code(part).replace(/\s+/g, ' ').slice(0, EXCERPT_LENGTH)}`;
     return { start: part.start, end: part.end, replacement, change };
@@ -78,7 +86,11 @@ function siteOf(node, text) {
  */
 const isGenerated = (code, typescript) => /^this\.(\w+) = \1$/.test(code) && !typescript.includes(`${code};`);
 
-/** A mutant's id survives edits elsewhere in its file. @param {string} source @returns {Module} */
+/**
+ * A mutant's id survives edits elsewhere in its file.
+ * @param {string} source
+ * @returns {Module}
+ */
 export function readModule(source) {
   const path = at('dist', 'js', source.replace(/ts$/, 'js'));
   const text = readFileSync(path, 'utf8');

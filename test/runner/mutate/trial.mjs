@@ -19,7 +19,11 @@ const LOAD_SECONDS = 0.2;
 /** How many times likelier a test is to kill a mutant for each directory that their paths share. */
 const NEARNESS_WEIGHT = 5;
 
-/** Lower for a cheap test near the mutant. @param {Test} test @param {Mutant} mutant */
+/**
+ * Lower for a cheap test near the mutant.
+ * @param {Test} test
+ * @param {Mutant} mutant
+ */
 function rank({ file, cpuSeconds }, { module }) {
   const source = module.source.replace(/\.ts$/, '').split('/');
   const name = nameOf(file).replace(/^integration\//, '');
@@ -35,13 +39,19 @@ export class Trials {
   /** Batches that have passed without a mutant. @type {Set<string>} */
   #sound = new Set();
 
-  /** @param {readonly Test[]} tests @param {number} budgetSeconds the measured CPU time of one mutant's tests, at most */
+  /**
+   * @param {readonly Test[]} tests
+   * @param {number} budgetSeconds the measured CPU time of one mutant's tests, at most
+   */
   constructor(tests, budgetSeconds) {
     this.#tests = new Map(tests.map((test) => [test.file, test]));
     this.#budgetSeconds = budgetSeconds;
   }
 
-  /** @param {Mutant} mutant @returns {Promise<Outcome>} */
+  /**
+   * @param {Mutant} mutant
+   * @returns {Promise<Outcome>}
+   */
   async run(mutant) {
     const reaching = [...this.#tests.values()].filter(({ reached }) => reached.has(mutant.id));
     if (reaching.length === 0) return { verdict: 'unreached', detail: '' };
@@ -87,7 +97,10 @@ export class Trials {
     return runBatch(files, { bails: true, timeoutSeconds });
   }
 
-  /** A test that fails anyway kills nothing, and is not run again. @param {readonly string[]} files */
+  /**
+   * A test that fails anyway kills nothing, and is not run again.
+   * @param {readonly string[]} files
+   */
   async #passesWithoutMutant(files) {
     if (this.#sound.has(files.join())) return true;
     const { begun, failure } = await this.#runBatch(files);

@@ -15,7 +15,10 @@ import { shop } from '../outcome/cluster.js';
 const options = { format: 'json' } as const;
 const under = (prefix: string, lines: string): string[] => lines.split(/\s*\|\s*/).map((line) => `${prefix} ${line}`);
 
-/** Runs the lines, which `; ` separates. @returns the status of the last */
+/**
+ * Runs the lines, which `; ` separates.
+ * @returns the status of the last
+ */
 async function statusOf({ run, stdout }: Bench, lines: string): Promise<{ reason?: Reason; errors?: string[] }> {
   let text = '';
   for (const line of lines.split('; ')) {

@@ -66,7 +66,10 @@ function generate(random: Random): Element {
   );
 }
 
-/** Plays transitions on the CIB. @returns the running primitives, or undefined if it never becomes idle */
+/**
+ * Plays transitions on the CIB.
+ * @returns the running primitives, or undefined if it never becomes idle
+ */
 function runUntilIdle(cib: Element): Set<string | undefined> | undefined {
   for (let round = 0; round < MAX_TRANSITIONS; round++) {
     const cluster = schedule(cib.clone(), { now });

@@ -36,7 +36,11 @@ const daemonOf = (driver: Driver): Daemon => ({
   take: (_, work) => work(),
 });
 
-/** Attaches root's session to the daemon. @param send receives its output @returns what feeds it input */
+/**
+ * Attaches root's session to the daemon.
+ * @param send receives its output
+ * @returns what feeds it input
+ */
 function openSession(driver: Driver, id: number, send: (data: Buffer) => void): (chunk: Buffer) => void {
   let feed = (_chunk: Buffer): void => {};
   const connection: SocketConnection = {

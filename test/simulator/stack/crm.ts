@@ -107,7 +107,10 @@ export class Program {
   }
 }
 
-/** Lets time pass whenever all programs wait. @param programs may grow meanwhile */
+/**
+ * Lets time pass whenever all programs wait.
+ * @param programs may grow meanwhile
+ */
 export async function playUntil(
   site: Site,
   programs: readonly Program[],

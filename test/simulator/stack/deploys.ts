@@ -249,7 +249,10 @@ export async function playBesideOlderNode(home: string): ReturnType<MixedRun['pl
   return new MixedRun(new Random(1)).play(home);
 }
 
-/** @param home a directory for crm's files @throws if a promise of --rollback-on-failure is broken */
+/**
+ * @param home a directory for crm's files
+ * @throws if a promise of --rollback-on-failure is broken
+ */
 export async function playDeploy(seed: number, home: string): Promise<string[]> {
   await loadEngine();
   return new DeployRun(new Random(seed), home).play();

@@ -379,7 +379,10 @@ export class Faults {
     for (const daemon of daemons) machine.processes.get(daemon)?.freeze();
   }
 
-  /** As `stonith_admin --reboot`. @param delay milliseconds */
+  /**
+   * As `stonith_admin --reboot`.
+   * @param delay milliseconds
+   */
   fence({ name }: Member, delay = 0, origin = this.site.random.pick(this.site.nodelist)): void {
     const machine = this.site.machines.get(origin.id);
     const request = { target: name, action: 'reboot', timeout: 60_000, delay } as const;

@@ -63,7 +63,10 @@ export class FencingRules {
     if (this.site.isInMajority(node)) this.joined.set(node, this.daemonsOf(node));
   }
 
-  /** A device has switched a node. @returns the violation, if this is one */
+  /**
+   * A device has switched a node.
+   * @returns the violation, if this is one
+   */
   check(node: string): string | undefined {
     const daemons = this.daemonsOf(node);
     const count = (this.repetitions.get(node) ?? 0) + 1;

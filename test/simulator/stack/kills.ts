@@ -16,7 +16,10 @@ const EPISODE_MS = 15_000;
 /** Runs every so many combinations in the integration suite. */
 export const QUICK_STRIDE = 61;
 
-/** Prepares its cluster. @returns what begins it, and may return a check for the time after the fault */
+/**
+ * Prepares its cluster.
+ * @returns what begins it, and may return a check for the time after the fault
+ */
 type Episode = (run: Run, node: Member) => Promise<() => (() => Promise<void>) | void>;
 
 const EPISODES: Readonly<Record<string, Episode>> = {
@@ -93,7 +96,11 @@ export async function playKill({ episode, victim, role, step }: Kill): Promise<n
   return steps;
 }
 
-/** @param stride runs every so many combinations @returns the number of runs @throws the first violation */
+/**
+ * @param stride runs every so many combinations
+ * @returns the number of runs
+ * @throws the first violation
+ */
 export async function exploreKills(stride: number): Promise<number> {
   const lengths = new Map<string, number>();
   for (const episode of Object.keys(EPISODES))

@@ -228,7 +228,10 @@ export class Machine {
     return cibClient(cib, socket, ++this.lastClient, program);
   }
 
-  /** A connection whose end the daemon notices. @throws CibError `ENOTCONN` */
+  /**
+   * A connection whose end the daemon notices.
+   * @throws CibError `ENOTCONN`
+   */
   async openClosingCib(client: Process, program: string): Promise<LiveClient> {
     const driver = this.services.get('cib') as Driver;
     const id = this.lastClient + 1;

@@ -227,7 +227,10 @@ export class Oracle {
     return isIdle && !nodelist.some(isUnsettled) && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
   }
 
-  /** A monitor that only the CIB knows of would miss a failure. @param since when the cluster has been settled */
+  /**
+   * A monitor that only the CIB knows of would miss a failure.
+   * @param since when the cluster has been settled
+   */
   checkMonitors(since: number): void {
     const { exclusive, cloned } = this.site.configuration;
     // A resource that is blocked, by a failure or by an operation in flight, gets no new monitor.

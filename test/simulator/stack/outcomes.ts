@@ -71,7 +71,10 @@ class OutcomeRun extends Shop {
     };
   }
 
-  /** Soon after the change's first start. @returns the ids of the colleague's acknowledged edits */
+  /**
+   * Soon after the change's first start.
+   * @returns the ids of the colleague's acknowledged edits
+   */
   private interfere({ id }: Story, client: Machine): string[] {
     const { random, site } = this;
     const acknowledged: string[] = [];
@@ -176,7 +179,10 @@ class OutcomeRun extends Shop {
   }
 }
 
-/** @param home a directory for crm's files @throws if the verdict or the rollback is wrong */
+/**
+ * @param home a directory for crm's files
+ * @throws if the verdict or the rollback is wrong
+ */
 export async function judgeOutcome(seed: number, home: string): Promise<string[]> {
   await loadEngine();
   return new OutcomeRun(new Random(seed), home).play();

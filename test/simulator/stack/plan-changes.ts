@@ -96,7 +96,10 @@ function rename(configuration: Element, id: string): void {
     for (const name of REFERENCES) if (each.get(name) === id) each.set(name, `${id}x`);
 }
 
-/** A change, and the one that ends it if it is temporary. @param id an active primitive */
+/**
+ * A change, and the one that ends it if it is temporary.
+ * @param id an active primitive
+ */
 export function drawChanges(random: Random, id: string): Change[] {
   const node = random.pick(NODES);
   const service = random.pick([...GROUPS, 'dbs', 'stores']);

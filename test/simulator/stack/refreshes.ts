@@ -82,7 +82,10 @@ async function failOnce(run: Run, id: string): Promise<void> {
   await waitForIdle(run);
 }
 
-/** @returns the number of refreshes and cleanups @throws if one of them interrupts a resource */
+/**
+ * @returns the number of refreshes and cleanups
+ * @throws if one of them interrupts a resource
+ */
 export async function refreshEach(seed: number): Promise<number> {
   const random = new Random(seed);
   const features = drawShape(random);

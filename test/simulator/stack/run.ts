@@ -251,7 +251,10 @@ export class Run {
     oracle.recovered();
   }
 
-  /** `crm status` can advise the reboot of a node that no service needs now. @returns whether it did */
+  /**
+   * `crm status` can advise the reboot of a node that no service needs now.
+   * @returns whether it did
+   */
   private async rebootBlockedSpares(): Promise<boolean> {
     if (this.site.configuration.fencing !== 'disk') return false;
     let status: string | undefined;

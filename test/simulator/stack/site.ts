@@ -348,7 +348,10 @@ export class Site {
     this.recountSoon();
   }
 
-  /** An operator's tool changes the CIB. @returns whether the change was acknowledged */
+  /**
+   * An operator's tool changes the CIB.
+   * @returns whether the change was acknowledged
+   */
   async change(machine: Machine | undefined, request: Request): Promise<boolean> {
     this.onChange(request);
     const reply = await machine

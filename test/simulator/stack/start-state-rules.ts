@@ -58,7 +58,10 @@ export class StartStateRules {
     return isStart && this.inStandby.has(node) ? `${resource} starts on ${node}, which began in standby` : undefined;
   }
 
-  /** @param cib of the quorate partition @returns the violation, if there is one */
+  /**
+   * @param cib of the quorate partition
+   * @returns the violation, if there is one
+   */
   checkCib(cib: string): string | undefined {
     if (this.released.size === 0) return undefined;
     const isUndone = ([node, isStandby]: Standby) =>

@@ -108,7 +108,10 @@ class Site {
     this.hosts.run(host, ['sh', '-c', stop, `${this.directory}/${host}/pid`]);
   }
 
-  /** Wait until exactly these servers answer at the virtual address. @returns the servers last seen */
+  /**
+   * Wait until exactly these servers answer at the virtual address.
+   * @returns the servers last seen
+   */
   until(expected: string): string {
     // Avoid fetch, which waits for an unanswered connection before it opens the next
     const ask = `import { get } from 'node:http';

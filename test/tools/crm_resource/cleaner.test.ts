@@ -12,7 +12,10 @@ const started = (id: string, agent: string): string => `<lrm><lrm_resources><lrm
   <lrm_rsc_op id="${id}_last_0" operation_key="${id}_start_0" operation="start" interval="0" call-id="1" rc-code="0"
     op-status="0" transition-key="1:1:0:term" transition-magic="0:0;1:1:0:term"/></lrm_resource></lrm_resources></lrm>`;
 
-/** In maintenance mode, `web` runs on `n1` and on `far`, which `n2` has connected. @returns where `web` is refreshed */
+/**
+ * In maintenance mode, `web` runs on `n1` and on `far`, which `n2` has connected.
+ * @returns where `web` is refreshed
+ */
 async function refreshed(hostState: string): Promise<string[]> {
   const online = 'in_ccm="true" crmd="online" join="member" expected="member"';
   const status = `

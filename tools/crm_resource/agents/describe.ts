@@ -5,7 +5,10 @@ import { isLabCopy } from '../../../lib/os/lab.js';
 import { Fault } from '../report.js';
 import type { AgentSpec, Request } from '../request.js';
 
-/** Validate --class, --provider and --agent, and that the agent exists. @throws Fault */
+/**
+ * Validate --class, --provider and --agent, and that the agent exists.
+ * @throws Fault
+ */
 export function checkAgent({ command, resource }: Request, spec: AgentSpec, env: Environment): void {
   const usageError = (text: string): Fault => new Fault('USAGE', text);
   const { standard, provider, type } = spec;

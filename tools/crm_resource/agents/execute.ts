@@ -23,7 +23,10 @@ function actionOf(operation: string): string {
   return operation.replace(/^force-(?=start$|stop$|demote$|promote$)/, '');
 }
 
-/** Run an operation of a resource's agent on this host. @returns the exit status of the agent */
+/**
+ * Run an operation of a resource's agent on this host.
+ * @returns the exit status of the agent
+ */
 export async function executeResource(job: ResourceJob): Promise<number> {
   const { request, report } = job;
   const { operation = '', resource: requestedId = '', force } = request;
@@ -58,7 +61,10 @@ function refuse({ report, resource }: ResourceJob, operation: string): never {
   throw new Fault('UNSAFE');
 }
 
-/** Run an operation of the agent given by --class, --provider and --agent. @returns its exit status */
+/**
+ * Run an operation of the agent given by --class, --provider and --agent.
+ * @returns its exit status
+ */
 export function executeAgentSpec(job: Job, agent: AgentSpec): Promise<number> {
   const { operation = '', parameters } = job.request;
   const call = { action: actionOf(operation), instance: 'test', parameters, timeoutMs: DEFAULT_TIMEOUT_MS };

@@ -20,7 +20,10 @@ export async function deleteCommand(job: ResourceJob): Promise<undefined> {
   await changeElement(job, attribute.name, undefined);
 }
 
-/** Delete the requested attribute. @throws CibError `ENXIO` if the last target does not have it */
+/**
+ * Delete the requested attribute.
+ * @throws CibError `ENXIO` if the last target does not have it
+ */
 export async function deleteAttribute(
   job: Pick<ResourceJob, 'client' | 'report' | 'request' | 'cib'>,
   resource: Resource,
@@ -37,7 +40,10 @@ export async function deleteAttribute(
   if (failure) throw failure;
 }
 
-/** @returns the error if the deletion failed. @throws CibError `ENOTUNIQ` if several attributes match */
+/**
+ * @returns the error if the deletion failed.
+ * @throws CibError `ENOTUNIQ` if several attributes match
+ */
 async function deleteFrom(change: AttributeChange, target: Resource): Promise<CibError | undefined> {
   const { client, report, attribute, cib } = change;
   const { setId, name } = attribute;

@@ -9,7 +9,10 @@ import type { ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
 import type { Attribute } from '../request.js';
 
-/** The resource's element in the stored CIB. @throws CibError `ENXIO` for an implicit resource */
+/**
+ * The resource's element in the stored CIB.
+ * @throws CibError `ENXIO` for an implicit resource
+ */
 export function configured(cib: Element, resource: Resource): Element {
   const element = findConfigured(cib, resource);
   if (!element) throw new CibError('ENXIO');

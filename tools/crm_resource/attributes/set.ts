@@ -72,7 +72,10 @@ async function warnOfOverrides({ client, cib, resource, request, report }: Resou
   for (const text of overrides((await readCurrent(client)).cib)) report.error(`warning: ${text}`);
 }
 
-/** Set the requested attribute to `value`. @throws CibError */
+/**
+ * Set the requested attribute to `value`.
+ * @throws CibError
+ */
 export async function setAttribute(
   job: Pick<ResourceJob, 'client' | 'report' | 'request' | 'cib'>,
   resource: Resource,
@@ -131,7 +134,10 @@ async function planWrite(setting: Setting, target: Resource): Promise<() => Prom
     (await createPair(client, request, path, matches.length)) ? done : (await planWrite(setting, target))();
 }
 
-/** The resources to update. @throws CibError `ENOTUNIQ` if a parameter has the name of an existing meta-attribute */
+/**
+ * The resources to update.
+ * @throws CibError `ENOTUNIQ` if a parameter has the name of an existing meta-attribute
+ */
 async function selectTargets(setting: Setting, resource: Resource, top: string): Promise<Resource[]> {
   const { attribute, force, report } = setting;
   if (attribute.set !== 'instance_attributes') {

@@ -65,7 +65,10 @@ export class Cleaner {
     if (this.replies.length > 1) this.replies.push(Promise.all(this.replies.splice(0)));
   }
 
-  /** Wait for the controllers' replies. @throws Fault */
+  /**
+   * Wait for the controllers' replies.
+   * @throws Fault
+   */
   async finish(): Promise<void> {
     const count = this.replies.length;
     if (count > 0) this.report.note(`Waiting for ${count} ${count === 1 ? 'reply' : 'replies'} from the controller`);

@@ -33,7 +33,10 @@ export async function clean(job: ClusterJob, failures: FailureFilter | undefined
   await cleaner?.finish();
 }
 
-/** Delegate the whole request if the controller client supports that, as on Pacemaker. @returns whether it did */
+/**
+ * Delegate the whole request if the controller client supports that, as on Pacemaker.
+ * @returns whether it did
+ */
 async function delegateCleanup(job: ClusterJob, failures: FailureFilter | undefined): Promise<boolean> {
   const { resource, node, request, report, daemons } = job;
   if (!daemons?.controller.cleanUp) return false;

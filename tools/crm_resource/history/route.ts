@@ -6,7 +6,10 @@ import type { ResourceRoute } from '../../../lib/clients/controller/controller.j
 import { findRoute } from '../../../lib/clients/controller/route.js';
 import { Fault } from '../report.js';
 
-/** The route of controller requests for a node. @throws Fault for a remote node without a connection */
+/**
+ * The route of controller requests for a node.
+ * @throws Fault for a remote node without a connection
+ */
 export function routeTo(node: Node): ResourceRoute {
   const route = findRoute(node);
   if (!route) throw new Fault('NOSUCH', `No cluster connection to Pacemaker Remote node ${node.name} detected`);

@@ -16,7 +16,10 @@ import { isRunningOn } from '../why/why.js';
 import { byBan } from './ban.js';
 import { phaseTimeout } from './timeout.js';
 
-/** `crm_resource --restart`. @throws CibError `ETIME` if a resource does not stop or start again */
+/**
+ * `crm_resource --restart`.
+ * @throws CibError `ETIME` if a resource does not stop or start again
+ */
 export async function restart(job: ResourceJob): Promise<undefined> {
   const { client, cluster, context, report, request } = job;
   const part = findRunningInstance(job);
@@ -77,7 +80,10 @@ const listedNames = (resources: readonly Resource[], ids: readonly string[]): st
     return [...within(resource)].some(({ xml }) => ids.includes(xml.id ?? '')) ? [resource.id] : [];
   });
 
-/** The resource or instance to restart. @throws CibError after reporting why it cannot be restarted */
+/**
+ * The resource or instance to restart.
+ * @throws CibError after reporting why it cannot be restarted
+ */
 function findRunningInstance({ resource, node, report }: ResourceJob): Resource {
   const host = node?.name;
   const clone = cloneOf(resource);

@@ -4,7 +4,10 @@ import { CibError } from '../../../cib/result/error.js';
 import { WaitTimeout, waitForIdle } from '../../../lib/editing/live.js';
 import { type CibJob, readState } from '../job.js';
 
-/** `crm_resource --wait`. @throws CibError `ETIME` if it takes too long */
+/**
+ * `crm_resource --wait`.
+ * @throws CibError `ETIME` if it takes too long
+ */
 export async function waitUntilStable(job: CibJob): Promise<undefined> {
   const { client, context, report, request } = job;
   const { cluster } = await readState({ ...job, context: { ...context, log() {} } });

@@ -53,7 +53,10 @@ function setDetails(editor: ConfigurationEditor, element: Element, { own, option
   setValues(editor, element, 'meta_attributes', meta, 'first');
 }
 
-/** An alert or recipient. @throws Refused if there is none */
+/**
+ * An alert or recipient.
+ * @throws Refused if there is none
+ */
 function requireElement({ reports }: PcsContext, cib: Element, id: string, name: 'alert' | 'recipient'): Element {
   const alerts = sectionIn(cib, 'alerts');
   const element = [...(alerts?.walk() ?? [])].find((each) => each.name === name && each.id === id);

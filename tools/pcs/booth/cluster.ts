@@ -25,7 +25,10 @@ export const boothResources = (cib: Element, { config }: BoothFiles): Element[] 
     .filter((each) => each.agent?.type === 'booth-site' && each.parameters.usual('config') === config)
     .map(({ element }) => element);
 
-/** The instance's resources. @throws Refused if there is none, or several without --force */
+/**
+ * The instance's resources.
+ * @throws Refused if there is none, or several without --force
+ */
 export function requireBoothResources(context: PcsContext, cib: Element): readonly Element[] {
   const files = boothFiles(context);
   const found = boothResources(cib, files);
@@ -41,7 +44,10 @@ function addressOf({ parent }: Element): Element | undefined {
   return members.length === 2 ? members.find((member) => resourceView(member).agent?.type === 'IPaddr2') : undefined;
 }
 
-/** The local site's IP address. @throws Refused unless the cluster is running and has exactly one such address */
+/**
+ * The local site's IP address.
+ * @throws Refused unless the cluster is running and has exactly one such address
+ */
 export async function siteAddress(context: PcsContext): Promise<string> {
   const unknown = new Refused('cannot determine local site ip, please specify site parameter');
   const { cib } = await context.workspace().catch((error: unknown) => {

@@ -90,7 +90,10 @@ export const switchAuthfile =
     saveBooth(files, withOption(readBooth(files), 'enable-authfile', value));
   };
 
-/** The instance's name. @throws Refused if --booth-conf and --booth-key are given */
+/**
+ * The instance's name.
+ * @throws Refused if --booth-conf and --booth-key are given
+ */
 export function installedName(context: PcsContext): string {
   const { name, installed } = boothFiles(context);
   if (!installed) throw new Refused("This command does not support passing '--booth-conf', '--booth-key'");

@@ -65,7 +65,10 @@ export function saveBooth({ config }: BoothFiles, lines: readonly BoothLine[]): 
   write(config, 'Booth configuration', writeBooth(lines), 0o644);
 }
 
-/** Writes a new configuration and key. @throws Refused if that fails, or they already exist */
+/**
+ * Writes a new configuration and key.
+ * @throws Refused if that fails, or they already exist
+ */
 export function createBooth(context: PcsContext, files: BoothFiles, lines: readonly BoothLine[]): void {
   const { config, key, installed } = files;
   if (installed) {
@@ -82,7 +85,10 @@ export function createBooth(context: PcsContext, files: BoothFiles, lines: reado
   saveBooth(files, lines);
 }
 
-/** @param role the file's description in errors @throws Refused */
+/**
+ * @param role the file's description in errors
+ * @throws Refused
+ */
 export function write(path: string, role: string, content: string | Uint8Array, mode: number): void {
   accessing(path, `Unable to write ${role} '${path}'`, () => {
     mkdirSync(dirname(path), { recursive: true });

@@ -7,7 +7,10 @@ import { findElement, notFound, typeName, typeWithArticle } from '../editing/ele
 /** Elements that can have a description. */
 const DESCRIBABLE = [...RESOURCES, 'acl_permission', 'acl_role', 'alert', 'node', 'recipient'];
 
-/** Show or set the description of an element. @param kind the element's name in the help */
+/**
+ * Show or set the description of an element.
+ * @param kind the element's name in the help
+ */
 export const description = (kind = 'element'): PcsCommand => ({
   syntax: `<${kind}-id>\n${kind === 'element' ? 'element ' : ''}description <${kind}-id> <text>`,
   help: `Show the description of ${kind === 'element' ? 'an element' : `a ${kind}`} of the configuration, or set it; an empty one removes it.`,

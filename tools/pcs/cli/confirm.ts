@@ -1,6 +1,9 @@
 import type { PcsContext } from './context.js';
 
-/** Requires confirmation of a destructive command. @throws Refused unless --yes or --force is given */
+/**
+ * Requires confirmation of a destructive command.
+ * @throws Refused unless --yes or --force is given
+ */
 export function requireYes(context: PcsContext, warning: string): void {
   if (context.has('force') && !context.has('yes'))
     context.reports.deprecation(

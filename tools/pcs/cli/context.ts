@@ -142,7 +142,10 @@ export class PcsContext {
     }
   }
 
-  /** Like `commit`, for a command that words a failure itself. @throws CibError */
+  /**
+   * Like `commit`, for a command that words a failure itself.
+   * @throws CibError
+   */
   readonly write = async (edits: Edits, removal?: RemovalPolicy, changed?: Iterable<string>): Promise<Committed> =>
     new Transaction(await this.cib(), edits, this.nextSettings(removal, changed)).commit(reviewerFor(this));
 

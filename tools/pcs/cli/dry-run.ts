@@ -51,7 +51,10 @@ export async function dryRun(command: PcsCommand, words: readonly string[], cont
   return { text: () => planLines(plan), exit: refusal ? 1 : 0 };
 }
 
-/** Precedes a command with --if-plan. @throws PlanRefused after printing the present plan, or the command's own failure */
+/**
+ * Precedes a command with --if-plan.
+ * @throws PlanRefused after printing the present plan, or the command's own failure
+ */
 export async function admitPlan(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<void> {
   // The real run repeats all but the errors, which end the command here.
   const { plan, isOneCommit } = await rehearse(command, words, context, ({ severity, text }) => {

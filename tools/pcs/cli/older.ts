@@ -11,7 +11,10 @@ export const deprecatedAlias = (currentName: string, command: PcsCommand): PcsCo
   },
 });
 
-/** The notice for a fence device in a resource command, or the reverse. @param instead the command to suggest */
+/**
+ * The notice for a fence device in a resource command, or the reverse.
+ * @param instead the command to suggest
+ */
 export function warnOfKind(reports: Reports, kind: 'resources' | 'stonith resources', instead?: string): void {
   const hint = instead === undefined ? '' : ` Use '${instead}' instead.`;
   reports.deprecation(`Using this command for ${kind} is deprecated.${hint}`);

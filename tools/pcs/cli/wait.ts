@@ -51,7 +51,10 @@ export function checkedWait(context: PcsContext, isDeprecated = true): Wait {
   return checked;
 }
 
-/** The timeout of `--wait=n`; 0 without one. @throws Refused if it is invalid */
+/**
+ * The timeout of `--wait=n`; 0 without one.
+ * @throws Refused if it is invalid
+ */
 export const waitSeconds = (context: PcsContext): number => parseTimeout(context.value('wait'));
 
 function parseTimeout(text = ''): number {
@@ -60,7 +63,10 @@ function parseTimeout(text = ''): number {
   return seconds;
 }
 
-/** Report where the resources are. @throws Refused if a goal was missed */
+/**
+ * Report where the resources are.
+ * @throws Refused if a goal was missed
+ */
 export async function reportGoals({ reports }: PcsContext, cluster: Cluster, goals: readonly Goal[]): Promise<void> {
   const { isRunning, missedGoal, placementOf } = await import('../../../lib/editing/live.js');
   for (const goal of goals) {
@@ -77,7 +83,10 @@ export async function reportGoals({ reports }: PcsContext, cluster: Cluster, goa
   reports.check();
 }
 
-/** Wait until the cluster is idle. @throws Refused on a timeout */
+/**
+ * Wait until the cluster is idle.
+ * @throws Refused on a timeout
+ */
 export async function waitUntilIdle(context: PcsContext, seconds = 0): Promise<Cluster> {
   const limit = seconds === 0 ? '' : ` (timeout: ${seconds} ${plural(seconds, 'second')})`;
   context.reports.info(`Waiting for the cluster to apply configuration changes${limit}...`);

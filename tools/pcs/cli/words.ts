@@ -67,7 +67,10 @@ export type Groups = ReadonlyMap<string, string[][]>;
 /** The arguments after all occurrences of a keyword. */
 export const argsAfter = (groups: Groups, keyword: string): string[] => groups.get(keyword)?.flat() ?? [];
 
-/** Like `byKeyword`. @throws CommandLineError for a repeated keyword */
+/**
+ * Like `byKeyword`.
+ * @throws CommandLineError for a repeated keyword
+ */
 export function byUniqueKeyword(words: readonly string[], keywords: readonly string[], allowLeading = true): Groups {
   const groups = byKeyword(words, keywords, allowLeading);
   for (const [keyword, lists] of groups) {
@@ -76,13 +79,19 @@ export function byUniqueKeyword(words: readonly string[], keywords: readonly str
   return groups;
 }
 
-/** Parse `[<id>] [<name>=<value>]…`. @throws CommandLineError for an unknown name */
+/**
+ * Parse `[<id>] [<name>=<value>]…`.
+ * @throws CommandLineError for an unknown name
+ */
 export function idAndPairs(words: readonly string[], known: readonly string[]) {
   const id = words[0]?.includes('=') ? undefined : words[0];
   return { id, options: pairsOf(id === undefined ? words : words.slice(1), known) };
 }
 
-/** Like `pairs`. @throws CommandLineError for an unknown name */
+/**
+ * Like `pairs`.
+ * @throws CommandLineError for an unknown name
+ */
 export function pairsOf(words: readonly string[], known: readonly string[]): Map<string, string> {
   const found = pairs(words);
   const unknown = [...found.keys()].filter((name) => !known.includes(name));

@@ -151,18 +151,27 @@ export async function replace(context: PcsContext, file: string, scope: string |
   throw new Refused(`unable to push cib\n${errorOutput}${output}`);
 }
 
-/** The whole CIB, with its status. @throws Refused */
+/**
+ * The whole CIB, with its status.
+ * @throws Refused
+ */
 export async function queryCib(context: PcsContext): Promise<Element> {
   const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--query']);
   if (status !== 0) throw new Refused(`unable to get cib\n${errorOutput.trim()}`);
   return parseXml(output);
 }
 
-/** Applies the difference between two CIBs atomically, including the status section. @throws Refused */
+/**
+ * Applies the difference between two CIBs atomically, including the status section.
+ * @throws Refused
+ */
 export const patchCib = (context: PcsContext, before: Element, after: Element): Promise<boolean> =>
   patch(context, ['--original-string', serialize(before), '--new-string', serialize(after)]);
 
-/** @param inputs the `crm_diff` options that name the two CIBs @returns false if they are equal */
+/**
+ * @param inputs the `crm_diff` options that name the two CIBs
+ * @returns false if they are equal
+ */
 async function patch(context: PcsContext, inputs: readonly string[], removal?: RemovalPolicy): Promise<boolean> {
   const compared = await runTool(context, 'crm_diff', [...inputs, '--no-version']);
   if (compared.status > 1) throw new Refused(`unable to diff the CIBs:\n${compared.errorOutput}`);

@@ -222,7 +222,10 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
   });
 }
 
-/** Purges a node from the CIB. @param via the node to run on, if the local node has left */
+/**
+ * Purges a node from the CIB.
+ * @param via the node to run on, if the local node has left
+ */
 async function purgeNode(context: PcsContext, node: string, via: string | undefined): Promise<void> {
   const form = { data_json: JSON.stringify({ node_list: [node] }) };
   const isRemoved =

@@ -68,7 +68,10 @@ export async function start(words: readonly string[], context: PcsContext): Prom
 const POLL_INTERVAL_MS = 1000;
 const START_TIMEOUT_SECONDS = 900;
 
-/** The timeout of --wait. @throws Refused if it is invalid, so commands call this before they change anything */
+/**
+ * The timeout of --wait.
+ * @throws Refused if it is invalid, so commands call this before they change anything
+ */
 export const startTimeoutSeconds = (context: PcsContext): number =>
   context.value('wait') ? waitSeconds(context) : START_TIMEOUT_SECONDS;
 

@@ -20,7 +20,10 @@ interface Side {
   readonly role: string | undefined;
 }
 
-/** Parse `[role] a with [role] b [options]`. @throws CommandLineError */
+/**
+ * Parse `[role] a with [role] b [options]`.
+ * @throws CommandLineError
+ */
 function parseColocation(words: readonly string[]): { first: Side; second: Side; options: string[] } {
   const at = words.indexOf('with');
   const before = words.slice(0, at);

@@ -16,7 +16,10 @@ import { addOrder, removeOrder } from './order.js';
 import { colocateSets, orderSets, ticketSets } from './sets.js';
 import { addTicket, removeTicket } from './ticket.js';
 
-/** Remove constraints by id. @param accepted the accepted element names, and their label in errors */
+/**
+ * Remove constraints by id.
+ * @param accepted the accepted element names, and their label in errors
+ */
 async function removeByIds(
   context: PcsContext,
   ids: readonly string[],

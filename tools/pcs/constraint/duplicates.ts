@@ -22,7 +22,10 @@ export function duplicatesOf(section: Element, created: Element): Element[] {
   return section.elements(created.name).filter((other) => duplicateKey(other) === key);
 }
 
-/** Like `reportDuplicates`, with the message of pcs's older commands. @throws Refused unless --force is given */
+/**
+ * Like `reportDuplicates`, with the message of pcs's older commands.
+ * @throws Refused unless --force is given
+ */
 export function refuseDuplicates(context: PcsContext, lines: readonly string[]): void {
   if (lines.length === 0 || context.has('force')) return;
   throw new Refused(titled('duplicate constraint already exists, use --force to override', lines).join('\n'));

@@ -48,7 +48,10 @@ function splitOptions(
   return { options: new Map(pairs), rest: words.slice(leading.length) };
 }
 
-/** Parse and validate a rule and its options. @throws Refused after reporting the errors */
+/**
+ * Parse and validate a rule and its options.
+ * @throws Refused after reporting the errors
+ */
 function checkedRule(
   { reports }: PcsContext,
   cib: Element,

@@ -116,7 +116,10 @@ export const removeOrder: PcsCommand = {
   },
 };
 
-/** Remove resources from a constraint's sets, then any empty set or constraint. @returns whether any was found */
+/**
+ * Remove resources from a constraint's sets, then any empty set or constraint.
+ * @returns whether any was found
+ */
 export function removeFromSets(constraint: Element, ids: readonly string[]): boolean {
   let isFound = false;
   for (const set of constraint.elements('resource_set')) {

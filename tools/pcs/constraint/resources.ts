@@ -29,7 +29,10 @@ export function findConstrainable(reports: Reports, find: Finder, id: string): v
   }
 }
 
-/** Like `findConstrainable`, but with the messages of pcs's older commands. @throws Refused */
+/**
+ * Like `findConstrainable`, but with the messages of pcs's older commands.
+ * @throws Refused
+ */
 export function checkResource(context: PcsContext, cib: Element, id: string): void {
   const element = findElement(cib, id);
   if (element?.id !== id || !CONSTRAINABLE.includes(element.name)) throw new Refused(`Resource '${id}' does not exist`);

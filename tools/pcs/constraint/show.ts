@@ -147,7 +147,10 @@ function sectionsOf(all: Constraints, ids: boolean) {
   ];
 }
 
-/** Format constraints as text. @param ids whether ids are shown */
+/**
+ * Format constraints as text.
+ * @param ids whether ids are shown
+ */
 export const constraintLines = (constraints: Constraints, ids: boolean): string[] =>
   sectionsOf(constraints, ids).flatMap(({ title, entries }) => {
     const lines = entries.flatMap(([, own]) => own);

@@ -44,7 +44,10 @@ export interface DeviceOptions {
 /** Options that a cluster with a quorum device cannot have. */
 export const INCOMPATIBLE_WITH_DEVICE = ['auto_tie_breaker', 'last_man_standing', 'last_man_standing_window'];
 
-/** Adds a quorum device. @returns whether this requires a stopped cluster */
+/**
+ * Adds a quorum device.
+ * @returns whether this requires a stopped cluster
+ */
 export function addDevice(root: Section, model: string, options: DeviceOptions): boolean {
   const quorums = ensureSections(root, 'quorum');
   const needsStop = quorums.some((quorum) =>

@@ -41,7 +41,10 @@ export const membersOf = (root: Section): Member[] =>
     ),
   }));
 
-/** The named options of a section. @param prefix the prefix of their keys in corosync.conf */
+/**
+ * The named options of a section.
+ * @param prefix the prefix of their keys in corosync.conf
+ */
 function selectOptions(root: Section, section: string, names: readonly string[], prefix = ''): Options {
   const all = merged(sectionsIn(root, section));
   return new Map(

@@ -77,7 +77,10 @@ export function reasonOf(error: unknown, path: string): string {
   return `${REASONS[code] ?? message}: '${path}'`;
 }
 
-/** @param problem the start of the error @throws Refused if the access fails */
+/**
+ * @param problem the start of the error
+ * @throws Refused if the access fails
+ */
 export function accessing<T>(path: string, problem: string, access: () => T): T {
   try {
     return access();
@@ -86,7 +89,10 @@ export function accessing<T>(path: string, problem: string, access: () => T): T 
   }
 }
 
-/** @param role the file's description in errors @throws Refused */
+/**
+ * @param role the file's description in errors
+ * @throws Refused
+ */
 export const readBytes = (path: string, role = 'file'): Buffer =>
   accessing(path, `Unable to read ${role} '${path}'`, () => readWhole(path));
 

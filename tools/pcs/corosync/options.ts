@@ -110,7 +110,10 @@ export const HEURISTICS: Group = {
   patterns: ['exec_NAME'],
 };
 
-/** The options of the `net` model. @param nodes the node ids, which are valid tie breakers */
+/**
+ * The options of the `net` model.
+ * @param nodes the node ids, which are valid tie breakers
+ */
 export const deviceNet = (nodes: readonly string[]): Group => ({
   type: 'quorum device model',
   forms: {

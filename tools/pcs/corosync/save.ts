@@ -22,11 +22,17 @@ export interface ChangeRequirements {
   readonly device?: boolean;
   /** The change affects which nodes have quorum. */
   readonly quorum?: boolean;
-  /** Steps to run before the file is distributed. @param nodes its recipients */
+  /**
+   * Steps to run before the file is distributed.
+   * @param nodes its recipients
+   */
   prepare?(engine: HostEngine, nodes: readonly string[]): Promise<Step[]>;
 }
 
-/** Write the file given with --corosync_conf, or else corosync.conf on all nodes. @throws Refused on failure */
+/**
+ * Write the file given with --corosync_conf, or else corosync.conf on all nodes.
+ * @throws Refused on failure
+ */
 export async function saveCorosync(
   context: PcsContext,
   root: Section,
@@ -38,7 +44,10 @@ export async function saveCorosync(
   accessing(path, `Unable to write ${path}`, () => writeDurably(path, layout(root), 0o644));
 }
 
-/** The cluster's node names. @throws Refused if a node has no name, which pcs needs to reach it */
+/**
+ * The cluster's node names.
+ * @throws Refused if a node has no name, which pcs needs to reach it
+ */
 export function nodeNames(root: Section): string[] {
   const members = membersOf(root);
   if (members.some(({ name }) => !name)) {
@@ -49,7 +58,10 @@ export function nodeNames(root: Section): string[] {
   return members.map(({ name }) => name as string);
 }
 
-/** The nodes to send a change to. @throws Refused if a node is unreachable, or runs Corosync when `stopped` is set */
+/**
+ * The nodes to send a change to.
+ * @throws Refused if a node is unreachable, or runs Corosync when `stopped` is set
+ */
 export async function readyNodes(context: PcsContext, root: Section, stopped = false): Promise<string[]> {
   const { reports } = context;
   const names = nodeNames(root);

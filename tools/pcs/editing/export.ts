@@ -73,7 +73,10 @@ export function withoutRefusedValues(
   });
 }
 
-/** Whether pcs accepts the rule's text. @param allowed the expression types that the command takes */
+/**
+ * Whether pcs accepts the rule's text.
+ * @param allowed the expression types that the command takes
+ */
 export function isExportable(rule: RuleData, allowed: readonly ExpressionKind[]): boolean {
   const reports = new Reports(false, () => {});
   const parsed = hasSyntax(rule) ? parseRule(rule.as_string, reports) : undefined;

@@ -7,7 +7,10 @@ import { setValues } from '../editing/nvset.js';
 
 export const missingNode = (name: string): string => `Node '${name}' does not appear to exist in configuration`;
 
-/** The element of a node, created if a remote node has none yet. @throws Refused */
+/**
+ * The element of a node, created if a remote node has none yet.
+ * @throws Refused
+ */
 export function nodeIn(editor: ConfigurationEditor, name: string, problem = missingNode(name)): Element {
   const node = nodeNamed(editor.cib, name);
   if (!node) throw new Refused(problem);

@@ -44,7 +44,10 @@ export function enumerated(names: Iterable<string>, last: 'and' | 'or'): string 
   return sorted.length < 2 ? quoted(sorted) : `${quoted(sorted.slice(0, -1))} ${last} ${quoted(sorted.slice(-1))}`;
 }
 
-/** The syntax errors in an id. @param what its label in messages, such as `operation id` */
+/**
+ * The syntax errors in an id.
+ * @param what its label in messages, such as `operation id`
+ */
 export function idProblems(id: string, what = 'id'): string[] {
   if (id === '') return [`${what} cannot be empty`];
   return [...id].flatMap((character, at) => {

@@ -54,7 +54,10 @@ export async function requestHosts(
   return new Map(await Promise.all(replies));
 }
 
-/** Like `requestHosts`, but reports each failure. @returns the bodies of the successful replies */
+/**
+ * Like `requestHosts`, but reports each failure.
+ * @returns the bodies of the successful replies
+ */
 export async function requestOrReport(
   context: PcsContext,
   names: readonly string[],
@@ -71,7 +74,10 @@ export async function requestOrReport(
   return bodies;
 }
 
-/** The reachable nodes. @throws Refused if a node is unreachable, unless --skip-offline is given */
+/**
+ * The reachable nodes.
+ * @throws Refused if a node is unreachable, unless --skip-offline is given
+ */
 export async function onlineNodes(context: PcsContext, names: readonly string[]): Promise<string[]> {
   const online = await requestOrReport(context, names, 'check_auth', { check_auth_only: '1' });
   context.reports.check();
@@ -91,7 +97,10 @@ interface ApiResponse {
   readonly report_list?: readonly { readonly message?: { readonly message?: string } }[];
 }
 
-/** Runs an API command on a host, and reports its errors. @param command its name and version */
+/**
+ * Runs an API command on a host, and reports its errors.
+ * @param command its name and version
+ */
 export async function callApi(context: PcsContext, name: string, command: string, parameters: object): Promise<void> {
   const [body] = (
     await requestOrReport(context, [name], `api/v1/${command}`, { json: JSON.stringify(parameters) })

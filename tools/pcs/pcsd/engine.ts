@@ -25,7 +25,10 @@ export type Fields = Readonly<Record<string, string>>;
 
 export interface PcsdEngine extends HostEngine {
   readonly pcs: PcsContext;
-  /** @returns the body of the reply @throws HostError unless the request succeeded */
+  /**
+   * @returns the body of the reply
+   * @throws HostError unless the request succeeded
+   */
   request(node: string, action: string, form?: Fields): Promise<string>;
 }
 
@@ -72,7 +75,10 @@ export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
   };
 }
 
-/** Runs an operation, by default under the cluster lock. @throws Refused */
+/**
+ * Runs an operation, by default under the cluster lock.
+ * @throws Refused
+ */
 export async function changeHosts(
   context: PcsContext,
   name: string,

@@ -25,7 +25,10 @@ const NOT_FOUND = 404;
 type Results = Readonly<Record<string, { readonly code: string; readonly message: string } | undefined>>;
 const parseResults = (body: string): Results => (JSON.parse(body) as { files?: Results }).files ?? {};
 
-/** @returns the hosts that installed the files @throws Refused on failure; if staging failed, no host has changed */
+/**
+ * @returns the hosts that installed the files
+ * @throws Refused on failure; if staging failed, no host has changed
+ */
 export async function distribute(context: PcsContext, names: readonly string[], files: SentFiles): Promise<string[]> {
   const { reports } = context;
   const form = { data_json: JSON.stringify(files) };

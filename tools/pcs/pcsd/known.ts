@@ -8,7 +8,10 @@ import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
 import { checkNodes, labOf } from './lab.js';
 
-/** A known host's first address. @throws Refused if a lab has no such node */
+/**
+ * A known host's first address.
+ * @throws Refused if a lab has no such node
+ */
 export const knownAddress = (context: PcsContext, name: string): string | undefined => {
   const lab = labOf(context);
   if (lab) {

@@ -30,7 +30,10 @@ const textOf = (value: string | Uint8Array): string =>
   // Binary values are decoded as Latin-1, as in pcsd.
   typeof value === 'string' ? value : Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'latin1');
 
-/** Runs a pcsd request on a lab node. @param seconds the timeout */
+/**
+ * Runs a pcsd request on a lab node.
+ * @param seconds the timeout
+ */
 export async function requestLabNode(
   context: PcsContext,
   layout: LabLayout,

@@ -31,7 +31,10 @@ function checkModel(model: string | undefined, others: readonly string[]): void 
   if (model !== 'net') throw new Refused(wrongValue('model', model, ['net']));
 }
 
-/** The output of corosync-qnetd-tool; undefined if the server is not running. @throws Refused on other errors */
+/**
+ * The output of corosync-qnetd-tool; undefined if the server is not running.
+ * @throws Refused on other errors
+ */
 async function queryServer(context: PcsContext, args: readonly string[]): Promise<string | undefined> {
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['corosync-qnetd-tool', ...args]);
   if (status === 0) return stdout;

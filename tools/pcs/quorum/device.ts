@@ -19,7 +19,10 @@ import { breakTies } from './tie-breaker.js';
 
 const KEYWORDS = ['model', 'heuristics'];
 
-/** Groups words by keyword, with leading words under `''`. @throws CommandLineError for a repeated or empty group */
+/**
+ * Groups words by keyword, with leading words under `''`.
+ * @throws CommandLineError for a repeated or empty group
+ */
 function groupArguments(words: readonly string[]): (keyword: string) => readonly string[] {
   const found = byKeyword(words, KEYWORDS);
   for (const keyword of KEYWORDS) {

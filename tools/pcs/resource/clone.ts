@@ -90,7 +90,10 @@ function requireCloneable(cib: Element, id: string): Element {
   );
 }
 
-/** Check that the agents support the clone options. @param which problems to report for each primitive */
+/**
+ * Check that the agents support the clone options.
+ * @param which problems to report for each primitive
+ */
 export async function checkAgents(
   context: PcsContext,
   resource: Element,

@@ -66,7 +66,10 @@ export function parseCreation(words: readonly string[], context: PcsContext): Cr
   return { ...creation, clone: { ...clone, meta: withPromotable(clone.meta) } };
 }
 
-/** The meta-attributes of a clone that the `promotable` keyword creates. @throws CommandLineError */
+/**
+ * The meta-attributes of a clone that the `promotable` keyword creates.
+ * @throws CommandLineError
+ */
 export function withPromotable(meta: ReadonlyMap<string, string>): Map<string, string> {
   if (!meta.has('promotable')) return new Map([...meta, ['promotable', 'true']]);
   throw new CommandLineError('you cannot specify both promotable option and promotable keyword');

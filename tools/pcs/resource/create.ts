@@ -86,7 +86,10 @@ const isCloneDisabled = (context: PcsContext, meta: ReadonlyMap<string, string>)
   startsDisabled(context, meta) ||
   ['clone-max', 'clone-node-max'].some((name) => !/^0*[1-9]/.test(meta.get(name) ?? '1'));
 
-/** Errors for clone options that the agent does not support. @param place a suffix that names the resource */
+/**
+ * Errors for clone options that the agent does not support.
+ * @param place a suffix that names the resource
+ */
 export function cloneProblems(
   agent: Pick<Agent, 'name' | 'fullName' | 'version' | 'actions'>,
   meta: ReadonlyMap<string, string>,

@@ -45,7 +45,11 @@ export async function setEnabled(context: PcsContext, ids: readonly string[], on
   await wait.done(named, on);
 }
 
-/** Edit without committing. @returns the resource ids, with tags expanded @throws Refused for an unknown id */
+/**
+ * Edit without committing.
+ * @returns the resource ids, with tags expanded
+ * @throws Refused for an unknown id
+ */
 export async function stageEnabled(
   context: PcsContext,
   workspace: Workspace,

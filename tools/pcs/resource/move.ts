@@ -81,7 +81,10 @@ function problemsOf(resource: Element, action: Action, promoted: boolean): strin
 
 const BAN_WORDING = { creating: 'Warning: Creating location constraint', removed: 'removed' };
 
-/** @returns the resource's previous placement @throws Refused on failure */
+/**
+ * @returns the resource's previous placement
+ * @throws Refused on failure
+ */
 async function applyRelocation(
   context: PcsContext,
   action: Action,

@@ -142,7 +142,10 @@ function withUniqueIntervals(reports: Reports, operations: readonly Operation[])
   });
 }
 
-/** Append operations to a resource, sorted by name. @throws Refused if an id is taken */
+/**
+ * Append operations to a resource, sorted by name.
+ * @throws Refused if an id is taken
+ */
 export function appendOperations(
   editor: ConfigurationEditor,
   resource: Element,

@@ -17,7 +17,10 @@ export interface Destination {
   readonly isPromoted: boolean;
 }
 
-/** The CIB with zero stickiness for these resources (default: all). @throws Refused for an unknown id */
+/**
+ * The CIB with zero stickiness for these resources (default: all).
+ * @throws Refused for an unknown id
+ */
 export async function withoutStickiness(context: PcsContext, ids: readonly string[]): Promise<Element> {
   const workspace = await context.workspace();
   workspace.edit((editor) => {

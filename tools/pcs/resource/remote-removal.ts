@@ -27,7 +27,10 @@ export function removeLocationsOn({ reports }: PcsContext, workspace: Workspace,
   });
 }
 
-/** Purges nodes from the CIB and the daemons' caches. @param severity how a failure is reported */
+/**
+ * Purges nodes from the CIB and the daemons' caches.
+ * @param severity how a failure is reported
+ */
 export async function purgeNodes(
   context: PcsContext,
   names: readonly string[],

@@ -83,7 +83,10 @@ const remove: PcsCommand = {
   run: removeDevices,
 };
 
-/** Adapts a resource command to fence devices. @param instead the command to suggest for other resources */
+/**
+ * Adapts a resource command to fence devices.
+ * @param instead the command to suggest for other resources
+ */
 const forDevices =
   (
     instead: string,

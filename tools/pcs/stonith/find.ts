@@ -4,7 +4,10 @@ import type { PcsContext } from '../cli/context.js';
 import { warnOfKind } from '../cli/older.js';
 import { findResources } from '../resource/find.js';
 
-/** Stonith commands accept other resources, as in pcs 0.11. @param instead the command to suggest */
+/**
+ * Stonith commands accept other resources, as in pcs 0.11.
+ * @param instead the command to suggest
+ */
 export function warnOfResources({ reports }: PcsContext, cib: Element, ids: readonly string[], instead: string): void {
   if (!findResources(cib, ids).every(isFenceDevice)) warnOfKind(reports, 'resources', instead);
 }

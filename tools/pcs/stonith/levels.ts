@@ -33,7 +33,10 @@ const TARGETS: Readonly<Record<string, (value: string) => Target>> = {
   },
 };
 
-/** `node1`, `regexp%node\d`, `attrib%rack=1`. @throws CommandLineError */
+/**
+ * `node1`, `regexp%node\d`, `attrib%rack=1`.
+ * @throws CommandLineError
+ */
 function parseTarget(word: string): Target {
   const at = word.indexOf('%');
   const type = at < 0 ? '' : word.slice(0, at);
@@ -128,7 +131,10 @@ const add: PcsCommand = {
   },
 };
 
-/** `[target <target>] [stonith <stonith id>...]` @throws CommandLineError */
+/**
+ * `[target <target>] [stonith <stonith id>...]`
+ * @throws CommandLineError
+ */
 function parseFilter(context: PcsContext, words: readonly string[]): Pick<LevelFilter, 'target' | 'devices'> {
   const groups = byKeyword(words, ['target', 'stonith'], false);
   const targets = groups.get('target')?.flat();

@@ -28,7 +28,11 @@ export const describe: PcsCommand = {
   },
 };
 
-/** @param problem the prefix of the error @returns the output @throws Refused on failure */
+/**
+ * @param problem the prefix of the error
+ * @returns the output
+ * @throws Refused on failure
+ */
 async function stonithAdmin(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
   const { status, output, errorOutput } = await runTool(context, 'stonith_admin', args);
   if (status !== 0) throw new Refused(`${problem}${joinOutputs(errorOutput, output)}`);

@@ -122,7 +122,10 @@ function checkRequest(
 
 export const isSbdWord = (word: string): boolean => /^(watchdog|device)=/.test(word);
 
-/** Parses and validates the SBD arguments of `pcs cluster node add`. @throws Refused */
+/**
+ * Parses and validates the SBD arguments of `pcs cluster node add`.
+ * @throws Refused
+ */
 export function newNodeDevices(context: PcsContext, name: string, words: readonly string[]) {
   const wanted = parseRequest(words);
   checkRequest(context, [name], wanted);

@@ -103,7 +103,10 @@ interface Watchdog {
   readonly driver: string;
 }
 
-/** The local watchdogs that `sbd` detects. @throws Refused */
+/**
+ * The local watchdogs that `sbd` detects.
+ * @throws Refused
+ */
 async function watchdogsOf(words: readonly string[], context: PcsContext): Promise<Watchdog[]> {
   if (words.length > 0) throw new CommandLineError();
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['sbd', 'query-watchdog']);

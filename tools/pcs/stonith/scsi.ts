@@ -63,7 +63,10 @@ function wantedDisks(words: readonly string[], current: readonly string[], id: s
 const updateError = (reason: string): Refused =>
   new Refused(`Unable to perform restartless update of scsi devices: ${reason}`);
 
-/** The device, if its disks can be changed. @throws Refused */
+/**
+ * The device, if its disks can be changed.
+ * @throws Refused
+ */
 function requireScsiDevice(cib: Element, id: string): Element {
   const device = findElement(cib, id);
   if (device?.name !== 'primitive') throw new Refused(searchProblem(cib, id, undefined, 'primitive'));

@@ -54,7 +54,10 @@ async function runExternal(program: string, args: readonly string[], env: PcsCon
   return { status: end.kind === 'exited' ? end.status : 1, output: end.stdout, errorOutput: end.stderr };
 }
 
-/** @returns crm_resource's output @throws Refused with `problem` and that output if it fails */
+/**
+ * @returns crm_resource's output
+ * @throws Refused with `problem` and that output if it fails
+ */
 export async function runCrmResource(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
   const { status, output, errorOutput } = await runTool(context, 'crm_resource', args);
   const text = status === 0 ? joinOutputs(output, errorOutput) : joinOutputs(errorOutput, output);

@@ -5,7 +5,10 @@ import { findElement } from '../editing/elements.js';
 import { alreadyExists, idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 
-/** Report an invalid or duplicate id for a new element. @param what its label in messages */
+/**
+ * Report an invalid or duplicate id for a new element.
+ * @param what its label in messages
+ */
 export function checkNewId(reports: Reports, cib: Element, id: string | undefined, what = 'constraint id'): void {
   if (id === undefined) return;
   const problems = idProblems(id, what);
@@ -13,14 +16,20 @@ export function checkNewId(reports: Reports, cib: Element, id: string | undefine
   for (const problem of problems) reports.error(problem);
 }
 
-/** The same check with the messages of pcs's older commands. @throws Refused */
+/**
+ * The same check with the messages of pcs's older commands.
+ * @throws Refused
+ */
 export function requireNewId(cib: Element, id: string): void {
   const [problem] = idProblems(id, 'constraint id');
   if (problem !== undefined) throw new Refused(problem);
   if (findElement(cib, id)) throw new Refused(`id '${id}' is already in use, please specify another one`);
 }
 
-/** `name=value` with a value. @throws CommandLineError */
+/**
+ * `name=value` with a value.
+ * @throws CommandLineError
+ */
 export function fullPair(word: string): readonly [name: string, value: string] {
   const found = pair(word);
   if (found[1] === '') throw new CommandLineError(`value of '${found[0]}' option is empty`);

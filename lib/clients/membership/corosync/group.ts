@@ -136,7 +136,10 @@ export class CorosyncGroup implements Group {
 const NAME_END = 4 + MAX_NAME_BYTES;
 const ALL_PROCESSES = 3;
 
-/** The members of all groups, on all nodes. @throws CibError */
+/**
+ * The members of all groups, on all nodes.
+ * @throws CibError
+ */
 export async function listProcesses(libraries: Libraries): Promise<GroupProcess[]> {
   const handle = [0n];
   check(libraries.cpgInitialize(handle, null), 'cpg_initialize');

@@ -36,7 +36,10 @@ export interface ShutdownVeto {
   close(): void;
 }
 
-/** Refuse whenever Corosync asks whether it may shut down. @throws CibError */
+/**
+ * Refuse whenever Corosync asks whether it may shut down.
+ * @throws CibError
+ */
 export async function vetoShutdown(libraries: Libraries, watch: DescriptorWatch): Promise<ShutdownVeto> {
   declared ??= declareCalls(libraries);
   const calls = declared;

@@ -9,7 +9,10 @@ import { enclosingObject } from '../../../../lib/editing/objects.js';
 import type { Configuration } from '../../../../lib/editing/workspace.js';
 import type { Copying, Pair } from './constraints.js';
 
-/** @param ids those of the new objects. @returns each shared object, node or ticket, with the objects that name it */
+/**
+ * @param ids those of the new objects.
+ * @returns each shared object, node or ticket, with the objects that name it
+ */
 export function sharedLinks(configuration: Configuration, pairs: readonly Pair[], ids: readonly string[]): string[] {
   const guards = pairs.map(({ to }) => guardId(to));
   const objects = ids.flatMap((id) => (guards.includes(id) ? [] : (configuration.findResource(id)?.element ?? [])));

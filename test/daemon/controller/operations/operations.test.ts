@@ -40,7 +40,11 @@ class OneNode {
     performNow(this.cib, request, { now: NOW * 1000 } as PerformEnv);
   }
 
-  /** Runs a transition. @param lost an action whose result never arrives @returns the executed actions, in order */
+  /**
+   * Runs a transition.
+   * @param lost an action whose result never arrives
+   * @returns the executed actions, in order
+   */
   run(outcomes: Readonly<Record<string, number>> = {}, lost?: string): string[] {
     const cluster = schedule(this.cib.root, { now: NOW * 1000 });
     const graph = readGraph(parseXml(serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }))));

@@ -17,7 +17,10 @@ const LAYOUTS = {
 const sceneOf = (layout: keyof typeof LAYOUTS): Promise<Scene> =>
   Scene.of({ resources: device() + LAYOUTS[layout], constraints: layout === 'bundle' ? '' : prefers('a', 'far-0') });
 
-/** Does what `crm_resource` does on node3. @returns what the cluster logs afterwards */
+/**
+ * Does what `crm_resource` does on node3.
+ * @returns what the cluster logs afterwards
+ */
 async function run(scene: Scene, command: 'cleanup' | 'refresh', only?: string): Promise<string> {
   const cluster = unpack(scene.cib.root.clone(), { now: 0 });
   const forget: ControllerClient['forget'] = async (resource, scope) => {
@@ -61,7 +64,10 @@ for (const layout of ['bundle', 'guest', 'remote'] as const) {
   });
 }
 
-/** Erases the history of the container's host, as a respawned controller does. @returns the log */
+/**
+ * Erases the history of the container's host, as a respawned controller does.
+ * @returns the log
+ */
 async function loseHistory(scene: Scene, container: string): Promise<string> {
   const [host] = scene.reality.places(container);
   await scene.cib.perform({ operation: 'delete', xpath: `/cib/status/node_state[@uname='${host}']/lrm` });

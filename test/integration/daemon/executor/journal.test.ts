@@ -99,7 +99,10 @@ t.test("so is the blocked child of a previous executor's agent, once that is kil
   t.same(states(), [false, false]);
 });
 
-/** Starts an executor on a journal. @returns a function that gives the reported exit status for an agent's own */
+/**
+ * Starts an executor on a journal.
+ * @returns a function that gives the reported exit status for an agent's own
+ */
 function respawn(directory: string): (action: string, exit: number) => Promise<number> {
   const unused = (): never => assert.fail('Unexpected call');
   const driver = new ExecutorDriver({

@@ -31,7 +31,10 @@ export const AGENTS = {
   'fence/fence_ipmilan': agent('ip', 'username', 'passwd'),
 };
 
-/** Writes stand-ins for the agents that the examples name. @returns the variables that lead to them */
+/**
+ * Writes stand-ins for the agents that the examples name.
+ * @returns the variables that lead to them
+ */
 export function installAgents(directory: string): Record<string, string> {
   put(directory, AGENTS);
   return { OCF_ROOT: join(directory, 'ocf'), METRONOME_FENCE_AGENTS: join(directory, 'fence') };

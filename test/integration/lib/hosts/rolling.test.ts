@@ -66,7 +66,10 @@ async function run({ site }: RunningSite, operation: Operation, dryRun = false):
   }
 }
 
-/** @param isDue asked after each change @returns whether the command got as far as the fault */
+/**
+ * @param isDue asked after each change
+ * @returns whether the command got as far as the fault
+ */
 async function interrupt(
   cluster: RunningSite,
   operation: Operation,

@@ -100,7 +100,10 @@ class SbdCluster {
     return result;
   }
 
-  /** Each line succeeds, and leaves a cluster that can fence every node. @returns the last output */
+  /**
+   * Each line succeeds, and leaves a cluster that can fence every node.
+   * @returns the last output
+   */
   async run(...lines: readonly string[]): Promise<string> {
     let output = '';
     for (const line of lines) {

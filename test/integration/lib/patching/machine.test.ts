@@ -31,7 +31,10 @@ class Turn {
     }),
   ) {}
 
-  /** One process, which ends after so many steps. @returns its last effect */
+  /**
+   * One process, which ends after so many steps.
+   * @returns its last effect
+   */
   drive({ steps = 500, isAborted = false } = {}): Effect | undefined {
     let state: TurnState = { node: 'a', isReboot: true, timeoutMs: TIMEOUT_MS, former: this.former, isAborted };
     for (let step = 0; step < steps; step++) {

@@ -44,7 +44,10 @@ const NODE: readonly Edit[] = [
   (c) => `crm_attribute --node ${c.id} --name ${attribute(c)} --update ${c.number()}`,
 ];
 
-/** @param statement in crm syntax @param pcs the command that sets a value */
+/**
+ * @param statement in crm syntax
+ * @param pcs the command that sets a value
+ */
 function options(section: string, statement: string, pcs: string, names: string): Edit[] {
   return [
     (c) => `crm configure ${statement} ${c.word(names)}=${c.number()}`,

@@ -221,7 +221,10 @@ class Reader {
     }
   }
 
-  /** Unconditional sets count as one, except those that other resources may refer to. @returns the set's label */
+  /**
+   * Unconditional sets count as one, except those that other resources may refer to.
+   * @returns the set's label
+   */
   private set(set: Element, outer: Scope): string {
     const reference = set.get('id-ref');
     if (reference !== undefined) {

@@ -18,7 +18,10 @@ export interface Daemon {
   stop(): Promise<void>;
 }
 
-/** @param directory what clients have in `METRONOME_DIR` @param stored the files of the CIB directory, by name */
+/**
+ * @param directory what clients have in `METRONOME_DIR`
+ * @param stored the files of the CIB directory, by name
+ */
 export async function startDaemon(
   directory: string,
   stored: Readonly<Record<string, string | Buffer>>,

@@ -118,7 +118,10 @@ export class Site {
     return { run, read: async () => new State(await text()) };
   }
 
-  /** Fill in a command's placeholders and prepare its file and editor. @returns undefined if a lookup finds nothing */
+  /**
+   * Fill in a command's placeholders and prepare its file and editor.
+   * @returns undefined if a lookup finds nothing
+   */
   private prepare({ line, input, newName = '' }: Command, state: State | undefined): string | undefined {
     const file = join(this.home, 'input');
     if (line.includes('{file}')) writeFileSync(file, `${input}\n`);

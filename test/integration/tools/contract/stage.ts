@@ -67,7 +67,10 @@ export interface Stage {
   /** Shared by all nodes. */
   readonly directory: string;
   readonly ocfRoot: string;
-  /** Runs a script on node1. @returns its output */
+  /**
+   * Runs a script on node1.
+   * @returns its output
+   */
   sh(script: string): Promise<string>;
 }
 

@@ -105,7 +105,10 @@ const ONE_NODE = 'nodelist {\n node {\n name: n1\n nodeid: 1\n ring0_addr: 127.0
 const DEVICE = 'quorum {\n device {\n model: net\n net {\n host: n3\n algorithm: lms\n }\n }\n}\n';
 const ADD = 'cluster node add n2 addr=127.0.0.2';
 
-/** A cluster of n1 that is stopped, and two more hosts. @param conf its corosync.conf */
+/**
+ * A cluster of n1 that is stopped, and two more hosts.
+ * @param conf its corosync.conf
+ */
 async function stoppedCluster(t: Pick<Test, 'testdir' | 'teardown'>, conf: string) {
   const own = t.testdir({ corosync: conf, booth: {} });
   const member = new FakeHost();

@@ -234,7 +234,10 @@ export function testLosses(name: string, start: () => Promise<ProcessCluster>): 
 /** Milliseconds for a test: real processes take long to start on a busy machine. */
 const TIMEOUT = 300_000;
 
-/** Runs every test. @param start gives a cluster of its own to each test, or the same to all */
+/**
+ * Runs every test.
+ * @param start gives a cluster of its own to each test, or the same to all
+ */
 export function testContract(name: string, start: () => Promise<TestCluster>): void {
   for (const [promise, test] of Object.entries(TESTS)) {
     t.test(`${name}: ${promise}`, { timeout: TIMEOUT }, async (t) => {

@@ -2,7 +2,10 @@ import t from 'tap';
 import { DeliveryClock } from '../../../../lib/clients/membership/delivery-clock.js';
 import { fc } from '../../../harness/property.js';
 
-/** Follows the clock's wake-ups. @returns when the timeout expires, if delivery stalls from `from` to `to` */
+/**
+ * Follows the clock's wake-ups.
+ * @returns when the timeout expires, if delivery stalls from `from` to `to`
+ */
 function expiry(timeout: number, from: number, to: number, losesEchoes: boolean): number {
   const clock = new DeliveryClock();
   let returnsAt = Infinity;

@@ -42,7 +42,10 @@ const RUNNING = cibOf({
   active: { a: 'n1', b: 'n1', c: 'n1' },
 });
 
-/** Statements for a live cluster. @param replaces all other objects are deleted */
+/**
+ * Statements for a live cluster.
+ * @param replaces all other objects are deleted
+ */
 const staged =
   (text: string, xml = RUNNING, replaces = false): Example =>
   async (directory) => {

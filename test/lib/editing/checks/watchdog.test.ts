@@ -3,7 +3,10 @@ import { unwatchedWarnings } from '../../../../cib/options/self-fencing.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { type RunningSbd, watchdogProblems } from '../../../../lib/editing/checks/watchdog.js';
 
-/** sbd does not watch bob. @param listed the host list of the watchdog device */
+/**
+ * sbd does not watch bob.
+ * @param listed the host list of the watchdog device
+ */
 const cibWith = (timeout: string, listed = '') =>
   parseXml(`<cib><configuration><crm_config><cluster_property_set id="o">
     <nvpair id="t" name="stonith-watchdog-timeout" value="${timeout}"/></cluster_property_set></crm_config>

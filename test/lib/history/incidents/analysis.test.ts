@@ -247,7 +247,10 @@ for (const [name, facts, list, more] of LISTS) {
   });
 }
 
-/** A scheduler input with the nodes a, b and c. @param history that of `a` */
+/**
+ * A scheduler input with the nodes a, b and c.
+ * @param history that of `a`
+ */
 function inputWith(resources: string, constraints = '', history = ''): Input {
   const nodes = ['a', 'b', 'c'];
   const online = 'in_ccm="true" crmd="online" join="member" expected="member"';

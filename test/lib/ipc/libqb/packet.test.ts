@@ -2,7 +2,10 @@ import { endianness } from 'node:os';
 import t from 'tap';
 import { readPacket, writePacket } from '../../../../lib/ipc/libqb/packet.js';
 
-/** Message 7, of 45 bytes, of which 5 are `<a/>` and its end. @param rest the last 12 bytes of the header */
+/**
+ * Message 7, of 45 bytes, of which 5 are `<a/>` and its end.
+ * @param rest the last 12 bytes of the header
+ */
 const packet = (rest: string): Buffer =>
   Buffer.from(
     `0700000000000000 2d00000000000000 0000000000000000 05000000 ${rest} 3c612f3e00`.replaceAll(' ', ''),

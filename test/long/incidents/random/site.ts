@@ -41,7 +41,10 @@ export abstract class Site {
 
   abstract up(): Promise<void>;
   abstract down(): Promise<void>;
-  /** Runs a script on a member. @returns the output, also if it fails: the records show what has happened */
+  /**
+   * Runs a script on a member.
+   * @returns the output, also if it fails: the records show what has happened
+   */
   abstract sh(script: string): Promise<string>;
   /** Wraps a script so that `commitsOf` can tell its commits from others. */
   abstract labelled(script: string, label: string): string;

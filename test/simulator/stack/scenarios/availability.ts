@@ -60,7 +60,10 @@ async function stopAllDaemons(run: Run): Promise<void> {
   await run.until('all daemons have exited', () => machines.size === 0);
 }
 
-/** Fences a node behind a network cut, where `a` keeps running, and stops all daemons. @returns the DC and that node */
+/**
+ * Fences a node behind a network cut, where `a` keeps running, and stops all daemons.
+ * @returns the DC and that node
+ */
 async function fenceUnnoticed(run: Run): Promise<[Member, Member]> {
   const { site, faults } = run;
   const [dc, , victim] = rolesOf(site);

@@ -10,7 +10,10 @@ import { place, rolesOf, type Scenario, slowDown, untilPerforming } from './step
 
 const FEATURES = { fencing: 'disk', agentsSurvive: true, hasVm: true } as const;
 
-/** Begins a slow migration, and then makes the DC the preferred node. @returns the DC, the target and the source */
+/**
+ * Begins a slow migration, and then makes the DC the preferred node.
+ * @returns the DC, the target and the source
+ */
 async function beginMigration(run: Run): Promise<[Member, Member, Member]> {
   const { site, faults } = run;
   const [dc, target, source] = rolesOf(site);

@@ -19,7 +19,10 @@ export const configCommand = (kind: 'resource' | 'stonith', help: string): PcsCo
   run: (ids, context) => configuredResources(kind, ids, context),
 });
 
-/** The configuration of resources or fence devices. @param ids empty for all */
+/**
+ * The configuration of resources or fence devices.
+ * @param ids empty for all
+ */
 export async function configuredResources(
   kind: 'resource' | 'stonith',
   ids: readonly string[],

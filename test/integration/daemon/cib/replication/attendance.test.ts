@@ -75,7 +75,10 @@ function pair(): OnlyReplica {
 const OTHER = { node: 1, pid: 9 };
 const BOTH = { quorate: true, nodes: [1, 2] };
 
-/** What the other one says. @returns whether it shows that changes are safe, or that they are not */
+/**
+ * What the other one says.
+ * @returns whether it shows that changes are safe, or that they are not
+ */
 function hear(replica: OnlyReplica, message: ReplicaMessage<string>): string[] {
   const effects = replica.step({ kind: 'received', message, from: OTHER });
   return effects.flatMap(({ kind }) => (kind === 'doubtful' || kind === 'committed' ? [kind] : []));

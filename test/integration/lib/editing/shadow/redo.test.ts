@@ -22,7 +22,10 @@ for (const line of ['property stonith-enabled=false', 'node 1: n1', 'node 2: n2'
 await crm('configure location l a 100: n1');
 await crm('cib new start');
 
-/** Make a change and lose it, as a merge of partitions does. @returns what redoes it */
+/**
+ * Make a change and lose it, as a merge of partitions does.
+ * @returns what redoes it
+ */
 async function dropped(line: string) {
   await crm('cib commit start');
   await crm(`configure ${line}`);

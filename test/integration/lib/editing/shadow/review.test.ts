@@ -23,7 +23,10 @@ echo '<resource-agent name="Svc"><parameters><parameter name="ip" unique="1"><co
 );
 chmodSync(agent, 0o755);
 
-/** Run lines in one session with crm's default checks. @returns whether the last succeeded, and all output */
+/**
+ * Run lines in one session with crm's default checks.
+ * @returns whether the last succeeded, and all output
+ */
 async function strictly(
   lines: readonly string[],
   more: { answers?: boolean[]; meanwhile?: () => Promise<unknown> } = {},

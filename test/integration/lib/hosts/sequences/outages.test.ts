@@ -16,7 +16,10 @@ const USUAL = { isLocalMember: true, watchdog: 35, hasPowerFencing: false, hasEx
 const clusterWith = (disks: readonly string[], votes = [1, 1, 1]): Cluster =>
   new Cluster(directory, { ...USUAL, disks, votes });
 
-/** Each line leaves a safe cluster. @returns the outcome of the last */
+/**
+ * Each line leaves a safe cluster.
+ * @returns the outcome of the last
+ */
 async function run(cluster: Cluster, ...lines: readonly string[]): Promise<string> {
   let start = 0;
   for (const line of lines) {
