@@ -214,6 +214,21 @@ function longFunctions({ path, text }: Source): string[] {
   });
 }
 
+/** Several declarations or properties that share a line only to save lines, and tags in the middle of a comment. */
+const PACKED = [
+  /^ *(?:export )?(?:const|let) \[.*\] = \[(?!\.\.\.)(?!.*\]\.\w+\().*\](?: as .*)?;$/m,
+  /^( *)(?:export )?(?:const|let) \[.*\] = \[\n(?:\1 (?! *\.\.\.).*\n)+\1\](?: as .*)?;$/m,
+  /\.\.\.\{/,
+  /^ *\/?\*.*[^*\s] +@(?:param|returns|throws)\b/m,
+];
+
+t.test('no line is packed', async (t) => {
+  const packed = all.flatMap(({ path, text }) =>
+    PACKED.flatMap((pattern) => pattern.exec(text)?.[0] ?? []).map((line) => `${path}: ${line.trim()}`),
+  );
+  t.same(packed, []);
+});
+
 t.test('clock and randomness are injected', async (t) => {
   const inside = all.filter(({ path }) => !IO_MODULES.some((edge) => path.startsWith(edge)));
   t.same(matching(inside, /Date\.now\(|new Date\(\)|Math\.random\(|\bBun\./), []);

@@ -75,11 +75,7 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
   const remotes = cluster.nodes.filter(({ kind, remote }) => kind !== 'cluster' && remote && !remote.removed);
   checkNodes(hosts, remotes);
   const members = assignNodeIds(hosts);
-  const cib = given.clone();
-  for (const node of cib.child('configuration')?.child('nodes')?.elements('node') ?? []) {
-    const member = members.find(({ name }) => name === node.get('uname'));
-    if (member) node.set('id', String(member.id));
-  }
+  const cib = withNodeIds(given, members);
   const nodes = hosts.some(({ online }) => online) ? [...hosts, ...remotes] : [];
   const namesOf = (test: (node: Node) => boolean): string[] => nodes.filter(test).map(({ name }) => name);
   const active = primitivesOf(cluster)
@@ -141,6 +137,15 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
     ],
     notes: notes.filter((note) => note !== false),
   };
+}
+
+function withNodeIds(given: Element, members: CopyPlan['members']): Element {
+  const cib = given.clone();
+  for (const node of cib.child('configuration')?.child('nodes')?.elements('node') ?? []) {
+    const member = members.find(({ name }) => name === node.get('uname'));
+    if (member) node.set('id', String(member.id));
+  }
+  return cib;
 }
 
 function checkNodes(hosts: readonly Node[], remotes: readonly Node[]): void {
