@@ -1,4 +1,4 @@
-import type { Answer } from './answer/answer.js';
+import type { AnswerBuilder } from './answer/answer.js';
 import type { Message } from './level.js';
 import type { Session } from './session.js';
 
@@ -9,7 +9,7 @@ export class MessageSink {
   /** Name of the command being run, with its levels, for messages. */
   command = '';
   /** Collects the current line's output for JSON or XML. */
-  answer: Answer | undefined;
+  answer: AnswerBuilder | undefined;
   /** The errors reported for the line being run. */
   errors: string[] = [];
   /** The running command prints data, which is not searched for secrets. */

@@ -85,8 +85,8 @@ export async function answer(
   action: () => Promise<LineResult>,
   printWhen: PrintWhen = 'always',
 ): Promise<LineResult> {
-  const { Answer } = await import('./answer/answer.js');
-  const answer = new Answer(request, session.mask.hide);
+  const { AnswerBuilder } = await import('./answer/answer.js');
+  const answer = new AnswerBuilder(request, session.mask.hide);
   session.messages.answer = answer;
   let result: LineResult;
   try {

@@ -9,13 +9,12 @@ import { type Daemons, localDaemons, NO_DAEMONS, refuseOutside } from '../lib/co
 import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
-import type { Answer } from './answer/answer.js';
+import type { AnswerBuilder } from './answer/answer.js';
 import { connect } from './connection.js';
 import { type Console, maskedConsole, redirectedConsole } from './console.js';
 import type { Draft } from './drafts/draft.js';
 import { Previews } from './dry-run/previews.js';
 import { allowanceOf, type Effect } from './effect.js';
-import type { StagedConflict } from './following.js';
 import { InputMask } from './input-mask.js';
 import { throwIfInterrupted } from './interruption.js';
 import type { Level, Message } from './level.js';
@@ -24,6 +23,7 @@ import type { LineOptions } from './options.js';
 import type { LineChange } from './outcome/change.js';
 import type { Preferences } from './preferences/preferences.js';
 import { askYesOrNo } from './questions.js';
+import type { StagedConflict } from './rebasing.js';
 import { suppliedDaemons, undeclared } from './supply.js';
 import type { ParseContext } from './syntax/kind.js';
 import type { Editor } from './terminal/editor/editor.js';
@@ -193,7 +193,7 @@ export class Session implements SetupContext {
     return this.messages.command;
   }
 
-  get answer(): Answer | undefined {
+  get answer(): AnswerBuilder | undefined {
     return this.messages.answer;
   }
 
@@ -325,7 +325,7 @@ export class Session implements SetupContext {
   follow(): Promise<Message[]> {
     const rebased = this.pendingRebase.then(async () => {
       const { space } = this;
-      return space ? (await import('./following.js')).follow(this, space) : [];
+      return space ? (await import('./rebasing.js')).rebaseOnCluster(this, space) : [];
     });
     this.pendingRebase = rebased.catch(() => undefined);
     return rebased;

@@ -1,4 +1,4 @@
-import type { Answer } from './answer/answer.js';
+import type { AnswerBuilder } from './answer/answer.js';
 import type { Command, CommandResult } from './level.js';
 import { linesText } from './result.js';
 import type { Session } from './session.js';
@@ -21,7 +21,7 @@ export async function show(
 
 export async function storeResult(
   session: Session,
-  answer: Answer,
+  answer: AnswerBuilder,
   { render, output }: Pick<Command, 'render' | 'output'>,
   value: unknown,
 ): Promise<void> {

@@ -1,12 +1,12 @@
 import { CibError, fromSystemError, isUnreadableInput } from '../cib/result/error.js';
-import type { Finding } from '../cib/schema/finding.js';
+import type { SchemaFinding } from '../cib/schema/finding.js';
 import type { Element } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
 import { command } from '../lib/command/command.js';
 import { type Context, LOG_LEVELS } from '../lib/command/context.js';
 import { firstListedWins } from '../lib/command/exclusive.js';
-import { defaultChecks, heuristicsWarnings, type Verdict, verifyCib } from '../lib/editing/checks.js';
+import { defaultChecks, heuristicsWarnings, type Verification, verifyCib } from '../lib/editing/checks.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
@@ -14,7 +14,7 @@ import { writeDurably } from '../lib/os/fs/write.js';
 
 interface Value {
   readonly valid: boolean;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly SchemaFinding[];
 }
 
 const OPTIONS = {
@@ -65,7 +65,7 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
   const netVerbosity = verbosity - (args.has('quiet') ? 1 : 0);
   const verbose = format !== 'text' || netVerbosity > 0 || (args.has('full') && !args.has('quiet'));
   const errors: string[] = [];
-  const findings: Finding[] = [];
+  const findings: SchemaFinding[] = [];
   const report = (line: string): void => {
     // Print at once, to keep the order with log messages.
     if (format === 'text') context.warn(`${line}\n`);
@@ -108,7 +108,7 @@ async function commitVerdict(
   file: string | undefined,
   args: Args<Name>,
   context: Context,
-): Promise<Verdict> {
+): Promise<Verification> {
   const [{ documentClient }, { Transaction }, { Workspace }] = await Promise.all([
     import('../lib/clients/cib/document.js'),
     import('../lib/editing/transaction.js'),
@@ -125,7 +125,7 @@ async function commitVerdict(
 const VERDICTS = { invalid: 'invalid', doubtful: 'may need attention', 'no CIB': '' } as const;
 
 /** Add the location, which the schema's messages omit. */
-function located({ line, path, attribute, message }: Finding, file: string | undefined): string {
+function located({ line, path, attribute, message }: SchemaFinding, file: string | undefined): string {
   const where = [file, line > 0 ? line : undefined].filter((part) => part !== undefined).join(':');
   const what = attribute === undefined ? path : `${path}/@${attribute}`;
   return `${where}${where === '' ? '' : ': '}${what}: ${message}`;

@@ -70,5 +70,5 @@ const notes = latestSection(changelog).notes.replace(/\[([^\]]+)\]\((docs\/[^)]+
 writeFileSync(join(OUTPUT, 'NOTES.md'), `# metronome ${version}\n\n${notes}\n`);
 writeLicences(OUTPUT);
 writeFileSync(join(OUTPUT, 'SHA256SUMS'), checksums());
-const next = version.endsWith('-dev') ? 'This is a development snapshot.' : `Tag it with: git tag v${version}`;
+const next = version.endsWith('-dev') ? 'This is a development build.' : `Tag it with: git tag v${version}`;
 console.log(`metronome ${version} is in ${OUTPUT}. ${next}`);

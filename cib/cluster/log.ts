@@ -1,5 +1,5 @@
 import type { Cluster } from './model/cluster.js';
-import type { Cause, Finding, LogEntry, Subject } from './model/finding.js';
+import type { Cause, LogEntry, SchedulerFinding, Subject } from './model/finding.js';
 
 /** The part of `Cluster` that logging needs. It is available before the options are unpacked. */
 export type ClusterLog = Pick<Cluster, 'log' | 'findings' | 'warned'>;
@@ -9,7 +9,7 @@ export function note(logger: ClusterLog, level: LogEntry['level'], source: strin
 }
 
 /** Record a finding, and log it with an entry that refers to it. */
-export function noteFinding(logger: ClusterLog, source: string, finding: Finding): void {
+export function noteFinding(logger: ClusterLog, source: string, finding: SchedulerFinding): void {
   logger.log.push({ level: finding.level, source, text: finding.text, finding });
   logger.findings.push(finding);
 }
@@ -43,7 +43,7 @@ export function warnOnce(logger: ClusterLog, source: string, cause: string, text
 
 /** Makes an element the subject of the findings from index `first` on, unless they have one. */
 export function attributeFindings({ findings }: ClusterLog, first: number, id: string | undefined): void {
-  for (let at = first; at < findings.length; at++) (findings[at] as Finding).id ??= id;
+  for (let at = first; at < findings.length; at++) (findings[at] as SchedulerFinding).id ??= id;
 }
 
 /** Adds a message to the output: among the scores or, if it precedes them, before the status. */

@@ -4,7 +4,7 @@ import { eachVersion } from './alignment.js';
 import { differs, VALUE } from './aspects.js';
 import type { Side } from './conflict.js';
 import type { Decisions } from './decisions.js';
-import type { Draft } from './draft.js';
+import type { MergedTree } from './draft.js';
 import { account } from './table.js';
 import { otherSide, type Unit, type Version } from './unit.js';
 
@@ -28,7 +28,7 @@ const hasName = (unit: Unit, ...names: string[]): boolean => {
  * The merge gives no user or group access that neither side gave. A rollback is exempt: it must restore the access that
  * the unconfirmed commit removed, or users would stay locked out.
  */
-export function checkAccess(decisions: Decisions, draft: Draft): void {
+export function checkAccess(decisions: Decisions, draft: MergedTree): void {
   if (decisions.isRollback) return;
   for (const subject of draft.nodes.keys()) {
     if (!hasName(subject, 'acl_target', 'acl_group') || decisions.contested.has(subject)) continue;
@@ -97,7 +97,7 @@ const permissionsOfRoles = (decisions: Decisions, roles: readonly Unit[], versio
   roles.flatMap((role) => role.childrenIn([version])).flatMap((unit) => permissionOf(decisions, unit, version) ?? []);
 
 /** The permissions whose targets still exist. Deleting a restriction together with its target does not widen access. */
-function permissionsIn(decisions: Decisions, draft: Draft, subject: Unit, version: Version): Permission[] {
+function permissionsIn(decisions: Decisions, draft: MergedTree, subject: Unit, version: Version): Permission[] {
   const survives = (unit: Unit): boolean => draft.nodes.has(unit) || unit.members(version).some(survives);
   return rolesOf(decisions, subject.childrenIn([version]), version)
     .flatMap((role) => role.childrenIn([version]))
@@ -105,7 +105,7 @@ function permissionsIn(decisions: Decisions, draft: Draft, subject: Unit, versio
     .flatMap((unit) => permissionOf(decisions, unit, version) ?? []);
 }
 
-const mergedPermissions = (decisions: Decisions, draft: Draft, subject: Unit): Permission[] =>
+const mergedPermissions = (decisions: Decisions, draft: MergedTree, subject: Unit): Permission[] =>
   draft
     .childrenOf(subject)
     .flatMap((assignment) => rolesOf(decisions, [assignment], decisions.sideOf(assignment, VALUE)))

@@ -5,7 +5,7 @@ import { eachVersion } from './alignment.js';
 import { differs, NAME, VALUE } from './aspects.js';
 import type { Side } from './conflict.js';
 import type { Decisions } from './decisions.js';
-import type { Draft } from './draft.js';
+import type { MergedTree } from './draft.js';
 import { entryIdentity } from './entries.js';
 import { canonicalValue } from './equivalence.js';
 import { isWrapper, nameOf } from './table.js';
@@ -39,7 +39,7 @@ const identityClaim: Claim = ({ alignment }, unit, side) => {
 };
 
 /** Ensure that no two units share a name or identity, unless a side already had both. */
-export function separateClaims(decisions: Decisions, draft: Draft): void {
+export function separateClaims(decisions: Decisions, draft: MergedTree): void {
   const touched = [...draft.nodes.keys()].filter((unit) => !unit.isUntouched);
   for (const claimOf of [nameClaim, identityClaim]) {
     const sideOf = (unit: Unit): Side =>
@@ -65,7 +65,7 @@ export function separateClaims(decisions: Decisions, draft: Draft): void {
 }
 
 /** Duplicating an entry, or moving it to another set, conflicts with its deletion by the other side. */
-export function checkRepeatedEntries(decisions: Decisions, draft: Draft): void {
+export function checkRepeatedEntries(decisions: Decisions, draft: MergedTree): void {
   const isEntry = (unit: Unit): boolean => !unit.isObject && !unit.isWrapper;
   const removedEntries = decisions.alignment.units.filter(
     (unit) => unit.base && !(unit.mine && unit.theirs) && isEntry(unit),
@@ -87,7 +87,7 @@ export function checkRepeatedEntries(decisions: Decisions, draft: Draft): void {
 }
 
 /** A set with a score and no rule always applies, so a value that one side wrote in it hides the other side's. */
-export function checkHiddenSettings(decisions: Decisions, draft: Draft): void {
+export function checkHiddenSettings(decisions: Decisions, draft: MergedTree): void {
   if (decisions.isRollback) return;
   const writtenBy = (side: Side): Map<string, Unit[]> =>
     groupBy([...draft.nodes.keys()], (unit) => {

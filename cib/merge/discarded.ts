@@ -1,7 +1,7 @@
 import { aspectsOf, ELEMENT, isReordered, isSameAspect, NAME, PLACE, VALUE } from './aspects.js';
 import type { Side } from './conflict.js';
 import { type Decisions, ORDER } from './decisions.js';
-import type { Draft } from './draft.js';
+import type { MergedTree } from './draft.js';
 import { nameOf } from './table.js';
 import { otherSide, type Unit } from './unit.js';
 
@@ -15,7 +15,7 @@ export interface Discarded {
   readonly text: string;
 }
 
-export function discardedChanges(decisions: Decisions, draft: Draft, side: Side): Discarded[] {
+export function discardedChanges(decisions: Decisions, draft: MergedTree, side: Side): Discarded[] {
   const byText = new Map<string, Discarded>();
   for (const unit of decisions.alignment.units) {
     const changes = isAgreed(decisions, draft, unit) ? [] : lostChanges(decisions, draft, unit, side);
@@ -30,13 +30,13 @@ export function discardedChanges(decisions: Decisions, draft: Draft, side: Side)
 /**
  * Whether the sides' agreement still holds. A later conflict can restore a deleted unit or drop a merged constraint.
  */
-const isAgreed = (decisions: Decisions, draft: Draft, unit: Unit): boolean =>
+const isAgreed = (decisions: Decisions, draft: MergedTree, unit: Unit): boolean =>
   decisions.agreed.get(unit) === draft.nodes.has(unit);
 
 const objectOf = (unit: Unit | undefined, side: Side): Unit | undefined =>
   !unit || unit.isObject ? unit : objectOf((unit[side] ?? unit.appearance).parent, side);
 
-function lostChanges(decisions: Decisions, draft: Draft, unit: Unit, side: Side): string[] {
+function lostChanges(decisions: Decisions, draft: MergedTree, unit: Unit, side: Side): string[] {
   const isKept = draft.nodes.has(unit);
   if (!unit.isWrapper && !(unit.base && unit[side])) {
     if (isInsideSameChange(draft, unit, side)) return [];
@@ -59,7 +59,7 @@ function lostChanges(decisions: Decisions, draft: Draft, unit: Unit, side: Side)
 }
 
 /** Whether an entry was created or deleted together with its owner, in which case only the owner is reported. */
-function isInsideSameChange(draft: Draft, unit: Unit, side: Side): boolean {
+function isInsideSameChange(draft: MergedTree, unit: Unit, side: Side): boolean {
   let owner = unit.isObject ? undefined : unit.appearance.parent;
   while (owner?.isWrapper) owner = owner.appearance.parent;
   if (!owner) return false;

@@ -26,7 +26,7 @@ export interface BrokenReference extends Reference {
 }
 
 /** The tree that the decisions so far yield. It may still be inconsistent. */
-export class Draft {
+export class MergedTree {
   readonly root: Element;
   readonly tree: Tree;
   /** The merged node of each unit in the tree. */

@@ -6,12 +6,12 @@ import { PLACE, VALUE } from './aspects.js';
 import type { Side } from './conflict.js';
 import { survivesDeletion } from './constraints.js';
 import type { Decisions } from './decisions.js';
-import type { BrokenReference, Draft } from './draft.js';
+import type { BrokenReference, MergedTree } from './draft.js';
 import { namesOf } from './overlaps.js';
 import { otherSide, SIDES, type Unit, VERSIONS } from './unit.js';
 
 /** Ensure that every container has a valid number of members. */
-export function checkContainers(decisions: Decisions, draft: Draft): void {
+export function checkContainers(decisions: Decisions, draft: MergedTree): void {
   for (const unit of draft.nodes.keys()) {
     if (!unit.rule.members) continue;
     const { min, max } = unit.rule.members;
@@ -37,7 +37,7 @@ function resolveMemberConflict(decisions: Decisions, container: Unit): void {
 }
 
 /** Ensure that the target of every reference exists. */
-export function checkReferences(decisions: Decisions, draft: Draft): void {
+export function checkReferences(decisions: Decisions, draft: MergedTree): void {
   const toRemove = new Map<Unit, BrokenReference>();
   for (const [target, references] of groupBy(draft.broken, (each) => each.target)) {
     const { unit, side } = references[0] as BrokenReference;
@@ -55,7 +55,7 @@ export function checkReferences(decisions: Decisions, draft: Draft): void {
 }
 
 /** The target, or the enclosing entry or object that was deleted with it. */
-function outermostMissing(draft: Draft, target: Unit, side: Side): Unit {
+function outermostMissing(draft: MergedTree, target: Unit, side: Side): Unit {
   const parent = target.isObject ? undefined : target[side]?.parent;
   return parent && !draft.nodes.has(parent) ? outermostMissing(draft, parent, side) : target;
 }
@@ -63,7 +63,7 @@ function outermostMissing(draft: Draft, target: Unit, side: Side): Unit {
 /** Remove a reference to a deleted target, keeping as much of the referring unit as possible. */
 function removeBrokenReference(
   decisions: Decisions,
-  draft: Draft,
+  draft: MergedTree,
   { unit, aspect, side, element, target }: BrokenReference,
 ): void {
   const other = otherSide(side);

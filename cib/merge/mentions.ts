@@ -8,7 +8,7 @@ import { type Alignment, eachVersion, isRenamed, ownElements } from './alignment
 import { NAME, VALUE } from './aspects.js';
 import type { Side } from './conflict.js';
 import type { Decisions } from './decisions.js';
-import type { Draft } from './draft.js';
+import type { MergedTree } from './draft.js';
 import { otherSide, SIDES, type Unit, type Version } from './unit.js';
 
 const inFreeText =
@@ -58,7 +58,7 @@ export function decidePatterns(decisions: Decisions): void {
   }
 }
 
-export function propagateRenames(decisions: Decisions, draft: Draft): void {
+export function propagateRenames(decisions: Decisions, draft: MergedTree): void {
   const { alignment } = decisions;
   if (!alignment.hasRenames) return;
   const renamers = eachVersion((version) => renamerOf(alignment.renamings(version, (unit) => draft.element(unit)?.id)));

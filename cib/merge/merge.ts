@@ -7,7 +7,7 @@ import { configurationOf } from './configuration.js';
 import type { Conflict, Side, Versions } from './conflict.js';
 import { Decisions, type Purpose, type Resolver } from './decisions.js';
 import { type Discarded, discardedChanges } from './discarded.js';
-import { Draft } from './draft.js';
+import { MergedTree } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
 import { propagateRenames } from './mentions.js';
 import { decideOverlaps } from './overlaps.js';
@@ -30,7 +30,7 @@ export interface MergeOptions {
   readonly purpose?: Purpose | undefined;
   readonly recorded?: Recorded | undefined;
   /** Adjusts the result before it is returned. */
-  readonly finish?: (decisions: Decisions, draft: Draft) => void;
+  readonly finish?: (decisions: Decisions, draft: MergedTree) => void;
 }
 
 /** Consistency checks. After a check resolves a conflict, the draft is rebuilt. */
@@ -57,8 +57,8 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
   const decisions = new Decisions(alignment, resolve, purpose);
   decideOverlaps(decisions, BOOKKEEPING);
   const undisputed = decisions.conflicts.length === 0 ? decisions.revision : -1;
-  let draft = new Draft(decisions);
-  while (repair(decisions, draft)) draft = new Draft(decisions);
+  let draft = new MergedTree(decisions);
+  while (repair(decisions, draft)) draft = new MergedTree(decisions);
   const discardedOf = (side: Side): Discarded[] =>
     decisions.revision === undisputed ? [] : discardedChanges(decisions, draft, side);
   const discarded = { mine: discardedOf('mine'), theirs: discardedOf('theirs') };
@@ -70,7 +70,7 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
 }
 
 /** Translate one of my renames or deletions into a change from their version to the result. */
-function rebaseRename(decisions: Decisions, draft: Draft, [before, after]: Rename): Rename[] {
+function rebaseRename(decisions: Decisions, draft: MergedTree, [before, after]: Rename): Rename[] {
   if (before === undefined) return [[before, after]];
   const unit = decisions.alignment.ownerOf('base', before);
   const theirs = unit?.element('theirs')?.id;
@@ -82,7 +82,7 @@ function rebaseRename(decisions: Decisions, draft: Draft, [before, after]: Renam
 }
 
 /** @returns whether a check made a decision, so that the draft must be rebuilt */
-function repair(decisions: Decisions, draft: Draft): boolean {
+function repair(decisions: Decisions, draft: MergedTree): boolean {
   const before = decisions.revision;
   return CHECKS.some((check) => {
     check(decisions, draft);

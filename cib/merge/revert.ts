@@ -6,7 +6,7 @@ import type { Recorded } from './alignment.js';
 import { differs } from './aspects.js';
 import type { Conflict, Side, Versions } from './conflict.js';
 import type { Decisions } from './decisions.js';
-import type { Draft } from './draft.js';
+import type { MergedTree } from './draft.js';
 import { withoutEndedHolds } from './holds.js';
 import { type Merged, mergeThreeWay } from './merge.js';
 import { isObject } from './objects.js';
@@ -79,7 +79,7 @@ const RESTRICTIONS: Readonly<Record<string, (value: string) => boolean>> = {
 };
 
 /** If the revert removes a container that was later stopped or unmanaged, its members inherit that setting. */
-function propagateRestrictions({ alignment }: Decisions, draft: Draft): void {
+function propagateRestrictions({ alignment }: Decisions, draft: MergedTree): void {
   const survivors = (unit: Unit): Element[] =>
     unit.members('theirs').flatMap((member) => draft.element(member) ?? survivors(member));
   for (const container of alignment.units) {

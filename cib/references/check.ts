@@ -1,13 +1,13 @@
-import type { Finding } from '../schema/finding.js';
+import type { SchemaFinding } from '../schema/finding.js';
 import type { Version } from '../schema/versions.js';
 import type { Element } from '../xml/element.js';
 import { ReferenceIndex } from './index.js';
 
 export interface ReferenceReport {
   /** Elements that repeat an earlier id. */
-  readonly duplicates: readonly Finding[];
+  readonly duplicates: readonly SchemaFinding[];
   /** Attributes that refer to an unknown id. */
-  readonly unresolved: readonly Finding[];
+  readonly unresolved: readonly SchemaFinding[];
 }
 
 /** Are ids unique, and do references resolve, in the configuration of a whole CIB? */
@@ -17,6 +17,6 @@ export function checkReferences(root: Element, version: Version): ReferenceRepor
 }
 
 /** The sort is stable, so findings for elements created in memory (line 0) keep their order. */
-function sortByLine(findings: Finding[]): Finding[] {
+function sortByLine(findings: SchemaFinding[]): SchemaFinding[] {
   return findings.sort((a, b) => a.line - b.line);
 }

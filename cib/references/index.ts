@@ -1,4 +1,4 @@
-import { type Finding, findingAt } from '../schema/finding.js';
+import { findingAt, type SchemaFinding } from '../schema/finding.js';
 import { type Identifiers, identifiersIn } from '../schema/identifiers.js';
 import type { Version } from '../schema/versions.js';
 import type { Element } from '../xml/element.js';
@@ -64,12 +64,12 @@ export class ReferenceIndex {
   }
 
   /** One finding for each repeated id. */
-  duplicates(): Finding[] {
+  duplicates(): SchemaFinding[] {
     return this.repeated().map(({ id, element }) => findingAt(element, `ID ${id} redefined`, 'id'));
   }
 
   /** One finding for each attribute that refers to an unknown id. */
-  unresolved(): Finding[] {
+  unresolved(): SchemaFinding[] {
     return [...this.dangling].flatMap((id) =>
       [...(this.referrers.get(id) ?? [])].flatMap(([element, attributes]) =>
         [...attributes].map((attribute) =>

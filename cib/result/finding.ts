@@ -1,5 +1,5 @@
 /** A non-fatal diagnostic, which Pacemaker would log. */
-export interface Finding {
+export interface LogFinding {
   readonly level: 'error' | 'warning' | 'notice' | 'info';
   /** The function name for the log line. */
   readonly source: string;
@@ -12,4 +12,4 @@ export interface Finding {
   readonly word?: string | undefined;
 }
 
-export type ReportFinding = (finding: Finding) => void;
+export type ReportFinding = (finding: LogFinding) => void;

@@ -1,7 +1,7 @@
 import { tryInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
 import type { AgentName, RuleContext } from './context.js';
-import { fault, type Verdict } from './verdict.js';
+import { fault, type RuleStatus } from './status.js';
 
 /** Standard, provider and type of an agent, as rules compare them. */
 export function agentOf(xml: Element): AgentName {
@@ -14,7 +14,7 @@ export function agentOf(xml: Element): AgentName {
 }
 
 /** An `<rsc_expression>`: compares the agent's class, provider and type. An omitted attribute matches any value. */
-export function evaluateResource(expression: Element, context: RuleContext): Verdict {
+export function evaluateResource(expression: Element, context: RuleContext): RuleStatus {
   if (!expression.id) {
     return fault(context, 'pcmk__evaluate_rsc_expression', 'Treating rsc_expression without id as not passing');
   }
@@ -26,7 +26,7 @@ export function evaluateResource(expression: Element, context: RuleContext): Ver
 }
 
 /** An `<op_expression>`: name of the operation and, if given, its interval. */
-export function evaluateOperation(expression: Element, context: RuleContext): Verdict {
+export function evaluateOperation(expression: Element, context: RuleContext): RuleStatus {
   const source = 'pcmk__evaluate_op_expression';
   const { id } = expression;
   if (!id) return fault(context, source, 'Treating op_expression without id as not passing');

@@ -1,8 +1,8 @@
 import type { Element } from '../xml/element.js';
 import { compareValues, type ValueType } from './compare.js';
 import type { RuleContext } from './context.js';
+import { fault, type RuleStatus } from './status.js';
 import { replaceSubmatches } from './submatch.js';
-import { fault, type Verdict } from './verdict.js';
 
 const OPERATIONS = ['defined', 'not_defined', 'eq', 'ne', 'lt', 'lte', 'gt', 'gte'] as const;
 const TYPES = ['string', 'integer', 'number', 'version'] as const satisfies readonly ValueType[];
@@ -12,10 +12,10 @@ type Operation = (typeof OPERATIONS)[number];
 type Source = (typeof SOURCES)[number];
 
 /** An `<expression>`: compares a node attribute with a value, or tests whether it is defined. */
-export function evaluateAttribute(expression: Element, context: RuleContext): Verdict {
+export function evaluateAttribute(expression: Element, context: RuleContext): RuleStatus {
   const { id } = expression;
   if (!id) return fault(context, SOURCE, 'Treating expression without id as not passing');
-  const invalid = (because: string): Verdict =>
+  const invalid = (because: string): RuleStatus =>
     fault(context, SOURCE, `Treating expression ${id} as not passing because ${because}`);
 
   const attribute = expression.get('attribute');
@@ -69,7 +69,7 @@ function applyOperator(
   reference: string | undefined,
   type: ValueType,
   { report }: RuleContext,
-): Verdict {
+): RuleStatus {
   if (operation === 'defined') return actual === undefined ? 'unsatisfied' : 'satisfied';
   if (operation === 'not_defined') return actual === undefined ? 'satisfied' : 'unsatisfied';
   const order = compareValues(actual, reference, type, report);

@@ -7,13 +7,13 @@ import { parseDate } from '../time/parse.js';
 import type { Element } from '../xml/element.js';
 import type { RuleContext } from './context.js';
 import { evaluateDateSpec } from './datespec.js';
-import { type Evaluation, fault, reportTimeError } from './verdict.js';
+import { type Evaluation, fault, reportTimeError } from './status.js';
 
 /** A `<date_expression>`: `in_range`, `gt`, `lt` or `date_spec`, at the context's time. */
 export function evaluateDate(expression: Element, context: RuleContext): Evaluation {
   const source = 'pcmk__evaluate_date_expression';
   const { id } = expression;
-  if (!id) return { verdict: fault(context, source, 'Treating date_expression without id as not passing') };
+  if (!id) return { status: fault(context, source, 'Treating date_expression without id as not passing') };
   const operation = expression.get('operation');
   switch (operation?.toLowerCase() ?? 'in_range') {
     case 'in_range':
@@ -34,7 +34,7 @@ export function evaluateDate(expression: Element, context: RuleContext): Evaluat
 
 function invalid(context: RuleContext, source: string, id: string, reason: string, code?: ErrorCode): Evaluation {
   const message = `Treating date_expression ${id} as not passing because ${reason}`;
-  return { verdict: fault(context, source, message, code) };
+  return { status: fault(context, source, message, code) };
 }
 
 function inRange(expression: Element, id: string, context: RuleContext): Evaluation {
@@ -53,20 +53,20 @@ function inRange(expression: Element, id: string, context: RuleContext): Evaluat
     end = ending;
   }
   if (start !== undefined && compare(context.now, start) < 0) {
-    return { verdict: 'not yet in effect', nextChange: start };
+    return { status: 'not yet in effect', nextChange: start };
   }
-  if (end === undefined) return { verdict: 'in effect' };
-  if (compare(context.now, end) > 0) return { verdict: 'expired' };
+  if (end === undefined) return { status: 'in effect' };
+  if (compare(context.now, end) > 0) return { status: 'expired' };
   // The end itself is still in the range.
-  return { verdict: 'in effect', nextChange: addSeconds(end, 1) };
+  return { status: 'in effect', nextChange: addSeconds(end, 1) };
 }
 
 function evaluateAfter(expression: Element, id: string, context: RuleContext): Evaluation {
   const start = dateOf(expression, 'start', context);
   if (start === 'invalid') return invalid(context, 'evaluate_gt', id, 'start is invalid');
   if (start === undefined) return invalid(context, 'evaluate_gt', id, 'gt requires start');
-  if (compare(context.now, start) > 0) return { verdict: 'in effect' };
-  return { verdict: 'not yet in effect', nextChange: addSeconds(start, 1) };
+  if (compare(context.now, start) > 0) return { status: 'in effect' };
+  return { status: 'not yet in effect', nextChange: addSeconds(start, 1) };
 }
 
 function evaluateBefore(expression: Element, id: string, context: RuleContext): Evaluation {
@@ -74,7 +74,7 @@ function evaluateBefore(expression: Element, id: string, context: RuleContext): 
   if (end === 'invalid') return invalid(context, 'evaluate_lt', id, 'end is invalid');
   // Pacemaker prints gt here.
   if (end === undefined) return invalid(context, 'evaluate_lt', id, 'gt requires end');
-  return compare(context.now, end) < 0 ? { verdict: 'in effect', nextChange: end } : { verdict: 'expired' };
+  return compare(context.now, end) < 0 ? { status: 'in effect', nextChange: end } : { status: 'expired' };
 }
 
 function dateOf(expression: Element, name: 'start' | 'end', context: RuleContext): DateTime | undefined | 'invalid' {

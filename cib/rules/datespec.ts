@@ -2,7 +2,7 @@ import { type IntegerRange, parseRange } from '../number/range.js';
 import { calendarDate, type DateTime, hoursMinutesSeconds, weekDate } from '../time/date.js';
 import type { Element } from '../xml/element.js';
 import type { RuleContext } from './context.js';
-import { type Evaluation, fault, type Verdict } from './verdict.js';
+import { type Evaluation, fault, type RuleStatus } from './status.js';
 
 /** The fields of a specification, in the order they are checked. */
 const FIELDS = [
@@ -29,7 +29,7 @@ export function evaluateDateSpec(spec: Element, context: RuleContext): Evaluatio
   const prefix = `Treating date_expression ${parent} as not passing because`;
   if (!spec.id) {
     const message = `${prefix} date_spec subelement has no id`;
-    return { verdict: fault(context, 'pcmk__evaluate_date_spec', message) };
+    return { status: fault(context, 'pcmk__evaluate_date_spec', message) };
   }
   const fields = fieldsOf(context.now);
   for (const name of FIELDS) {
@@ -38,15 +38,15 @@ export function evaluateDateSpec(spec: Element, context: RuleContext): Evaluatio
     const range = parseRange(text);
     if (!range) {
       const message = `${prefix} '${text}' is not a valid range for date_spec attribute ${name}`;
-      return { verdict: fault(context, 'check_range', message, 'unpack_error', text) };
+      return { status: fault(context, 'check_range', message, 'unpack_error', text) };
     }
-    const verdict = compareToRange(range, fields[name]);
-    if (verdict !== 'satisfied') return { verdict };
+    const status = compareToRange(range, fields[name]);
+    if (status !== 'satisfied') return { status };
   }
-  return { verdict: 'satisfied' };
+  return { status: 'satisfied' };
 }
 
-function compareToRange({ low, high }: IntegerRange, value: number): Verdict {
+function compareToRange({ low, high }: IntegerRange, value: number): RuleStatus {
   if (low !== undefined && value < low) return 'not yet in effect';
   return high !== undefined && value > high ? 'expired' : 'satisfied';
 }

@@ -2,7 +2,7 @@ import type { ErrorCode } from '../result/error.js';
 import type { Element } from '../xml/element.js';
 import type { RuleContext } from './context.js';
 import { evaluateDate } from './date.js';
-import { verdictCode } from './verdict.js';
+import { statusCode } from './status.js';
 
 export interface LifetimeResult {
   readonly code: ErrorCode;
@@ -18,7 +18,7 @@ export function evaluateLifetime(rule: Element, context: RuleContext): LifetimeR
   if (!isSupported(expression)) {
     return { code: 'ENOTSUP', reason: 'Rule must either not use date_spec, or use date_spec with years=' };
   }
-  return { code: verdictCode(evaluateDate(expression, context).verdict), reason: 'Error parsing rule' };
+  return { code: statusCode(evaluateDate(expression, context).status), reason: 'Error parsing rule' };
 }
 
 function isSupported(expression: Element): boolean {

@@ -5,7 +5,7 @@ import type { Element, Node } from '../xml/element.js';
 import type { RuleContext } from './context.js';
 import { type Resolver, resolveReference } from './reference.js';
 import { evaluateRule } from './rule.js';
-import { passes } from './verdict.js';
+import { passes } from './status.js';
 
 export interface UnpackOptions {
   /** The block of this id comes before all others, whatever its score. */
@@ -50,7 +50,7 @@ export function addNvpairs(
     if (rule) {
       const result = evaluateRule(rule, context);
       nextChange = earliest(nextChange, result.nextChange);
-      if (!passes(result.verdict)) continue;
+      if (!passes(result.status)) continue;
     }
     unpackBlock(block, values, context);
   }

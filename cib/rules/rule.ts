@@ -7,7 +7,7 @@ import { evaluateAttribute } from './attribute.js';
 import type { RuleContext } from './context.js';
 import { evaluateDate } from './date.js';
 import { resolveReference } from './reference.js';
-import { type Evaluation, fault, passes } from './verdict.js';
+import { type Evaluation, fault, passes } from './status.js';
 
 /** The recursion state of a rule evaluation. */
 interface Recursion {
@@ -24,11 +24,11 @@ const MAX_RULES = 1000;
 
 /**
  * Evaluates a `<rule>` or a reference to one. Conditions short-circuit in order, and `nextChange` is the earliest among
- * those evaluated. An invalid condition counts as not satisfied; an invalid rule gives an error verdict.
+ * those evaluated. An invalid condition counts as not satisfied; an invalid rule gives an error status.
  */
 export function evaluateRule(element: Element, context: RuleContext, { within, count } = initialState()): Evaluation {
   const rule = resolveReference(element, context);
-  if (!rule) return { verdict: new CibError('unpack_error') };
+  if (!rule) return { status: new CibError('unpack_error') };
   const { id } = rule;
   if (!id) return invalid(context, 'Treating rule without id as not passing');
   const given = rule.get('boolean-op');
@@ -48,15 +48,15 @@ export function evaluateRule(element: Element, context: RuleContext, { within, c
     empty = false;
     const result = evaluateCondition(condition, context, recursion);
     nextChange = earliest(nextChange, result.nextChange);
-    const passed = passes(result.verdict);
-    if (passed && operator === 'or') return { verdict: 'satisfied', nextChange };
-    if (!passed && operator === 'and') return { verdict: 'unsatisfied', nextChange };
+    const passed = passes(result.status);
+    if (passed && operator === 'or') return { status: 'satisfied', nextChange };
+    if (!passed && operator === 'and') return { status: 'unsatisfied', nextChange };
   }
   if (empty) {
     const message = `Ignoring rule ${id} because it contains no conditions`;
     context.report?.({ level: 'warning', source: 'pcmk_evaluate_rule', message });
   }
-  return { verdict: empty || operator === 'and' ? 'satisfied' : 'unsatisfied', nextChange };
+  return { status: empty || operator === 'and' ? 'satisfied' : 'unsatisfied', nextChange };
 }
 
 /** Evaluates one condition of a rule: an expression or a nested rule. */
@@ -65,23 +65,23 @@ export function evaluateCondition(condition: Element, context: RuleContext, recu
     case 'rule':
       return evaluateRule(condition, context, recursion);
     case 'expression':
-      return { verdict: evaluateAttribute(condition, context) };
+      return { status: evaluateAttribute(condition, context) };
     case 'date_expression': {
-      const { verdict, nextChange } = evaluateDate(condition, context);
-      return { verdict: verdict === 'in effect' ? 'satisfied' : verdict, nextChange };
+      const { status, nextChange } = evaluateDate(condition, context);
+      return { status: status === 'in effect' ? 'satisfied' : status, nextChange };
     }
     case 'rsc_expression':
-      return { verdict: evaluateResource(condition, context) };
+      return { status: evaluateResource(condition, context) };
     case 'op_expression':
-      return { verdict: evaluateOperation(condition, context) };
+      return { status: evaluateOperation(condition, context) };
     default: {
       const id = condition.id ?? 'without ID';
       const message = `Treating rule condition ${id} as not passing because ${condition.name} is not a valid condition type`;
-      return { verdict: fault(context, 'pcmk__evaluate_condition', message) };
+      return { status: fault(context, 'pcmk__evaluate_condition', message) };
     }
   }
 }
 
 function invalid(context: RuleContext, message: string): Evaluation {
-  return { verdict: fault(context, 'pcmk_evaluate_rule', message) };
+  return { status: fault(context, 'pcmk_evaluate_rule', message) };
 }

@@ -1,6 +1,6 @@
 import { Element } from '../xml/element.js';
 import { serialize } from '../xml/serialize.js';
-import { type Finding, findingAt } from './finding.js';
+import { findingAt, type SchemaFinding } from './finding.js';
 import { relaxNg } from './rng.js';
 import type { Version } from './versions.js';
 
@@ -8,7 +8,7 @@ import type { Version } from './versions.js';
  * Loads libxml2's structural validator for a version, which takes about 100 ms for the WebAssembly module and the
  * grammar. The module uses top-level await, so a bundle that contains it must be an ES module.
  */
-export async function loadLibxml(version: Version): Promise<(root: Element) => Finding[]> {
+export async function loadLibxml(version: Version): Promise<(root: Element) => SchemaFinding[]> {
   const { ParseOption, RelaxNGValidator, XmlDocument, XmlLibError } = await import('libxml2-wasm');
   const grammarDocument = XmlDocument.fromString(relaxNg(version));
   const grammar = RelaxNGValidator.fromDoc(grammarDocument);
@@ -53,8 +53,8 @@ interface Detail {
  * Maps libxml2's messages to elements of our tree by their node paths. A few messages have no node; each of those
  * belongs to the same element as the next message.
  */
-function locateFindings(root: Element, details: readonly Detail[]): Finding[] {
-  const findings: Finding[] = [];
+function locateFindings(root: Element, details: readonly Detail[]): SchemaFinding[] {
+  const findings: SchemaFinding[] = [];
   let element = root;
   for (const { message, xpath } of [...details].reverse()) {
     if (xpath !== undefined) element = elementAt(root, xpath);

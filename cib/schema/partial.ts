@@ -1,7 +1,7 @@
 import { isStatus, type ReferenceIndex } from '../references/index.js';
 import type { Element } from '../xml/element.js';
 import { accept } from './accept.js';
-import type { Finding } from './finding.js';
+import type { SchemaFinding } from './finding.js';
 import type { Validator } from './validate.js';
 import type { Version } from './versions.js';
 
@@ -29,7 +29,7 @@ export function validatePartial(
   references: ReferenceIndex | undefined,
   root: Element,
   changes: Iterable<EditedElement>,
-): Finding[] {
+): SchemaFinding[] {
   const part = partialDocument(root, changes);
   const structural = part ? validator.validateStructure(part) : [];
   if (structural.length > 0 || !references || references.sound) return structural;

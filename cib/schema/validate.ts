@@ -2,7 +2,7 @@ import { checkReferences } from '../references/check.js';
 import { CibError } from '../result/error.js';
 import type { Element } from '../xml/element.js';
 import { type Acceptance, accept } from './accept.js';
-import type { Finding } from './finding.js';
+import type { SchemaFinding } from './finding.js';
 import { loadLibxml } from './libxml.js';
 import { isKnown, type SchemaName, type Version, versionOf } from './versions.js';
 
@@ -10,9 +10,9 @@ import { isKnown, type SchemaName, type Version, versionOf } from './versions.js
 export interface Validator {
   readonly schema: SchemaName;
   /** Validates a whole CIB. References are checked only if the structure is valid. */
-  validate(root: Element): Finding[];
+  validate(root: Element): SchemaFinding[];
   /** Validates the structure, without references. */
-  validateStructure(root: Element): Finding[];
+  validateStructure(root: Element): SchemaFinding[];
 }
 
 const validators = new Map<SchemaName, Promise<Validator>>();
@@ -29,7 +29,7 @@ export function loadValidator(schema: SchemaName): Promise<Validator> {
 }
 
 /** Validate a CIB against a schema. Loads libxml2 only if fast validation fails. */
-export async function validateAgainst(schema: SchemaName, root: Element): Promise<readonly Finding[]> {
+export async function validateAgainst(schema: SchemaName, root: Element): Promise<readonly SchemaFinding[]> {
   const version = versionOf(schema);
   const quick = version === undefined ? [] : validateQuickly(root, version);
   return quick ?? (await loadValidator(schema)).validate(root);
@@ -39,7 +39,7 @@ export async function validateAgainst(schema: SchemaName, root: Element): Promis
 export class Validation {
   private last: { readonly root: Element; readonly acceptance: Acceptance } | undefined;
 
-  async against(schema: SchemaName, root: Element): Promise<readonly Finding[]> {
+  async against(schema: SchemaName, root: Element): Promise<readonly SchemaFinding[]> {
     const version = versionOf(schema);
     if (version === undefined) return [];
     if (this.last?.root === root && this.last.acceptance.covers(version)) return [];
@@ -53,7 +53,7 @@ export class Validation {
  * Validate a CIB against the schema it names.
  * @throws CibError `schema_validation` if `validate-with` is missing or unknown
  */
-export async function validateConfigured(root: Element): Promise<readonly Finding[]> {
+export async function validateConfigured(root: Element): Promise<readonly SchemaFinding[]> {
   const name = root.get('validate-with');
   if (!isKnown(name)) {
     const fault = name === undefined ? 'missing' : 'unknown';
@@ -69,13 +69,13 @@ export async function validateConfigured(root: Element): Promise<readonly Findin
 const ACCEPT_ALL: Validator = { schema: 'none', validate: () => [], validateStructure: () => [] };
 
 /** The unresolved references of a document that passes fast validation; undefined if libxml2 must decide. */
-function validateQuickly(root: Element, version: Version): readonly Finding[] | undefined {
+function validateQuickly(root: Element, version: Version): readonly SchemaFinding[] | undefined {
   const { valid, sound } = accept(root, version);
   if (!valid) return undefined;
   return sound ? [] : unresolvedReferences(root, version);
 }
 
-function unresolvedReferences(root: Element, version: Version): readonly Finding[] | undefined {
+function unresolvedReferences(root: Element, version: Version): readonly SchemaFinding[] | undefined {
   const { duplicates, unresolved } = checkReferences(root, version);
   return duplicates.length > 0 ? undefined : unresolved;
 }

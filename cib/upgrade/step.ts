@@ -1,4 +1,4 @@
-import type { Finding } from '../schema/finding.js';
+import type { SchemaFinding } from '../schema/finding.js';
 import type { Element } from '../xml/element.js';
 
 /**
@@ -14,7 +14,7 @@ import type { Element } from '../xml/element.js';
 export type UpgradeStep =
   | { readonly kind: 'progress'; readonly level: Level; readonly text: string; readonly origin: Origin }
   | { readonly kind: 'change'; readonly level: Level; readonly text: string; readonly label: Label }
-  | { readonly kind: 'invalid'; readonly level: 'error'; readonly finding: Finding; readonly logged: boolean }
+  | { readonly kind: 'invalid'; readonly level: 'error'; readonly finding: SchemaFinding; readonly logged: boolean }
   | { readonly kind: 'rejected'; readonly level: 'debug'; readonly root: Element }
   | { readonly kind: 'finding' | 'notice'; readonly level: 'warning'; readonly text: string };
 

@@ -1,5 +1,5 @@
 import { CibError } from '../result/error.js';
-import type { Finding } from '../schema/finding.js';
+import type { SchemaFinding } from '../schema/finding.js';
 import type { Validation } from '../schema/validate.js';
 import { isKnown, LATEST_SCHEMA, nextSchema, SCHEMAS, type SchemaName } from '../schema/versions.js';
 import type { Element } from '../xml/element.js';
@@ -7,8 +7,8 @@ import { changeReporter, type Level, type Origin, type UpgradeStep } from './ste
 import { type Transform, TransformError } from './transform.js';
 
 /** A document is valid if this is true or empty. Findings are logged. */
-export type Verdict = boolean | readonly Finding[];
-export type Validate = (root: Element, schema: SchemaName) => Verdict | Promise<Verdict>;
+export type ValidationResult = boolean | readonly SchemaFinding[];
+export type Validate = (root: Element, schema: SchemaName) => ValidationResult | Promise<ValidationResult>;
 
 export interface UpgradeOptions {
   /** The target schema; the latest if it is missing or invalid. */
@@ -74,7 +74,7 @@ const NO_VALIDATION: UpgradeStep = {
     'possibility of upgrades (manually edit to use a supported schema)',
 };
 
-const isValid = (verdict: Verdict): boolean => (typeof verdict === 'boolean' ? verdict : verdict.length === 0);
+const isValid = (verdict: ValidationResult): boolean => (typeof verdict === 'boolean' ? verdict : verdict.length === 0);
 const seriesOf = (schema: SchemaName): string => schema.slice(0, schema.indexOf('.'));
 
 /** The state of one upgrade. */

@@ -6,7 +6,7 @@ import { type Finder, liveFinder } from '../references/finder.js';
 import type { RuleContext } from '../rules/context.js';
 import { forEachPair, isExplicitDefault, sortedBlocks } from '../rules/nvpairs.js';
 import { evaluateRule } from '../rules/rule.js';
-import { passes } from '../rules/verdict.js';
+import { passes } from '../rules/status.js';
 import { fromEpoch } from '../time/arithmetic.js';
 import { localFromEpoch } from '../time/local.js';
 import type { Element } from '../xml/element.js';
@@ -65,9 +65,9 @@ export function definitionsIn(subject: Subject, owners: readonly (Element | unde
   let found: Definition[] = [];
   for (const set of rankedSets(subject.resolve, owners, kind)) {
     const given = set.child('rule');
-    const verdict = given ? constantVerdict(given, subject) : true;
-    if (verdict === false) continue;
-    const rule = verdict ? undefined : given;
+    const holds = given ? constantTruth(given, subject) : true;
+    if (holds === false) continue;
+    const rule = holds ? undefined : given;
     forEachPair(set, subject, (name, value, pair, entry) => {
       const isOwn = pair === entry && set.parent === subject.element;
       if (!isExplicitDefault(value)) found.push({ name, value, pair, entry, set, rule, isOwn });
@@ -78,9 +78,9 @@ export function definitionsIn(subject: Subject, owners: readonly (Element | unde
 }
 
 /** The result of a rule whose inputs the subject has, such as a rule on the agent's type. */
-function constantVerdict(rule: Element, { agent, operation, resolve }: Subject): boolean | undefined {
+function constantTruth(rule: Element, { agent, operation, resolve }: Subject): boolean | undefined {
   let varies = false;
-  const { verdict } = evaluateRule(rule, {
+  const { status } = evaluateRule(rule, {
     resolve,
     get agent() {
       varies ||= !agent;
@@ -99,7 +99,7 @@ function constantVerdict(rule: Element, { agent, operation, resolve }: Subject):
       return undefined;
     },
   });
-  return varies ? undefined : passes(verdict);
+  return varies ? undefined : passes(status);
 }
 
 /** The settings of one kind, such as a resource's parameters. Changes to the tree after its creation are not seen. */
@@ -157,7 +157,7 @@ export class Settings {
   definitionAt(name: string, { now, nodeAttributes }: Moment): Definition | undefined {
     const applies = (rule: Element): boolean =>
       passes(
-        evaluateRule(rule, { ...this.subject, now: localFromEpoch(Math.floor(now / 1000)), nodeAttributes }).verdict,
+        evaluateRule(rule, { ...this.subject, now: localFromEpoch(Math.floor(now / 1000)), nodeAttributes }).status,
       );
     return this.definitions(name).find(({ rule }) => !rule || applies(rule));
   }

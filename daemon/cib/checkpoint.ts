@@ -16,7 +16,7 @@ import type { Lineage } from '../../lib/store/entry.js';
 import { isSegmentName, prunableSegments } from '../../lib/store/journal.js';
 
 /** An immutable copy of the document, as pieces of text. */
-export interface Snapshot {
+export interface FrozenDocument {
   readonly sequence: number;
   readonly boot: string;
   /** In a cluster: the current term, and the term of the last configuration change. */
@@ -54,7 +54,7 @@ const COMPLETE_BACKUPS = 2;
  */
 export async function writeCheckpoint(
   target: CheckpointTarget,
-  snapshot: Snapshot,
+  snapshot: FrozenDocument,
   current: string | undefined,
 ): Promise<string> {
   const { files, directory } = target;

@@ -22,7 +22,7 @@ import type { Lineage } from '../../lib/store/entry.js';
 import { type PendingConfirmation, ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import { changePayload, signature } from '../../lib/store/record.js';
 import type { Terms } from '../../lib/store/recovery.js';
-import type { Snapshot } from './checkpoint.js';
+import type { FrozenDocument } from './checkpoint.js';
 import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';
 import type { DocumentState, Entry, Job } from './ordering.js';
@@ -39,7 +39,7 @@ function takeSnapshot(
   serialized: SerializedCache,
   boot: string,
   sequence: number,
-): Omit<Snapshot, 'term' | 'configurationTerm'> {
+): Omit<FrozenDocument, 'term' | 'configurationTerm'> {
   const saved = root.cloneShallow().set('num_updates', '0');
   const document: string[] = [];
   let status: string[] = [];
@@ -187,7 +187,7 @@ export class LiveDocument {
     return { text: this.serialized.document().join(''), ...this.rank };
   }
 
-  snapshot(boot: string, sequence: number): Snapshot {
+  snapshot(boot: string, sequence: number): FrozenDocument {
     return { ...takeSnapshot(this.cib.root, this.serialized, boot, sequence), term: this.term, ...this.rank };
   }
 

@@ -5,7 +5,7 @@ import type { Editor } from '../../cib/document/editor.js';
 import type { PerformEnv } from '../../cib/operations/environment.js';
 import { ReferenceIndex } from '../../cib/references/index.js';
 import { CibError } from '../../cib/result/error.js';
-import type { Finding } from '../../cib/schema/finding.js';
+import type { SchemaFinding } from '../../cib/schema/finding.js';
 import { type EditedElement, passesFastValidation, validatePartial } from '../../cib/schema/partial.js';
 import { loadValidator, validateConfigured } from '../../cib/schema/validate.js';
 import { isKnown, type SchemaName, versionOf } from '../../cib/schema/versions.js';
@@ -67,7 +67,7 @@ export class Validation {
   }
 }
 
-function throwIfInvalid(findings: readonly Finding[]): void {
+function throwIfInvalid(findings: readonly SchemaFinding[]): void {
   if (findings.length === 0) return;
   const lines = findings.map(({ path, message }) => `${path}: ${message}`);
   throw new CibError('schema_validation', undefined, {}, lines);

@@ -6,12 +6,12 @@ import { EndMark } from '../../lib/store/end-mark.js';
 import { Journal, readHistory } from '../../lib/store/journal.js';
 import { type PendingConfirmation, writePending } from '../../lib/store/pending-confirmation.js';
 import type { Unwritten } from '../../lib/store/record.js';
-import { type Snapshot, writeCheckpoint } from './checkpoint.js';
+import { type FrozenDocument, writeCheckpoint } from './checkpoint.js';
 import type { Event } from './effects.js';
 
 /** A place in the journal at which a checkpoint was taken. */
 interface CheckpointMark {
-  readonly snapshot: Snapshot;
+  readonly snapshot: FrozenDocument;
 }
 
 /** An update of the unconfirmed change's file, ordered with the journal records. */
@@ -135,7 +135,7 @@ export class Writer {
     }
   }
 
-  async save(snapshot: Snapshot): Promise<void> {
+  async save(snapshot: FrozenDocument): Promise<void> {
     const { files, directory, historyBytes, pause } = this.options;
     this.digest = await writeCheckpoint({ files, directory, historyBytes, pause }, snapshot, this.digest);
   }
@@ -209,7 +209,7 @@ export class Writer {
     this.emit({ kind: 'checkpointed', ok: false, now: this.options.now() });
   }
 
-  private async checkpoint(snapshot: Snapshot): Promise<void> {
+  private async checkpoint(snapshot: FrozenDocument): Promise<void> {
     const error = await this.save(snapshot).then(
       () => undefined,
       ({ message }: Error) => message,

@@ -25,7 +25,7 @@ import { Notices } from './nodes/notices.js';
 import { Standing } from './nodes/standing.js';
 import { StartState } from './nodes/start-state.js';
 import { MigrationAnnouncements } from './operations/announcements.js';
-import type { Answer, OperationEvent } from './operations/effects.js';
+import type { OperationEvent, UnrecordedResult } from './operations/effects.js';
 import { HostedResources } from './operations/hosted.js';
 import type { NodeOperations } from './operations/operations.js';
 import { ControllerOptions, type ControllerSetup } from './options.js';
@@ -435,7 +435,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.resources.operate(event, remote);
   }
 
-  private answer(answer: Answer): void {
+  private answer(answer: UnrecordedResult): void {
     if (this.requests.handleAnswer(answer)) return;
     if (this.dc) this.dc.answer(answer);
     else this.send({ kind: 'answer', answer });

@@ -8,7 +8,7 @@ import type { ActionSettings, CapableDevice } from '../../lib/fencing/device.js'
 export type Phase = 'requested' | 'off' | 'on';
 
 /** A peer's capable devices, and which of them have been tried. */
-export interface Answer {
+export interface PeerDevices {
   readonly node: string;
   readonly devices: ReadonlyMap<string, CapableDevice>;
   /** Pairs of phase and device. */
@@ -36,7 +36,7 @@ const settingsOf = (device: CapableDevice, current: CurrentAction): ActionSettin
 
 /** A device that a node may still use in this phase. */
 export function usableDevice(
-  answer: Answer,
+  answer: PeerDevices,
   id: string,
   current: CurrentAction,
   supportsOn = current.action === 'on',
@@ -47,14 +47,14 @@ export function usableDevice(
   return device;
 }
 
-export const markUsed = (answer: Answer, id: string, { phase }: CurrentAction): void =>
+export const markUsed = (answer: PeerDevices, id: string, { phase }: CurrentAction): void =>
   void answer.used.add(`${phase} ${id}`);
 
-export const markUnused = (answer: Answer, id: string, { phase }: CurrentAction): void =>
+export const markUnused = (answer: PeerDevices, id: string, { phase }: CurrentAction): void =>
   void answer.used.delete(`${phase} ${id}`);
 
 /** Devices that a node has not used yet. */
-export const countUsable = (answer: Answer, current: CurrentAction, verifiedOnly: boolean): number =>
+export const countUsable = (answer: PeerDevices, current: CurrentAction, verifiedOnly: boolean): number =>
   [...answer.devices.values()].filter(
     ({ id, isVerified, supportsOn }) =>
       !answer.used.has(`${current.phase} ${id}`) &&
@@ -62,7 +62,7 @@ export const countUsable = (answer: Answer, current: CurrentAction, verifiedOnly
       (supportsOn || current.action !== 'on'),
   ).length;
 
-export const isTarget = ({ node }: Answer, { target }: CurrentAction): boolean =>
+export const isTarget = ({ node }: PeerDevices, { target }: CurrentAction): boolean =>
   node.toLowerCase() === target.toLowerCase();
 
 /**
@@ -70,7 +70,7 @@ export const isTarget = ({ node }: Answer, { target }: CurrentAction): boolean =
  * @param withDelay includes the device's longest delay
  */
 export function deviceTimeout(
-  answer: Answer | undefined,
+  answer: PeerDevices | undefined,
   id: string,
   current: CurrentAction,
   withDelay: boolean,
@@ -83,7 +83,7 @@ export function deviceTimeout(
 }
 
 /** The timeout of a peer that tries all its devices in turn, in seconds. */
-export function nodeTimeout(answer: Answer, current: CurrentAction): number {
+export function nodeTimeout(answer: PeerDevices, current: CurrentAction): number {
   const sum = [...answer.devices.keys()]
     .filter((id) => usableDevice(answer, id, current, false))
     .reduce((total, id) => total + deviceTimeout(answer, id, current, true), 0);
@@ -95,7 +95,7 @@ export function nodeTimeout(answer: Answer, current: CurrentAction): number {
  * @param missing the timeout of one that no peer has
  */
 export function devicesTimeout(
-  answers: readonly Answer[],
+  answers: readonly PeerDevices[],
   devices: readonly string[],
   current: CurrentAction,
   missing: (device: string) => number,

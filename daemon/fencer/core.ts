@@ -14,7 +14,7 @@ import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
-import { type Outcome, OwnedOperation } from './operation.js';
+import { type FencingResult, OwnedOperation } from './operation.js';
 import { Peers } from './peers.js';
 import { Readiness } from './readiness.js';
 import { endEvent, endText } from './texts.js';
@@ -430,7 +430,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       this.delegate.perform(order, { client, isUnfencing: action === 'on' });
   }
 
-  private conclude(operation: Operation, outcome: Outcome): void {
+  private conclude(operation: Operation, outcome: FencingResult): void {
     const { isSuccess, status, reason, delegate, device, output, assumed } = outcome;
     this.owned.delete(operation.id);
     const end = {

@@ -9,7 +9,6 @@ import { invariant } from '../../lib/os/invariant.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
 import { earliest } from '../../lib/os/machine.js';
 import {
-  type Answer,
   type CurrentAction,
   countUsable,
   devicesTimeout,
@@ -18,14 +17,15 @@ import {
   markUnused,
   markUsed,
   nodeTimeout,
+  type PeerDevices,
   usableDevice,
 } from './answers.js';
 import { HEARTBEAT_INTERVAL_MS } from './delivery.js';
 import type { Operation, Order } from './messages.js';
-import { Plan } from './plan.js';
+import { TopologyWalk } from './plan.js';
 import { statusText } from './texts.js';
 
-export interface Outcome {
+export interface FencingResult {
   readonly isSuccess: boolean;
   readonly status: ExecutionStatus;
   readonly reason?: string | undefined;
@@ -41,7 +41,7 @@ export interface OperationHost {
   log(level: LogLevel, text: string): void;
   order(order: Order): void;
   /** The operation gets no further events. */
-  finish(outcome: Outcome): void;
+  finish(outcome: FencingResult): void;
   /** Nodes whose fencers are responsive. */
   peers(): readonly string[];
   /** Whether the target's launcher or fencer is in the cluster. */
@@ -73,9 +73,9 @@ export class OwnedOperation {
    */
   hasLostQuorum = false;
   private state: 'unplanned' | 'query' | 'executing' | 'over' = 'unplanned';
-  private readonly plan: Plan;
+  private readonly plan: TopologyWalk;
   private delay: number;
-  private answers: Answer[] = [];
+  private answers: PeerDevices[] = [];
   private readonly replied = new Set<string>();
   /** The peers that received the device query. Peers that joined later are not awaited. */
   private queried: readonly string[] = [];
@@ -99,7 +99,7 @@ export class OwnedOperation {
     readonly operation: Operation,
     private readonly host: OperationHost,
   ) {
-    this.plan = new Plan(operation, host.levels, (text) => this.log('info', text));
+    this.plan = new TopologyWalk(operation, host.levels, (text) => this.log('info', text));
     this.delay = operation.delay;
     this.boot = operation.boot;
   }
@@ -151,7 +151,7 @@ export class OwnedOperation {
     const count = `${devices.length} device${devices.length === 1 ? '' : 's'}`;
     const result = `Query result ${this.replied.size} of ${this.host.peers().length} from ${node}`;
     this.log('info', `${result} for ${target}/${this.plan.action} (${count})`);
-    const answer: Answer = {
+    const answer: PeerDevices = {
       node,
       devices: new Map(devices.map((device) => [device.id, device])),
       used: new Set(),
@@ -167,7 +167,7 @@ export class OwnedOperation {
   }
 
   /** Whether fencing can begin without the remaining answers. */
-  private isSufficient(answer: Answer): boolean {
+  private isSufficient(answer: PeerDevices): boolean {
     const { current } = this;
     return this.plan.hasLevels
       ? this.hasAllDevices()
@@ -213,7 +213,7 @@ export class OwnedOperation {
     );
   }
 
-  private request(now: number, preferred?: Answer): void {
+  private request(now: number, preferred?: PeerDevices): void {
     const { target, action, client } = this.operation;
     this.awaitedPeer = undefined;
     if (this.hasLostQuorum && this.plan.phase !== 'on') {
@@ -259,7 +259,7 @@ export class OwnedOperation {
   }
 
   /** Prefers a peer that has verified the device. The target itself is the last resort. */
-  private choosePeer(): Answer | undefined {
+  private choosePeer(): PeerDevices | undefined {
     const { current } = this;
     do {
       const device = this.plan.device;
@@ -277,7 +277,7 @@ export class OwnedOperation {
     return undefined;
   }
 
-  private find(device: string | undefined, verifiedOnly: boolean, target: boolean): Answer | undefined {
+  private find(device: string | undefined, verifiedOnly: boolean, target: boolean): PeerDevices | undefined {
     const { current } = this;
     const found = this.answers.find((answer) => {
       if (isTarget(answer, current) !== target) return false;
@@ -290,7 +290,7 @@ export class OwnedOperation {
   }
 
   /** The total timeout in seconds: that of all devices that may be tried. */
-  private totalTimeout(answer: Answer | undefined): number {
+  private totalTimeout(answer: PeerDevices | undefined): number {
     const { current } = this;
     const levels = this.plan.hasLevels ? this.host.levels() : undefined;
     let sum = answer && !levels ? nodeTimeout(answer, current) : 0;
@@ -303,7 +303,7 @@ export class OwnedOperation {
     return (sum > 0 ? sum : current.timeout) + Math.max(0, this.delay);
   }
 
-  private sendOrder(answer: Answer, device: string | undefined, now: number): void {
+  private sendOrder(answer: PeerDevices, device: string | undefined, now: number): void {
     const { target, client, id, timeout: base } = this.operation;
     const { current, delay } = this;
     const { action } = current;
@@ -504,7 +504,7 @@ export class OwnedOperation {
     this.conclude({ isSuccess: false, status, ...(reason && { reason }), ...failed });
   }
 
-  private conclude(outcome: Outcome): void {
+  private conclude(outcome: FencingResult): void {
     invariant(this.state !== 'over', 'an operation has one result');
     this.state = 'over';
     this.plan.undoRemap();

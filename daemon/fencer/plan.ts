@@ -11,7 +11,7 @@ interface PlannedOperation {
 }
 
 /** An operation's position in the topology. A reboot by several devices is remapped to all `off`, then all `on`. */
-export class Plan {
+export class TopologyWalk {
   phase: Phase = 'requested';
   action: FencingActionName;
   hasLevels = false;

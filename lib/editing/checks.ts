@@ -15,5 +15,5 @@ export { advisoryChecks } from './checks/settings.js';
 export { checkObjects } from './checks/table.js';
 export { checkTypos } from './checks/typos.js';
 export { schemaFaults } from './checks/values.js';
-export { blocks, type CheckSettings, defaultChecks, type Verdict } from './checks/verify.js';
+export { blocks, type CheckSettings, defaultChecks, type Verification } from './checks/verify.js';
 export { watchdogProblems } from './checks/watchdog.js';

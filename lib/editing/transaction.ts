@@ -4,7 +4,7 @@ import type { Request, Version } from '../../cib/operations/request.js';
 import type { CibClient, Reply } from '../clients/cib/client.js';
 import { withCall } from '../clients/cib/forced.js';
 import type { PreviewClient } from '../clients/cib/preview.js';
-import { type Verdict, verify } from './checks/verify.js';
+import { type Verification, verify } from './checks/verify.js';
 import type { Plan } from './plan/plan.js';
 import { type Change, changeByRequest, changeOfPreview, mayChangeConfiguration } from './transaction/change.js';
 import { Execution } from './transaction/execute.js';
@@ -50,12 +50,12 @@ export class Transaction<Staged extends Edits = Edits> {
   }
 
   /** The problems that the edits add to their base. */
-  verify(): Promise<Verdict> {
+  verify(): Promise<Verification> {
     return verdictOn(this.client, this.edits, this.settings);
   }
 
   /** The problems of the whole edited configuration. */
-  async verifyAll(this: Transaction<Workspace>): Promise<Verdict> {
+  async verifyAll(this: Transaction<Workspace>): Promise<Verification> {
     const { checks, now } = this.settings;
     return checks === 'none' ? NO_FINDINGS : verify(this.edits, this.client, checks, now());
   }

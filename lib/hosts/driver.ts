@@ -6,7 +6,7 @@ import { longestStallMs } from './corosync/timing.js';
 import { isUnreachable } from './fanout.js';
 import type { HostEngine } from './hosts.js';
 import { ClusterLock } from './lock.js';
-import type { Effect, Tolerated } from './protection/effects.js';
+import type { SetupChange, Tolerated } from './protection/effects.js';
 
 const POLL_INTERVAL_MS = 500;
 const VERIFY_TIMEOUT_MS = 60_000;
@@ -20,7 +20,7 @@ export interface Step {
   isDone?(): Promise<boolean>;
   run?(): Promise<unknown>;
   /** What `run` does to Corosync, SBD or fencing, for the guard. It must change nothing if the step is already done. */
-  readonly effect: Effect | 'none';
+  readonly effect: SetupChange | 'none';
   /**
    * Polled after `run`, until it returns undefined.
    * @returns what is still wrong

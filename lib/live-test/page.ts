@@ -1,6 +1,6 @@
 /** The record of a live test as one HTML page, without scripts or links to other files. */
 import { escapeAttribute } from '../../cib/xml/serialize.js';
-import type { LiveRecord, LiveResult, TimelineEntry, Verdict } from './result.js';
+import type { LiveRecord, LiveResult, TestVerdict, TimelineEntry } from './result.js';
 import { measuredText, predictedText, probeText, titleOf } from './text.js';
 
 /** Only `html` makes markup, and it escapes every other value. */
@@ -33,7 +33,11 @@ tr { break-inside: avoid }
 .test { font-weight: 600; background: #f6f8fa }
 `;
 
-const VERDICTS: Readonly<Record<Verdict, string>> = { passed: 'Passed', failed: 'Failed', incomplete: 'Incomplete' };
+const VERDICTS: Readonly<Record<TestVerdict, string>> = {
+  passed: 'Passed',
+  failed: 'Failed',
+  incomplete: 'Incomplete',
+};
 
 const STATES = ['passed', 'failed', 'skipped'] as const;
 

@@ -37,7 +37,7 @@ export interface Forecast {
 }
 
 /** A skipped case has no forecasts. Any other has one for each event, and a last one for the restoration. */
-export interface Plan extends Case {
+export interface ForecastCase extends Case {
   readonly skipped?: string;
   readonly forecasts: readonly Forecast[];
 }
@@ -64,7 +64,7 @@ function isSupported(event: ScenarioEvent): boolean {
 }
 
 /** Resources stay where a scenario has left them, so each one is predicted from the end of the previous one. */
-export function planCases(cases: readonly Case[], site: Site): Plan[] {
+export function planCases(cases: readonly Case[], site: Site): ForecastCase[] {
   let { start } = site;
   return cases.map((each) => {
     const plan = planCase(each, { ...site, start });
@@ -73,9 +73,9 @@ export function planCases(cases: readonly Case[], site: Site): Plan[] {
   });
 }
 
-export function planCase({ scenario, node }: Case, site: Site): Plan {
+export function planCase({ scenario, node }: Case, site: Site): ForecastCase {
   const { start, timing } = site;
-  const skip = (skipped: string): Plan => ({ scenario, node, skipped, forecasts: [] });
+  const skip = (skipped: string): ForecastCase => ({ scenario, node, skipped, forecasts: [] });
   const events = scenario.steps.filter((step) => 'event' in step);
   const unsupported = events.find(({ event }) => !isSupported(event));
   if (unsupported) return skip(`'${unsupported.text}' cannot run on the real cluster: use --lab`);
@@ -189,7 +189,7 @@ function restoration(start: Outcome, { cluster, facts }: Outcome, events: readon
 }
 
 /** The services that a plan stops, moves, restarts or demotes. */
-export const interruptedBy = ({ forecasts }: Plan): string[] =>
+export const interruptedBy = ({ forecasts }: ForecastCase): string[] =>
   forecasts.flatMap(({ outcome, downtimes }) => [
     ...outagesIn(effectsOf(outcome)),
     ...downtimes.map(({ resource }) => resource),
@@ -208,7 +208,7 @@ function forecastClauses({ outcome, downtimes, monitorDelay }: Forecast): string
 }
 
 /** The interruptions that the operator confirms. */
-export const planLines = (cluster: string, plans: readonly Plan[]): string[] => [
+export const planLines = (cluster: string, plans: readonly ForecastCase[]): string[] => [
   `Plan for the real cluster ${cluster}:`,
   ...plans.flatMap(({ scenario: { name }, node, skipped, forecasts }, at) => [
     `${at + 1}. ${titleOf({ name, node })}`,

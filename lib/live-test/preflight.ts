@@ -12,7 +12,7 @@ import { runScenarios } from '../scenarios/run.js';
 import type { Scenario, TestFile } from '../scenarios/scenario.js';
 import type { LiveContext } from './context.js';
 import type { Mask } from './mask.js';
-import { type Plan, planCases, type Site } from './plan.js';
+import { type ForecastCase, planCases, type Site } from './plan.js';
 import { runProbe } from './probe.js';
 import { findingText, isBlocking, replicaProblem, statusProblems } from './readiness.js';
 import type { Checks } from './scenario.js';
@@ -83,7 +83,7 @@ export const siteOf = async ({ context }: Setup, { cib }: Cluster, ownNode: stri
 });
 
 /** @throws CibError if a scenario is predicted to fail */
-export function predictAll(tests: TestFile, site: Site): Plan[] {
+export function predictAll(tests: TestFile, site: Site): ForecastCase[] {
   const results = [...runScenarios(tests, site.start)];
   refuse(
     'a scenario is predicted to fail',

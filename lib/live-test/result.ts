@@ -49,7 +49,7 @@ export interface LiveResult extends ScenarioResult {
 }
 
 /** `incomplete`: nothing failed, but the run ended early or every scenario was skipped. */
-export type Verdict = 'passed' | 'failed' | 'incomplete';
+export type TestVerdict = 'passed' | 'failed' | 'incomplete';
 
 export interface LiveRecord {
   readonly cluster: string;
@@ -66,7 +66,7 @@ export interface LiveRecord {
   /** The warnings of the health check. */
   readonly warnings: readonly string[];
   readonly results: readonly LiveResult[];
-  readonly verdict: Verdict;
+  readonly verdict: TestVerdict;
 }
 
 /** The last step of every scenario, in which the test takes back its changes and the fenced nodes return. */

@@ -16,7 +16,7 @@ import { OwnChanges } from './changes.js';
 import type { LiveContext } from './context.js';
 import { maskOf, programOf } from './mask.js';
 import { awaitReturn, canSwitchOn } from './nodes.js';
-import { type Plan, planLines } from './plan.js';
+import { type ForecastCase, planLines } from './plan.js';
 import { checkCluster, checkFilters, predictAll, siteOf, unreachableNodes } from './preflight.js';
 import { type Header, type RunRequest, runAll } from './sequence.js';
 import { readCluster, settle } from './wait.js';
@@ -114,7 +114,7 @@ async function takeBackLeftovers(
   }
 }
 
-const has = (plans: readonly Plan[], kind: ScenarioEvent['kind']): boolean =>
+const has = (plans: readonly ForecastCase[], kind: ScenarioEvent['kind']): boolean =>
   plans.some(({ forecasts }) => forecasts.some(({ step }) => step && 'event' in step && step.event.kind === kind));
 
 const SPLIT_LINE =

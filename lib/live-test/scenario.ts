@@ -14,7 +14,7 @@ import type { ScenarioEvent, ScenarioStep } from '../scenarios/scenario.js';
 import { StepFailure } from '../scenarios/step-failure.js';
 import { type Access, Performer } from './events.js';
 import { Observer } from './observer.js';
-import type { Forecast, Plan } from './plan.js';
+import type { Forecast, ForecastCase } from './plan.js';
 import { Probe, probeResult, probeTimeline } from './probe.js';
 import { newFailures, recoveryObstacles, replicaProblem } from './readiness.js';
 import { type LiveResult, RESTORE, type TimelineEntry } from './result.js';
@@ -41,7 +41,7 @@ export type Observed = Pick<LiveResult, 'failures' | 'warnings' | 'needsOperator
 
 type Place = Pick<ScenarioStep, 'line' | 'text'>;
 
-export async function runLive(access: Access, plan: Plan, checks: Checks): Promise<Observed> {
+export async function runLive(access: Access, plan: ForecastCase, checks: Checks): Promise<Observed> {
   const observer = await Observer.begin(access.live, plan.node);
   const probe = checks.probe === undefined ? undefined : new Probe(access.live.setup.context, checks.probe);
   const run = new ScenarioRun(access, plan, checks.ready, observer, probe);
@@ -66,7 +66,7 @@ class ScenarioRun {
 
   constructor(
     private readonly access: Access,
-    private readonly plan: Plan,
+    private readonly plan: ForecastCase,
     private readonly ready: ReadyCommands,
     private readonly observer: Observer,
     private readonly probe: Probe | undefined,

@@ -6,10 +6,10 @@ import { INTERRUPTED } from '../hosts/interruption.js';
 import { scoreDelayMs } from '../patching/services.js';
 import type { Access } from './events.js';
 import { type Mask, maskedResult } from './mask.js';
-import { interruptedBy, type Plan, planCase } from './plan.js';
+import { type ForecastCase, interruptedBy, planCase } from './plan.js';
 import { refuse, siteOf } from './preflight.js';
 import { statusProblems } from './readiness.js';
-import type { LiveRecord, LiveResult, Verdict } from './result.js';
+import type { LiveRecord, LiveResult, TestVerdict } from './result.js';
 import { type Checks, runLive } from './scenario.js';
 import { titleOf } from './text.js';
 import { nowOf, settle, waitFor } from './wait.js';
@@ -25,7 +25,7 @@ export type Header = Omit<LiveRecord, 'end' | 'results' | 'verdict'>;
 export async function runAll(
   access: Access,
   request: RunRequest,
-  plans: readonly Plan[],
+  plans: readonly ForecastCase[],
   header: Header,
   mask: Mask,
 ): Promise<void> {
@@ -53,7 +53,7 @@ export async function runAll(
   request.onEnd({ ...header, end: setup.context.now().toISOString(), results, verdict: verdictOf(plans, results) });
 }
 
-function verdictOf(plans: readonly Plan[], results: readonly LiveResult[]): Verdict {
+function verdictOf(plans: readonly ForecastCase[], results: readonly LiveResult[]): TestVerdict {
   if (results.some(({ failures }) => failures.some(({ problem }) => problem !== INTERRUPTED))) return 'failed';
   const planned = results.filter((_, at) => plans[at]?.skipped === undefined);
   return planned.length > 0 && planned.every(({ passed }) => passed) ? 'passed' : 'incomplete';
@@ -66,7 +66,7 @@ function verdictOf(plans: readonly Plan[], results: readonly LiveResult[]): Verd
 async function runCase(
   access: Access,
   checks: Checks,
-  planned: Plan,
+  planned: ForecastCase,
   approved: ReadonlySet<string>,
   followsAnother: boolean,
 ): Promise<Pick<LiveResult, 'skipped' | 'failures'>> {

@@ -7,10 +7,10 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import { dcVersionOf, isOlder } from '../../cib/document/release.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Finding } from './findings.js';
+import type { MigrationFinding } from './findings.js';
 
 /** @param cib a CIB that our scheduler accepts */
-export async function changedSettings(cib: Element, now: number): Promise<Finding[]> {
+export async function changedSettings(cib: Element, now: number): Promise<MigrationFinding[]> {
   if (!isOlder(dcVersionOf(cib) ?? '2', '3')) return [];
   const { root, log } = await upgradeConfigured(cib, { forOurDaemons: true });
   const dropped = log.flatMap((step) =>

@@ -6,7 +6,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
 import type { InstalledScheduler } from '../clients/cib/capabilities.js';
 import { changedSettings } from './changed-settings.js';
-import { configurationFindings, type Finding, unchecked } from './findings.js';
+import { configurationFindings, type MigrationFinding, unchecked } from './findings.js';
 import { type Disagreement, type Replay, replay } from './replay.js';
 import type { SavedInput, Source } from './sources.js';
 
@@ -20,7 +20,7 @@ export interface MigrationCheck {
   readonly inputs: Readonly<Record<'total' | 'agree' | 'differ' | 'skipped' | 'omitted', number>>;
   /** Newest first. */
   readonly differences: readonly ({ readonly input: string; readonly time: string } & Disagreement)[];
-  readonly findings: readonly Finding[];
+  readonly findings: readonly MigrationFinding[];
   readonly verdict: (typeof VERDICTS)[number];
 }
 
@@ -107,7 +107,7 @@ async function replaySaved({ name, written, read }: SavedInput, request: CheckRe
 }
 
 /** One finding for all inputs that failed for the same reason. Only the current CIB can stop a migration. */
-function replayFindings(results: readonly Replayed[]): Finding[] {
+function replayFindings(results: readonly Replayed[]): MigrationFinding[] {
   const failures = results.filter((result) => result.kind === 'rejected' || result.kind === 'skipped');
   return [...new Set(failures.map(({ reason }) => reason))].map((reason) => {
     const alike = failures.filter((failure) => failure.reason === reason);
@@ -120,7 +120,7 @@ function replayFindings(results: readonly Replayed[]): Finding[] {
 }
 
 /** A migration ends in maintenance mode if metronome would interrupt a resource as soon as it manages the cluster. */
-function interruptions(current: Replayed): Finding[] {
+function interruptions(current: Replayed): MigrationFinding[] {
   if (current.kind !== 'differs' || current.bySafeguard) return [];
   const subjects = current.metronome
     .filter(({ interrupts, blocked }) => interrupts && !blocked)

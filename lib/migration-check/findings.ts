@@ -18,20 +18,20 @@ export const FINDING_CODES = [
   'unchecked',
 ] as const;
 
-export interface Finding {
+export interface MigrationFinding {
   /** An error stops a migration. */
   readonly level: 'error' | 'warning';
   readonly code: (typeof FINDING_CODES)[number];
   readonly text: string;
 }
 
-export const unchecked = (text: string): Finding => ({ level: 'warning', code: 'unchecked', text });
+export const unchecked = (text: string): MigrationFinding => ({ level: 'warning', code: 'unchecked', text });
 
 const REMOTE_PORTS = ['remote-tls-port', 'remote-clear-port'];
 const NO_ONLINE_MIGRATION = "needs metronome's pacemaker-remoted, and cannot be migrated online";
 
 /** @param cib the CIB before any schema upgrade, which would remove the unsupported features */
-export function configurationFindings(cib: Element): Finding[] {
+export function configurationFindings(cib: Element): MigrationFinding[] {
   const unsupported = new Unsupported(cib);
   const resources = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
   const ports = REMOTE_PORTS.filter((name) => Number(cib.get(name)) > 0);
@@ -39,7 +39,7 @@ export function configurationFindings(cib: Element): Finding[] {
     ...resources.flatMap((each) => (each.name === 'primitive' ? primitiveFindings(each, unsupported) : [])),
     ...resources.flatMap((each) => (each.name === 'bundle' ? bundleFindings(each, unsupported) : [])),
     ...ports.map(
-      (name): Finding => ({
+      (name): MigrationFinding => ({
         level: 'warning',
         code: 'remote-cib',
         text: `${name} is set, but remote CIB administration is not supported: use SSH or pcsd`,
@@ -48,7 +48,7 @@ export function configurationFindings(cib: Element): Finding[] {
   ];
 }
 
-function primitiveFindings(primitive: Element, unsupported: Unsupported): Finding[] {
+function primitiveFindings(primitive: Element, unsupported: Unsupported): MigrationFinding[] {
   const { id } = primitive;
   if (unsupported.primitive(primitive)) {
     const text = `resource ${id} has the unsupported class ${unsupported.classOf(primitive)}: use an OCF agent or a systemd unit`;
@@ -63,8 +63,10 @@ function primitiveFindings(primitive: Element, unsupported: Unsupported): Findin
     : [];
 }
 
-function bundleFindings(bundle: Element, unsupported: Unsupported): Finding[] {
-  const error = (text: string): Finding[] => [{ level: 'error', code: 'bundle', text: `bundle ${bundle.id} ${text}` }];
+function bundleFindings(bundle: Element, unsupported: Unsupported): MigrationFinding[] {
+  const error = (text: string): MigrationFinding[] => [
+    { level: 'error', code: 'bundle', text: `bundle ${bundle.id} ${text}` },
+  ];
   if (unsupported.bundle(bundle)) return error('uses rkt, which is not supported: use podman or docker');
   return bundle.child('primitive') ? error(`has a primitive, so its image ${NO_ONLINE_MIGRATION}`) : [];
 }
@@ -80,7 +82,7 @@ const SUPPORTED_PROGRAMS =
   /\/(?:attrd_updater|cibadmin|crmadmin|crm_\w+|ipmiservicelogd|iso8601|notifyServicelogEvent|pacemaker[\w-]+|sbd|stonith_admin)(?:\.displaced| \(deleted\))?$/;
 
 /** The programs of a node that reach Pacemaker's daemons through its C libraries. */
-export async function hostFindings(runner: Runner, node: string): Promise<Finding[]> {
+export async function hostFindings(runner: Runner, node: string): Promise<MigrationFinding[]> {
   const { status, stdout, stderr } = await runner.run(node, ['sh', '-c', LIST_CLIENTS]);
   if (status !== 0) throw new CibError('EIO', `cannot list the programs: ${stderr.trim()}`);
   const programs = [...new Set(stdout.split('\n'))].filter((path) => path !== '' && !SUPPORTED_PROGRAMS.test(path));

@@ -10,7 +10,7 @@ import { nodeError, onEach } from '../hosts/fanout.js';
 import type { Runner } from '../hosts/runner.js';
 import { decodeContent, readText } from '../os/fs/text.js';
 import { memberNames } from '../setup/migration/stack.js';
-import { type Finding, hostFindings, unchecked } from './findings.js';
+import { hostFindings, type MigrationFinding, unchecked } from './findings.js';
 
 export interface SavedInput {
   /** `node1:pe-input-7.bz2` */
@@ -27,7 +27,7 @@ export interface Source {
   readonly isReport: boolean;
   readonly inputs: readonly SavedInput[];
   /** Findings about the hosts. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly MigrationFinding[];
 }
 
 const INPUT_DIRECTORY = '/var/lib/pacemaker/pengine';

@@ -14,7 +14,7 @@ import type { Shape } from './shape.js';
 import { valueXml } from './xml.js';
 
 /** Collects a command's result and messages for one JSON or XML document, in the same envelope as the tools use. */
-export class Answer {
+export class AnswerBuilder {
   readonly messages: Message[] = [];
   /** The findings that the line's error stands for. Its messages have their text already. */
   errorFindings: readonly Message[] = [];

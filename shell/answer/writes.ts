@@ -9,15 +9,15 @@ import type { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient, Reply } from '../../lib/clients/cib/client.js';
 import { mayBeInEffect } from '../../lib/clients/cib/unstored.js';
-import type { Answer } from './answer.js';
+import type { AnswerBuilder } from './answer.js';
 
 /** Perform a write, and set `changed` in the document of its line. */
-export function recordedWrite(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
+export function recordedWrite(answer: AnswerBuilder, client: CibClient, request: Request): Promise<Reply> {
   const isRecorded = isChange(request.operation) || endsTrial(request.operation);
   return isRecorded && !answer.changed ? write(answer, client, request) : client.call(request);
 }
 
-async function write(answer: Answer, client: CibClient, request: Request): Promise<Reply> {
+async function write(answer: AnswerBuilder, client: CibClient, request: Request): Promise<Reply> {
   // A patch is the difference from the version that it applies to, so a commit needs no further read.
   const isCertain = request.operation === 'patch' || endsTrial(request.operation);
   const before = isCertain ? undefined : await client.call({ operation: 'query' }).catch(ignoreCibError);

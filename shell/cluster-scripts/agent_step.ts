@@ -1,6 +1,6 @@
 import type { Element } from '../../cib/xml/element.js';
 import { parseAgentXml } from '../../lib/agents/metadata-xml.js';
-import type { Draft, Loaders } from './assemble.js';
+import type { Loaders, PartialScript } from './assemble.js';
 import type { Parameter, RawAction, Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 import { override } from './steps.js';
@@ -9,7 +9,11 @@ import { override } from './steps.js';
  * Includes a resource agent as a step with the agent's parameters, which expands to a primitive.
  * @returns the name of the include, and the action that creates the primitive
  */
-export async function includeAgent(draft: Draft, include: Source, loaders: Loaders): Promise<[string, RawAction]> {
+export async function includeAgent(
+  draft: PartialScript,
+  include: Source,
+  loaders: Loaders,
+): Promise<[string, RawAction]> {
   const agent = textIn(include, 'agent');
   const metadata = parseAgentXml(await loaders.agent(agent));
   const name = textIn(include, 'name') || metadata.get('name') || (agent.split(':').at(-1) as string);
@@ -82,7 +86,7 @@ const textOf = (element: Element, name: string): string => element.child(name)?.
  * A step named after its script becomes the unnamed step, so that its parameters need no prefix, unless they conflict
  * with those of an existing unnamed step.
  */
-function hoistOrScope(draft: Draft, step: Step, agent: string, operations: string): void {
+function hoistOrScope(draft: PartialScript, step: Step, agent: string, operations: string): void {
   const base = draft.steps.find(({ name }) => name === undefined);
   const taken = new Set(base?.parameters.map(({ name }) => name));
   const hoisted =

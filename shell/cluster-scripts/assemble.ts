@@ -20,7 +20,7 @@ export interface Loaders {
 }
 
 /** A script whose includes are still being resolved. */
-export interface Draft {
+export interface PartialScript {
   readonly name: string;
   readonly scope: Scope;
   steps: Step[];
@@ -41,7 +41,7 @@ export async function assemble(
     throw new CibError('EINVAL', `Unsupported script version (expected ${FORMAT}, got ${version ?? 'None'})`);
   }
   const scope: Scope = { name };
-  const draft: Draft = { name, scope, steps: stepsOf(source, scope) };
+  const draft: PartialScript = { name, scope, steps: stepsOf(source, scope) };
   const includes = new Map<string, RawAction>();
   for (const include of records(source['include'])) {
     if ('agent' in include) includes.set(...(await includeAgent(draft, include, loaders)));

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Draft, Loaders } from './assemble.js';
+import type { Loaders, PartialScript } from './assemble.js';
 import type { RawAction, Step } from './model.js';
 import { isYesValue, records, type Source, textIn } from './source.js';
 import { override } from './steps.js';
@@ -8,7 +8,11 @@ import { override } from './steps.js';
  * Includes another script as a step that contains its steps.
  * @returns the name of the include, and the action that runs the script
  */
-export async function includeScript(draft: Draft, include: Source, loaders: Loaders): Promise<[string, RawAction]> {
+export async function includeScript(
+  draft: PartialScript,
+  include: Source,
+  loaders: Loaders,
+): Promise<[string, RawAction]> {
   const script = await loaders.script(textIn(include, 'script'));
   const name = textIn(include, 'name') || script.name;
   const step: Step = {
@@ -47,7 +51,7 @@ function stepNamed(script: string, steps: readonly Step[], name: string): Step {
   throw new CibError('EINVAL', problem);
 }
 
-function overrideParameter(step: Step, overrides: Source, script: string, { scope }: Draft): void {
+function overrideParameter(step: Step, overrides: Source, script: string, { scope }: PartialScript): void {
   const name = textIn(overrides, 'name');
   const parameter = step.parameters.find((one) => one.name === name);
   if (!parameter) throw new CibError('EINVAL', `Referenced parameter '${name}' not found in '${script}'`);

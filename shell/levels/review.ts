@@ -4,7 +4,7 @@ import type { Side } from '../../cib/merge/conflict.js';
 import { CibError } from '../../cib/result/error.js';
 import { agentCatalog } from '../../lib/agents/catalog.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import type { CheckSettings, Verdict } from '../../lib/editing/checks.js';
+import type { CheckSettings, Verification } from '../../lib/editing/checks.js';
 import { hasImpact, type Impact, isLongPlan } from '../../lib/editing/impact.js';
 import type { Change, Committed, Preconditions, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { CommitEdits, ConflictPolicy, Edits } from '../../lib/editing/workspace.js';
@@ -97,7 +97,7 @@ export interface Commit {
  */
 export async function commitReviewed(session: Session, commit: Commit, options: ReviewOptions): Promise<Committed> {
   warnOfLostComment(session, commit.client, options.note);
-  const held: Verdict[] = [];
+  const held: Verification[] = [];
   try {
     return await commitObserved(session, commit, reviewerFor(session, options, held));
   } catch (error) {
@@ -109,7 +109,7 @@ export async function commitReviewed(session: Session, commit: Commit, options: 
   }
 }
 
-function showHeld(session: Session, held: Verdict[]): void {
+function showHeld(session: Session, held: Verification[]): void {
   for (const verdict of held.splice(0)) showVerdict(session, verdict);
 }
 
@@ -156,7 +156,7 @@ export async function commitNothing(session: Session, client: CibClient): Promis
 }
 
 /** @param held collects the warnings that wait for the plan, which could push them off the screen */
-function reviewerFor(session: Session, options: ReviewOptions, held: Verdict[]): Reviewer {
+function reviewerFor(session: Session, options: ReviewOptions, held: Verification[]): Reviewer {
   const isApproved = options.acceptsInterruption || session.options.ifPlan !== undefined;
   const shouldAsk = isInteractive(session, options) && !isApproved;
   const shouldLog = options.logsImpact === true && !session.options.dryRun;
@@ -180,7 +180,7 @@ function reviewerFor(session: Session, options: ReviewOptions, held: Verdict[]):
 }
 
 /** @throws Declined unless the user wants to commit what the findings refuse */
-async function confirmDespite(session: Session, verdict: Verdict): Promise<void> {
+async function confirmDespite(session: Session, verdict: Verification): Promise<void> {
   const code = isOnlyRunning(verdict) ? 'EBUSY' : 'EINVAL';
   if (session.options.dryRun) throw new Declined(code, 'verification failed');
   if (await session.ask('Do you still want to commit?')) return;
@@ -190,7 +190,7 @@ async function confirmDespite(session: Session, verdict: Verdict): Promise<void>
 }
 
 /** The change is valid, but removes resources that would have to be stopped first. */
-export function isOnlyRunning({ violations, findings }: Verdict): boolean {
+export function isOnlyRunning({ violations, findings }: Verification): boolean {
   const errors = [...violations, ...findings].filter(({ level }) => level === 'error');
   return errors.length > 0 && errors.every(({ code }) => code === 'removes-running');
 }
@@ -210,14 +210,19 @@ function diffPrinter(session: Session): Reviewer['merged'] {
 export const testGateFor = async (session: Session, file: string | undefined): Promise<TransactionSettings['test']> =>
   file === undefined ? undefined : (await import('../scenarios/run.js')).testGate(session, file);
 
-export function showVerdict(session: Session, { violations, findings }: Verdict): void {
+export function showVerdict(session: Session, { violations, findings }: Verification): void {
   for (const each of [...violations, ...findings]) session.tell(each);
   if (session.env['METRONOME_LAB'] && findings.some(({ code }) => code === 'fence-device-missing'))
     session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');
 }
 
 /** Asks for confirmation if running resources would be interrupted, or the command has a question of its own. */
-async function confirmImpact(session: Session, impact: Impact, options: ReviewOptions, held: Verdict[]): Promise<void> {
+async function confirmImpact(
+  session: Session,
+  impact: Impact,
+  options: ReviewOptions,
+  held: Verification[],
+): Promise<void> {
   if (!hasImpact(impact) && options.question === undefined) return;
   session.change.isPlanShown = true;
   if (!isLongPlan(impact)) showHeld(session, held);

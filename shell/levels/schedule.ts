@@ -16,7 +16,7 @@ export async function currentCib(session: Session, stored?: Element): Promise<El
 /** `currentCib` as it would be after a commit of the staged edits. */
 export async function stagedCib(session: Session): Promise<Element> {
   if (!session.openWorkspace?.isChanged) return currentCib(session);
-  const { pendingCommit } = await import('../following.js');
+  const { pendingCommit } = await import('../rebasing.js');
   return withCurrentStatus(await session.cib(), (await pendingCommit(session)).cib);
 }
 

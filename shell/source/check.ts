@@ -12,7 +12,7 @@ import { Masking } from './masking.js';
 import { sourceFiles } from './paths.js';
 import { emptySurroundings } from './surroundings.js';
 
-export interface Finding extends Diagnostic {
+export interface SourceFinding extends Diagnostic {
   /** The line of the file, as far as it holds no secret. */
   readonly source?: string;
 }
@@ -24,7 +24,7 @@ export async function checkFiles(
   session: Session,
   paths: readonly string[],
   variables?: Variables,
-): Promise<Finding[]> {
+): Promise<SourceFinding[]> {
   const sources = await Promise.all(sourceFiles(paths).map(readSource));
   return checkSources(
     session,
@@ -32,7 +32,7 @@ export async function checkFiles(
   );
 }
 
-export async function checkSources(session: Session, sources: readonly Source[]): Promise<Finding[]> {
+export async function checkSources(session: Session, sources: readonly Source[]): Promise<SourceFinding[]> {
   const { diagnostics, entries } = await diagnose(sources, await emptySurroundings(session));
   const first = sources.find(({ file }) => !isTestFile(file));
   const isEmpty = first && entries.all.length === 0 && entries.errors.length === 0;
@@ -52,7 +52,7 @@ async function readSource(file: string): Promise<Source> {
   }
 }
 
-export function findingsText(findings: readonly Finding[], { isOnTerminal, console }: Session): string {
+export function findingsText(findings: readonly SourceFinding[], { isOnTerminal, console }: Session): string {
   const { error, warn, info } = console.paint.state;
   const colours = { error, warning: warn, note: info };
   return findings
@@ -64,7 +64,10 @@ export function findingsText(findings: readonly Finding[], { isOnTerminal, conso
     .join('');
 }
 
-function excerpt({ source, line, column, endLine, endColumn }: Finding, colour: (text: string) => string): string {
+function excerpt(
+  { source, line, column, endLine, endColumn }: SourceFinding,
+  colour: (text: string) => string,
+): string {
   if (source === undefined) return '';
   const shown = (from: number, to?: number): string => source.slice(from, to).replaceAll('\t', '    ');
   const marked = width(shown(column - 1, endLine === line ? endColumn - 1 : undefined));

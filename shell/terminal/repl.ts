@@ -9,7 +9,7 @@ import { resourcesOf } from '../levels/selector.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
 import { assist } from './assistance.js';
-import { type Answer, Editor, type Output } from './editor/editor.js';
+import { Editor, type LineInput, type Output } from './editor/editor.js';
 import type { Input } from './editor/keyboard.js';
 import { decoratorFor } from './highlight/decorator.js';
 import { NameCache } from './highlight/names.js';
@@ -171,7 +171,7 @@ function addToHistory(lines: string[], line: string): void {
   lines.unshift(line);
 }
 
-function answerText(answer: Answer): string {
+function answerText(answer: LineInput): string {
   if (answer === 'interrupted') throw new Interrupted();
   return answer === 'end' ? 'n' : answer.line;
 }

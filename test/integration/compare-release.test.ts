@@ -39,7 +39,7 @@ t.test('every source has cases, and an id selects one again', async (t) => {
   const directory = t.testdir();
   const cases = await allCases(directory, 1);
   const ids = cases.map(({ id }) => id);
-  for (const source of ['trials', 'help', 'clients', 'scripts', 'laws', 'tools', 'drift'])
+  for (const source of ['exercises', 'help', 'clients', 'scripts', 'laws', 'tools', 'drift'])
     t.ok(select(cases, [`${source}/`]).length > 10, source);
   t.equal((await allCases(directory, 1)).map(({ id }) => id).join(), ids.join());
   t.same(select(cases, ids.slice(-1)), cases.slice(-1));

@@ -5,7 +5,7 @@ import type { Membership } from '../../lib/clients/membership/membership.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { type Reading, type RoleAnswer, RoleMemory } from './continuity.js';
-import { type ClusterReader, type Snapshot, sharedReads } from './reader.js';
+import { type ClusterReader, type ClusterReading, sharedReads } from './reader.js';
 import type { CheckedRole } from './roles.js';
 
 const changesProperties = (patch: Element): boolean =>
@@ -20,7 +20,7 @@ export class RoleChecker {
     private readonly env: ClientEnvironment,
     private readonly clock: Clock,
     private readonly reader: ClusterReader,
-    private readonly readCluster: () => Promise<Snapshot | undefined>,
+    private readonly readCluster: () => Promise<ClusterReading | undefined>,
   ) {
     this.readMembership = sharedReads(clock, () => this.hasAllNodes());
     reader.watcher = {

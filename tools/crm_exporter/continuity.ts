@@ -8,7 +8,7 @@ import { isControllerOnline, isMember } from '../../cib/cluster/node-state.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import type { Element } from '../../cib/xml/element.js';
 import { hasRecord } from '../../lib/setup/migration/record.js';
-import type { Snapshot } from './reader.js';
+import type { ClusterReading } from './reader.js';
 import { type CheckedRole, type Part, recordedState, servingParts } from './roles.js';
 
 /** How long a role is kept without confirmation. This equals an upgrade's timeout for a node to rejoin. */
@@ -24,7 +24,7 @@ export interface Reading {
   /** Monotonic milliseconds, from before the read. */
   readonly at: number;
   /** Undefined if the daemons do not answer. */
-  readonly snapshot: Pick<Snapshot, 'cluster' | 'node' | 'isQuorate'> | undefined;
+  readonly snapshot: Pick<ClusterReading, 'cluster' | 'node' | 'isQuorate'> | undefined;
   /** An upgrade or migration holds the cluster in maintenance mode, and all nodes are Corosync members. */
   readonly isPlannedRestart: boolean;
 }

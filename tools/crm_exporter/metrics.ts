@@ -13,7 +13,7 @@ import { failedRollbacksIn } from '../../cib/document/trial.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { HealthFinding } from '../../lib/health/codes.js';
 import { displayRole } from '../../lib/status/primitive.js';
-import type { Snapshot } from './reader.js';
+import type { ClusterReading } from './reader.js';
 
 /** All are gauges, with the prefix `metronome_`. */
 const HELP = {
@@ -70,7 +70,7 @@ class Metrics {
 
 /** Each argument is undefined if its daemon does not answer. */
 export function metricsText(
-  snapshot: Snapshot | undefined,
+  snapshot: ClusterReading | undefined,
   fencing: readonly FencingAction[] | undefined,
   findings: readonly HealthFinding[] = [],
 ): string {

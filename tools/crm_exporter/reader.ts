@@ -24,7 +24,7 @@ const ANSWER_TIMEOUT_MS = 2000;
 /** Rules and failure timeouts depend on the time, so an unchanged CIB is also unpacked again. */
 const UNPACK_LIFETIME_MS = 10_000;
 
-export interface Snapshot {
+export interface ClusterReading {
   /** The next read may update `cluster.cib` in place. */
   readonly cluster: PresentCluster;
   /** The name of this node in the cluster. */
@@ -91,7 +91,7 @@ export class ClusterReader {
   ) {}
 
   /** @throws CibError */
-  async snapshot(): Promise<Snapshot> {
+  async snapshot(): Promise<ClusterReading> {
     try {
       this.cib ??= await openCib(this.env, PROGRAM);
       await this.watch(this.cib);

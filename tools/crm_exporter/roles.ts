@@ -12,7 +12,7 @@ import {
   isPendingRoleChange,
   isReachable,
 } from '../../cib/cluster/placement/instances.js';
-import type { Snapshot } from './reader.js';
+import type { ClusterReading } from './reader.js';
 
 export type CheckedRole = 'started' | 'promoted' | 'unpromoted';
 
@@ -35,7 +35,7 @@ export interface Part {
   readonly isExclusive: boolean;
 }
 
-type View = Pick<Snapshot, 'cluster' | 'node' | 'isQuorate'>;
+type View = Pick<ClusterReading, 'cluster' | 'node' | 'isQuorate'>;
 
 /** @returns undefined unless the resource has the role on this node */
 export function servingParts(

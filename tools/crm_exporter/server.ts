@@ -6,7 +6,7 @@ import { assess } from '../../lib/health/assess.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { RoleChecker } from './checker.js';
 import { metricsText } from './metrics.js';
-import { ClusterReader, type Snapshot, sharedReads } from './reader.js';
+import { ClusterReader, type ClusterReading, sharedReads } from './reader.js';
 import { recentResults } from './recent.js';
 import type { CheckedRole } from './roles.js';
 
@@ -24,13 +24,13 @@ function routes(env: ClientEnvironment, clock: Clock): (request: IncomingMessage
   const reader = new ClusterReader(env, clock);
   const readCluster = sharedReads(clock, () => reader.snapshot());
   const readFencing = sharedReads(clock, () => reader.fencingHistory());
-  const findingsOf = recentResults(clock, ({ cluster, trial }: Snapshot) =>
+  const findingsOf = recentResults(clock, ({ cluster, trial }: ClusterReading) =>
     assess(cluster.cib.clone(), [], clock.now(), trial),
   );
   // Created lazily, because it watches every CIB change, which /metrics does not need.
   let checker: RoleChecker | undefined;
   let rendered:
-    | { readonly snapshot: Snapshot | undefined; readonly fencing: unknown; readonly text: string }
+    | { readonly snapshot: ClusterReading | undefined; readonly fencing: unknown; readonly text: string }
     | undefined;
   return async ({ method = '', url = '', headers }) => {
     if (!METHODS.includes(method)) return [405, `Invalid method: expected ${METHODS.join(', ')}\n`];

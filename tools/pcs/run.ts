@@ -5,13 +5,13 @@ import type { MakeContext, Streams } from '../../lib/command/run.js';
 import { reportSuccess } from '../../lib/command/success.js';
 import { versionText } from '../../lib/pcsd/version.js';
 import {
-  type Answer,
   isNoun,
   matchesPlaceholder,
   type Noun,
   type NounIndex,
   type OutputFormat,
   type PcsCommand,
+  type PcsResult,
 } from './cli/command.js';
 import { PcsContext } from './cli/context.js';
 import { CommandLineError, Refused } from './cli/errors.js';
@@ -111,7 +111,7 @@ async function perform(
   command: PcsCommand,
   words: readonly string[],
   context: PcsContext,
-): Promise<Answer | undefined> {
+): Promise<PcsResult | undefined> {
   // Host commands declare --dry-run and implement it themselves.
   if (context.has('dry-run') && !command.options?.includes('dry-run'))
     return (await import('./cli/dry-run.js')).dryRun(command, words, context);
@@ -199,7 +199,7 @@ export function checkOptions({ options = [], formats = [], changed, hasPlan }: P
 
 const formatOf = (given: GivenOptions): OutputFormat => (given.get('output-format') ?? 'text') as OutputFormat;
 
-function print({ text, json, pretty, cmd, exit = 0 }: Answer, format: OutputFormat, streams: Streams): number {
+function print({ text, json, pretty, cmd, exit = 0 }: PcsResult, format: OutputFormat, streams: Streams): number {
   const lines =
     format === 'json' && json
       ? [pretty ? prettyJson(json()) : jsonText(json())]

@@ -13,8 +13,8 @@ import { editedBy } from './edits.js';
 import { refuseAclChanges } from './grant.js';
 import { blockedMoves } from './moves.js';
 import { checkOperation, NeedsConstraint, operationOf, withOperations } from './operations.js';
-import type { Draft, Previews } from './previews.js';
-import type { Applied, ChangeRequest, Plan } from './request.js';
+import type { PreviewedEdits, Previews } from './previews.js';
+import type { Applied, ChangeRequest, PlanView } from './request.js';
 import { commitApproved, digestOf, PlanChanged, type Requester, review } from './review.js';
 import { shadowNameOf, UserShadow } from './shadow.js';
 
@@ -46,7 +46,7 @@ export function commandsOf(request: ChangeRequest, user?: string): string[] {
 }
 
 /** Previews a change. Errors are returned in the plan's `problem`. */
-export async function plan(client: LiveClient, given: ChangeRequest, planner: Planner): Promise<Plan> {
+export async function plan(client: LiveClient, given: ChangeRequest, planner: Planner): Promise<PlanView> {
   try {
     const request = withOperations(given);
     if (request.kind === 'operation') return await planOperation(client, request, planner);
@@ -121,7 +121,7 @@ export async function applyChange(
   }
 }
 
-async function planDraft(client: LiveClient, draft: Draft, planner: Planner): Promise<Plan> {
+async function planDraft(client: LiveClient, draft: PreviewedEdits, planner: Planner): Promise<PlanView> {
   const { previews, mayGrant } = planner;
   if (!mayGrant) refuseAclChanges(draft.edits);
   const reviewed = await review(client, draft, planner);
@@ -129,7 +129,7 @@ async function planDraft(client: LiveClient, draft: Draft, planner: Planner): Pr
   return reviewed.plan;
 }
 
-async function planOperation(client: LiveClient, request: OperationRequest, requester: Requester): Promise<Plan> {
+async function planOperation(client: LiveClient, request: OperationRequest, requester: Requester): Promise<PlanView> {
   const cib = await readCib(client);
   await checkOperation(client, cib, request);
   const { impact, id, remarks = [], notes = [] } = await operationOf(request).plan(client, cib, requester);
@@ -153,7 +153,7 @@ async function draftOf(
   request: Exclude<ChangeRequest, OperationRequest>,
   requester: Requester,
   shadow?: UserShadow,
-): Promise<Draft> {
+): Promise<PreviewedEdits> {
   if (request.kind === 'undo')
     return {
       commands: commandsOf(request),
@@ -177,7 +177,7 @@ async function draftOn(
   earlier: Edits,
   request: LinesRequest,
   { user, now }: Requester,
-): Promise<Draft> {
+): Promise<PreviewedEdits> {
   const { cib, remarks } = await editedBy(request.lines, earlier.cib, now);
   const edits = { ...earlier, cib };
   return { commands: commandsOf(request, user), remarks, objections: await blockedMoves(client, edits, now()), edits };

@@ -5,7 +5,7 @@ import { serialize } from '../../cib/xml/serialize.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 
 /** A request, as edits of the configuration that it was previewed on. */
-export interface Draft {
+export interface PreviewedEdits {
   readonly commands: readonly string[];
   /** The commands' output and warnings. */
   readonly remarks: readonly string[];
@@ -20,9 +20,12 @@ const MAX_PREVIEWS = 16;
 /** The latest previews, by the digest of their plan, so that exactly the previewed edits are applied. */
 export class Previews {
   /** The CIBs are stored as text, which takes much less memory than a tree. */
-  private readonly drafts = new Map<string, Omit<Draft, 'edits'> & { readonly base: string; readonly cib: string }>();
+  private readonly drafts = new Map<
+    string,
+    Omit<PreviewedEdits, 'edits'> & { readonly base: string; readonly cib: string }
+  >();
 
-  keep(digest: string, { edits, ...draft }: Draft): void {
+  keep(digest: string, { edits, ...draft }: PreviewedEdits): void {
     this.drafts.delete(digest);
     this.drafts.set(digest, { ...draft, base: textOf(edits.base), cib: textOf(edits.cib) });
     const [oldest] = this.drafts.keys();
@@ -30,7 +33,7 @@ export class Previews {
   }
 
   /** Removes and returns a preview, so that it is applied only once. */
-  take(digest: string): Draft | undefined {
+  take(digest: string): PreviewedEdits | undefined {
     const kept = this.drafts.get(digest);
     this.drafts.delete(digest);
     if (!kept) return undefined;

@@ -22,7 +22,7 @@ export const OPERATIONS = ['cleanup', 'restart', 'fence', 'move'] as const;
 export type OperationName = (typeof OPERATIONS)[number];
 
 /** The preview of a change. */
-export interface Plan extends Impact {
+export interface PlanView extends Impact {
   /** The equivalent shell commands. */
   readonly commands: readonly string[];
   /** The error that prevents the change. */
@@ -53,7 +53,7 @@ export interface Applied {
   /** The new revision; empty if the configuration did not change. */
   readonly revision?: string;
   /** The updated plan, if it differs from the approved one. Nothing was changed. */
-  readonly plan?: Plan;
+  readonly plan?: PlanView;
   /** The id for `outcome`, if the change is being followed. */
   readonly outcome?: string | undefined;
 }

@@ -5,19 +5,19 @@ import { CibError } from '../../cib/result/error.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
-import { defaultChecks, type Verdict } from '../../lib/editing/checks.js';
+import { defaultChecks, type Verification } from '../../lib/editing/checks.js';
 import { exposureSummary, type Impact, sectionsOf } from '../../lib/editing/impact.js';
 import { errorOf, PlanRefused, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import { changesIn, type PlannedChange, planText } from '../../shell/plan/plan.js';
-import type { Draft } from './previews.js';
-import type { Plan } from './request.js';
+import type { PreviewedEdits } from './previews.js';
+import type { PlanView } from './request.js';
 
 export interface Reviewed {
-  readonly plan: Plan;
+  readonly plan: PlanView;
   /** The user approves the findings together with the plan. */
-  readonly verdict: Verdict;
+  readonly verdict: Verification;
 }
 
 /** For whom and when a change is reviewed. */
@@ -50,7 +50,7 @@ export const diffLinesOf = (changes: readonly PlannedChange[]): string[] => plan
 const NO_IMPACT: Impact = { effects: [], interrupts: false };
 
 /** @throws CibError on a conflict, an invalid result, or if the daemon would refuse the change to this user */
-export async function review(client: CibClient, draft: Draft, requester: Requester): Promise<Reviewed> {
+export async function review(client: CibClient, draft: PreviewedEdits, requester: Requester): Promise<Reviewed> {
   const { commands, edits, objections = [] } = draft;
   const planned = await new Transaction(client, edits, settingsFor(requester)).plan();
   const { diff, verdict, warnings, impact = NO_IMPACT, id, refusal } = planned;
@@ -62,7 +62,7 @@ export async function review(client: CibClient, draft: Draft, requester: Request
       .filter(({ level, serious = false }) => (serious || level === 'error') === isError)
       .map(({ text }) => text);
   const contents = [edits.base, edits.cib].map((cib) => cib.elements('configuration').map((each) => serialize(each)));
-  const plan: Plan = {
+  const plan: PlanView = {
     commands,
     // pcs has printed some of the findings already.
     remarks: draft.remarks.filter((remark) => !verdict.findings.some(({ text }) => text === remark)),

@@ -1,6 +1,6 @@
 import { createContext } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
-import type { Applied, ChangeRequest, Plan } from '../change/request.js';
+import type { Applied, ChangeRequest, PlanView } from '../change/request.js';
 import type { DraftSummary } from '../queries/draft.js';
 import { Choices } from './choices.js';
 import { Drafts, isOpen } from './draft.js';
@@ -47,7 +47,7 @@ export function ChangeDialog({ request: proposed, close }: Props) {
   );
 }
 
-function titleOf(request: ChangeRequest, plan: Plan | undefined): string {
+function titleOf(request: ChangeRequest, plan: PlanView | undefined): string {
   if (plan?.problem !== undefined) return 'Cannot apply this change';
   if (request.kind !== 'draft' || plan?.isOperation) return 'Change preview';
   return request.lines.length === 0 ? 'Review of the draft' : 'The draft with this change';
@@ -59,12 +59,12 @@ interface PreviewProps extends Props {
 
 function Preview({ request, close, replace }: PreviewProps) {
   const draft = useContext(Drafts);
-  const [plan, setPlan] = useState<Plan>();
+  const [plan, setPlan] = useState<PlanView>();
   const [notice, setNotice] = useState('');
   const [busy, setBusy] = useState(false);
   const [force, setForce] = useState(false);
   useEffect(() => {
-    post<Plan>('plan', { request }).then(setPlan, (error: Error) => setNotice(error.message));
+    post<PlanView>('plan', { request }).then(setPlan, (error: Error) => setNotice(error.message));
   }, []);
   const attempt = (send: () => Promise<void>) => async (): Promise<void> => {
     setBusy(true);

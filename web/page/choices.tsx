@@ -1,10 +1,10 @@
 import { useContext } from 'preact/hooks';
-import type { ChangeRequest, Plan } from '../change/request.js';
+import type { ChangeRequest, PlanView } from '../change/request.js';
 import { Drafts } from './draft.js';
 
 interface Props {
   readonly request: ChangeRequest;
-  readonly plan: Plan | undefined;
+  readonly plan: PlanView | undefined;
   readonly isBusy: boolean;
   readonly isForced: boolean;
   readonly actions: {

@@ -4,19 +4,19 @@ import { firstOf } from '../../cib/order/lists.js';
 import type { DraftSummary } from '../queries/draft.js';
 import { get, post } from './request.js';
 
-export interface Draft {
+export interface DraftState {
   /** Undefined while it loads, and if the cluster's release has no drafts. */
   readonly summary: DraftSummary | undefined;
   set(summary: DraftSummary): void;
 }
 
-export const Drafts = createContext<Draft>({ summary: undefined, set() {} });
+export const Drafts = createContext<DraftState>({ summary: undefined, set() {} });
 
 export const isOpen = (summary: DraftSummary | undefined): boolean =>
   summary !== undefined && (summary.changes.length > 0 || summary.problem !== undefined);
 
 /** The shell can edit the draft, so it is read again when the window gets the focus. */
-export function useDraft(reloadOn: readonly unknown[]): Draft {
+export function useDraft(reloadOn: readonly unknown[]): DraftState {
   const [summary, set] = useState<DraftSummary>();
   useEffect(() => {
     let isCurrent = true;

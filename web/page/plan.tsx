@@ -1,8 +1,8 @@
 import type { PlanLine, PlanSection } from '../../lib/editing/impact.js';
-import type { Plan } from '../change/request.js';
+import type { PlanView } from '../change/request.js';
 
 /** A preview: what needs attention, what the cluster would do, and what would be edited. */
-export function PlanText({ plan }: { readonly plan: Plan }) {
+export function PlanText({ plan }: { readonly plan: PlanView }) {
   const { remarks, errors = [], warnings = [], changes, unknown, stalled, sections = olderSections(plan) } = plan;
   const isEmpty = changes.length === 0 && !plan.isOperation && sections.length === 0;
   const down = sections[0]?.lines.filter(({ harm }) => harm === 'down') ?? [];
@@ -78,7 +78,7 @@ function placeOf({ from, to }: PlanLine): string {
 }
 
 /** A cluster of a release before 0.7.0 sends only the effects. */
-function olderSections({ effects, deferred = [], timed = [] }: Plan): PlanSection[] {
+function olderSections({ effects, deferred = [], timed = [] }: PlanView): PlanSection[] {
   const parts = { 'Planned actions': effects, Later: [...deferred, ...timed.flatMap((each) => each.effects)] };
   return Object.entries(parts)
     .filter(([, all]) => all.length > 0)

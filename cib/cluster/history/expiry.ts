@@ -85,8 +85,8 @@ function parametersChanged({ resource, node, xml, task }: HistoryOperation): boo
     resource.cluster.parameterChecks.push({ operation: xml, resource, node });
     return false;
   }
-  const { verdict } = compareDigests(resource, node, xml);
-  return verdict === 'mismatch' || verdict === 'restart';
+  const { comparison } = compareDigests(resource, node, xml);
+  return comparison === 'mismatch' || comparison === 'restart';
 }
 
 function clearFailures({ resource, node, task }: HistoryOperation, reason: string): void {

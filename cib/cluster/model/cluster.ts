@@ -6,7 +6,7 @@ import type { Action, Ordering } from './action.js';
 import type { ConfigurationCache, RuleInputsUsed } from './configuration-cache.js';
 import type { Colocation, Location, Tag, Ticket } from './constraint.js';
 import type { OperationDigest } from './digest.js';
-import type { Finding, LogEntry } from './finding.js';
+import type { LogEntry, SchedulerFinding } from './finding.js';
 import type { Graph, TransitionChange } from './graph.js';
 import type { History } from './history.js';
 import type { Node } from './node.js';
@@ -172,7 +172,7 @@ export interface Cluster {
 
   /** The latest time for the next transition, in seconds since 1970; 0 if none is due. */
   recheckBy: number;
-  readonly findings: Finding[];
+  readonly findings: SchedulerFinding[];
   readonly log: LogEntry[];
   /** The causes that `warnOnce` has reported. */
   readonly warned: Set<string>;

@@ -1,5 +1,5 @@
 /** How the parameters of an operation compare with those it was run with. */
-export type DigestVerdict =
+export type DigestComparison =
   | 'unknown'
   | 'match'
   /** Parameters have changed: reload the resource, or reschedule a recurring operation. */
@@ -9,7 +9,7 @@ export type DigestVerdict =
 
 /** Digests of the parameters that an operation has now. */
 export interface OperationDigest {
-  verdict: DigestVerdict;
+  comparison: DigestComparison;
   readonly parameters: ReadonlyMap<string, string>;
   readonly all: string;
   /** Covers the non-reloadable parameters. Present only if the history has such a digest. */

@@ -25,7 +25,7 @@ export interface Cause extends Subject {
 }
 
 /** A configuration problem that crm_verify reports. */
-export interface Finding extends Cause {
+export interface SchedulerFinding extends Cause {
   readonly level: 'error' | 'warning';
   readonly text: string;
 }
@@ -38,5 +38,5 @@ export interface LogEntry {
   /** Reports a legacy name that still works. This does not make the configuration invalid. */
   readonly legacy?: true;
   /** The finding that this line reports. */
-  readonly finding?: Finding;
+  readonly finding?: SchedulerFinding;
 }

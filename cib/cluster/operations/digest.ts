@@ -11,7 +11,7 @@ import { note } from '../log.js';
 import { parameters } from '../meta.js';
 import { agentCapabilities } from '../model/agent.js';
 import type { AgentParameters, ConfigurationCache, Pairs } from '../model/configuration-cache.js';
-import type { DigestVerdict, OperationDigest } from '../model/digest.js';
+import type { DigestComparison, OperationDigest } from '../model/digest.js';
 import type { Node } from '../model/node.js';
 import { bundleOf } from '../model/relations.js';
 import type { Resource } from '../model/resource.js';
@@ -83,15 +83,15 @@ export function calculateDigests(resource: Resource, node: Node, query: DigestQu
         );
   const restartParameters = restartPart(filtered, operation, cluster.expiredOperations);
   const restart = restartParameters === filtered ? digest : restartParameters && parameterDigest(restartParameters);
-  const verdict = interval === 0 && extra.size > 0 ? 'restart' : 'match';
-  return new Digests(verdict, filtered, digest, restartParameters, restart, () =>
+  const comparison = interval === 0 && extra.size > 0 ? 'restart' : 'match';
+  return new Digests(comparison, filtered, digest, restartParameters, restart, () =>
     query.secure ? securePart(resource, filtered, own, query) : undefined,
   );
 }
 
 class Digests implements OperationDigest {
   constructor(
-    public verdict: DigestVerdict,
+    public comparison: DigestComparison,
     readonly parameters: Pairs,
     readonly all: string,
     readonly restartParameters: Pairs | undefined,
@@ -207,18 +207,18 @@ export function compareDigests(resource: Resource, node: Node, operation: Elemen
   if (digest.restart !== undefined && restart !== undefined && digest.restart !== restart) {
     const text = `Parameter change for ${formatInterval(intervalMs)}-interval ${task} of ${id} on ${node.name} requires restart (hash now ${digest.restart ?? '(null)'} vs. ${restart ?? 'missing'} with op feature set ${version} for transition ${magic})`;
     note(cluster, 'info', source, text);
-    digest.verdict = 'restart';
-  } else if (recorded === undefined) digest.verdict = 'unknown';
-  else if (recorded === digest.all) digest.verdict = 'match';
+    digest.comparison = 'restart';
+  } else if (recorded === undefined) digest.comparison = 'unknown';
+  else if (recorded === digest.all) digest.comparison = 'match';
   else {
-    const extra = intervalMs === 0 && digest.verdict === 'restart';
+    const extra = intervalMs === 0 && digest.comparison === 'restart';
     const what = extra
       ? `Parameters containing extra ones to ${intervalMs}ms-interval ${task} action for ${id} on ${node.name} changed`
       : `Parameters to ${intervalMs}ms-interval ${task} action for ${id} on ${node.name} changed`;
     const how = extra ? 'restart' : intervalMs > 0 ? 'reschedule' : 'reload';
     const text = `${what}: hash was ${recorded} vs. now ${digest.all} (${how}:${version}) ${magic}`;
     note(cluster, 'info', source, text);
-    if (!extra) digest.verdict = 'mismatch';
+    if (!extra) digest.comparison = 'mismatch';
   }
   return digest;
 }

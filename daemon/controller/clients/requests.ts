@@ -2,7 +2,7 @@ import { CibError, type ErrorCode } from '../../../cib/result/error.js';
 import type { ControllerRequest, KnownNode, KnownNodes } from '../../../lib/clients/controller/controller.js';
 import type { Emit } from '../effects.js';
 import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
-import type { Answer, OperationEvent } from '../operations/effects.js';
+import type { OperationEvent, UnrecordedResult } from '../operations/effects.js';
 import type { ControllerMessage } from '../protocol/messages.js';
 import type { ControllerState } from '../states.js';
 
@@ -102,7 +102,7 @@ export class ClientRequests {
   }
 
   /** @returns whether the answer was for a client's request */
-  handleAnswer({ key, refused }: Answer): boolean {
+  handleAnswer({ key, refused }: UnrecordedResult): boolean {
     const parts = KEY.exec(key);
     if (!parts) return false;
     const error = refused === undefined ? undefined : ({ code: 'EIO', message: refused } as const);

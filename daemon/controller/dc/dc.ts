@@ -7,7 +7,7 @@ import type { DcReply } from '../effects.js';
 import type { Candidate } from '../election/election.js';
 import { isRivalClaim } from '../election/term.js';
 import { awaitRespawn, type NodeRecord } from '../nodes/nodes.js';
-import type { Answer } from '../operations/effects.js';
+import type { UnrecordedResult } from '../operations/effects.js';
 import { recordLost } from '../operations/lost.js';
 import type { Synced } from '../protocol/messages.js';
 import { type CompletionAction, TransitionExecution } from '../transition/execution.js';
@@ -230,7 +230,7 @@ export class Dc {
     }
   }
 
-  answer({ key, exitStatus, refused, queued }: Answer): void {
+  answer({ key, exitStatus, refused, queued }: UnrecordedResult): void {
     const parts = readKey(queued?.key ?? key);
     const { running } = this;
     if (!parts || parts.term !== this.term || parts.transition !== running?.graph.id) return;

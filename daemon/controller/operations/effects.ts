@@ -67,16 +67,16 @@ export type OperationEffect =
    */
   | { readonly kind: 'record'; readonly resource: Element; readonly isUrgent: boolean; readonly isAwaited?: boolean }
   /** Delete from the CIB, and answer the DC only afterwards: its next action may depend on the deletion. */
-  | { readonly kind: 'erase'; readonly xpath: string; readonly answer?: Answer }
+  | { readonly kind: 'erase'; readonly xpath: string; readonly answer?: UnrecordedResult }
   | MigrationObsolete
   /** Report a result to the DC that leaves no history entry. */
-  | { readonly kind: 'answer'; readonly answer: Answer }
+  | { readonly kind: 'answer'; readonly answer: UnrecordedResult }
   /** Run the resource alerts for a failure that the executor has not reported. */
   | { readonly kind: 'failure-alert'; readonly result: ActionResult; readonly node: string }
   | LogEffect;
 
 /** The result of an action that has no history entry. */
-export interface Answer {
+export interface UnrecordedResult {
   readonly key: string;
   readonly exitStatus: number;
   /** Why the action was not executed. */

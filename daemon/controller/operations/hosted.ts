@@ -6,7 +6,7 @@ import type { NodeIdentity } from '../../../lib/clients/membership/registry.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import { replaceHistory } from './cib-requests.js';
-import type { Answer, MigrationObsolete, OperationEvent } from './effects.js';
+import type { MigrationObsolete, OperationEvent, UnrecordedResult } from './effects.js';
 import { NodeOperations } from './operations.js';
 import { isAboutConnection, RemoteNodes } from './remote.js';
 import { OperationSequencer, type WriteContext } from './sequencer.js';
@@ -26,7 +26,7 @@ export class HostedResources {
     emit: Emit,
     time: () => number,
     monotonic: () => number,
-    answer: (answer: Answer) => void,
+    answer: (answer: UnrecordedResult) => void,
   ) {
     let lastWrite = 0;
     const writes: WriteContext = { nextId: () => ++lastWrite, monotonic };

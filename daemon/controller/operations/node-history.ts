@@ -19,7 +19,7 @@ import { isSameName } from '../../../lib/clients/membership/registry.js';
 import type { GraphAction, GraphNode, GraphResource } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
 import { historyPath, migrationTargetsPath, pendingMigrationsPath } from './cib-requests.js';
-import type { Answer, MigrationObsolete, OperationEffect } from './effects.js';
+import type { MigrationObsolete, OperationEffect, UnrecordedResult } from './effects.js';
 import { hasFailed, historyEntries, type OperationResult } from './entry.js';
 import { agentName } from './metadata.js';
 import {
@@ -262,13 +262,13 @@ export class NodeHistory {
   }
 
   /** @param answer is sent once the entry has been deleted from the CIB */
-  erase(resource: string, id: string, answer?: Answer): void {
+  erase(resource: string, id: string, answer?: UnrecordedResult): void {
     this.resources.get(resource)?.entries.delete(id);
     this.emit({ kind: 'erase', xpath: historyPath(this.node.name, resource, id), ...(answer && { answer }) });
   }
 
   /** Erase a monitor that the DC has cancelled. If it was the resource's only entry, force a reprobe. */
-  eraseMonitor(resource: string, id: string, answer: Answer): void {
+  eraseMonitor(resource: string, id: string, answer: UnrecordedResult): void {
     const entries = this.resources.get(resource)?.entries;
     if (this.kind !== 'inherited' && entries?.size === 1 && entries.has(id)) this.forget(resource, answer);
     else this.erase(resource, id, answer);
@@ -296,7 +296,7 @@ export class NodeHistory {
   }
 
   /** Forget a resource, also in the executor, so that it is probed again. */
-  forget(resource: string, answer: Answer): void {
+  forget(resource: string, answer: UnrecordedResult): void {
     const { id, name } = this.node;
     const history = this.resources.get(resource);
     if (history) this.emit({ kind: 'migration-obsolete', resource, target: name });

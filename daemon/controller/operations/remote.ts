@@ -12,7 +12,7 @@ import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';
 import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import { addHistory, remoteState, removeHistory, replaceHistory } from './cib-requests.js';
-import type { Answer, OperationEvent } from './effects.js';
+import type { OperationEvent, UnrecordedResult } from './effects.js';
 import { NodeOperations } from './operations.js';
 import { OperationSequencer, type WriteContext } from './sequencer.js';
 
@@ -69,7 +69,7 @@ export class RemoteNodes {
   constructor(
     private readonly host: RemoteHost,
     private readonly time: () => number,
-    private readonly answer: (answer: Answer) => void,
+    private readonly answer: (answer: UnrecordedResult) => void,
     private readonly writes: WriteContext,
   ) {}
 

@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { ControllerEffect, Emit } from '../effects.js';
 import { HistoryBatch } from './batch.js';
 import { addHistory } from './cib-requests.js';
-import type { Answer, OperationEvent } from './effects.js';
+import type { OperationEvent, UnrecordedResult } from './effects.js';
 import type { NodeOperations } from './operations.js';
 import { activates, WriteAhead } from './write-ahead.js';
 
@@ -16,7 +16,7 @@ export interface WriteContext {
 /** Turns the effects of a cluster or remote node's operations into CIB writes and executor requests, in a safe order. */
 export class OperationSequencer {
   /** Answers that wait for a CIB write, by its id. */
-  private readonly answers = new Map<number, Answer>();
+  private readonly answers = new Map<number, UnrecordedResult>();
   private readonly writeAhead = new WriteAhead();
   readonly batch = new HistoryBatch(
     (resources) => this.write(resources),
@@ -27,7 +27,7 @@ export class OperationSequencer {
     readonly operations: NodeOperations,
     private readonly emit: Emit,
     /** Receives the results that leave no history entry. */
-    private readonly answer: (answer: Answer) => void,
+    private readonly answer: (answer: UnrecordedResult) => void,
     private readonly writes: WriteContext,
   ) {}
 

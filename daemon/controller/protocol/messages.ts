@@ -3,7 +3,7 @@ import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import type { RequestResult } from '../clients/requests.js';
 import type { Candidate } from '../election/election.js';
 import type { NodeLoad } from '../nodes/load.js';
-import type { Answer, MigrationObsolete } from '../operations/effects.js';
+import type { MigrationObsolete, UnrecordedResult } from '../operations/effects.js';
 import type { GraphAction } from '../transition/graph.js';
 
 /** The messages that only the DC sends. */
@@ -65,7 +65,7 @@ export type ControllerMessage =
   /** The sender's history in the CIB may be incomplete, or its start state has been stored: it asks for a `sync`. */
   | { readonly kind: 'rejoin' }
   /** The result of an action that leaves no history entry. Its transition key names the term. */
-  | { readonly kind: 'answer'; readonly answer: Answer }
+  | { readonly kind: 'answer'; readonly answer: UnrecordedResult }
   /** The sender exits. `isClean`: it leaves no managed resource running. */
   | { readonly kind: 'exiting'; readonly isClean: boolean }
   /** A remote node's state, sent by the node that hosts its connection. */

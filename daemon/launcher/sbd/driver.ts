@@ -14,9 +14,9 @@ import { type Running, runMachine } from '../../../lib/os/machine.js';
 import { isSbdWatcher } from '../../../lib/os/processes/panic.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 import type { LauncherEvent } from '../core.js';
-import { SbdGuard, type Verdict, WATCHER_TIMEOUT_MS, type WatcherEvent } from './guard.js';
+import { SbdGuard, WATCHER_TIMEOUT_MS, type WatcherEvent, type WatchState } from './guard.js';
 import { type ObservedCib, Observer } from './observer.js';
-import { recordVerdict } from './record.js';
+import { recordWatchState } from './record.js';
 
 export interface SbdHost {
   readonly env: NodeJS.ProcessEnv;
@@ -50,12 +50,12 @@ export class SbdDriver {
   constructor(private readonly host: SbdHost) {
     const { env, node, clock } = host;
     const guard = new SbdGuard(booleanValue(env['SBD_PACEMAKER']) === false ? 0 : WATCHER_TIMEOUT_MS);
-    this.guard = runMachine(guard, clock, (verdict) => this.handleVerdict(verdict));
+    this.guard = runMachine(guard, clock, (watchState) => this.handleWatchState(watchState));
     this.observer = new Observer(
       node,
       clock,
       () => this.changed(),
-      (cluster) => recordVerdict(cluster, node, guard.verdict, !hasSbdDisks(env)),
+      (cluster) => recordWatchState(cluster, node, guard.watchState, !hasSbdDisks(env)),
     );
   }
 
@@ -85,9 +85,9 @@ export class SbdDriver {
     this.guard.post({ kind: 'watcher', isSubscribed: this.hasWatcher });
   }
 
-  private handleVerdict(verdict: Verdict): void {
+  private handleWatchState(watchState: WatchState): void {
     const { env, log } = this.host;
-    if (verdict === 'watched') log('info', 'sbd watches this node');
+    if (watchState === 'watched') log('info', 'sbd watches this node');
     else {
       const text = 'sbd has no working Pacemaker watcher, so watchdog fencing does not apply to this node';
       log(hasSbdDisks(env) ? 'notice' : 'error', `${text}; to change that, ${WATCHER_REMEDY}`);

@@ -12,15 +12,15 @@ export interface WatcherEvent {
   readonly isSubscribed: boolean;
 }
 
-export type Verdict = 'watched' | 'unwatched';
+export type WatchState = 'watched' | 'unwatched';
 
 /**
  * Decides whether sbd watches this node. sbd feeds the watchdog unconditionally until its Pacemaker watcher has worked
- * once, so a running sbd proves nothing. Its only effects are changes of the verdict.
+ * once, so a running sbd proves nothing. Its only effects are changes of the watch state.
  */
-export class SbdGuard implements Machine<WatcherEvent, Verdict> {
-  /** Undefined until the first decision, so that the verdict recorded by an earlier launcher stays in force. */
-  verdict: Verdict | undefined;
+export class SbdGuard implements Machine<WatcherEvent, WatchState> {
+  /** Undefined until the first decision, so that the watch state recorded by an earlier launcher stays in force. */
+  watchState: WatchState | undefined;
   private isSubscribed = false;
   /** Set from the loss of the watcher until a later one is stable. Both times are on the monotonic clock. */
   private overdueAt: number | undefined;
@@ -33,20 +33,20 @@ export class SbdGuard implements Machine<WatcherEvent, Verdict> {
     return this.isSubscribed ? this.stableAt : this.overdueAt;
   }
 
-  step(event: WatcherEvent | Tick, now: number): readonly Verdict[] {
+  step(event: WatcherEvent | Tick, now: number): readonly WatchState[] {
     if (event.kind === 'watcher') this.isSubscribed = event.isSubscribed;
     if (!this.isSubscribed) {
       this.stableAt = undefined;
-      if (this.verdict !== 'unwatched') this.overdueAt ??= now + this.timeout;
-    } else if (this.verdict !== 'watched' || this.overdueAt !== undefined) {
+      if (this.watchState !== 'unwatched') this.overdueAt ??= now + this.timeout;
+    } else if (this.watchState !== 'watched' || this.overdueAt !== undefined) {
       this.stableAt ??= now + STABLE_SUBSCRIPTION_MS;
     }
-    invariant(this.isSubscribed || this.verdict === 'unwatched' || this.deadline !== undefined, 'a loss is timed');
+    invariant(this.isSubscribed || this.watchState === 'unwatched' || this.deadline !== undefined, 'a loss is timed');
     if (now < (this.deadline ?? Infinity)) return [];
-    const before = this.verdict;
-    this.verdict = this.isSubscribed ? 'watched' : 'unwatched';
+    const before = this.watchState;
+    this.watchState = this.isSubscribed ? 'watched' : 'unwatched';
     this.overdueAt = undefined;
     this.stableAt = undefined;
-    return this.verdict === before ? [] : [this.verdict];
+    return this.watchState === before ? [] : [this.watchState];
   }
 }

@@ -3,23 +3,23 @@ import { findNode } from '../../../cib/cluster/nodes.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { selfFencingNodes, UNWATCHED_ATTRIBUTE, unwatchedNodes } from '../../../cib/options/self-fencing.js';
 import { removeNodeAttribute, setNodeAttribute } from '../../../lib/clients/cib/start-state.js';
-import type { Verdict } from './guard.js';
+import type { WatchState } from './guard.js';
 
 /**
- * The request that records the guard's verdict in the CIB, if a change is needed. With diskless SBD, an unwatched node
+ * The request that records the guard's watch state in the CIB, if a change is needed. With diskless SBD, an unwatched node
  * is marked even before `fencing-watchdog-timeout` is set, so that the front ends can refuse to set that option. With
  * disk-based SBD the watcher is optional.
  */
-export function recordVerdict(
+export function recordWatchState(
   cluster: Cluster,
   name: string,
-  verdict: Verdict | undefined,
+  watchState: WatchState | undefined,
   isDiskless: boolean,
 ): Request | undefined {
   const node = findNode(cluster, name);
-  if (!node || verdict === undefined) return undefined;
+  if (!node || watchState === undefined) return undefined;
   const { cib, run } = cluster;
-  const isWanted = verdict === 'unwatched' && (isDiskless || selfFencingNodes(cib, run.now).includes(node.name));
+  const isWanted = watchState === 'unwatched' && (isDiskless || selfFencingNodes(cib, run.now).includes(node.name));
   if (isWanted === unwatchedNodes(cib).includes(node.name)) return undefined;
   return isWanted
     ? setNodeAttribute(node, UNWATCHED_ATTRIBUTE, 'true')

@@ -2,7 +2,7 @@ import { needsAcl } from '../../../cib/acl/acl.js';
 import type { Cib } from '../../../cib/document/cib.js';
 import type { PerformEnv } from '../../../cib/operations/environment.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Finding } from '../../../cib/schema/finding.js';
+import type { SchemaFinding } from '../../../cib/schema/finding.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Log } from './client.js';
@@ -40,9 +40,13 @@ export function validateFile({ root }: Cib, log: Log | undefined): Promise<void>
   return validate(root, log, ({ line, path, message }) => `${line}: ${path}: ${message}`);
 }
 
-async function validate(root: Element, log: Log | undefined, describe: (finding: Finding) => string): Promise<void> {
+async function validate(
+  root: Element,
+  log: Log | undefined,
+  describe: (finding: SchemaFinding) => string,
+): Promise<void> {
   const { validateConfigured } = await import('../../../cib/schema/validate.js');
-  let findings: readonly Finding[];
+  let findings: readonly SchemaFinding[];
   try {
     findings = await validateConfigured(root);
   } catch (error) {

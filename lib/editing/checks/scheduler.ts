@@ -1,10 +1,10 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Finding as ClusterFinding, LogEntry } from '../../../cib/cluster/model/finding.js';
+import type { LogEntry, SchedulerFinding } from '../../../cib/cluster/model/finding.js';
 import { outermost, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { ownId } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Finding } from '../../../cib/schema/finding.js';
+import type { SchemaFinding } from '../../../cib/schema/finding.js';
 import { LATEST_SCHEMA } from '../../../cib/schema/versions.js';
 import { remarkText } from '../../../cib/upgrade/report.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
@@ -15,7 +15,7 @@ import { type CheckFinding, finding } from './finding.js';
 /** Receives the results of a verification as they are found. */
 export interface Listener {
   /** Schema violations. */
-  invalid(findings: readonly Finding[]): void;
+  invalid(findings: readonly SchemaFinding[]): void;
   /** An error or warning other than a schema violation. */
   fault(finding: CheckFinding): void;
   remark(text: string): void;
@@ -28,12 +28,12 @@ export interface Listener {
 export const FAILED_VALIDATION = 'CIB did not pass schema validation';
 
 /** The overall result. Only errors make a configuration unusable. */
-export type Verdict = 'valid' | 'doubtful' | 'invalid' | 'no CIB';
+export type Validity = 'valid' | 'doubtful' | 'invalid' | 'no CIB';
 
 /**
  * Verify a CIB: validate it, upgrade it to the latest schema, and run the scheduler on it.
  */
-export async function verifyCib(cib: Element, now: number, listener: Listener): Promise<Verdict> {
+export async function verifyCib(cib: Element, now: number, listener: Listener): Promise<Validity> {
   if (cib.name !== 'cib') {
     listener.remark(`Input is not a CIB (outermost element is ${cib.name} not cib)`);
     return 'no CIB';
@@ -67,7 +67,7 @@ export async function clusterFindings(cib: Element, now: number): Promise<CheckF
 }
 
 /** Names the object that each finding's element is part of. */
-function withObjects(findings: readonly ClusterFinding[], cib: Element): CheckFinding[] {
+function withObjects(findings: readonly SchedulerFinding[], cib: Element): CheckFinding[] {
   const ids = new Set(findings.flatMap(({ id }) => id ?? []));
   const owners = new Map<string | undefined, string | undefined>();
   for (const element of ids.size > 0 ? (cib.child('configuration')?.walk() ?? []) : []) {

@@ -16,7 +16,7 @@ import { CHECKS, type Check } from './table.js';
 
 export { blocks, type CheckSettings, defaultChecks } from './settings.js';
 
-export interface Verdict {
+export interface Verification {
   /** Schema and reference errors. */
   readonly violations: readonly Problem[];
   /** Semantic problems. The user's options decide whether they block a commit. */
@@ -33,7 +33,7 @@ export async function verify(
   client: CibClient,
   settings: CheckSettings,
   now: Date,
-): Promise<Verdict> {
+): Promise<Verification> {
   const { base, cib, objects } = workspace;
   const isChecked = isKnown(cib.get('validate-with'));
   const violations = isChecked ? await violationsIn(workspace) : [];
@@ -53,7 +53,7 @@ export async function verifyChange(
   client: CibClient,
   settings: CheckSettings,
   now: Date,
-): Promise<Verdict> {
+): Promise<Verification> {
   const isLarge = (edits.base.child('configuration')?.child('resources')?.children.length ?? 0) >= MIN_FOR_EXCERPT;
   if (isLarge && (await isClearByExcerpt(edits, client, settings, now))) return verdictOn([], [], settings);
   return verifyChangeInFull(edits, client, settings, now);
@@ -99,7 +99,7 @@ export async function verifyChangeInFull(
   client: CibClient,
   settings: CheckSettings,
   now: Date,
-): Promise<Verdict> {
+): Promise<Verification> {
   const { base, cib } = edits;
   const workspace = edits instanceof Workspace ? edits : Workspace.resumed(base, cib, [], edits.renames);
   const changes = changedObjects(base, cib, edits.renames);
@@ -171,7 +171,7 @@ function verdictOn(
   violations: readonly CheckFinding[],
   all: readonly CheckFinding[],
   settings: CheckSettings,
-): Verdict {
+): Verification {
   const shown = all.map((each) => ({ ...each, text: withHint(each) }));
   const findings = shown.filter(isProblem);
   return {

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { addTo } from '../../../cib/order/lists.js';
 import { evaluateDate } from '../../../cib/rules/date.js';
-import { passes } from '../../../cib/rules/verdict.js';
+import { passes } from '../../../cib/rules/status.js';
 import { epochSeconds } from '../../../cib/time/arithmetic.js';
 import { localFromEpoch } from '../../../cib/time/local.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
@@ -26,9 +26,9 @@ function changesOf(expression: Element, { run, clock }: Cluster): number[] {
   const times: number[] = [];
   let held: boolean | undefined;
   for (let time = start; time <= start + HORIZON_SECONDS; ) {
-    const { verdict, nextChange } = evaluateDate(expression, { now: localFromEpoch(time), clock });
-    if (held === !passes(verdict)) times.push(time);
-    held = passes(verdict);
+    const { status, nextChange } = evaluateDate(expression, { now: localFromEpoch(time), clock });
+    if (held === !passes(status)) times.push(time);
+    held = passes(status);
     if (nextChange) time = Math.max(time + 1, epochSeconds(nextChange));
     else time = spec ? time - (time % step) + step : Number.POSITIVE_INFINITY;
   }

@@ -1,5 +1,5 @@
 import type { Edits } from '../workspace/merge.js';
-import { type ChangedObjects, changedObjects } from './facts.js';
+import { type ChangedObjects, objectDifference } from './facts.js';
 import { type StatusChange, statusChanges } from './status.js';
 
 /** Where edits differ from their base, without a mask. The diff and the id of a plan share it, so it is found once. */
@@ -14,7 +14,7 @@ export class Comparison {
   ) {}
 
   get objects(): ChangedObjects {
-    this.#objects ??= changedObjects(this.edits);
+    this.#objects ??= objectDifference(this.edits);
     return this.#objects;
   }
 

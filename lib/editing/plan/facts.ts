@@ -174,7 +174,7 @@ export interface ChangedObjects {
   formerKeyOf(key: string): string;
 }
 
-export function changedObjects({ base, cib, renames }: Edits): ChangedObjects {
+export function objectDifference({ base, cib, renames }: Edits): ChangedObjects {
   const before = new Side(base);
   const after = new Side(cib);
   const isChanged = (key: string): boolean => {

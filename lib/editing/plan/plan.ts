@@ -1,5 +1,5 @@
 import { CibError, type ErrorCode } from '../../../cib/result/error.js';
-import type { Verdict } from '../checks/verify.js';
+import type { Verification } from '../checks/verify.js';
 import type { Impact } from '../impact/impact.js';
 import type { Diff } from './diff.js';
 
@@ -23,7 +23,7 @@ export interface Refusal extends Objection {
 export interface Plan {
   /** The edits as they apply to the current configuration. Absent if they conflict, or change nothing. */
   readonly diff?: Diff | undefined;
-  readonly verdict: Verdict;
+  readonly verdict: Verification;
   /** What the commit would overwrite, what a pending trial's rollback would take back, and limits of the plan itself. */
   readonly warnings: readonly string[];
   /** Absent if nothing changes, or the commit would be refused before its impact is known. */

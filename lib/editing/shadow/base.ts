@@ -23,10 +23,10 @@ export interface Base {
   /** The renames and deletions that crm and pcs have recorded in the copy. */
   readonly renames?: Renames | undefined;
   /** The last commit needed confirmation. If it was rolled back, the base is `previous` again. */
-  readonly trial?: Trial | undefined;
+  readonly trial?: UnconfirmedBase | undefined;
 }
 
-export interface Trial {
+export interface UnconfirmedBase {
   readonly revision: string;
   readonly previous: Element;
   /** The renames and deletions in the unconfirmed commit. */

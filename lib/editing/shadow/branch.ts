@@ -11,7 +11,7 @@ import { changedObjects } from '../objects/changes.js';
 import { type ConflictPolicy, Reconciler } from '../transaction/conflicts.js';
 import type { Edits } from '../workspace/merge.js';
 import { Workspace } from '../workspace/workspace.js';
-import type { Base, Trial } from './base.js';
+import type { Base, UnconfirmedBase } from './base.js';
 import type { Shadow, ShadowStore } from './store.js';
 
 const sourceOf = ({ backend }: CibClient): Base['source'] => (backend === 'live' ? 'cluster' : 'file');
@@ -114,7 +114,7 @@ export class Branch {
 export async function wasRolledBack(
   client: CibClient,
   committed: Element,
-  { revision, previous }: Trial,
+  { revision, previous }: UnconfirmedBase,
 ): Promise<boolean> {
   const journal = await changesSince(client, revisionIn(previous));
   if (journal.some(({ to }) => revisionOf(to) === revision)) {

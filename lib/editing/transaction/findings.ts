@@ -1,16 +1,20 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { type Verdict, verifyChange } from '../checks/verify.js';
+import { type Verification, verifyChange } from '../checks/verify.js';
 import { withStatus } from '../impact/edits.js';
 import type { Edits } from '../workspace/merge.js';
 import type { TransactionSettings } from './settings.js';
 
-export const NO_FINDINGS: Verdict = { violations: [], findings: [], accepted: true };
+export const NO_FINDINGS: Verification = { violations: [], findings: [], accepted: true };
 
 export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
 
-export const verdictOn = async (client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verdict> =>
+export const verdictOn = async (
+  client: CibClient,
+  edits: Edits,
+  settings: TransactionSettings,
+): Promise<Verification> =>
   settings.checks === 'none'
     ? NO_FINDINGS
     : verifyChange(withoutStatus(edits), client, settings.checks, settings.now());

@@ -3,7 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { mayBeOutdated } from '../../clients/cib/retry.js';
 import { pendingTrialContent } from '../../clients/cib/trial.js';
-import type { Verdict } from '../checks/verify.js';
+import type { Verification } from '../checks/verify.js';
 import type { Impact } from '../impact/impact.js';
 import type { Plan, Refusal } from '../plan/plan.js';
 import { emptyPlan, objectionTo } from '../plan/safeguards.js';
@@ -18,7 +18,7 @@ import type { TransactionSettings } from './settings.js';
 /** How far a commit would get. */
 interface Attempt {
   edits?: Edits;
-  verdict: Verdict;
+  verdict: Verification;
   impact?: Impact;
   refusal?: Refusal;
 }

@@ -3,7 +3,7 @@ import type { Merged } from '../../../cib/merge/merge.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { CibClient, Stops } from '../../clients/cib/client.js';
 import { finding } from '../checks/finding.js';
-import type { Verdict } from '../checks/verify.js';
+import type { Verification } from '../checks/verify.js';
 import { prefetchStatus, type StatusReader } from '../impact/edits.js';
 import { type Impact, impactText } from '../impact/impact.js';
 import type { Diff } from '../plan/diff.js';
@@ -34,7 +34,7 @@ export interface Reviewer {
    * Called if there are findings.
    * @returns true to commit although they refuse the change
    */
-  verified?(verdict: Verdict): Promise<unknown> | unknown;
+  verified?(verdict: Verification): Promise<unknown> | unknown;
   /** Gets each new impact that the safeguards have passed. Without it and them, the impact is not calculated. */
   planned?: ((impact: Impact, edits: Edits) => Promise<void> | void) | undefined;
   /** The review is over, and the first stop or the write comes next. */
@@ -89,7 +89,7 @@ export class Review {
     await reviewer.approved?.(edits, impact);
   }
 
-  private async verify(edits: Edits, discarded: readonly string[]): Promise<Verdict> {
+  private async verify(edits: Edits, discarded: readonly string[]): Promise<Verification> {
     const { client, settings, reviewer } = this;
     const found = await verdictOn(client, edits, settings);
     const findings = [...discarded.map((text) => finding('discarded-edit', text)), ...found.findings];
@@ -101,7 +101,7 @@ export class Review {
   }
 
   /** @throws PlanRefused */
-  private async guard(edits: Edits, verdict: Verdict, impact: Impact | undefined): Promise<void> {
+  private async guard(edits: Edits, verdict: Verification, impact: Impact | undefined): Promise<void> {
     const { forecaster, settings, admitted } = this;
     const { isRestOf, objectionTo } = await import('../plan/safeguards.js');
     const forecast = await forecaster.forecast(edits, impact);

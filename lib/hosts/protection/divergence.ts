@@ -6,7 +6,7 @@ import { parseLeniently, sectionsAt, valuesIn } from '../../corosync/document.js
 import { setupsOf } from '../../protection/protection.js';
 import { deviceSyncSeconds } from '../corosync/timing.js';
 import { fencingDisks } from '../steps/cib.js';
-import type { Effect } from './effects.js';
+import type { SetupChange } from './effects.js';
 import { hasHalfOfVotes, type NodeState, votesOf } from './nodes.js';
 import type { ClusterSetup } from './setup.js';
 import { type Rivalry, rivalriesIn } from './splits.js';
@@ -112,7 +112,7 @@ function splitCib(before: ClusterSetup, after: ClusterSetup, now: number): Hazar
 }
 
 /** The hazards if the unknown nodes that an earlier change has skipped still have their old files. */
-function outdatedHazards(present: ClusterSetup, effects: readonly Effect[], now: number): Hazard[] {
+function outdatedHazards(present: ClusterSetup, effects: readonly SetupChange[], now: number): Hazard[] {
   const outdated = present.nodes.filter(({ access, recordedFile }) => access === 'unknown' && recordedFile);
   if (outdated.length === 0) return [];
   const nodes = present.nodes.map((node) =>
@@ -126,7 +126,7 @@ function outdatedHazards(present: ClusterSetup, effects: readonly Effect[], now:
 
 export function divergenceOf(
   present: ClusterSetup,
-  effects: readonly Effect[],
+  effects: readonly SetupChange[],
   now: number,
 ): { hazards: Hazard[]; skipped: NodeState[] } {
   const { hazards, skipped } = presumedDivergence(present, effects, now);
@@ -135,7 +135,7 @@ export function divergenceOf(
 
 function presumedDivergence(
   present: ClusterSetup,
-  effects: readonly Effect[],
+  effects: readonly SetupChange[],
   now: number,
 ): { hazards: Hazard[]; skipped: NodeState[] } {
   const states: ClusterSetup[] = [];

@@ -10,7 +10,7 @@ import { namesByAddress } from '../corosync/names.js';
 import { entryOf, isSameNode, type NodeState, runningIn, votesOf } from './nodes.js';
 import type { ClusterSetup } from './setup.js';
 
-export type Effect = (setup: ClusterSetup) => ClusterSetup;
+export type SetupChange = (setup: ClusterSetup) => ClusterSetup;
 
 /** `divergence`: the hazards of nodes that have different files or votes. */
 export type Tolerated = ProtectionCode | 'divergence';
@@ -27,7 +27,7 @@ const labelOf = ({ configuration, cib }: ClusterSetup, node: string): string =>
   [...namesByAddress(parseLeniently(configuration), cib)].find(([, name]) => name === node)?.[0] ?? node;
 
 const changesNodes =
-  (names: readonly string[], change: (node: NodeState) => Partial<NodeState>): Effect =>
+  (names: readonly string[], change: (node: NodeState) => Partial<NodeState>): SetupChange =>
   (setup) => {
     const labels = names.map((name) => labelOf(setup, name));
     const isChanged = ({ name, access }: NodeState): boolean => access === 'reachable' && labels.includes(name);
@@ -35,7 +35,7 @@ const changesNodes =
   };
 
 export const writesConfiguration =
-  (names: readonly string[], file: string): Effect =>
+  (names: readonly string[], file: string): SetupChange =>
   (setup) => {
     const labels = names.map((name) => labelOf(setup, name));
     const written = votesOf(file).nodes.filter(({ name }) => labels.includes(name));
@@ -48,7 +48,7 @@ export const writesConfiguration =
 
 /** Each member of these nodes' partitions loads its own file, but expects at least the votes that are present. */
 export const reloadsPartitions =
-  (names: readonly string[]): Effect =>
+  (names: readonly string[]): SetupChange =>
   (setup) => {
     const labels = names.map((name) => labelOf(setup, name));
     const nodes = setup.nodes.map((node) => {
@@ -62,7 +62,7 @@ export const reloadsPartitions =
   };
 
 /** The operator has confirmed that the nodes which cannot be reached are powered off. */
-export const dropsUnknownNodes: Effect = (setup) => ({
+export const dropsUnknownNodes: SetupChange = (setup) => ({
   ...setup,
   nodes: setup.nodes.map((node) =>
     node.access === 'unknown' ? { id: node.id, name: node.name, access: 'reachable' } : node,
@@ -70,7 +70,7 @@ export const dropsUnknownNodes: Effect = (setup) => ({
 });
 
 export const editsCib =
-  (edit: (cib: Element) => void): Effect =>
+  (edit: (cib: Element) => void): SetupChange =>
   (setup) => {
     const cib = setup.cib?.clone() ?? emptyCib();
     edit(cib);
@@ -78,7 +78,7 @@ export const editsCib =
   };
 
 export const changesSbd =
-  (nodes: readonly string[], change: (sbd: NodeSbd, node: string) => NodeSbd): Effect =>
+  (nodes: readonly string[], change: (sbd: NodeSbd, node: string) => NodeSbd): SetupChange =>
   (setup) => {
     const sbd = new Map(setup.sbd);
     for (const node of nodes) {
@@ -89,7 +89,7 @@ export const changesSbd =
   };
 
 export const stopsNodes =
-  (nodes: readonly string[]): Effect =>
+  (nodes: readonly string[]): SetupChange =>
   (setup) => {
     const known = nodes.filter((node) => setup.sbd.has(labelOf(setup, node)));
     const stopped = changesNodes(nodes, () => ({ running: undefined, partition: undefined }))(setup);
@@ -97,12 +97,12 @@ export const stopsNodes =
   };
 
 export const wipesNodes =
-  (nodes: readonly string[]): Effect =>
+  (nodes: readonly string[]): SetupChange =>
   (setup) =>
     changesNodes(nodes, () => ({ file: undefined }))(stopsNodes(nodes)(setup));
 
 export const startsNodes =
-  (nodes: readonly string[]): Effect =>
+  (nodes: readonly string[]): SetupChange =>
   (setup) => {
     const running = runningIn(setup);
     const stopped = nodes.map((node) => labelOf(setup, node)).filter((node) => !running.includes(node));

@@ -6,7 +6,7 @@ import { judge } from '../../protection/judge.js';
 import type { HostEngine } from '../hosts.js';
 import { updateRaceDelays } from '../steps/race.js';
 import { divergenceOf, listOf } from './divergence.js';
-import { type Effect, editsCib, type Tolerated } from './effects.js';
+import { editsCib, type SetupChange, type Tolerated } from './effects.js';
 import { type ClusterSetup, protectionOf } from './setup.js';
 
 /** `sbd-inactive` and `sbd-disabled` share a key: they are the same fault on a running and a stopped node. */
@@ -16,7 +16,7 @@ const keyOf = ({ code, node, resource }: ProtectionFinding): string =>
 /** The findings that the effects introduce: errors in any intermediate state, and warnings in the final state. */
 export async function newFindings(
   present: ClusterSetup,
-  effects: readonly Effect[],
+  effects: readonly SetupChange[],
   now: number,
 ): Promise<ProtectionFinding[]> {
   const former = judge(await protectionOf(present, now));
@@ -48,8 +48,8 @@ export function findingLines(findings: readonly ProtectionFinding[]): string[] {
 const isRace = ({ code }: ProtectionFinding): boolean => code === 'fencing-race';
 
 /** Whether the default delays would prevent the fencing race. If not, the operator's own settings cause it. */
-async function delaysWouldHelp(present: ClusterSetup, effects: readonly Effect[], now: number): Promise<boolean> {
-  const addDelays: Effect = (setup) => editsCib((cib) => updateRaceDelays(cib, setup.configuration, now))(setup);
+async function delaysWouldHelp(present: ClusterSetup, effects: readonly SetupChange[], now: number): Promise<boolean> {
+  const addDelays: SetupChange = (setup) => editsCib((cib) => updateRaceDelays(cib, setup.configuration, now))(setup);
   return !(await newFindings(present, [...effects, addDelays], now)).some(isRace);
 }
 
@@ -60,7 +60,7 @@ async function delaysWouldHelp(present: ClusterSetup, effects: readonly Effect[]
 export async function guardProtection(
   { context, isForced, warn }: Pick<HostEngine, 'context' | 'isForced' | 'warn'>,
   present: ClusterSetup,
-  effects: readonly Effect[],
+  effects: readonly SetupChange[],
   tolerated: readonly Tolerated[] = [],
 ): Promise<void> {
   const now = context.now().getTime();

@@ -10,7 +10,7 @@ import type { Step } from '../driver.js';
 import { everywhere, ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { quorumSettings, skippedNodes } from './divergence.js';
-import type { Effect } from './effects.js';
+import type { SetupChange } from './effects.js';
 import { votesOf } from './nodes.js';
 import type { ClusterSetup, OutdatedFiles } from './setup.js';
 
@@ -46,7 +46,7 @@ function outdatedAfter(present: ClusterSetup, planned: ClusterSetup): OutdatedFi
 export function withRecordSteps(
   { hosts }: HostEngine,
   present: ClusterSetup,
-  effects: readonly Effect[],
+  effects: readonly SetupChange[],
   steps: readonly Step[],
 ): Step[] {
   const planned = effects.reduce((setup, effect) => effect(setup), present);

@@ -5,7 +5,7 @@ import { singlePathText } from '../../clients/sbd/multipath.js';
 import { type Header, type SbdReport, TIMEOUT_NAMES, type Timeouts } from '../../clients/sbd/node.js';
 import type { Step } from '../driver.js';
 import type { HostEngine } from '../hosts.js';
-import { changesSbd, type Effect } from '../protection/effects.js';
+import { changesSbd, type SetupChange } from '../protection/effects.js';
 import { refuseUnlessForced } from '../refusal.js';
 
 export const MAX_DISKS = 3;
@@ -68,7 +68,7 @@ export function createStep({ hosts }: HostEngine, disk: string, timeouts: Timeou
 }
 
 /** The effect of `createStep` for disks that change together, under each of their paths. */
-export const writesHeaders = (nodes: readonly string[], written: readonly SbdDisk[]): Effect =>
+export const writesHeaders = (nodes: readonly string[], written: readonly SbdDisk[]): SetupChange =>
   changesSbd(nodes, ({ headers: former, configured, ...rest }) => {
     const headers = [
       ...former.map((header) => {

@@ -22,8 +22,8 @@ export function checkParameters(cluster: Cluster): void {
   for (const { resource, node, operation, isActive } of cluster.parameterChecks.splice(0).reverse()) {
     if (isActive) checkActive(resource, node, operation);
     else {
-      const { verdict } = compareDigests(resource, node, operation);
-      if (verdict !== 'match' && verdict !== 'unknown') {
+      const { comparison } = compareDigests(resource, node, operation);
+      if (comparison !== 'match' && comparison !== 'unknown') {
         clearFailures(resource, node, 'resource parameters have changed');
       }
     }

@@ -127,8 +127,8 @@ function handleConfig(resource: Resource, node: Node, operation: Element): boole
   const digest = compareDigests(resource, node, operation);
   // The executor reports only changed results, so restart a monitor whose failure expired without recovery. Pacemaker
   // intends the same, but skips the restart if it has already calculated the digest for the monitor's earlier success.
-  const verdict = cluster.safeguards && cluster.expiredOperations.has(operation) ? 'restart' : digest.verdict;
-  if (cluster.run.sanitized && verdict !== 'match' && digest.secure !== undefined) {
+  const comparison = cluster.safeguards && cluster.expiredOperations.has(operation) ? 'restart' : digest.comparison;
+  if (cluster.run.sanitized && comparison !== 'match' && digest.secure !== undefined) {
     if (digest.secure === operation.get('op-secure-digest')) {
       const text = `Only 'private' parameters to ${formatInterval(intervalMs)}-interval ${restarted} for ${resource.id} on ${node.name} changed: ${operation.get('transition-magic')}`;
       note(cluster, 'info', 'pcmk__check_action_config', text);
@@ -136,8 +136,8 @@ function handleConfig(resource: Resource, node: Node, operation: Element): boole
       return false;
     }
   }
-  if (verdict === 'match') return false;
-  if (verdict === 'restart') forceRestart(resource, restarted, intervalMs, node);
+  if (comparison === 'match') return false;
+  if (comparison === 'restart') forceRestart(resource, restarted, intervalMs, node);
   else if (intervalMs > 0) reschedule(resource, restarted, intervalMs, node);
   else if (operation.has('op-restart-digest')) {
     unfenceAgain(resource, node, 'Device parameters changed (reload)');

@@ -2,7 +2,7 @@ import type { Candidates } from '../../../cib/cluster/model/candidates.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import type { Effect } from './colocation/common-effect.js';
+import type { CommonEffect } from './colocation/common-effect.js';
 import { statesOf } from './nodes.js';
 
 /** A working copy of node scores, which is later committed or discarded. */
@@ -13,7 +13,7 @@ export interface ScoreTable {
   /** Indexed like `nodes`. Updates replace the array, so that a caller can roll back. */
   scores: readonly number[];
   /** If set, additions are recorded here instead of being applied. */
-  readonly effect?: Effect;
+  readonly effect?: CommonEffect;
 }
 
 /** Marks a node that became unusable while scores were summed. */

@@ -9,8 +9,8 @@ import type { Role } from '../../../cib/cluster/model/role.js';
 import { parseScore } from '../../../cib/number/score.js';
 import { resolveReference } from '../../../cib/rules/reference.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
+import { passes } from '../../../cib/rules/status.js';
 import { replaceSubmatches } from '../../../cib/rules/submatch.js';
-import { passes } from '../../../cib/rules/verdict.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nodeAttribute } from '../assignment/attribute.js';
 import { addLocation } from './add.js';
@@ -94,9 +94,9 @@ function matchesRule(resource: Resource, node: Node, rule: Element, submatches: 
   const { cluster, meta } = resource;
   // Evaluated lazily: few rules use parameters, which can differ by node.
   const criteria = { node, meta, parameters: () => parameters(resource, node), submatches };
-  const { verdict, nextChange } = evaluateRule(rule, ruleContext(cluster, criteria));
+  const { status, nextChange } = evaluateRule(rule, ruleContext(cluster, criteria));
   noteNextChange(cluster, nextChange);
-  return passes(verdict);
+  return passes(status);
 }
 
 function fixedScore({ cluster }: Resource, rule: Element): number | undefined {

@@ -32,7 +32,7 @@ export const CHANGES = command({
   effect: 'reads',
   grammar: optional(choice('xml')),
   async run(form, session): Promise<{ value: Edits }> {
-    const { base, cib, renames } = await (await import('../../following.js')).pendingCommit(session);
+    const { base, cib, renames } = await (await import('../../rebasing.js')).pendingCommit(session);
     const secret = await secretNames(session);
     if (form === 'xml') {
       return { value: { patch: describePatchset(maskedPatch(diff(base, cib, { ignoreVersion: true }), secret)) } };

@@ -27,7 +27,7 @@ export async function commitEdits(session: Session, request: ReviewOptions): Pro
     await commitNothing(session, await session.cib());
     return true;
   }
-  const { adopt } = await import('../../following.js');
+  const { adopt } = await import('../../rebasing.js');
   let version: Version | undefined;
   try {
     const options = { ...request, isShadow: session.env['CIB_shadow'] !== undefined };

@@ -71,7 +71,7 @@ export const IMPACT = command({
   async run(_, session) {
     const [{ planOfStaged }, { pendingCommit }] = await Promise.all([
       import('../plans.js'),
-      import('../../following.js'),
+      import('../../rebasing.js'),
     ]);
     const staged = await pendingCommit(session);
     let plan = await planOfStaged(session, staged, { force: false });

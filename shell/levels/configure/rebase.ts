@@ -12,7 +12,7 @@ export const REBASE = command({
   grammar: optional(choice('mine', 'theirs')),
   async run(prefer, session) {
     const [{ adopt }, { Reconciler, discardWarnings }, { revisionIn }] = await Promise.all([
-      import('../../following.js'),
+      import('../../rebasing.js'),
       import('../../../lib/editing/workspace.js'),
       import('../../../lib/editing/journal.js'),
     ]);

@@ -6,7 +6,7 @@ import type { Expectation } from '../../grammar/expectation.js';
 import type { Word } from '../../grammar/words.js';
 import { type Command, command } from '../../level.js';
 import type { Session } from '../../session.js';
-import type { Outcome, Request } from './paths/stage.js';
+import type { Request, StagedCounts } from './paths/stage.js';
 import { countSelectors, isXpath } from './paths/subjects.js';
 import { decodeEscapes } from './paths/text.js';
 import { splitAtExpression } from './xpath.js';
@@ -77,10 +77,10 @@ const COMMON = {
     changed: number('Objects that changed'),
   }),
   render: {
-    text: ({ selected, changed }: Outcome) =>
+    text: ({ selected, changed }: StagedCounts) =>
       selected === undefined ? '' : `${changed} of ${selected} ${selected === 1 ? 'object' : 'objects'} changed\n`,
   },
-  ifRejected: (outcome: Outcome): Outcome => ({ ...outcome, changed: 0 }),
+  ifRejected: (outcome: StagedCounts): StagedCounts => ({ ...outcome, changed: 0 }),
 } satisfies Partial<Command>;
 
 export const SET = command({

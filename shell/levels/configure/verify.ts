@@ -12,7 +12,7 @@ export const VERIFY = command({
   effect: 'reads',
   grammar: nothing,
   async run(_, session) {
-    const { pendingCommit } = await import('../../following.js');
+    const { pendingCommit } = await import('../../rebasing.js');
     const { Transaction } = await import('../../../lib/editing/transaction.js');
     const workspace = await pendingCommit(session, 'error');
     const client = await session.cib();

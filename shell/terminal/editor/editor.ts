@@ -32,7 +32,7 @@ export interface Assistance {
 }
 
 /** An entered line, Ctrl-C, or the end of input (including Ctrl-D on an empty line). */
-export type Answer = { readonly line: string } | 'interrupted' | 'end';
+export type LineInput = { readonly line: string } | 'interrupted' | 'end';
 
 /** The screen contents: a prompt, a line with the cursor in it, rows below them, and the line with its colours. */
 type Frame = readonly [prompt: string, line: Line, below?: readonly string[], decorated?: string];
@@ -131,7 +131,7 @@ export class Editor {
    * @param prompt a string, or a function that `refresh` re-evaluates
    * @param help omitted for questions, which have no history or completion
    */
-  async read(prompt: string | (() => string), help?: Assistance): Promise<Answer> {
+  async read(prompt: string | (() => string), help?: Assistance): Promise<LineInput> {
     this.prompt = typeof prompt === 'string' ? () => prompt : prompt;
     this.paint = help?.paint ?? PLAIN;
     this.editing = { ...BLANK, killed: this.editing.killed };
@@ -226,7 +226,7 @@ export class Editor {
     return this.pasted.clear();
   }
 
-  private async readAnswer(help: Assistance | undefined): Promise<Answer> {
+  private async readAnswer(help: Assistance | undefined): Promise<LineInput> {
     const recall = new Recall(help?.history ?? []);
     if (help && !this.pasted.isEmpty) {
       const { text, isWhole } = this.pasted.take();
@@ -260,7 +260,7 @@ export class Editor {
     }
   }
 
-  private finish(answer: Answer, line = this.editing.line): Answer {
+  private finish(answer: LineInput, line = this.editing.line): LineInput {
     const prompt = this.prompt();
     this.view.finish(prompt, line, this.fitsScreen(prompt, line) ? this.decoration?.painted(line.text) : undefined);
     this.decoration = undefined;

@@ -16,7 +16,7 @@ const submatches = ['db-clone', 'db', undefined, ''];
 const world = { nodeAttributes, resourceParameters, resourceMeta, submatches };
 
 /** Attributes of an expression, and what it comes to. */
-const CASES: [attributes: string, verdict: string][] = [
+const CASES: [attributes: string, status: string][] = [
   ['attribute="rack" operation="defined"', 'satisfied'],
   ['attribute="none" operation="defined"', 'unsatisfied'],
   ['attribute="rack" operation="not_defined"', 'unsatisfied'],
@@ -53,9 +53,9 @@ const CASES: [attributes: string, verdict: string][] = [
   ['attribute="%0" operation="not_defined"', 'satisfied'],
 ];
 
-for (const [attributes, verdict] of CASES) {
+for (const [attributes, status] of CASES) {
   t.test(attributes, async (t) =>
-    t.match(judge(`<expression id="e" ${attributes}/>`, world), { verdict, findings: [] }),
+    t.match(judge(`<expression id="e" ${attributes}/>`, world), { status, findings: [] }),
   );
 }
 
@@ -82,7 +82,7 @@ const FAULTS: [attributes: string, because: string][] = [
 for (const [attributes, message] of FAULTS) {
   t.test(`fault: ${attributes}`, async (t) => {
     t.match(judge(`<expression ${attributes}/>`, world), {
-      verdict: 'unpack_error',
+      status: 'unpack_error',
       findings: [{ level: 'error', source: 'pcmk__evaluate_attr_expression', message: `Treating ${message}` }],
     });
   });
@@ -91,13 +91,13 @@ for (const [attributes, message] of FAULTS) {
 t.test('invalid numbers are compared as strings, with a warning', async (t) => {
   const judged = judge('<expression id="e" attribute="size" operation="gt" value="10"/>', world);
   t.match(judged, {
-    verdict: 'satisfied',
+    status: 'satisfied',
     findings: [{ level: 'warning', message: "Comparing 'large' and '10' as strings because invalid as integers" }],
   });
 });
 
 t.test('without a pattern, a percent sign is literal', async (t) => {
   const percent = new Map([['%1', 'x']]);
-  const { verdict } = judge('<expression id="e" attribute="%1" operation="defined"/>', { nodeAttributes: percent });
-  t.equal(verdict, 'satisfied');
+  const { status } = judge('<expression id="e" attribute="%1" operation="defined"/>', { nodeAttributes: percent });
+  t.equal(status, 'satisfied');
 });

@@ -1,6 +1,6 @@
 import t from 'tap';
 import { evaluateDate } from '../../../cib/rules/date.js';
-import { verdictCode } from '../../../cib/rules/verdict.js';
+import { statusCode } from '../../../cib/rules/status.js';
 import { parseDate } from '../../../cib/time/parse.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { NOW } from '../time/clock.js';
@@ -38,10 +38,10 @@ for (const [attributes, children, code, nextChange] of CASES) {
   t.test(`${attributes} ${children}`, async (t) => {
     const xml = `<date_expression id="e" ${attributes}>${children}</date_expression>`;
     const context = { now: parseDate('2031-06-18 10:30:45Z', NOW) };
-    t.equal(verdictCode(evaluateDate(parseXml(xml), context).verdict), code);
+    t.equal(statusCode(evaluateDate(parseXml(xml), context).status), code);
     // As the condition of a rule, being in effect is being satisfied.
     const judged = judge(xml);
-    if (code === 'within_range') t.equal(judged.verdict, 'satisfied');
+    if (code === 'within_range') t.equal(judged.status, 'satisfied');
     t.same(judged.findings, []);
     t.equal(judged.nextChange, nextChange);
   });
@@ -111,8 +111,8 @@ const FAULTS: [xml: string, findings: string[], code?: string][] = [
 
 for (const [xml, messages, code = 'unpack_error'] of FAULTS) {
   t.test(`fault: ${xml}`, async (t) => {
-    const { verdict, findings } = judge(xml);
-    t.equal(verdict, code);
+    const { status, findings } = judge(xml);
+    t.equal(status, code);
     t.same(
       findings.map(({ message }) => message),
       messages,
@@ -122,6 +122,6 @@ for (const [xml, messages, code = 'unpack_error'] of FAULTS) {
 
 t.test('a date without a zone is local, regardless of the zone of the evaluation time', async (t) => {
   // The clock of these tests is two hours east of UTC.
-  t.equal(judge('<date_expression id="e" operation="lt" end="2031-06-18 12:30:45"/>').verdict, 'expired');
-  t.equal(judge('<date_expression id="e" operation="lt" end="2031-06-18 12:30:46"/>').verdict, 'satisfied');
+  t.equal(judge('<date_expression id="e" operation="lt" end="2031-06-18 12:30:45"/>').status, 'expired');
+  t.equal(judge('<date_expression id="e" operation="lt" end="2031-06-18 12:30:46"/>').status, 'satisfied');
 });

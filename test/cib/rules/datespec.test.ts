@@ -8,8 +8,8 @@ import { NOW } from '../time/clock.js';
 const spec = (ranges: Record<string, string>): Element => new Element('date_spec', { id: 's', ...ranges });
 const evaluate = (ranges: Record<string, string>, now: DateTime) => evaluateDateSpec(spec(ranges), { now });
 
-/** Ranges and their verdict on Wednesday 2031-06-18 at 10:30:45 UTC. */
-const CASES: [ranges: Record<string, string>, verdict: string][] = [
+/** Ranges and their status on Wednesday 2031-06-18 at 10:30:45 UTC. */
+const CASES: [ranges: Record<string, string>, status: string][] = [
   [{}, 'satisfied'],
   [{ years: '2030-2031' }, 'satisfied'],
   [{ years: '2033' }, 'not yet in effect'],
@@ -45,15 +45,15 @@ const CASES: [ranges: Record<string, string>, verdict: string][] = [
   [{ weekdays: '7-1' }, 'not yet in effect'],
 ];
 
-for (const [ranges, verdict] of CASES) {
+for (const [ranges, status] of CASES) {
   t.test(JSON.stringify(ranges), async (t) => {
     const result = evaluate(ranges, parseDate('2031-06-18 10:30:45Z', NOW));
-    t.equal(result.verdict, verdict);
+    t.equal(result.status, status);
   });
 }
 
 t.test('fields are those of the zone that the time is written in', async (t) => {
   const late = parseDate('2031-06-18 23:30:00-02:00', NOW);
-  t.equal(evaluate({ hours: '23', monthdays: '18' }, late).verdict, 'satisfied');
-  t.equal(evaluate({ hours: '1' }, late).verdict, 'expired');
+  t.equal(evaluate({ hours: '23', monthdays: '18' }, late).status, 'satisfied');
+  t.equal(evaluate({ hours: '1' }, late).status, 'expired');
 });

@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { Finding } from '../../../cib/result/finding.js';
+import type { LogFinding } from '../../../cib/result/finding.js';
 import { type UnpackOptions, unpackNvpairs } from '../../../cib/rules/nvpairs.js';
 import { formatDate } from '../../../cib/time/format.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -10,9 +10,9 @@ const block = (attributes: string, ...children: string[]) =>
   `<meta_attributes ${attributes}>${children.join('')}</meta_attributes>`;
 
 function unpack(blocks: string[], options: UnpackOptions = {}) {
-  const findings: Finding[] = [];
+  const findings: LogFinding[] = [];
   const nodeAttributes = new Map([['site', 'north']]);
-  const context = { now: NOW, nodeAttributes, report: (finding: Finding) => findings.push(finding) };
+  const context = { now: NOW, nodeAttributes, report: (finding: LogFinding) => findings.push(finding) };
   const parent = parseXml(`<primitive id="p">${blocks.join('')}</primitive>`);
   const { values, nextChange } = unpackNvpairs(parent, 'meta_attributes', context, options);
   return { values: Object.fromEntries(values), nextChange: nextChange && formatDate(nextChange), findings };

@@ -10,7 +10,7 @@ const FAULTY = '<expression id="faulty" attribute="none"/>';
 const rule = (operator: string, ...conditions: string[]): string =>
   `<rule id="r${operator}"${operator ? ` boolean-op="${operator}"` : ''}>${conditions.join('')}</rule>`;
 
-const CASES: [xml: string, verdict: string][] = [
+const CASES: [xml: string, status: string][] = [
   [rule('and', YES, YES), 'satisfied'],
   [rule('and', YES, NO), 'unsatisfied'],
   [rule('', YES, NO), 'unsatisfied'],
@@ -26,8 +26,8 @@ const CASES: [xml: string, verdict: string][] = [
   [`<rule boolean-op="and">${YES}</rule>`, 'unpack_error'],
 ];
 
-for (const [xml, verdict] of CASES) {
-  t.test(xml, async (t) => t.equal(judge(xml).verdict, verdict));
+for (const [xml, status] of CASES) {
+  t.test(xml, async (t) => t.equal(judge(xml).status, status));
 }
 
 t.test('errors are reported, and evaluation short-circuits', async (t) => {
@@ -69,13 +69,13 @@ t.test('a rule can be a reference to another', async (t) => {
     const context = { now: NOW, report: ({ message }: { message: string }) => messages.push(message) };
     return { ...evaluateRule(location.child('rule') as never, context), messages };
   };
-  t.equal(evaluate(1).verdict, 'satisfied');
+  t.equal(evaluate(1).status, 'satisfied');
   t.match(evaluate(2), {
-    verdict: { code: 'unpack_error' },
+    status: { code: 'unpack_error' },
     messages: ["Ignoring invalid rule configuration: id-ref 'lost' does not reference a valid object"],
   });
   t.match(evaluate(3), {
-    verdict: 'unsatisfied',
+    status: 'unsatisfied',
     messages: ['Treating rule loop as not passing because it refers to itself'],
   });
 });
@@ -83,7 +83,7 @@ t.test('a rule can be a reference to another', async (t) => {
 const AGENT = { agent: { class: 'ocf', provider: 'heartbeat', type: 'IPaddr2' } };
 const MONITOR = { operation: { name: 'monitor', intervalMs: 10_000 } };
 
-const AGENTS: [attributes: string, verdict: string][] = [
+const AGENTS: [attributes: string, status: string][] = [
   ['class="ocf"', 'satisfied'],
   ['class="ocf" provider="heartbeat" type="IPaddr2"', 'satisfied'],
   ['class="OCF"', 'unsatisfied'],
@@ -92,15 +92,15 @@ const AGENTS: [attributes: string, verdict: string][] = [
   ['', 'satisfied'],
 ];
 
-for (const [attributes, verdict] of AGENTS) {
+for (const [attributes, status] of AGENTS) {
   t.test(`rsc_expression ${attributes}`, async (t) => {
-    t.equal(judge(`<rsc_expression id="e" ${attributes}/>`, AGENT).verdict, verdict);
-    t.equal(judge(`<rsc_expression id="e" ${attributes}/>`).verdict, attributes ? 'unsatisfied' : 'satisfied');
-    t.equal(judge(`<rsc_expression ${attributes}/>`, AGENT).verdict, 'unpack_error');
+    t.equal(judge(`<rsc_expression id="e" ${attributes}/>`, AGENT).status, status);
+    t.equal(judge(`<rsc_expression id="e" ${attributes}/>`).status, attributes ? 'unsatisfied' : 'satisfied');
+    t.equal(judge(`<rsc_expression ${attributes}/>`, AGENT).status, 'unpack_error');
   });
 }
 
-const OPERATIONS: [attributes: string, verdict: string][] = [
+const OPERATIONS: [attributes: string, status: string][] = [
   ['id="e" name="monitor"', 'satisfied'],
   ['id="e" name="monitor" interval="10"', 'satisfied'],
   ['id="e" name="monitor" interval="PT10S"', 'satisfied'],
@@ -111,16 +111,16 @@ const OPERATIONS: [attributes: string, verdict: string][] = [
   ['name="monitor"', 'unpack_error'],
 ];
 
-for (const [attributes, verdict] of OPERATIONS) {
+for (const [attributes, status] of OPERATIONS) {
   t.test(`op_expression ${attributes}`, async (t) => {
-    t.equal(judge(`<op_expression ${attributes}/>`, MONITOR).verdict, verdict);
-    if (verdict === 'satisfied') t.equal(judge(`<op_expression ${attributes}/>`).verdict, 'unsatisfied');
+    t.equal(judge(`<op_expression ${attributes}/>`, MONITOR).status, status);
+    if (status === 'satisfied') t.equal(judge(`<op_expression ${attributes}/>`).status, 'unsatisfied');
   });
 }
 
 t.test('the expansion of references is limited', async (t) => {
   const doubling = (_: unknown, i: number) => `<rule id="d${i + 1}">${`<rule id-ref="d${i}"/>`.repeat(2)}</rule>`;
-  const verdictOf = (length: number) =>
-    judge(rule('and', `<rule id="d0">${YES}</rule>`, ...Array.from({ length }, doubling))).verdict;
-  t.same([verdictOf(5), verdictOf(12)], ['satisfied', 'unsatisfied']);
+  const statusOf = (length: number) =>
+    judge(rule('and', `<rule id="d0">${YES}</rule>`, ...Array.from({ length }, doubling))).status;
+  t.same([statusOf(5), statusOf(12)], ['satisfied', 'unsatisfied']);
 });

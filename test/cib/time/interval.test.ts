@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { Finding } from '../../../cib/result/finding.js';
+import type { LogFinding } from '../../../cib/result/finding.js';
 import { formatInterval, parseInterval } from '../../../cib/time/interval.js';
 
 const INTERVALS: Record<string, number> = {
@@ -36,7 +36,7 @@ const REFUSED: Record<string, string> = {
 
 for (const [text, code] of Object.entries(REFUSED)) {
   t.test(`refused: '${text}'`, async (t) => {
-    const findings: Finding[] = [];
+    const findings: LogFinding[] = [];
     t.throws(() => parseInterval(text, (finding) => findings.push(finding)), { code });
     t.ok(findings.length > 0, 'and it is said why');
   });

@@ -13,11 +13,11 @@ import { repository } from '../../harness/repository.js';
 import * as crmHelp from '../../integration/docs/help/crm-setup.js';
 import { AGENTS, agent, CIB } from '../../integration/docs/help/site.js';
 import * as toolHelp from '../../integration/docs/help/tools-setup.js';
+import { FILE_EXERCISES } from '../../integration/exercises/on-files.js';
 import { AGENTS as LAW_AGENTS, openCluster } from '../../integration/laws/cluster.js';
 import { linesOf, tableCommands } from '../../integration/laws/commands.js';
 import { ENTANGLEMENTS, entangle } from '../../integration/laws/entangled.js';
 import { respell, SPELLINGS, type Spelling } from '../../integration/laws/spellings.js';
-import { FILE_TRIALS } from '../../integration/trials/on-files.js';
 import { CONF } from '../../shell/levels/cluster/nodes.js';
 import { Random } from '../../simulator/random.js';
 import type { Case } from './compare.js';
@@ -64,12 +64,14 @@ async function lawStarts(directory: string): Promise<Start[]> {
   return [...cibs].map(([start, text]) => ({ start, files: { ...agents, 'cib.xml': text } }));
 }
 
-function trialCases(): Case[] {
-  return FILE_TRIALS.flatMap(({ files, setup = [], tables }) =>
-    Object.entries(tables).map(([start, trials]) => ({
+function exerciseCases(): Case[] {
+  return FILE_EXERCISES.flatMap(({ files, setup = [], tables }) =>
+    Object.entries(tables).map(([start, exercises]) => ({
       start,
       files: { ...AGENTS, ...files },
-      lines: [...setup, ...trials.flat()].flatMap((part) => (typeof part === 'string' ? part.replace(/^! /, '') : [])),
+      lines: [...setup, ...exercises.flat()].flatMap((part) =>
+        typeof part === 'string' ? part.replace(/^! /, '') : [],
+      ),
     })),
   );
 }
@@ -178,7 +180,7 @@ export async function allCases(directory: string, seed: number): Promise<NamedCa
   const clients = await listedCases('crm', 'pcs');
   const scripts = await listedCases('scripts');
   const sources = {
-    trials: trialCases(),
+    exercises: exerciseCases(),
     help,
     clients,
     scripts,

@@ -3,7 +3,7 @@ import t from 'tap';
 import { unpackAcl } from '../../../cib/acl/acl.js';
 import { CibError } from '../../../cib/result/error.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
-import { passes } from '../../../cib/rules/verdict.js';
+import { passes } from '../../../cib/rules/status.js';
 import { validateConfigured } from '../../../cib/schema/validate.js';
 import type { Version } from '../../../cib/schema/versions.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
@@ -293,7 +293,7 @@ t.test('each date field limits its rule, or is refused', async (t) => {
       const cib = unlessRefused(() => load(`primitive r lsb:T\n${[...head, word].join(' ')}`, '3.10'));
       if (!cib || (await validateConfigured(cib)).length > 0) continue;
       const rule = [...cib.walk()].find(({ name }) => name === 'rule') as Element;
-      const verdicts = TIMES.slice(1).map((time) => passes(evaluateRule(rule, { now: fromEpoch(time, 0) }).verdict));
+      const verdicts = TIMES.slice(1).map((time) => passes(evaluateRule(rule, { now: fromEpoch(time, 0) }).status));
       if (new Set(verdicts).size < 2) withoutEffect.push(`${head[6]} ${word}`);
     }
   }

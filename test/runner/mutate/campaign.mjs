@@ -6,9 +6,9 @@ import { at } from '../../../build/bootstrap.mjs';
 import { runCommandsOnNode } from '../../../build/compile.mjs';
 import { SUITES } from '../suites.mjs';
 import { aliasTap } from '../tap-alias.mjs';
+import { MutantRuns } from './mutant-runs.mjs';
 import { measureReach } from './reach.mjs';
 import { digest, readModule } from './sites.mjs';
-import { Trials } from './trial.mjs';
 
 /**
  * @typedef {object} Options
@@ -84,11 +84,11 @@ export async function runCampaign(options) {
   const tests = await measureReach(testFiles(options), modules, cache);
   console.log(`The tests reach ${all.filter(({ id }) => tests.some(({ reached }) => reached.has(id))).length} of all`);
 
-  const trials = new Trials(tests, options.seconds);
+  const runs = new MutantRuns(tests, options.seconds);
   const counts = { killed: 0, timeout: 0, survived: 0, unreached: 0 };
   for (const [index, mutant] of drawn.entries()) {
     const started = performance.now();
-    const { verdict, detail } = await trials.run(mutant);
+    const { verdict, detail } = await runs.run(mutant);
     counts[verdict]++;
     const seconds = ((performance.now() - started) / 1000).toFixed(1);
     console.log(

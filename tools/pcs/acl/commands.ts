@@ -1,7 +1,7 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { optionValue, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
@@ -29,7 +29,7 @@ const enableCommand = (on: boolean): PcsCommand => ({
 const config: PcsCommand = {
   help: 'Show the ACLs and whether they are enabled.',
   options: ['f'],
-  run: withoutArguments(async (context): Promise<Answer> => {
+  run: withoutArguments(async (context): Promise<PcsResult> => {
     const { cib } = await context.workspace();
     const isOn = isTrue(optionValue(cib, 'enable-acl', context.world.now().getTime()));
     const acls = sectionIn(cib, 'acls');

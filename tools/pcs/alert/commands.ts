@@ -1,7 +1,7 @@
 import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
-import { type Answer, type Noun, type OutputFormat, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type Noun, type OutputFormat, type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
@@ -21,7 +21,7 @@ const config: PcsCommand = {
   help: 'Show the configured alerts and their recipients.',
   options: ['f'],
   formats: FORMATS,
-  run: withoutArguments(async (context): Promise<Answer> => {
+  run: withoutArguments(async (context): Promise<PcsResult> => {
     const alerts = sectionEntries((await context.workspace()).cib, 'alerts', 'alert').map(alertData);
     return {
       text: () => alerts.flatMap(alertLines),
@@ -191,7 +191,7 @@ export const ALERT: Noun = {
       help: 'Show alerts as JSON, in the legacy format.',
       hidden: true,
       options: ['f'],
-      run: withoutArguments(async (context): Promise<Answer> => {
+      run: withoutArguments(async (context): Promise<PcsResult> => {
         const alerts = sectionEntries((await context.workspace()).cib, 'alerts', 'alert');
         return { text: () => [jsonText(alerts.map(legacyAlertData))] };
       }),

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { joinOutputs } from '../output/text.js';
@@ -26,7 +26,7 @@ export const service =
 const NOT_RUNNING = 7;
 
 /** `pcs booth status` */
-export async function status(context: PcsContext): Promise<Answer> {
+export async function status(context: PcsContext): Promise<PcsResult> {
   const name = installedName(context);
   const runner = localRunner(context);
   const querySection = async (title: string, args: readonly string[], problem: string): Promise<string[]> => {

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { tryParseJson } from '../../../lib/os/json.js';
 import { isFileName } from '../../../lib/pcsd/files.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readBytes, readCorosync } from '../corosync/file.js';
@@ -32,7 +32,7 @@ async function send(context: PcsContext, files: BoothFiles, nodes: readonly stri
 }
 
 /** `pcs booth config` */
-export async function show([node, ...others]: readonly string[], context: PcsContext): Promise<Answer> {
+export async function show([node, ...others]: readonly string[], context: PcsContext): Promise<PcsResult> {
   if (others.length > 0) throw new CommandLineError();
   const text = node === undefined ? boothText(boothFiles(context)) : (await fetchFrom(context, node)).text;
   return { text: () => [text.trimEnd()] };

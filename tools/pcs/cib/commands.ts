@@ -1,6 +1,6 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 import { findElement, notFound, typeName, typeWithArticle } from '../editing/elements.js';
 
@@ -15,7 +15,7 @@ export const description = (kind = 'element'): PcsCommand => ({
   syntax: `<${kind}-id>\n${kind === 'element' ? 'element ' : ''}description <${kind}-id> <text>`,
   help: `Show the description of ${kind === 'element' ? 'an element' : `a ${kind}`} of the configuration, or set it; an empty one removes it.`,
   options: ['f'],
-  async run([id, text, ...more], context): Promise<Answer | undefined> {
+  async run([id, text, ...more], context): Promise<PcsResult | undefined> {
     if (id === undefined || more.length > 0) throw new CommandLineError();
     const { reports } = context;
     const workspace = await context.workspace();

@@ -5,7 +5,7 @@ import type { OptionName } from './options.js';
 export type OutputFormat = 'text' | 'json' | 'cmd' | 'xml';
 
 /** A command's result. Only the requested format is rendered. */
-export interface Answer {
+export interface PcsResult {
   /** The output lines. An empty list prints nothing. */
   readonly text: () => readonly string[];
   /** The data for JSON output. */
@@ -39,7 +39,7 @@ export interface PcsCommand {
   run(
     words: readonly string[],
     context: PcsContext,
-  ): Promise<Answer | undefined> | Answer | undefined | Promise<void> | void;
+  ): Promise<PcsResult | undefined> | PcsResult | undefined | Promise<void> | void;
 }
 
 /** A group of subcommands. The summary of a top-level group is in `NounIndex`. */

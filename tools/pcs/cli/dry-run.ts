@@ -12,11 +12,11 @@ import {
   planOfPreview,
 } from '../../../lib/editing/transaction.js';
 import type { Report } from '../output/reports.js';
-import type { Answer, PcsCommand } from './command.js';
+import type { PcsCommand, PcsResult } from './command.js';
 import type { PcsContext } from './context.js';
 
 interface Rehearsal {
-  readonly answer: Answer | undefined;
+  readonly answer: PcsResult | undefined;
   readonly plan: Plan;
   /** The command does nothing but commit one edit. */
   readonly isOneCommit: boolean;
@@ -41,7 +41,7 @@ const planLines = ({ diff, impact }: Plan): string[] =>
   impact ? ['Planned changes:', ...diffLines(diff).map((line) => `  ${line}`), impactText(impact).trimEnd()] : [];
 
 /** Shows what a command would change, and what the cluster would do. */
-export async function dryRun(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<Answer> {
+export async function dryRun(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<PcsResult> {
   const { answer, plan } = await rehearse(command, words, context);
   for (const text of plan.warnings) context.reports.warning(text);
   const refusal = plan.refusal ?? plan.objection;

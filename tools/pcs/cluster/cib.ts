@@ -12,7 +12,7 @@ import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
 import { readWhole } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { editorOf, userCommand } from '../../../lib/os/processes/user-command.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
@@ -54,7 +54,7 @@ function parseTarget(words: readonly string[], context: PcsContext, names: reado
 }
 
 /** `pcs cluster cib` */
-export async function showCib(words: readonly string[], context: PcsContext): Promise<Answer | undefined> {
+export async function showCib(words: readonly string[], context: PcsContext): Promise<PcsResult | undefined> {
   const { file, scope } = parseTarget(words, context, ['scope']);
   const scopeArgs = scope === undefined ? [] : ['--scope', scope];
   const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--local', '--query', ...scopeArgs]);

@@ -12,7 +12,7 @@ import { startStep, stopStep } from '../../../lib/hosts/steps/stack.js';
 import { killPrograms } from '../../../lib/lab/processes.js';
 import { reasonOn } from '../../../lib/os/processes/host-error.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { waitSeconds } from '../cli/wait.js';
@@ -247,7 +247,7 @@ export async function killCluster(context: PcsContext): Promise<void> {
 }
 
 /** `pcs cluster corosync`: prints a node's corosync.conf. */
-export async function showCorosync(words: readonly string[], context: PcsContext): Promise<Answer> {
+export async function showCorosync(words: readonly string[], context: PcsContext): Promise<PcsResult> {
   if (words.length > 1) throw new CommandLineError();
   const text =
     words.length === 0
@@ -286,7 +286,7 @@ function pcsdState(reply: Reply | undefined): string {
 }
 
 /** `pcs pcsd status`: shows which hosts are reachable. Automation treats exit status 2 as a cue to authenticate. */
-export async function reachability(words: readonly string[], context: PcsContext): Promise<Answer> {
+export async function reachability(words: readonly string[], context: PcsContext): Promise<PcsResult> {
   const states = await pcsdStates(context, words.length > 0 ? words : nodeNames(readCorosync(context)));
   return { text: () => stateLines(states), exit: states.every(({ state }) => state === ONLINE) ? 0 : 2 };
 }

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { Section } from '../../../lib/corosync/document.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import {
@@ -21,7 +21,7 @@ import { byCharacters, indented, shellWord, sortedPairs } from '../output/text.j
 import type { Options } from '../validation/checks.js';
 
 /** `pcs cluster config`: as text, as JSON, or as the command that recreates the cluster. */
-export function showConfiguration(context: PcsContext): Answer {
+export function showConfiguration(context: PcsContext): PcsResult {
   const root = readCorosync(context);
   const transport = transportOf(root);
   if (!['knet', 'udp', 'udpu'].includes(transport)) {

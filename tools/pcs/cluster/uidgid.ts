@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument, sectionsIn, valueIn } from '../../../lib/corosync/document.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { reasonOf } from '../corosync/file.js';
@@ -28,7 +28,7 @@ function readPermissions(directory: string): ReadonlyMap<string, Permission> {
 }
 
 /** `pcs cluster uidgid [add|remove uid=… gid=…]` */
-export function uidgid(words: readonly string[], context: PcsContext): Answer | undefined {
+export function uidgid(words: readonly string[], context: PcsContext): PcsResult | undefined {
   const directory = directoryOf(context);
   try {
     return listOrChange(words, context, directory);
@@ -38,7 +38,7 @@ export function uidgid(words: readonly string[], context: PcsContext): Answer | 
   }
 }
 
-function listOrChange(words: readonly string[], context: PcsContext, directory: string): Answer | undefined {
+function listOrChange(words: readonly string[], context: PcsContext, directory: string): PcsResult | undefined {
   const found = readPermissions(directory);
   const [verb, ...options] = words;
   if (verb === undefined) {

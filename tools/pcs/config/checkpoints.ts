@@ -4,7 +4,7 @@ import { diffArrays } from 'diff';
 import { backupName } from '../../../cib/store/disk.js';
 import { stampText } from '../../../lib/history/timeline/time.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { replace } from '../cluster/cib.js';
@@ -22,7 +22,7 @@ function fileOf(context: PcsContext, number: string): string | undefined {
 }
 
 /** `pcs config checkpoint` */
-export function listCheckpoints(context: PcsContext): Answer | undefined {
+export function listCheckpoints(context: PcsContext): PcsResult | undefined {
   const directory = directoryOf(context);
   const names = accessing(directory, 'unable to list checkpoints', () => readdirSync(directory));
   const found = names
@@ -36,7 +36,7 @@ export function listCheckpoints(context: PcsContext): Answer | undefined {
 }
 
 /** `pcs config checkpoint view` */
-export async function viewCheckpoint([number, ...others]: readonly string[], context: PcsContext): Promise<Answer> {
+export async function viewCheckpoint([number, ...others]: readonly string[], context: PcsContext): Promise<PcsResult> {
   if (number === undefined || others.length > 0) throw new CommandLineError();
   const file = fileOf(context, number);
   if (file === undefined) throw new Refused('unable to read the checkpoint');
@@ -45,7 +45,7 @@ export async function viewCheckpoint([number, ...others]: readonly string[], con
 }
 
 /** `pcs config checkpoint diff`: `live` is the current configuration. */
-export async function diffCheckpoints(words: readonly string[], context: PcsContext): Promise<Answer> {
+export async function diffCheckpoints(words: readonly string[], context: PcsContext): Promise<PcsResult> {
   const [from, to] = words;
   if (from === undefined || to === undefined || words.length > 2) throw new CommandLineError();
   if (from === to) throw new Refused('cannot diff a checkpoint against itself');

@@ -1,6 +1,6 @@
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { constraintsIn } from '../constraint/data.js';
 import { constraintLines } from '../constraint/show.js';
@@ -16,7 +16,7 @@ import { levelLines, levelsData } from '../stonith/topology.js';
 
 /** The text output of a noun's `config` command. */
 const configOutput = async (noun: Noun, context: PcsContext): Promise<readonly string[]> =>
-  ((await (noun.commands['config'] as PcsCommand).run([], context)) as Answer).text();
+  ((await (noun.commands['config'] as PcsCommand).run([], context)) as PcsResult).text();
 
 const defaultLines = (cib: Element, section: 'rsc_defaults' | 'op_defaults'): string[] =>
   sectionEntries(cib, section, 'meta_attributes').flatMap((set) =>
@@ -55,7 +55,7 @@ export async function cibLines(context: PcsContext): Promise<readonly string[]> 
 const CLUSTER_NAME_PREFIX = '  cluster-name=';
 
 /** `pcs config` */
-export async function show(context: PcsContext): Promise<Answer> {
+export async function show(context: PcsContext): Promise<PcsResult> {
   const root = hasConfiguration(context) ? readCorosync(context) : undefined;
   const lines = await cibLines(context);
   const nodes = await nodeStatus(['config'], context);

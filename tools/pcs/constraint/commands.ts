@@ -1,6 +1,6 @@
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { rejectDuplicates } from '../cli/words.js';
@@ -78,7 +78,7 @@ const ref: PcsCommand = {
   syntax: '<resource>...',
   help: 'List the constraints that refer to a resource or its parent clone.',
   options: ['f'],
-  async run(words, context): Promise<Answer> {
+  async run(words, context): Promise<PcsResult> {
     if (words.length === 0) throw new CommandLineError();
     const { cib } = await context.workspace();
     const constraints = sectionEntries(cib, 'constraints').filter(isConstraint);

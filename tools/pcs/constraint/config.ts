@@ -1,4 +1,4 @@
-import { type Answer, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { listed, titled } from '../output/text.js';
@@ -22,7 +22,7 @@ async function readConstraints(context: PcsContext): Promise<Constraints> {
   };
 }
 
-async function renderConstraints(constraints: Constraints, context: PcsContext): Promise<Answer> {
+async function renderConstraints(constraints: Constraints, context: PcsContext): Promise<PcsResult> {
   const { cib } = await context.workspace();
   const full = context.has('full');
   if (full && context.value('output-format') === 'json') {
@@ -57,7 +57,7 @@ export const showLocations: PcsCommand = {
   help: 'Show location constraints, optionally grouped and filtered by resource or node. --all includes expired ones.',
   options: ['f', 'full', 'all'],
   formats: ['cmd', 'json'],
-  async run([keyword, ...names], context): Promise<Answer> {
+  async run([keyword, ...names], context): Promise<PcsResult> {
     if (keyword !== undefined && !KEYWORDS.includes(keyword)) {
       throw new CommandLineError(`Unknown keyword '${keyword}'. Allowed keywords: ${listed(KEYWORDS)}`);
     }

@@ -1,6 +1,6 @@
 import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
@@ -17,7 +17,7 @@ const config = (defaults: Defaults): PcsCommand => ({
   help: `Show defaults for ${defaults.subject}. --all includes expired sets; --full shows IDs.`,
   options: ['f', 'all', 'full', 'no-expire-check'],
   formats: ['cmd', 'json'],
-  run: withoutArguments(async (context): Promise<Answer> => {
+  run: withoutArguments(async (context): Promise<PcsResult> => {
     exclusive(context.given, 'all', 'no-expire-check');
     const format = context.value('output-format') ?? 'text';
     const full = context.has('full');

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { parseDocument } from '../../../lib/corosync/document.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync } from '../corosync/file.js';
@@ -38,7 +38,7 @@ function readSites(context: PcsContext): Sites {
 const roleLabel = (role: Role): string => (role.toUpperCase() === 'PRIMARY' ? 'Primary' : 'Recovery');
 
 /** `pcs dr config` */
-export function showSites(context: PcsContext): Answer {
+export function showSites(context: PcsContext): PcsResult {
   const { local, remote_sites: others } = readSites(context);
   const site = (role: Role, names: readonly string[]): string[] =>
     indented([`Role: ${roleLabel(role)}`, ...(names.length > 0 ? ['Nodes:', ...indented([...names].sort())] : [])]);
@@ -91,7 +91,7 @@ export async function destroy(context: PcsContext): Promise<void> {
 }
 
 /** `pcs dr status`: each site's status comes from its first responding node. */
-export async function siteStatus(context: PcsContext): Promise<Answer> {
+export async function siteStatus(context: PcsContext): Promise<PcsResult> {
   const { local, remote_sites: others } = readSites(context);
   const options = { hide_inactive_resources: context.has('hide-inactive'), verbose: context.has('full') };
   const lines: string[] = [];

@@ -1,6 +1,6 @@
 import { sectionEntries, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer, PcsCommand } from '../cli/command.js';
+import type { PcsCommand, PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
@@ -46,7 +46,7 @@ async function show(
   context: PcsContext,
   words: readonly string[],
   { command, set, title }: AttributeKind,
-): Promise<Answer> {
+): Promise<PcsResult> {
   const nameFilter = context.value('name');
   const isText = (context.value('output-format') ?? 'text') === 'text';
   if (!isText && (words.length > 0 || nameFilter !== undefined)) {

@@ -2,7 +2,7 @@ import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { otherNameOf, watchdogProblems } from '../../../lib/editing/checks.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
-import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
@@ -92,7 +92,7 @@ const config: PcsCommand = {
   help: 'Show the configured properties. With names or --all, also show the defaults of unset ones.',
   options: ['f', 'all', 'defaults'],
   formats: ['cmd', 'json'],
-  async run(words, context): Promise<Answer> {
+  async run(words, context): Promise<PcsResult> {
     const { given, reports } = context;
     const others = ['all', 'defaults', 'output-format'] as const;
     if (words.length > 0 && others.some((name) => given.has(name))) {
@@ -140,7 +140,7 @@ const defaults: PcsCommand = {
   syntax: '[<property>... | --full]',
   help: 'Show the default values of properties. --full includes advanced ones.',
   options: ['full'],
-  run(words, context): Answer {
+  run(words, context): PcsResult {
     if (words.length > 0 && context.has('full')) {
       throw new CommandLineError("cannot specify properties when using '--full'");
     }
@@ -159,7 +159,7 @@ const describe: PcsCommand = {
   help: 'Describe cluster properties. --full includes advanced ones.',
   options: ['full'],
   formats: ['json'],
-  run(words, context): Answer {
+  run(words, context): PcsResult {
     const full = context.has('full');
     if (words.length > 0 && full) throw new CommandLineError("cannot specify properties when using '--full'");
     if (context.value('output-format') === 'json' && (words.length > 0 || full)) {
@@ -191,7 +191,7 @@ export const PROPERTY: Noun = {
     get_cluster_properties_definition: {
       help: 'Describe properties as JSON, in the legacy format.',
       hidden: true,
-      run: withoutArguments((): Answer => {
+      run: withoutArguments((): PcsResult => {
         return { text: () => [jsonText(definition())] };
       }),
     },

@@ -1,4 +1,4 @@
-import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import { runLocalRoute } from '../pcsd/local.js';
 import { destroy, kill, service, setup, status } from './qnetd.js';
 
@@ -10,7 +10,7 @@ const certificateCommand = (route: string, help: string, field?: string): PcsCom
   help,
   hidden: true,
   options: field === 'certificate_request' ? ['name'] : [],
-  run: withoutArguments(async (context): Promise<Answer> => {
+  run: withoutArguments(async (context): Promise<PcsResult> => {
     const form = field === undefined ? {} : { [field]: await context.world.stdin() };
     const text = await runLocalRoute(context, route, { ...form, cluster_name: context.value('name') ?? '' });
     return { text: () => [text] };

@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { NODE_PATHS } from '../../../lib/clients/node/access.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { accessing } from '../corosync/file.js';
@@ -87,7 +87,7 @@ export async function destroy([model, ...others]: readonly string[], context: Pc
 }
 
 /** `pcs qdevice status` */
-export async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
+export async function status(words: readonly string[], context: PcsContext): Promise<PcsResult> {
   const [model, cluster, ...others] = words;
   checkModel(model, others);
   const verbose = context.has('full') ? ['-v'] : [];

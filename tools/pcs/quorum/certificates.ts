@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import type { Step } from '../../../lib/hosts/driver.js';
 import { certificateStep } from '../../../lib/hosts/steps/certificates.js';
 import { accessTo, PATHS } from '../../../lib/pcsd/host.js';
-import type { Answer, PcsCommand } from '../cli/command.js';
+import type { PcsCommand, PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { requestOrReport } from '../pcsd/client.js';
@@ -62,7 +62,7 @@ export const checkLocalCertificates: PcsCommand = {
   syntax: '<qnetd host> <cluster name>',
   help: 'Check whether this node has the certificates for a quorum device.',
   hidden: true,
-  async run(words, context): Promise<Answer> {
+  async run(words, context): Promise<PcsResult> {
     const [device, cluster] = parseArguments(words);
     const answers = await requestOrReport(context, [device], 'qdevice_net_get_ca_certificate');
     context.reports.check();

@@ -1,7 +1,7 @@
 import type { Section } from '../../../lib/corosync/document.js';
 import { ifReachable } from '../../../lib/hosts/fanout.js';
 import { deviceSteps, hasDeviceAnywhere, missingDeviceVote } from '../../../lib/hosts/steps/device.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { argsAfter, byKeyword, pairs } from '../cli/words.js';
@@ -132,7 +132,7 @@ export async function removeHeuristicsCommand(context: PcsContext): Promise<void
 }
 
 /** `pcs quorum device status` */
-export async function deviceStatus(context: PcsContext): Promise<Answer> {
+export async function deviceStatus(context: PcsContext): Promise<PcsResult> {
   const args = ['-s', ...(context.has('full') ? ['-v'] : [])];
   const { status, output, errorOutput } = await runTool(context, 'corosync-qdevice-tool', args);
   if (status !== 0) throw new Refused(`Unable to get quorum status: ${`${errorOutput}\n${output}`.trim()}`);

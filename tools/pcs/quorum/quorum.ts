@@ -1,6 +1,6 @@
 import { votersIn } from '../../../lib/corosync/votes.js';
 import { checkQuorumSection } from '../../../lib/hosts/corosync/voters.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
@@ -20,7 +20,7 @@ const optionLines = (options: Options): string[] =>
   [...options].sort(([a], [b]) => byCharacters(a, b)).map(([name, value]) => `${name}: ${value}`);
 
 /** `pcs quorum config` */
-export function showConfiguration(context: PcsContext): Answer {
+export function showConfiguration(context: PcsContext): PcsResult {
   const root = readCorosync(context);
   const options = optionLines(quorumOptions(root));
   const device = deviceOf(root);
@@ -80,7 +80,7 @@ export function checkQuorumOptions(
 }
 
 /** `pcs quorum status` */
-export async function status(context: PcsContext): Promise<Answer> {
+export async function status(context: PcsContext): Promise<PcsResult> {
   const { status: code, output, errorOutput } = await runTool(context, 'corosync-quorumtool', ['-p']);
   // Exit status 2 only reports the quorum state, and is not an error.
   if (code === 1 || code > 2) throw new Refused(`Unable to get quorum status: ${joinOutputs(errorOutput, output)}`);

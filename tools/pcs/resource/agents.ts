@@ -4,7 +4,7 @@ import { parameterData } from '../agents/data.js';
 import { parameterLines } from '../agents/describe.js';
 import { type AgentOrigin, agentTypes, providers, standards, standardsAndProviders } from '../agents/list.js';
 import { namedAgent } from '../agents/name.js';
-import { type Answer, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { warnOfKind } from '../cli/older.js';
@@ -61,7 +61,7 @@ export async function listAgents(
   kind: 'resource' | 'stonith',
   origins: readonly AgentOrigin[],
   filter: string,
-): Promise<Answer> {
+): Promise<PcsResult> {
   const lines: string[] = [];
   for (const origin of origins) {
     for (const type of await agentTypes(context, origin)) {
@@ -79,7 +79,7 @@ export async function listAgents(
   );
 }
 
-export async function describeAgent(context: PcsContext, name: AgentName): Promise<Answer> {
+export async function describeAgent(context: PcsContext, name: AgentName): Promise<PcsResult> {
   const agent = await readAgent(context, name);
   if (agent.problem !== undefined) context.reports.fatal(agent.problem);
   return { text: () => agentLines(agent, context.has('full')) };

@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import { FAILED_VALIDATION, heuristicsWarnings } from '../../../lib/editing/checks.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { pcsdStatus } from '../cluster/operate.js';
@@ -15,7 +15,7 @@ import { runTool } from '../system/tool.js';
 import { warningsOf } from './warnings.js';
 
 /** `pcs status`: the whole cluster. */
-export async function fullStatus(context: PcsContext): Promise<Answer> {
+export async function fullStatus(context: PcsContext): Promise<PcsResult> {
   const isLive = context.isAboutCluster && !context.has('corosync_conf');
   if (!isLive && context.isAboutCluster)
     throw new Refused("When '--corosync_conf' is specified, '-f' must be specified as well");
@@ -109,7 +109,7 @@ async function daemonLines(context: PcsContext): Promise<string[]> {
 }
 
 /** `pcs status cluster`: the summary and each node's pcsd status. */
-export async function summary(context: PcsContext): Promise<Answer> {
+export async function summary(context: PcsContext): Promise<PcsResult> {
   const { status, output } = await runTool(context, 'crm_mon', ['-1', '-r']);
   if (status !== 0) throw new Refused('cluster is not currently running on this node');
   // Read as text, because `PCS_SETTINGS_crm_mon_exec` can name Pacemaker's own program.
@@ -122,7 +122,7 @@ export async function summary(context: PcsContext): Promise<Answer> {
 }
 
 /** `pcs status xml` */
-export async function statusXml(context: PcsContext): Promise<Answer> {
+export async function statusXml(context: PcsContext): Promise<PcsResult> {
   const { status, output } = await runTool(context, 'crm_mon', ['--one-shot', '--inactive', '--output-as', 'xml']);
   if (status !== 0) throw new Refused(output.trim());
   return { text: () => [output.trim()] };

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { localNodeNames } from '../corosync/file.js';
@@ -8,7 +8,7 @@ import { runTool } from '../system/tool.js';
 import { statusSection } from './section.js';
 
 /** `pcs status nodes [corosync|both|config]` */
-export async function nodeStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
+export async function nodeStatus(words: readonly string[], context: PcsContext): Promise<PcsResult> {
   const [what] = words;
   if (what === 'config') return configured(context);
   const corosync = what === 'corosync' || what === 'both' ? await corosyncLines(context) : [];
@@ -18,7 +18,7 @@ export async function nodeStatus(words: readonly string[], context: PcsContext):
 
 const nodeListLine = (title: string, names: readonly string[]): string => [` ${title}:`, ...names].join(' ');
 
-async function configured(context: PcsContext): Promise<Answer> {
+async function configured(context: PcsContext): Promise<PcsResult> {
   const members = localNodeNames(context);
   const nodes = (await statusSection(context, 'nodes'))
     .filter((node) => node.get('type') !== 'remote')
@@ -82,7 +82,7 @@ function pacemakerLines(nodes: readonly Element[]): string[] {
 }
 
 /** `pcs status corosync` */
-export async function corosyncStatus(context: PcsContext): Promise<Answer> {
+export async function corosyncStatus(context: PcsContext): Promise<PcsResult> {
   const { status, output } = await runTool(context, 'corosync-quorumtool', ['-l']);
   if (status === 1 || status > 2) throw new Refused('corosync not running');
   return { text: () => [output.trimEnd()] };

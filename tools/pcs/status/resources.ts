@@ -1,5 +1,5 @@
 import { resourcesIn } from '../../../cib/view/view.js';
-import type { Answer } from '../cli/command.js';
+import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
@@ -15,7 +15,7 @@ export async function resourceStatus(
   words: readonly string[],
   context: PcsContext,
   category: ResourceCategory = 'resources',
-): Promise<Answer> {
+): Promise<PcsResult> {
   if (words.length > 2) throw new CommandLineError();
   const id = words.find((word) => !word.includes('='));
   const node = parseNodeOption(words.filter((word) => word !== id));

@@ -61,4 +61,4 @@ function movedWarnings(cib: Element, now: Date): string[] {
 }
 
 const isExpired = (rule: Element, now: Date): boolean =>
-  evaluateRule(rule, { now: fromEpoch(Math.floor(now.getTime() / 1000)) }).verdict === 'expired';
+  evaluateRule(rule, { now: fromEpoch(Math.floor(now.getTime() / 1000)) }).status === 'expired';

@@ -1,6 +1,6 @@
 import { agentAsJson } from '../agents/data.js';
 import { description } from '../cib/commands.js';
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
@@ -32,7 +32,7 @@ const config: PcsCommand = {
   help: 'Show the configuration of fence devices and fencing levels.',
   options: ['f', 'show-secrets'],
   formats: ['cmd', 'json'],
-  async run(words, context): Promise<Answer> {
+  async run(words, context): Promise<PcsResult> {
     const devices = await configuredResources('stonith', words, context);
     const levels = levelsData((await context.workspace()).cib);
     if (context.value('output-format') === 'json') {
@@ -55,7 +55,7 @@ const status: PcsCommand = {
   syntax: '[<resource id | tag id>] [node=<node>] [--hide-inactive]',
   help: 'Show the status of fence devices, and the fencing levels.',
   options: ['f', 'hide-inactive'],
-  async run(words, context): Promise<Answer> {
+  async run(words, context): Promise<PcsResult> {
     const devices = await resourceStatus(words, context, 'stonith');
     if (words.length > 0) return devices;
     const levels = levelLines(levelsData((await context.workspace()).cib));

@@ -1,7 +1,7 @@
 import { sectionEntries } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { nodeNamesIn } from '../../../lib/editing/edits.js';
-import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { warnOfOlderWords } from '../cli/older.js';
@@ -238,7 +238,7 @@ const config: PcsCommand = {
   help: 'Show the fencing levels.',
   options: ['f'],
   formats: ['cmd', 'json'],
-  run: withoutArguments(async (context): Promise<Answer> => {
+  run: withoutArguments(async (context): Promise<PcsResult> => {
     const data = levelsData((await context.workspace()).cib);
     return { text: () => levelLines(data), cmd: () => levelCommands(data, context.reports), json: () => data };
   }),

@@ -1,4 +1,4 @@
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -12,7 +12,7 @@ export const list: PcsCommand = {
   syntax: '[filter] [--nodesc]',
   help: 'List the installed fence agents with descriptions, optionally filtered by part of the name.',
   options: ['nodesc'],
-  async run([filter = '', ...more], context): Promise<Answer> {
+  async run([filter = '', ...more], context): Promise<PcsResult> {
     if (more.length > 0) throw new CommandLineError();
     return listAgents(context, 'stonith', [{ standard: 'stonith' }], filter);
   },
@@ -22,7 +22,7 @@ export const describe: PcsCommand = {
   syntax: '<stonith agent> [--full]',
   help: 'Describe a fence agent and its parameters. --full includes advanced parameters.',
   options: ['full'],
-  async run([type, ...more], context): Promise<Answer> {
+  async run([type, ...more], context): Promise<PcsResult> {
     if (type === undefined || more.length > 0) throw new CommandLineError();
     return describeAgent(context, { standard: 'stonith', type });
   },
@@ -56,7 +56,7 @@ export const confirm: PcsCommand = {
   syntax: '<node> --yes',
   help: 'Manually confirm that a node is fenced. Make sure that it is powered off, or data can be lost.',
   options: ['yes', 'force'],
-  async run([node, ...more], context): Promise<Answer> {
+  async run([node, ...more], context): Promise<PcsResult> {
     if (node === undefined || more.length > 0) {
       throw new Refused('must specify one (and only one) node to confirm fenced');
     }
@@ -73,7 +73,7 @@ const historyCommand = (verb: string, option: string, help: string, printsToStdo
   ...(verb === 'update' ? {} : { syntax: '[<node>]' }),
   help,
   actsLive: verb === 'cleanup',
-  async run([node, ...more], context): Promise<Answer | undefined> {
+  async run([node, ...more], context): Promise<PcsResult | undefined> {
     if (more.length > 0 || (verb === 'update' && node !== undefined)) throw new CommandLineError();
     const text = await stonithAdmin(context, ['--history', node ?? '*', option], `Unable to ${verb} fence history: `);
     if (printsToStdout) return { text: () => [text] };

@@ -9,7 +9,7 @@ import { type SbdChange, sbdSteps } from '../../../lib/hosts/sbd/change.js';
 import { MAX_DISKS } from '../../../lib/hosts/sbd/disks.js';
 import { WATCHDOG } from '../../../lib/hosts/sbd/nodes.js';
 import { configurationStep } from '../../../lib/hosts/steps/configuration.js';
-import { type Answer, type Noun, withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsResult, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
@@ -232,7 +232,7 @@ async function queryNodes(context: PcsContext, action: string, form: Form, what:
 }
 
 /** `pcs stonith sbd status` */
-async function status(context: PcsContext): Promise<Answer> {
+async function status(context: PcsContext): Promise<PcsResult> {
   const form = { watchdog: '', device_list: '[]' };
   const found = await queryNodes(context, 'check_sbd', form, 'status of SBD from');
   const word = (value: boolean | undefined): string => (value === undefined ? 'N/A' : value ? 'YES' : ' NO');
@@ -257,7 +257,7 @@ async function describeDisk(context: PcsContext, disk: string): Promise<string[]
 }
 
 /** `pcs stonith sbd config`: the shared settings, then each node's watchdog and devices. */
-async function config(context: PcsContext): Promise<Answer> {
+async function config(context: PcsContext): Promise<PcsResult> {
   const found = await queryNodes(context, 'get_sbd_config', {}, 'SBD configuration from');
   const first = found.find(([, body]) => body !== undefined)?.[1];
   if (first === undefined) throw new Refused('No config obtained.');

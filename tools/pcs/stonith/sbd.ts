@@ -5,7 +5,7 @@ import { sbdSteps } from '../../../lib/hosts/sbd/change.js';
 import { checkNewDisks, identityOf, usesDisk } from '../../../lib/hosts/sbd/disks.js';
 import { fencingDisks } from '../../../lib/hosts/steps/cib.js';
 import { accessTo } from '../../../lib/pcsd/host.js';
-import { type Answer, type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
+import { type Noun, type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -118,7 +118,7 @@ async function watchdogsOf(words: readonly string[], context: PcsContext): Promi
 
 const watchdogs: PcsCommand = {
   help: 'Show watchdogs of this host that SBD can use.',
-  async run(words, context): Promise<Answer | undefined> {
+  async run(words, context): Promise<PcsResult | undefined> {
     const found = await watchdogsOf(words, context);
     if (found.length === 0) {
       context.reports.info('No available watchdog');
@@ -135,7 +135,7 @@ const watchdogs: PcsCommand = {
 const watchdogsAsJson: PcsCommand = {
   help: 'Show watchdogs of this host as JSON.',
   hidden: true,
-  async run(words, context): Promise<Answer> {
+  async run(words, context): Promise<PcsResult> {
     const found = await watchdogsOf(words, context);
     const entries = found.map(({ path, ...rest }) => [path, { ...rest, caution: null }] as const);
     return { text: () => [jsonText(Object.fromEntries(entries))] };
@@ -170,7 +170,7 @@ const testWatchdog: PcsCommand = {
 const localConfig: PcsCommand = {
   help: 'Show the settings of SBD on this host as JSON.',
   hidden: true,
-  run: withoutArguments(async (context): Promise<Answer> => {
+  run: withoutArguments(async (context): Promise<PcsResult> => {
     const settings = effectiveLines(await settingsOn(accessTo(await localHost(context)))).flatMap((line) => {
       const at = line.indexOf('=');
       return at < 0 ? [] : [[line.slice(0, at), line.slice(at + 1).replace(/^(["'])(.*)\1$/, '$2')] as const];

@@ -1,7 +1,7 @@
 import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
-import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { deprecatedAlias } from '../cli/older.js';
@@ -62,7 +62,7 @@ const config: PcsCommand = {
   help: 'Show tags and their members.',
   options: ['f'],
   formats: ['cmd', 'json'],
-  async run(words, context): Promise<Answer> {
+  async run(words, context): Promise<PcsResult> {
     const { cib } = await context.workspace();
     const found = words.length === 0 ? sectionEntries(cib, 'tags', 'tag') : tagsNamed(context, cib, words);
     context.reports.check();

@@ -11,7 +11,7 @@ import type { ScoreTable } from '../score-table.js';
  * All instances of a clone have the same colocations,
  * so this is calculated once for the clone.
  */
-export class Effect {
+export class CommonEffect {
   isCommon = true;
   readonly nodes: readonly Node[];
   /** Indexed like `nodes`: the sum of the finite additions, and its running minimum and maximum. */
@@ -85,7 +85,7 @@ export class Effect {
 interface CacheEntry {
   /** The value of `cluster.placements` when this was cached. */
   readonly at: number;
-  readonly effects: Map<Colocation, Effect>;
+  readonly effects: Map<Colocation, CommonEffect>;
 }
 
 const cache = new WeakMap<Resource, CacheEntry>();
@@ -97,8 +97,8 @@ const cache = new WeakMap<Resource, CacheEntry>();
 export function commonEffect(
   instance: Resource,
   colocation: Colocation,
-  record: (effect: Effect) => void,
-): Effect | undefined {
+  record: (effect: CommonEffect) => void,
+): CommonEffect | undefined {
   const clone = cloneOf(instance);
   if (!clone || clone === instance) return undefined;
   if (colocation.primary !== clone && colocation.dependent !== clone) return undefined;
@@ -112,7 +112,7 @@ export function commonEffect(
   }
   let effect = entry.effects.get(colocation);
   if (effect?.nodes !== instance.candidates.nodes) {
-    effect = new Effect(instance.candidates);
+    effect = new CommonEffect(instance.candidates);
     record(effect);
     entry.effects.set(colocation, effect);
   }

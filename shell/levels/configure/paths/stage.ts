@@ -28,13 +28,13 @@ export interface Request {
   readonly assignments: readonly (readonly [path: string, value?: string])[];
 }
 
-export interface Outcome {
+export interface StagedCounts {
   /** The number of objects that the selectors matched; absent without selectors. */
   readonly selected?: number;
   readonly changed: number;
 }
 
-export async function stage(session: Session, workspace: Workspace, request: Request): Promise<Outcome> {
+export async function stage(session: Session, workspace: Workspace, request: Request): Promise<StagedCounts> {
   const { selectors, assignments } = request;
   const subjects = selectors.length > 0 ? await subjectsOf(workspace, selectors) : undefined;
   const secret = await secretNames(session);

@@ -5,7 +5,7 @@ import { performNow } from '../../../../cib/operations/perform.js';
 import type { Request } from '../../../../cib/operations/request.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
-import type { Answer, OperationEvent } from '../../../../daemon/controller/operations/effects.js';
+import type { OperationEvent, UnrecordedResult } from '../../../../daemon/controller/operations/effects.js';
 import { historyEntries, type OperationResult } from '../../../../daemon/controller/operations/entry.js';
 import { recordLost } from '../../../../daemon/controller/operations/lost.js';
 import { NodeOperations } from '../../../../daemon/controller/operations/operations.js';
@@ -50,7 +50,8 @@ class OneNode {
     const graph = readGraph(parseXml(serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }))));
     const execution = new TransitionExecution(graph);
     const done: string[] = [];
-    const answer = ({ key, exitStatus }: Answer) => execution.confirm(Number(key.split(':')[0]), exitStatus === 0);
+    const answer = ({ key, exitStatus }: UnrecordedResult) =>
+      execution.confirm(Number(key.split(':')[0]), exitStatus === 0);
     const tell = (event: OperationEvent): void => {
       for (const effect of this.operations.step(event)) {
         if (effect.kind === 'describe') tell({ kind: 'described', agent: effect.agent, metadata: METADATA });

@@ -1,4 +1,4 @@
-import type { Answer, PcsCommand } from '../../cli/command.js';
+import type { PcsCommand, PcsResult } from '../../cli/command.js';
 import type { PcsContext } from '../../cli/context.js';
 import { CommandLineError } from '../../cli/errors.js';
 import type { Secrets } from '../../editing/nvset-text.js';
@@ -27,7 +27,7 @@ export async function configuredResources(
   kind: 'resource' | 'stonith',
   ids: readonly string[],
   context: PcsContext,
-): Promise<Answer> {
+): Promise<PcsResult> {
   const isSecretShown = context.has('show-secrets');
   if (isSecretShown && (context.value('output-format') ?? 'text') !== 'text') {
     throw new CommandLineError("using '--show-secrets' is supported only with --output-format=text");

@@ -1,5 +1,5 @@
 import { isTrue } from '../../../../cib/options/boolean.js';
-import type { Answer, Noun, PcsCommand } from '../../cli/command.js';
+import type { Noun, PcsCommand, PcsResult } from '../../cli/command.js';
 import type { PcsContext } from '../../cli/context.js';
 import { CommandLineError } from '../../cli/errors.js';
 import { argsAfter, byUniqueKeyword } from '../../cli/words.js';
@@ -51,12 +51,12 @@ function requireResource({ name, found }: Query, ...types: readonly ResourceType
   );
 }
 
-const answer = (context: PcsContext, yes: boolean, more: readonly string[] = []): Answer => ({
+const answer = (context: PcsContext, yes: boolean, more: readonly string[] = []): PcsResult => ({
   text: () => (context.has('quiet') ? [] : [yes ? 'True' : 'False', ...more]),
   exit: yes ? 0 : EXIT_FALSE,
 });
 
-type Run = (query: Query, words: readonly string[], context: PcsContext) => Answer;
+type Run = (query: Query, words: readonly string[], context: PcsContext) => PcsResult;
 
 /** A boolean query. */
 const booleanQuery = (help: string, run: Run, syntax?: string): PcsCommand => ({
@@ -68,7 +68,7 @@ const booleanQuery = (help: string, run: Run, syntax?: string): PcsCommand => ({
 
 /** A query without further arguments. */
 const withoutArguments =
-  (run: (query: Query, context: PcsContext) => Answer): Run =>
+  (run: (query: Query, context: PcsContext) => PcsResult): Run =>
   (query, words, context) => {
     if (words.length > 0) throw new CommandLineError();
     return run(query, context);

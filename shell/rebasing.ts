@@ -32,7 +32,7 @@ const ADVICE = 'resolve with `rebase`, `rebase mine` or `rebase theirs`; until t
  * Rebase a workspace if the cluster has changed, unless that conflicts.
  * @returns messages for the user. A conflict is returned once.
  */
-export async function follow(session: Session, workspace: Workspace): Promise<Message[]> {
+export async function rebaseOnCluster(session: Session, workspace: Workspace): Promise<Message[]> {
   try {
     return await rebaseIfChanged(session, await session.cib(), workspace);
   } catch (error) {

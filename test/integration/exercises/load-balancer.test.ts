@@ -110,11 +110,11 @@ t.test("ipvsadm on IPVS calls the distribution's", async (t) => {
 });
 
 t.test('ldirectord --debug logs to standard output, and cleans up at a signal', async (t) => {
-  const directory = t.testdir({ 'trial.cf': 'virtual=7\n real=127.0.0.2 gate\n' });
+  const directory = t.testdir({ 'exercise.cf': 'virtual=7\n real=127.0.0.2 gate\n' });
   const kernel = new Recorder();
   await kernel.install(directory);
   const env = { ...process.env, PATH: `${directory}:${process.env['PATH']}` };
-  const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', `${directory}/trial.cf`, 'start'], { env });
+  const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', `${directory}/exercise.cf`, 'start'], { env });
   const exited = once(child, 'exit');
   for await (const line of createInterface(child.stdout)) if (line.includes('Added real server')) child.kill();
   t.same(await exited, [0, null]);
@@ -125,7 +125,7 @@ t.test('ldirectord --debug logs to standard output, and cleans up at a signal', 
 t.test('ldirectord runs fallback commands through the shell', async (t) => {
   const directory = t.testdir({
     hook: 'echo "$1" >&2; exit 1',
-    'trial.cf': `virtual=7
+    'exercise.cf': `virtual=7
  real=127.0.0.2 gate
  checktype=external
  fallbackcommand=sh hook 'two words'
@@ -133,7 +133,7 @@ t.test('ldirectord runs fallback commands through the shell', async (t) => {
   });
   await new Recorder().install(directory);
   const env = { ...process.env, PATH: `${directory}:${process.env['PATH']}` };
-  const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', 'trial.cf', 'start'], { env, cwd: directory });
+  const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', 'exercise.cf', 'start'], { env, cwd: directory });
   const failures: string[] = [];
   for await (const line of createInterface(child.stdout)) {
     const [failure] = /\w+ 7 fwm failed.*/.exec(line) ?? [];
@@ -147,12 +147,12 @@ t.test('ldirectord runs its queued fallback commands in order before it exits', 
     // The start blocks until the daemon shuts down, so the stop is still queued then.
     hook: '[ "$1" = stop ] || cat gate; echo "$1" >> calls',
     calls: '',
-    'trial.cf': 'virtual=7\n real=127.0.0.2 gate\n checktype=external\n fallbackcommand=sh hook\n',
+    'exercise.cf': 'virtual=7\n real=127.0.0.2 gate\n checktype=external\n fallbackcommand=sh hook\n',
   });
   execFileSync('mkfifo', [`${directory}/gate`]);
   await new Recorder().install(directory);
   const env = { ...process.env, PATH: `${directory}:${process.env['PATH']}` };
-  const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', 'trial.cf', 'start'], { env, cwd: directory });
+  const child = spawn(process.execPath, [MAIN, 'ldirectord', '-d', 'exercise.cf', 'start'], { env, cwd: directory });
   const exited = once(child, 'exit');
   for await (const line of createInterface(child.stdout)) {
     if (/(Added|Restored) real server/.test(line)) child.kill();

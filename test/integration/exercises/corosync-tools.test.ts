@@ -12,7 +12,9 @@ import { Processes } from '../daemon/membership/processes.js';
 t.test('corosync tools', { timeout: 180_000 }, async (t) => {
   const engines = await Processes.start({ command: built('corosync'), token: 10_000, firstPort: 5721 });
   t.teardown(() => engines.close());
-  const directory = t.testdir({ keys: '# comment\n^trial.missing\ntrial.a u8 1\r\ntrial.b str x\n^trial.b\n' });
+  const directory = t.testdir({
+    keys: '# comment\n^exercise.missing\nexercise.a u8 1\r\nexercise.b str x\n^exercise.b\n',
+  });
   const run = async (line: string, node = 1) => {
     const [name, ...args] = line.split(' ');
     return invoke((await TOOLS[`corosync-${name}`]?.()) as Command, args, { env: engines.environment(node) });
@@ -29,18 +31,18 @@ t.test('corosync tools', { timeout: 180_000 }, async (t) => {
   };
 
   await t.test('cmapctl', async (t) => {
-    const trackers = [start('cmapctl -t trial.a'), start('cmapctl -T trial.')];
+    const trackers = [start('cmapctl -t exercise.a'), start('cmapctl -T exercise.')];
     const tracked = (text: string) => Promise.all(trackers.map(({ printed }) => printed(text)));
     await tracked('to finish');
-    t.match(await run(`cmapctl -p ${directory}/keys`), { code: 0, stderr: /Can't delete key trial.missing/ });
-    t.equal((await run('cmapctl trial.')).stdout, 'trial.a (u8) = 1\n');
-    await tracked('create> trial.a (u8) = 1');
-    const setter = start('cmapctl -s trial.a bin -');
+    t.match(await run(`cmapctl -p ${directory}/keys`), { code: 0, stderr: /Can't delete key exercise.missing/ });
+    t.equal((await run('cmapctl exercise.')).stdout, 'exercise.a (u8) = 1\n');
+    await tracked('create> exercise.a (u8) = 1');
+    const setter = start('cmapctl -s exercise.a bin -');
     setter.stdin.end(Buffer.of(255, 0));
-    await tracked('modify> trial.a (bin)');
-    t.equal((await run('cmapctl -b trial.')).stdout, 'trial.a (bin) = \\xFF\\x00\n');
-    await run('cmapctl -d trial.a');
-    await tracked('delete> trial.a');
+    await tracked('modify> exercise.a (bin)');
+    t.equal((await run('cmapctl -b exercise.')).stdout, 'exercise.a (bin) = \\xFF\\x00\n');
+    await run('cmapctl -d exercise.a');
+    await tracked('delete> exercise.a');
     for (const { stdin, exited } of trackers) {
       stdin.write('q\n');
       t.same(await exited, [0, null]);

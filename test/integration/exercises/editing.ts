@@ -1,6 +1,6 @@
 import { emptyCib } from '../../../cib/document/empty.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { butNot, type FileTrials, type Trials } from './trial.js';
+import { butNot, type Exercises, type FileExercises } from './exercise.js';
 
 const AGENT = `#!/bin/sh
 echo '<resource-agent name="Disk"><version>1.0</version><parameters>
@@ -9,7 +9,7 @@ echo '<resource-agent name="Disk"><version>1.0</version><parameters>
 </parameters><actions/></resource-agent>'
 `;
 
-const TRIALS: Trials = {
+const EXERCISES: Exercises = {
   'a unique parameter may repeat within one resource': [
     'crm configure primitive a ocf:test:Disk params rule site eq x device=1 params rule site eq y device=1',
     ['! crm configure primitive b ocf:test:Disk device=1', /Resources a,b violate uniqueness/],
@@ -39,8 +39,8 @@ const TRIALS: Trials = {
   ],
 };
 
-export const EDITING: FileTrials = {
+export const EDITING: FileExercises = {
   files: { 'cib.xml': serialize(emptyCib()), 'ocf/resource.d/test/Disk': AGENT },
   setup: ['crm configure property fencing-enabled=false'],
-  tables: TRIALS,
+  tables: EXERCISES,
 };

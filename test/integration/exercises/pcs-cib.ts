@@ -1,7 +1,7 @@
 /** pcs on a CIB file: rarely used options, and configurations that pcs itself does not create. */
 import { cibWith, meta, pairs } from '../../harness/cib.js';
 import { CIB } from '../docs/help/site.js';
-import { butNot, type FileTrials, type Trial, type Trials } from './trial.js';
+import { butNot, type Exercise, type Exercises, type FileExercises } from './exercise.js';
 
 const PCS = 'pcs -f $HOME/cib.xml';
 const XML = 'cat $HOME/cib.xml';
@@ -24,13 +24,15 @@ const UNUSUAL_CIB = cibWith({
     <bundle id="B"><docker image="i"/><network control-port="3121"/><primitive id="B-app" ${DUMMY}/></bundle>`,
 }).replace('<cib ', '<cib have-quorum="1" ');
 
-const UNUSUAL: Trials = {
+const UNUSUAL: Exercises = {
   'the last fence device is guarded behind a template, a tag or a clone': [
     `${PCS} tag create T f`,
     ...['stonith disable f', 'stonith disable T', 'stonith delete f'].map(
-      (line): Trial => [`! ${PCS} ${line}`, LAST_DEVICE],
+      (line): Exercise => [`! ${PCS} ${line}`, LAST_DEVICE],
     ),
-    ...['disable f', 'safe-disable f', 'delete f'].map((line): Trial => [`! pcs resource ${line}`, /stonith resource/]),
+    ...['disable f', 'safe-disable f', 'delete f'].map(
+      (line): Exercise => [`! pcs resource ${line}`, /stonith resource/],
+    ),
     `${PCS} resource enable spares`,
     [`${PCS} stonith delete f`, XML, butNot(/spare/, /id="f"/)],
     [`! ${PCS} resource disable spares`, LAST_DEVICE],
@@ -96,18 +98,23 @@ const UNUSUAL: Trials = {
   ],
 };
 
-const forced = (line: string, effect: RegExp): Trial[] => [`! ${PCS} ${line}`, [`${PCS} ${line} --force`, XML, effect]];
+const forced = (line: string, effect: RegExp): Exercise[] => [
+  `! ${PCS} ${line}`,
+  [`${PCS} ${line} --force`, XML, effect],
+];
 
-const OPTIONS: Trials = {
+const OPTIONS: Exercises = {
   'options of show and list': [
     [`${PCS} alert create path=/bin/true`, `${PCS} alert show ${AS_JSON}`, /"path": "\/bin\/true"/],
     [`${PCS} tag create T a`, `${PCS} tag list ${AS_JSON}`, /"id": "T"/],
     `${PCS} constraint location b rule constraint-id=past "date lt 2001-01-01"`,
-    ...['show', 'list', 'location show'].map((line): Trial => [`${PCS} constraint ${line} --all ${AS_JSON}`, /"past"/]),
+    ...['show', 'list', 'location show'].map(
+      (line): Exercise => [`${PCS} constraint ${line} --all ${AS_JSON}`, /"past"/],
+    ),
     [`${PCS} constraint order a then b id=o`, `${PCS} constraint order show ${AS_JSON}`, /_id": "o"/],
     [`${PCS} constraint colocation add a with b id=k`, `${PCS} constraint colocation show ${AS_JSON}`, /_id": "k"/],
     [`${PCS} constraint ticket show ${AS_JSON}`, /"db-ticket"/],
-    ...['list', 'show'].flatMap((verb): Trial[] => [
+    ...['list', 'show'].flatMap((verb): Exercise[] => [
       [`${PCS} property ${verb} --all`, /batch-limit=0 \(default\)/],
       [`${PCS} property ${verb} --defaults`, /^batch-limit=0$/m],
       [`${PCS} property ${verb} ${AS_JSON}`, /"name": "cluster-delay"/],
@@ -127,7 +134,7 @@ const OPTIONS: Trials = {
     ...['create B container docker', 'reset B container', 'update B container'].flatMap((line, at) =>
       forced(`resource bundle ${line} image=i network host-netmask=6${at}`, new RegExp(`netmask="6${at}"`)),
     ),
-    ...['resource', 'resource op', 'stonith', 'stonith op'].flatMap((noun, at): Trial[] => [
+    ...['resource', 'resource op', 'stonith', 'stonith op'].flatMap((noun, at): Exercise[] => [
       ...forced(`${noun} defaults set create id=set${at} odd= meta x=1`, new RegExp(`id="set${at}"`)),
       [`${PCS} ${noun} defaults config ${AS_JSON}`, new RegExp(`"id": "set${at}"`)],
     ]),
@@ -136,7 +143,7 @@ const OPTIONS: Trials = {
     'cibadmin --replace --force --scope status --xml-text "<status/>"',
     `${PCS} property set stonith-enabled=false`,
     ...['create B container docker --disabled', 'reset B container --disabled', 'update B container'].map(
-      (line): Trial => [`pcs resource bundle ${line} image=i --wait=5`, /Waiting.*'B' is not running/s],
+      (line): Exercise => [`pcs resource bundle ${line} image=i --wait=5`, /Waiting.*'B' is not running/s],
     ),
   ],
   'relocate on a file': [
@@ -146,7 +153,7 @@ const OPTIONS: Trials = {
   ],
 };
 
-export const PCS_CIB: readonly FileTrials[] = [
+export const PCS_CIB: readonly FileExercises[] = [
   { files: { 'cib.xml': UNUSUAL_CIB, 'broken.xml': '<cib' }, tables: UNUSUAL },
   { files: { 'cib.xml': CIB }, tables: OPTIONS },
 ];

@@ -33,7 +33,7 @@ function rank({ file, cpuSeconds }, { module }) {
   return (cpuSeconds + LOAD_SECONDS) / NEARNESS_WEIGHT ** (shared < 0 ? source.length : shared);
 }
 
-export class Trials {
+export class MutantRuns {
   #tests;
   #budgetSeconds;
   /** Batches that have passed without a mutant. @type {Set<string>} */

@@ -1,5 +1,5 @@
-/** Trials on node1 of a running two-node cluster. Each table continues from the state that the last one left. */
-import { butNot, type Trial, type Trials } from './trial.js';
+/** Exercises on node1 of a running two-node cluster. Each table continues from the state that the last one left. */
+import { butNot, type Exercise, type Exercises } from './exercise.js';
 
 const IDLE = 'crm_resource --wait --timeout 100s';
 const LOG = 'cat $HOME/fenced';
@@ -8,7 +8,7 @@ const NODES = 'pcs status nodes';
 const WHERE_B = 'crm_resource --locate -r b';
 const ROLE = 'crm_resource --force-check -r manual';
 
-export const LIVE: Trials = {
+export const LIVE: Exercises = {
   setup: [
     'pcs property set stonith-enabled=false load-threshold=10000%',
     ['pcs resource create a ocf:metronome:Dummy state=$HOME/a --agent-validation --wait', /'a' is running on node/],
@@ -72,11 +72,11 @@ export const LIVE: Trials = {
     ['pcs quorum expected-votes 3', 'corosync-quorumtool', /Expected votes: +3/],
     ['! corosync-quorumtool -e 1', /Unable to set expected votes/],
     ['corosync-quorumtool -e 2', 'corosync-quorumtool', /Expected votes: +2/],
-    ['corosync-cmapctl -s trial.a u32 7', 'corosync-cmapctl -g trial.a', /^trial.a \(u32\) = 7\n$/],
-    ['corosync-cmapctl -q -g trial.a', /^7\n$/],
-    'corosync-cmapctl -s trial.b str text',
-    ['corosync-cmapctl -d trial.a', 'corosync-cmapctl -m icmap trial', /^trial.b \(str\) = text\n$/],
-    ['corosync-cmapctl -D trial.', 'corosync-cmapctl trial', /^$/],
+    ['corosync-cmapctl -s exercise.a u32 7', 'corosync-cmapctl -g exercise.a', /^exercise.a \(u32\) = 7\n$/],
+    ['corosync-cmapctl -q -g exercise.a', /^7\n$/],
+    'corosync-cmapctl -s exercise.b str text',
+    ['corosync-cmapctl -d exercise.a', 'corosync-cmapctl -m icmap exercise', /^exercise.b \(str\) = text\n$/],
+    ['corosync-cmapctl -D exercise.', 'corosync-cmapctl exercise', /^$/],
     ['corosync-cpgtool', /^Group Name.*cib/s],
     ['corosync-cpgtool -n -e', butNot(/cib/, /PID/)],
     ['corosync-cpgtool -d ,', /cib\S*,\d+,2/],
@@ -109,7 +109,7 @@ export const LIVE: Trials = {
     ['pcs resource debug-demote manual', 'cat $HOME/manual', /^unpromoted/],
     ['pcs resource debug-stop manual', ROLE, /returned 7/],
     ...Object.entries({ start: 0, monitor: 0, promote: 8, demote: 0, stop: 7 }).map(
-      ([action, code]): Trial => [
+      ([action, code]): Exercise => [
         `pcs resource debug-${action} manual --force --full`,
         ROLE,
         new RegExp(`returned ${code}`),
@@ -165,11 +165,11 @@ export const LIVE: Trials = {
     ['stonith_admin --reboot node3 --tolerance 3600', LOG, /^reboot node3\n$/],
     ['pcs stonith fence node3 --off', LOG, /off node3\n$/],
     ['stonith_admin --unfence node3', LOG, /on node3\n$/],
-    ['stonith_admin --fence node3 --tag trial --delay -1', LOG, /off node3\n$/],
+    ['stonith_admin --fence node3 --tag exercise --delay -1', LOG, /off node3\n$/],
     ['stonith_admin --last node3', /node3 last fenced at/],
     ['stonith_admin --last 3 --as-node-id', /^Node 3 last fenced at/],
     ['dlm_stonith --node 3 --time 1', LOG, /off node3\n$/],
-    ['pcs stonith history show node3', /client=stonith_admin\.trial/],
+    ['pcs stonith history show node3', /client=stonith_admin\.exercise/],
     ['pcs stonith history update', /gather fencing-history from all nodes/],
     ['pcs stonith history cleanup node3', 'pcs stonith history show', /^0 events found/],
     ['pcs stonith confirm node3 --force', 'pcs stonith history show', /delegate=a human/],
@@ -186,7 +186,7 @@ export const LIVE: Trials = {
 
   restarting: [
     ...['crm resource restart a', 'pcs resource restart a --wait=100', 'crm_resource --restart -r a'].flatMap(
-      (line): Trial[] => [
+      (line): Exercise[] => [
         // A start empties the state file.
         'crm_node --name > $HOME/a',
         [line, 'cat $HOME/a', /^$/],

@@ -4,7 +4,7 @@ import { install, type Program } from '../../lib/hosts/fake.js';
 import { SharedDisks } from '../../lib/hosts/sbd/disks.js';
 import { type Layout, NAMES, SBD_FILE, Site } from '../../lib/hosts/site.js';
 import { INSTALLED, RunningSite } from '../lib/hosts/running-site.js';
-import { butNot } from './trial.js';
+import { butNot } from './exercise.js';
 
 const directory = t.testdir();
 const NONE: Layout = { members: [] };

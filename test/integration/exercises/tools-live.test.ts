@@ -8,7 +8,7 @@ import t from 'tap';
 import { systemClock } from '../../../lib/os/time/clock.js';
 import { exporterServer } from '../../../tools/crm_exporter/server.js';
 import { startLab } from '../../harness/lab-shell.js';
-import { runTrials } from './trial.js';
+import { runExercises } from './exercise.js';
 
 const MAIN = fileURLToPath(new URL('../../../main.js', import.meta.url));
 const lab = await startLab(t, 1);
@@ -18,7 +18,7 @@ const env = { ...Object.fromEntries([...variables].map(([, name, value]) => [nam
 const world = { env, isLive: true };
 
 t.test('attributes and nodes', (t) =>
-  runTrials(
+  runExercises(
     t,
     [
       'crm_attribute -n stonith-enabled -v false',
@@ -40,7 +40,7 @@ t.test('cts-exec-helper', (t) => {
   const call = 'cts-exec-helper --rsc-id x --timeout 60000 --api-call';
   const state = '--param-key state --param-val $HOME/x';
   const stopped = 'NEW_EVENT event_type:exec_complete rsc_id:x action:monitor rc:not running op_status:Done';
-  return runTrials(
+  return runExercises(
     t,
     [
       [
@@ -76,7 +76,7 @@ t.test('a daemonized crm_mon notifies its agent of fencing', async (t) => {
     env: { ...process.env, ...env },
   });
   t.teardown(() => void process.kill(Number(readFileSync(`${HOME}/pid`, 'utf8'))));
-  await runTrials(
+  await runExercises(
     t,
     [
       ['crm_mon -1', 'cat $HOME/status', /Online/],
@@ -89,7 +89,7 @@ t.test('a daemonized crm_mon notifies its agent of fencing', async (t) => {
 });
 
 t.test('stonith_admin', (t) =>
-  runTrials(
+  runExercises(
     t,
     [
       ['! stonith_admin --register-level node1 --device d', /requires an --index/],
@@ -105,7 +105,7 @@ t.test('stonith_admin', (t) =>
 );
 
 t.test('the exporter checks a percent-encoded id for a user under ACLs', async (t) => {
-  await runTrials(
+  await runExercises(
     t,
     ['pcs acl role create viewer read xpath /cib', 'pcs acl user create nobody viewer', 'pcs acl enable'],
     world,
@@ -122,7 +122,7 @@ t.test('the exporter checks a percent-encoded id for a user under ACLs', async (
 });
 
 t.test('pacemakerd --shutdown', (t) =>
-  runTrials(
+  runExercises(
     t,
     [['pacemakerd --shutdown --foreground --pid-file unused', 'crmadmin --pacemakerd', /Connection refused/]],
     world,

@@ -6,7 +6,7 @@ import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 import { serveHosts } from '../../harness/pcsd-servers.js';
 import { COROSYNC } from '../../shell/levels/commands/fixtures.js';
 import { put } from '../docs/help/site.js';
-import { butNot, runTrials, type Trial } from './trial.js';
+import { butNot, type Exercise, runExercises } from './exercise.js';
 
 const HOME = t.testdir();
 const CONF = COROSYNC.replace('alpha', 'n1').replace('beta', 'n2').replaceAll('10.0.0', '127.0.0');
@@ -35,9 +35,13 @@ const env = {
   PCS_SETTINGS_corosync_conf_file: `${HOME}/corosync.conf`,
   PCS_SETTINGS_corosync_qdevice_net_server_certs_dir: `${HOME}/nssdb`,
 };
-const runs = (line: string, program: string): Trial => [`pcs ${line}`, 'cat $HOME/ran', new RegExp(`^${program}\n$`)];
+const runs = (line: string, program: string): Exercise => [
+  `pcs ${line}`,
+  'cat $HOME/ran',
+  new RegExp(`^${program}\n$`),
+];
 
-const LOCAL: readonly Trial[] = [
+const LOCAL: readonly Exercise[] = [
   ...['start', 'stop', 'enable', 'disable'].flatMap((verb) => [
     runs(`booth ${verb} --name geo`, `systemctl ${verb} booth@geo.service`),
     runs(`qdevice ${verb} net`, `systemctl ${verb} corosync-qnetd.service`),
@@ -67,7 +71,7 @@ const LOCAL: readonly Trial[] = [
   ['pcs stonith sbd watchdog list_json', /"\/dev\/watchdog7": ?\{.*"softdog"/],
 ];
 
-t.test('on this host', (t) => runTrials(t, LOCAL, { env }));
+t.test('on this host', (t) => runExercises(t, LOCAL, { env }));
 
 t.test('through pcsd', async (t) => {
   const hosts = [new FakeHost(), new FakeHost()] as const;
@@ -75,7 +79,7 @@ t.test('through pcsd', async (t) => {
   t.teardown(served.end);
   const { certificate: cert, key } = await selfSigned('new', NOW);
   put(HOME, { 'new.crt': cert, 'new.key': key });
-  const run = (...trials: Trial[]) => runTrials(t, trials, { env: { ...env, ...served.env } });
+  const run = (...exercises: Exercise[]) => runExercises(t, exercises, { env: { ...env, ...served.env } });
   await run(
     ['pcs cluster pcsd-status n2 --request-timeout 60', /n2: Online/],
     ['pcs cluster auth --corosync_conf $HOME/corosync.conf', /n2: Already authorized/],

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { built } from '../../harness/crm.js';
 import { startLab } from '../../harness/lab-shell.js';
-import { butNot, runTrials, type Trial, type Trials } from './trial.js';
+import { butNot, type Exercise, type Exercises, runExercises } from './exercise.js';
 
 const lab = await startLab(t, 2);
 const variables = (await lab.sh('env')).output.matchAll(/^(\w+)=(.*)$/gm);
@@ -17,7 +17,7 @@ const env = {
 };
 
 const PATCH = 'crm cluster patch --dry-run';
-const TRIALS: Trials = {
+const EXERCISES: Exercises = {
   'cluster edit waits for the change': [
     'pcs property set stonith-enabled=false --force',
     'pcs resource create vm ocf:metronome:Dummy --disabled',
@@ -38,7 +38,8 @@ const TRIALS: Trials = {
   ],
 };
 
-for (const [title, trials] of Object.entries(TRIALS)) t.test(title, (t) => runTrials(t, trials, { env, isLive: true }));
+for (const [title, exercises] of Object.entries(EXERCISES))
+  t.test(title, (t) => runExercises(t, exercises, { env, isLive: true }));
 
 /** @returns its port */
 async function startRemoted(t: Test, name: string): Promise<number> {
@@ -62,7 +63,7 @@ t.test('--wait for remote and guest nodes', async (t) => {
   const guest = await startRemoted(t, 'guest');
   const remote = await startRemoted(t, 'far');
   const node = (words: string): string => `pcs cluster node ${words} --skip-offline --wait=60`;
-  const trials: Trial[] = [
+  const exercises: Exercise[] = [
     'pcs resource delete db',
     node(`add-guest guest vm remote-addr=localhost remote-port=${guest}`),
     ['crm_mon -1', /GuestOnline: \[ guest/],
@@ -72,5 +73,5 @@ t.test('--wait for remote and guest nodes', async (t) => {
     ['crm_mon -1', /RemoteOnline: \[ far/],
     'pcs cluster node delete-remote far --skip-offline',
   ];
-  await runTrials(t, trials, { env, isLive: true });
+  await runExercises(t, exercises, { env, isLive: true });
 });

@@ -13,7 +13,7 @@ import { CERTIFICATE, install } from '../../lib/hosts/fake.js';
 import { type Layout, NAMES } from '../../lib/hosts/site.js';
 import { World } from '../../lib/patching/world.js';
 import { PcsdSite } from '../lib/hosts/pcsd-site.js';
-import { butNot } from './trial.js';
+import { butNot } from './exercise.js';
 
 const HOME = t.testdir({ key: 'remote key', long: 'k'.repeat(512), 'geo.conf': 'site = 10.0.0.1\n' });
 const CIB = `${HOME}/cib.xml`;

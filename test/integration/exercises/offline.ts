@@ -1,5 +1,5 @@
-/** Trials on a CIB file. Each table starts from the cluster of the help examples. */
-import { butNot, type Trial, type Trials } from './trial.js';
+/** Exercises on a CIB file. Each table starts from the cluster of the help examples. */
+import { butNot, type Exercise, type Exercises } from './exercise.js';
 
 const PCS = 'pcs -f $HOME/cib.xml';
 const xmlOf = (id: string): string => `cibadmin --query --xpath "//configuration//*[@id='${id}']"`;
@@ -9,25 +9,25 @@ const QUORUM = `pcs quorum config ${CONF}`;
 const STATUS = 'cibadmin --query --scope status';
 
 /** A line that is refused, and then accepted with --force. */
-const forced = (line: string, error: RegExp, query: string, effect: RegExp): Trial[] => [
+const forced = (line: string, error: RegExp, query: string, effect: RegExp): Exercise[] => [
   [`! ${PCS} ${line}`, error],
   [`${PCS} ${line} --force`, query, effect],
 ];
 
-const duplicate = (line: string): Trial[] => [
+const duplicate = (line: string): Exercise[] => [
   `${PCS} constraint ${line} id=first`,
   ...forced(`constraint ${line} id=second`, /duplicate/i, xmlOf('second'), /^<rsc_/),
   `${PCS} constraint delete first second`,
 ];
 
-const listing = (kind: string, id: string): Trial[] => [
+const listing = (kind: string, id: string): Exercise[] => [
   [`${PCS} constraint ${kind} config`, butNot(/Constraints:/, /id:/)],
   [`${PCS} constraint ${kind} config --full`, new RegExp(`id: ?${id}`)],
   [`${PCS} constraint ${kind} show --full`, new RegExp(`id: ?${id}`)],
   [`${PCS} constraint ${kind} config --output-format=json`, new RegExp(`"constraint_id": "${id}"`)],
 ];
 
-const defaults = (noun: string): Trial[] => [
+const defaults = (noun: string): Exercise[] => [
   `${PCS} ${noun} defaults set create id=past meta x=1 rule "date lt 2001-01-01"`,
   [`${PCS} ${noun} defaults config`, butNot(/^/, /past/)],
   [`${PCS} ${noun} defaults config --all --full`, /\(expired\): past.*id: ?past-rule/s],
@@ -35,7 +35,7 @@ const defaults = (noun: string): Trial[] => [
   `${PCS} ${noun} defaults set delete past`,
 ];
 
-export const OFFLINE: Trials = {
+export const OFFLINE: Exercises = {
   'pcs acl and alert': [
     `${PCS} acl role create viewer read xpath /cib`,
     [`${PCS} acl user create joe viewer`, `${PCS} acl config`, /User: joe\n {2}Roles: viewer\nRole: viewer/],
@@ -115,7 +115,7 @@ export const OFFLINE: Trials = {
     [`${PCS} status query resource inner is-in-bundle`, /^True\nB\n$/],
     [`${PCS} status query resource fence1 is-stonith`, /^True\n$/],
     ...['exists', 'is-type primitive', 'is-state stopped', 'is-in-group g'].map(
-      (query): Trial => [`${PCS} status query resource a ${query} --quiet`, /^$/],
+      (query): Exercise => [`${PCS} status query resource a ${query} --quiet`, /^$/],
     ),
     [`${PCS} cluster node add-remote far 192.0.2.9`, xmlOf('far'), /type="remote".*value="192.0.2.9"/s],
     [`${PCS} cluster node delete-remote 192.0.2.9`, 'crm_resource --list-raw', butNot(/vip/, /far/)],
@@ -193,8 +193,8 @@ export const OFFLINE: Trials = {
   ],
 
   'pcs status of a file': [
-    ...[`status ${CONF}`, 'status resources'].map((line): Trial => [`${PCS} ${line}`, /vip\s.*Started beta/]),
-    ...['status cluster', 'cluster status'].map((line): Trial => [`${PCS} ${line}`, /9 nodes configured/]),
+    ...[`status ${CONF}`, 'status resources'].map((line): Exercise => [`${PCS} ${line}`, /vip\s.*Started beta/]),
+    ...['status cluster', 'cluster status'].map((line): Exercise => [`${PCS} ${line}`, /9 nodes configured/]),
     [`${PCS} status xml`, /<node name="beta" [^>]*resources_running="1"/],
     [`${PCS} status nodes`, /Online: alpha beta/],
     [`${PCS} config show ${CONF}`, /^Cluster Name: web\n.*Resource: vip/s],

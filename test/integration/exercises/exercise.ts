@@ -8,17 +8,17 @@ import type { Ran, World } from '../../harness/invoke.js';
  * A line that prepares later ones, a line and its output, or a line, a query and the query's output. A line must
  * succeed, or fail if it starts with `! `. Patterns match standard output followed by standard error.
  */
-export type Trial =
+export type Exercise =
   string | readonly [line: string, prints: RegExp] | readonly [line: string, query: string, prints: RegExp];
 
-export type Trials = Readonly<Record<string, readonly Trial[]>>;
+export type Exercises = Readonly<Record<string, readonly Exercise[]>>;
 
 /** Tables that need no cluster. Each starts from these files in `$HOME`, where the CIB is `cib.xml`. */
-export interface FileTrials {
+export interface FileExercises {
   readonly files: Readonly<Record<string, string>>;
   /** Runs before each table. */
   readonly setup?: readonly string[];
-  readonly tables: Trials;
+  readonly tables: Exercises;
 }
 
 const EFFECT_TIMEOUT_MS = 60_000;
@@ -40,14 +40,14 @@ async function observe(query: string, expected: RegExp, world: World): Promise<s
   }
 }
 
-export async function runTrials(t: Test, trials: readonly Trial[], world: World): Promise<void> {
-  for (const trial of trials) {
-    const line = typeof trial === 'string' ? trial : trial[0];
+export async function runExercises(t: Test, exercises: readonly Exercise[], world: World): Promise<void> {
+  for (const exercise of exercises) {
+    const line = typeof exercise === 'string' ? exercise : exercise[0];
     const ran = await runCommandLine(line.replace(/^! /, ''), world);
     t.ok((ran.code !== 0) === line.startsWith('! '), `${line}: exit status ${ran.code}`, { output: outputOf(ran) });
-    if (typeof trial === 'string') continue;
-    const expected = trial.length === 2 ? trial[1] : trial[2];
-    const output = trial.length === 2 ? outputOf(ran) : await observe(trial[1], expected, world);
+    if (typeof exercise === 'string') continue;
+    const expected = exercise.length === 2 ? exercise[1] : exercise[2];
+    const output = exercise.length === 2 ? outputOf(ran) : await observe(exercise[1], expected, world);
     t.ok(expected.test(output), line, { output, expected: String(expected) });
   }
 }

@@ -4,7 +4,7 @@ import type { TimeError } from '../time/error.js';
 import type { RuleContext } from './context.js';
 
 /** The result of a rule or condition; an error if it is invalid. */
-export type Verdict = RuleResult | CibError;
+export type RuleStatus = RuleResult | CibError;
 
 export type RuleResult =
   | 'satisfied'
@@ -15,8 +15,8 @@ export type RuleResult =
   | 'unsatisfied';
 
 export interface Evaluation {
-  readonly verdict: Verdict;
-  /** The earliest time at which the verdict may change, if known. */
+  readonly status: RuleStatus;
+  /** The earliest time at which the status may change, if known. */
   readonly nextChange?: DateTime | undefined;
 }
 
@@ -28,16 +28,16 @@ const CODES: Readonly<Record<RuleResult, ErrorCode>> = {
   unsatisfied: 'op_unsatisfied',
 };
 
-/** The return code a verdict is reported with. */
-export function verdictCode(verdict: Verdict): ErrorCode {
-  return verdict instanceof CibError ? verdict.code : CODES[verdict];
+/** The return code a status is reported with. */
+export function statusCode(status: RuleStatus): ErrorCode {
+  return status instanceof CibError ? status.code : CODES[status];
 }
 
-export function passes(verdict: Verdict): boolean {
-  return verdict === 'satisfied' || verdict === 'in effect';
+export function passes(status: RuleStatus): boolean {
+  return status === 'satisfied' || status === 'in effect';
 }
 
-/** Reports a configuration error, and returns it as the verdict. */
+/** Reports a configuration error, and returns it as the status. */
 export function fault(
   { report }: RuleContext,
   source: string,

@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import t from 'tap';
 import { runCrm } from '../../harness/crm.js';
 import { startLab } from '../../harness/lab-shell.js';
+import { type Exercise, runExercises } from './exercise.js';
 import { FENCE_MOCK } from './fence-mock.js';
 import { LIVE } from './live.js';
-import { runTrials, type Trial } from './trial.js';
 
 const lab = await startLab(t, 2);
 for (const name of ['fence_mock', 'fence_scsi'])
@@ -17,7 +17,8 @@ for (const name of ['fence_mock', 'fence_scsi'])
 const variables = (await lab.sh('env')).output.matchAll(/^(\w+)=(.*)$/gm);
 const env = Object.fromEntries([...variables].map(([, name, value]) => [name, value]));
 
-for (const [title, trials] of Object.entries(LIVE)) t.test(title, (t) => runTrials(t, trials, { env, isLive: true }));
+for (const [title, exercises] of Object.entries(LIVE))
+  t.test(title, (t) => runExercises(t, exercises, { env, isLive: true }));
 
 t.test('crm web listens on the given port', async (t) => {
   const server = createServer().listen(0, '127.0.0.1');
@@ -29,7 +30,7 @@ t.test('crm web listens on the given port', async (t) => {
 });
 
 t.test('lab commands, and fencing a running node', async (t) => {
-  const run = (...trials: Trial[]) => runTrials(t, trials, { env, isLive: true });
+  const run = (...exercises: Exercise[]) => runExercises(t, exercises, { env, isLive: true });
   // These start processes, so they need the product's entry point.
   const crm = async (line: string) => Object.values(await runCrm(lab.env, line.split(' '))).join('');
   const [link = ''] = /http:\S+/.exec(await crm('lab page')) ?? [];
@@ -37,7 +38,7 @@ t.test('lab commands, and fencing a running node', async (t) => {
   await run(['crm lab logs node2', /node2/], 'pcs stonith create power fence_lab --wait');
   await run(['fence_lab --action status --plug node2', /^Status: ON/]);
   await crm('lab add');
-  const joined: Trial[] = [['crm_mon -1', 'crm_mon -1', /Online: \[ node1 node2 node3 \]/], 'crm_resource --wait'];
+  const joined: Exercise[] = [['crm_mon -1', 'crm_mon -1', /Online: \[ node1 node2 node3 \]/], 'crm_resource --wait'];
   await run('pcs stonith delete mock', ...joined);
   await run(['! pcs quorum expected-votes 6', 'corosync-quorumtool', /Quorate: +Yes.*Expected votes: +3/s]);
   await run(['crm -F node fence node2', 'stonith_admin --last node2', /last fenced at/]);

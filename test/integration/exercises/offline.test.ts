@@ -1,10 +1,10 @@
 import t from 'tap';
 import { installAgents, put } from '../docs/help/site.js';
-import { FILE_TRIALS } from './on-files.js';
-import { runTrials } from './trial.js';
+import { runExercises } from './exercise.js';
+import { FILE_EXERCISES } from './on-files.js';
 
-for (const { files, setup = [], tables } of FILE_TRIALS) {
-  for (const [title, trials] of Object.entries(tables)) {
+for (const { files, setup = [], tables } of FILE_EXERCISES) {
+  for (const [title, exercises] of Object.entries(tables)) {
     t.test(title, async (t) => {
       const HOME = t.testdir();
       put(HOME, files);
@@ -16,7 +16,7 @@ for (const { files, setup = [], tables } of FILE_TRIALS) {
         METRONOME_DIR: HOME,
         PCMK_secrets_dir: `${HOME}/secrets`,
       };
-      await runTrials(t, [...setup, ...trials], { env });
+      await runExercises(t, [...setup, ...exercises], { env });
     });
   }
 }

@@ -1,6 +1,6 @@
 /** Rare options and unusual input of the tools, on a CIB file. */
 import { cibWith } from '../../harness/cib.js';
-import { butNot, type FileTrials, type Trials } from './trial.js';
+import { butNot, type Exercises, type FileExercises } from './exercise.js';
 
 const AGENT = 'class="ocf" provider="heartbeat" type="Dummy"';
 const CIB = cibWith({
@@ -19,7 +19,7 @@ const CIB = cibWith({
 const ADD_NODE = `cibadmin -C -o nodes -X '<node id="1" uname="n1"/>'`;
 const RENAMED = ['crm_resource -r a -g renamed', /^1\n$/] as const;
 
-const TRIALS: Trials = {
+const EXERCISES: Exercises = {
   'a new attribute does not overwrite another with its usual id': [
     ['crm_resource -r a -p x -v 2', ...RENAMED],
     ['crm_resource -r a -g x', /^2\n$/],
@@ -74,4 +74,4 @@ const TRIALS: Trials = {
   ],
 };
 
-export const RARE_INPUT: FileTrials = { files: { 'cib.xml': CIB, 'a.xml': '<a/>' }, tables: TRIALS };
+export const RARE_INPUT: FileExercises = { files: { 'cib.xml': CIB, 'a.xml': '<a/>' }, tables: EXERCISES };
