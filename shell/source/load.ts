@@ -37,7 +37,9 @@ export async function load(
   const entries = new Entries(sources, mayKnowNodes ? context : { ...context, nodes: () => SOME_NODE });
   const drafts = entries.drafts.filter((draft) => !skipped.has(keyOf(draft)));
   if (deployed) adoptReferencedIds(drafts, deployed);
-  const [workspace, standIns, errors] = [new Workspace(base), new StandIns(), [...entries.errors]];
+  const workspace = new Workspace(base);
+  const standIns = new StandIns();
+  const errors = [...entries.errors];
   for (const { element } of drafts)
     await adviseIntervals(element, (resource) => findMetadata(resource, { env }), workspace);
   const isUnusable = (entry: Entry): boolean => entry.isBroken || skipped.has(keyOf(entry));
