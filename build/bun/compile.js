@@ -10,9 +10,9 @@ import { substituting } from './substitutes.js';
 /**
  * `identity` names the build, `aot` selects machine code instead of bytecode, and `cross` is the target and the Bun
  * executable of another architecture. Tests set `protocol`, the version range of a future release, and `entry`,
- * another program.
+ * another program. `harden` lists the compiler's hardening checks.
  */
-const { outfile, identity, aot = false, cross, protocol, entry } = JSON.parse(process.argv[2] ?? '{}');
+const { outfile, identity, aot = false, harden = [], cross, protocol, entry } = JSON.parse(process.argv[2] ?? '{}');
 if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile and identity');
 
 /** Substitutes the modules that depend on Node.js or read build files. */
@@ -98,6 +98,7 @@ const { logs } = await Bun.build({
     outfile,
     // `aotHarden` is off: it costs the scheduler's cases and the simulator about half as much CPU time again.
     ...(aot && { aot }),
+    ...(aot && harden.length > 0 && { aotHarden: harden }),
     ...cross,
     // Compile to machine code late: most commands exit before the optimising compiler pays off.
     jitPolicy: 20,
