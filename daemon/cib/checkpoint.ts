@@ -45,7 +45,7 @@ const SLICE_LENGTH = 128 * 1024;
 const COMPLETE_BACKUPS = 2;
 
 /**
- * Write a snapshot, after which recovery no longer needs the earlier journal. `current` is the digest of the existing
+ * Write a frozen document, after which recovery no longer needs the earlier journal. `current` is the digest of the existing
  * CIB file, which is rewritten only if its content changes.
  *
  * The base file is written first, so that after a crash the journal can be replayed on either the old or the new CIB
@@ -54,13 +54,13 @@ const COMPLETE_BACKUPS = 2;
  */
 export async function writeCheckpoint(
   target: CheckpointTarget,
-  snapshot: FrozenDocument,
+  frozen: FrozenDocument,
   current: string | undefined,
 ): Promise<string> {
   const { files, directory } = target;
   const pathOf = (name: string) => `${directory}/${name}`;
-  const { digest, slices } = await encodeAndHash(snapshot.document, target.pause);
-  const { sequence, boot, term, configurationTerm, lineage, attributes, status } = snapshot;
+  const { digest, slices } = await encodeAndHash(frozen.document, target.pause);
+  const { sequence, boot, term, configurationTerm, lineage, attributes, status } = frozen;
   const state = await encodeSliced(
     { sequence, boot, digest, term, configurationTerm, lineage, attributes },
     status,

@@ -34,7 +34,7 @@ import { SerializedCache } from './serialized-cache.js';
 import { describeTrial } from './trial-query.js';
 
 /** Serialise a CIB for a checkpoint. Most pieces come from the cache. */
-function takeSnapshot(
+function frozenCopy(
   root: Element,
   serialized: SerializedCache,
   boot: string,
@@ -187,8 +187,8 @@ export class LiveDocument {
     return { text: this.serialized.document().join(''), ...this.rank };
   }
 
-  snapshot(boot: string, sequence: number): FrozenDocument {
-    return { ...takeSnapshot(this.cib.root, this.serialized, boot, sequence), term: this.term, ...this.rank };
+  freeze(boot: string, sequence: number): FrozenDocument {
+    return { ...frozenCopy(this.cib.root, this.serialized, boot, sequence), term: this.term, ...this.rank };
   }
 
   /** Changes must be undone in reverse order. */

@@ -117,7 +117,7 @@ export class Driver {
     driver.writer = new Writer(options, sequence, digest, step, () => driver.checkIdle());
     if (settings.replicated) early.push({ kind: 'started' });
     else await driver.writer.open();
-    if (unsaved && early.length === 0) await driver.writer.save(document.snapshot(boot, sequence));
+    if (unsaved && early.length === 0) await driver.writer.save(document.freeze(boot, sequence));
     driver.ordering = (host.openOrdering ?? localOrdering)(sequence, terms.term, step);
     for (const event of early) driver.step(event);
     return driver;
@@ -294,10 +294,10 @@ export class Driver {
     const hasFailed = this.core.storageFailure !== undefined;
     // After a storage failure, record the last performed sequence number. Otherwise recovery would replay old journal
     // records onto a CIB file that already includes them.
-    const snapshot = this.document.snapshot(boot, hasFailed ? this.performed : this.writer.lastStored);
+    const frozen = this.document.freeze(boot, hasFailed ? this.performed : this.writer.lastStored);
     // A CIB that is stored without its trial would count as confirmed.
     if (hasFailed) await writePending(files, directory, this.core.trial);
-    await this.writer.save(snapshot);
+    await this.writer.save(frozen);
   }
 
   /** Events caused by effects are queued, which keeps effects in order and avoids recursion. */
@@ -358,7 +358,7 @@ export class Driver {
         this.notify(effect.clients, effect.change, effect.job);
         return;
       case 'checkpoint':
-        this.writer.append({ snapshot: this.document.snapshot(this.host.boot, effect.sequence) });
+        this.writer.append({ frozen: this.document.freeze(this.host.boot, effect.sequence) });
         return;
       case 'pending':
         this.writer.append({ pending: effect.pending });

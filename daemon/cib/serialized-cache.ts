@@ -8,7 +8,7 @@ const MAX_PIECE_LENGTH = 4096;
 
 /**
  * Caches the text of each small subtree whose parent is large. An edit invalidates only the pieces that it touches, so
- * serialising a large document mostly reuses them. The pieces are immutable strings, so a list of them is a snapshot
+ * serialising a large document mostly reuses them. The pieces are immutable strings, so a list of them is a frozen copy
  * that can be sent or written while the document changes.
  */
 export class SerializedCache implements TreeIndex {

@@ -11,7 +11,7 @@ import type { Event } from './effects.js';
 
 /** A place in the journal at which a checkpoint was taken. */
 interface CheckpointMark {
-  readonly snapshot: FrozenDocument;
+  readonly frozen: FrozenDocument;
 }
 
 /** An update of the unconfirmed change's file, ordered with the journal records. */
@@ -88,7 +88,7 @@ export class Writer {
 
   append(item: Item): void {
     this.queue.push(item);
-    if ('snapshot' in item) this.isCheckpointDue = true;
+    if ('frozen' in item) this.isCheckpointDue = true;
     this.flush();
   }
 
@@ -135,9 +135,9 @@ export class Writer {
     }
   }
 
-  async save(snapshot: FrozenDocument): Promise<void> {
+  async save(frozen: FrozenDocument): Promise<void> {
     const { files, directory, historyBytes, pause } = this.options;
-    this.digest = await writeCheckpoint({ files, directory, historyBytes, pause }, snapshot, this.digest);
+    this.digest = await writeCheckpoint({ files, directory, historyBytes, pause }, frozen, this.digest);
   }
 
   async close(): Promise<void> {
@@ -170,12 +170,12 @@ export class Writer {
   private async writeBatch(items: readonly Item[]): Promise<void> {
     let batch: Unwritten[] = [];
     for (const item of items) {
-      if ('snapshot' in item) {
+      if ('frozen' in item) {
         await this.writeRecords(batch);
         batch = [];
-        await this.journal.rotate(item.snapshot.sequence);
+        await this.journal.rotate(item.frozen.sequence);
         this.isCheckpointDue = false;
-        void this.checkpoint(item.snapshot);
+        void this.checkpoint(item.frozen);
       } else if ('pending' in item) {
         await this.writeRecords(batch);
         batch = [];
@@ -209,8 +209,8 @@ export class Writer {
     this.emit({ kind: 'checkpointed', ok: false, now: this.options.now() });
   }
 
-  private async checkpoint(snapshot: FrozenDocument): Promise<void> {
-    const error = await this.save(snapshot).then(
+  private async checkpoint(frozen: FrozenDocument): Promise<void> {
+    const error = await this.save(frozen).then(
       () => undefined,
       ({ message }: Error) => message,
     );

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 
 /**
- * A snapshot of the local corosync.conf. A command reads that file before locking, to learn which nodes to lock,
- * so the driver compares the file with the snapshot under the lock. This prevents planning from a stale file.
+ * A copy of the local corosync.conf. A command reads that file before locking, to learn which nodes to lock,
+ * so the driver compares the file with the copy under the lock. This prevents planning from a stale file.
  */
 export class Baseline {
   private text: string;

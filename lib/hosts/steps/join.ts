@@ -25,7 +25,7 @@ export interface NodeJoin {
   /** The progress of an earlier run. A configured node keeps its CIB; a running node keeps all its files. */
   readonly progress: 'none' | 'configured' | 'running';
   /** An earlier step's undo restores the node's files. */
-  readonly hasSnapshot?: boolean;
+  readonly hasBackup?: boolean;
 }
 
 export function reportBackup({ warn }: HostEngine, node: string, directory: string | undefined): void {
@@ -67,8 +67,8 @@ export async function joinSteps(engine: HostEngine, join: NodeJoin): Promise<Ste
       await engine.hosts.installFiles([node], files);
       if (certificate) await installCertificate(engine.hosts, node, certificate);
     },
-    ...(progress === 'none' && !join.hasSnapshot && { undo: () => engine.hosts.wipe(node, 'leave') }),
+    ...(progress === 'none' && !join.hasBackup && { undo: () => engine.hosts.wipe(node, 'leave') }),
   };
-  const wipe = { ...wipeStep(engine, [node]), isIrreversible: !join.hasSnapshot };
+  const wipe = { ...wipeStep(engine, [node]), isIrreversible: !join.hasBackup };
   return [...(progress === 'none' ? [wipe] : []), copy, ...join.sbd, admit];
 }

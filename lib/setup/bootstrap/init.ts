@@ -25,7 +25,7 @@ import { checkFreeAddress, linkAddresses, multicastGroups } from './network.js';
 import { checkPrerequisites, hasSampleCluster, isClusterActive, removeSampleCluster } from './prerequisites.js';
 import { readProfile } from './profile.js';
 import { addDeviceSteps, checkDevice, type DeviceRequest } from './qdevice.js';
-import { finishStep, isUnfinished, snapshotStep } from './rollback.js';
+import { finishStep, isUnfinished, saveHostStep } from './rollback.js';
 import { addSbdSteps, checkSbd, enableFencingSteps, prepareSbdSteps, type SbdOptions } from './sbd.js';
 
 /** The options of `crm cluster init`. */
@@ -88,10 +88,10 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
       ...clusterSteps(setup, request),
     ];
     const steps = all.filter(({ name }) => name === (stage ?? name));
-    if (stage === 'cluster') return [snapshotStep(setup, 'init'), ...steps, finishStep(setup, 'init')];
+    if (stage === 'cluster') return [saveHostStep(setup, 'init'), ...steps, finishStep(setup, 'init')];
     if (stage !== undefined) return steps;
     const qdeviceSteps = device ? await addDeviceSteps(setup, device, text, joining.length, isActive) : [];
-    return [snapshotStep(setup, 'init'), ...steps, ...qdeviceSteps];
+    return [saveHostStep(setup, 'init'), ...steps, ...qdeviceSteps];
   };
   const fresh = !isActive && stage !== 'sbd' && { origin: 'empty' as const, tolerated: TOLERATED_DURING_BOOTSTRAP };
   await runOperation(setup, { name: 'init', nodes: stage === 'ssh' ? [] : members, plan, ...fresh });

@@ -27,7 +27,7 @@ import { arrangeLogins, arrangeLoginTo, loginsOn, loginUser, sshDirectory, useAd
 import { linkAddresses } from './network.js';
 import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prerequisites.js';
 import { checkDeviceClient } from './qdevice.js';
-import { finishStep, isUnfinished, snapshotStep } from './rollback.js';
+import { finishStep, isUnfinished, saveHostStep } from './rollback.js';
 
 export interface JoinOptions {
   /** A node of the cluster, as `[user@]host`. */
@@ -161,12 +161,12 @@ async function planJoin(setup: Setup, { seed, interfaces }: JoinOptions): Promis
     source: accessTo(setup, seed),
     sbd: await newNodeSbdSteps(setup, others, context.host),
     progress: isRunning ? 'running' : 'none',
-    hasSnapshot: true,
+    hasBackup: true,
   });
   const removeFromSeed = async () => isListed || runner.run(seed, ['crm_node', '--force', '--remove', context.host]);
   const deviceVote: Step = { name: 'qdevice', effect: 'none', verify: () => missingDeviceVote(setup, [context.host]) };
   return [
-    snapshotStep(setup, 'join'),
+    saveHostStep(setup, 'join'),
     { name: 'wipe', effect: 'none', run: () => removeSampleCluster(setup), undo: removeFromSeed },
     ...steps,
     ...firstStartSteps(setup, () => missingPeers(setup, seed)),

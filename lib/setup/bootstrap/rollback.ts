@@ -1,4 +1,4 @@
-/** The snapshot of a host before it becomes a node. While it exists, the `init` or `join` is unfinished. */
+/** The backup of a host before it becomes a node. While it exists, the `init` or `join` is unfinished. */
 
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import { NODE_PATHS } from '../../clients/node/access.js';
@@ -26,15 +26,16 @@ export const isUnfinished = async ({ runner }: Setup, operation: Bootstrap, host
   (await runner.run(host, ['test', '-e', archiveOf(operation)])).status === 0;
 
 /** The undo restores the host's files, CIB and services, but not SSH keys, firewall rules or SBD disks. */
-export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
+export function saveHostStep(setup: Setup, operation: Bootstrap): Step {
   const { services, context } = setup;
   const archive = archiveOf(operation);
   const files = [configurationFile(context.env), NODE_PATHS.qdevice, ...SBD_FILES, ...SHARED_PATHS];
   const before = new Map<Unit, ServiceState>();
   return {
+    // The name is printed, and was released.
     name: 'snapshot',
     effect: 'none',
-    // An earlier run's snapshot is never restored: the node may have been in service since.
+    // An earlier run's backup is never restored: the node may have been in service since.
     isDone: () => isClusterActive(setup),
     async run() {
       await runOrThrow(setup, undefined, ['rm', '-f', archive]);

@@ -5,7 +5,7 @@ import type { Files } from '../../../lib/os/fs/files.js';
 import { Disk } from './disk.js';
 import { DIRECTORY, randomFrom, Scheduler } from './simulation.js';
 
-const SNAPSHOT = {
+const FROZEN = {
   sequence: 0,
   boot: 'boot-1',
   term: 0,
@@ -45,7 +45,7 @@ t.test('a checkpoint in progress is reported once if the journal fails', async (
   };
   const writer = new Writer(options, 0, undefined, note, () => {});
   await scheduler.until(writer.open());
-  writer.append({ snapshot: SNAPSHOT });
+  writer.append({ frozen: FROZEN });
   writer.append(CHANGE);
   while (await scheduler.run());
   // Otherwise the next checkpoint would be taken for written when this one is.

@@ -25,7 +25,7 @@ export const localNodeNames = (context: PcsContext): string[] =>
 
 const baselines = new WeakMap<PcsContext['reports'], Baseline>();
 
-/** A snapshot of corosync.conf from before the command's first read, to detect concurrent changes. */
+/** A copy of corosync.conf from before the command's first read, to detect concurrent changes. */
 export function baselineOf(context: PcsContext): Baseline | undefined {
   if (!context.has('corosync_conf') && !baselines.has(context.reports))
     baselines.set(context.reports, new Baseline(pathOf(context)));
