@@ -19,10 +19,13 @@ export const ROLE_TASKS: readonly string[] = ['start', 'stop', 'promote', 'demot
 export const maySetScore = ({ resource, task }: Action): boolean =>
   resource !== undefined && cloneOf(resource)?.promotable === true && ROLE_TASKS.includes(task);
 
+/** The usual duration of a start or stop. */
+export const STEP_DURATION = 100;
+
 function usualDuration(action: Action): number {
   if (CLEANUP_TASKS.includes(action.task) || action.task === 'cancel') return 1;
   if (action.task === 'monitor' || action.task === 'notify') return 30;
-  return maySetScore(action) ? 130 : 100;
+  return maySetScore(action) ? 1.3 * STEP_DURATION : STEP_DURATION;
 }
 
 const SLOW_FACTOR = 1e6;
@@ -65,11 +68,11 @@ function sampled(sample: number): AgentModel {
 
 const SAMPLES = 24;
 
-/** The extremes come first, since a large cluster plays only the first few. */
-export const OTHER_AGENTS: readonly AgentModel[] = [
+export const EXTREME_AGENTS: readonly AgentModel[] = [
   FEWEST_ABORTS,
   withSlow(maySetScore),
   { ...withSlow((action) => !maySetScore(action)), commitsEarly: true },
   { ...USUAL_AGENTS, delayOf: ({ task }) => (task === 'start' ? SLOW_FACTOR : 0) },
-  ...Array.from({ length: SAMPLES }, (_, sample) => sampled(sample)),
 ];
+
+export const SAMPLED_AGENTS: readonly AgentModel[] = Array.from({ length: SAMPLES }, (_, sample) => sampled(sample));

@@ -146,3 +146,29 @@ t.test('a move that depends on timing does not read as a split of the group', as
   await cluster.run('configure delete away', 'configure', 'delete ip', 'set app.params.x 2');
   t.match((await cluster.step('impact')).said, /Move +fs .*\(only if all of group web moves, depending on timing\)/);
 });
+
+t.test('a plan admits an abort at any depth of the transition', async (t) => {
+  const members = (group: string): string[] => [...'abcdefg'].map((letter) => `${group}-${letter}`);
+  const cluster = await clusterOf(
+    t.testdir(),
+    [
+      POWER,
+      DATABASE,
+      ...['nfs', 'shop'].flatMap((id) => [
+        ...members(id).map((member) => service(member)),
+        `group ${id} ${members(id).join(' ')}`,
+      ]),
+      'rsc_defaults resource-stickiness=100',
+      'order nfs-first Mandatory: nfs shop',
+      'location home shop 50: node1',
+      'location shop-away shop inf: node2',
+      'location nfs-away nfs inf: node3',
+      'location primary dbs role=Promoted inf: node1',
+    ].join('\n'),
+  );
+  start(cluster);
+  await cluster.run('configure delete shop-away nfs-away');
+  const { said } = await cluster.step('--dry-run node standby node3');
+  // The group is free to move only if the abort comes after its last stop, and before its first start.
+  t.match(said, /Restart +shop-a on node2 .* - may start on node1\n/);
+});
