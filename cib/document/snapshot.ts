@@ -17,12 +17,15 @@ export interface Snapshot {
   readonly units?: readonly string[] | undefined;
   /** The quorum votes as JSON; undefined if they could not be read. */
   readonly votes: string | undefined;
+  /** ACLs restricted the user who took it. */
+  readonly isPartial?: boolean;
 }
 
-export function snapshotElement({ agents, omitted, units, votes }: Snapshot): Element {
+export function snapshotElement({ agents, omitted, units, votes, isPartial }: Snapshot): Element {
   const element = new Element(SNAPSHOT_ELEMENT, { format: FORMAT, ...(votes !== undefined && { votes }) });
   if (omitted) element.set('omitted', omitted.join(' '));
   if (units) element.set('units', units.join(' '));
+  if (isPartial) element.set('partial', 'true');
   for (const [name, metadata] of agents) element.append(new Element('agent', { name, metadata }));
   return element;
 }
@@ -45,5 +48,6 @@ export function snapshotIn(cib: Element): Snapshot | undefined {
     omitted: element.get('omitted')?.split(' '),
     units: element.get('units')?.split(' '),
     votes: element.get('votes'),
+    isPartial: element.get('partial') === 'true',
   };
 }

@@ -8,6 +8,7 @@ import { resourceView, sectionIn } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { installedAgents, unitFiles } from '../agents/list.js';
 import { readMetadata } from '../agents/read.js';
+import { isPartial } from '../clients/cib/restricted.js';
 import { configuredSecrets } from '../command/crm-conf.js';
 import { maskedCib } from '../editing/objects.js';
 import type { SetupContext } from '../hosts/context.js';
@@ -37,7 +38,8 @@ export async function takeSnapshot(
 ): Promise<TakenSnapshot> {
   const { env } = context;
   const now = context.now().getTime();
-  const { output } = await (await context.cib()).call({ operation: 'query' });
+  const client = await context.cib();
+  const { output } = await client.call({ operation: 'query' });
   if (!output) throw new CibError('EACCES');
   const votes = await votesOf(context, unpack((await upgradeConfigured(output)).root, { now }));
   const resources = [...(sectionIn(output, 'resources')?.walk() ?? [])].filter(({ name }) =>
@@ -52,7 +54,15 @@ export async function takeSnapshot(
   const { cib, count } = await maskedCib(output, configuredSecrets(env, obscurePattern), now);
   const status = cib.child('status') ?? cib.append(new Element('status'));
   status.child(SNAPSHOT_ELEMENT)?.remove();
-  status.append(snapshotElement({ agents, omitted, units, votes: votes && JSON.stringify(votes) }));
+  status.append(
+    snapshotElement({
+      agents,
+      omitted,
+      units,
+      votes: votes && JSON.stringify(votes),
+      isPartial: await isPartial(client, env),
+    }),
+  );
   const missing = new Set(configured.map(agentText).filter((name) => !agents.has(name)));
   const warnings = [
     ...[...missing].map(

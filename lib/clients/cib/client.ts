@@ -83,6 +83,8 @@ export interface Interest {
 
 /** A client of the daemon, which also supports notifications and history. */
 export interface LiveClient extends CibClient {
+  /** Whether ACLs apply to the user. Only Pacemaker's client has it: our daemon shows that by refusing subscriptions. */
+  isRestricted?(): Promise<boolean>;
   readonly backend: 'live';
   /**
    * Keeps the process alive. A listener that subscribes again with another interest still gets each change once.

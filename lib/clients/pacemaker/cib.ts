@@ -1,3 +1,4 @@
+import { isFilteredFor } from '../../../cib/acl/filtered.js';
 import { Cib } from '../../../cib/document/cib.js';
 import { clientOf, dcVersionOf, isOlder } from '../../../cib/document/release.js';
 import { perform } from '../../../cib/operations/perform.js';
@@ -9,6 +10,7 @@ import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize, serializePretty } from '../../../cib/xml/serialize.js';
+import { ownName } from '../../os/accounts.js';
 import type { InstalledScheduler, Missing } from '../cib/capabilities.js';
 import type { HistoryRange, JournalEntry, LiveClient, Notification, Reply } from '../cib/client.js';
 import { fileEnvironment } from '../cib/file-environment.js';
@@ -64,6 +66,10 @@ export class PacemakerCib implements LiveClient {
   async history(range: HistoryRange): Promise<readonly JournalEntry[]> {
     const { archivedChanges } = await import('./archive.js');
     return range.dropped ? [] : archivedChanges(await this.snapshot(), range, this.commands.user);
+  }
+
+  async isRestricted(): Promise<boolean> {
+    return isFilteredFor(this.commands.user ?? ownName(), await this.snapshot());
   }
 
   async installedScheduler(): Promise<InstalledScheduler> {

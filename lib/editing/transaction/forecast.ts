@@ -70,6 +70,6 @@ export class Forecaster {
 
   private async restriction(): Promise<string | undefined> {
     const { restrictionWarning } = await import('../../clients/cib/restricted.js');
-    return restrictionWarning(this.client, this.env, this.settings.impactOf !== undefined);
+    return restrictionWarning(this.client, this.env);
   }
 }

@@ -92,6 +92,12 @@ t.test('a lab of two nodes', async (t) => {
   await expect('ACLs keep a user from the devices', ['not-checked'], `CIB_user=nobody ${HEALTH}`);
   t.match(await sh('CIB_user=nobody crm cluster health --facts=node1'), { status: 1, output: /ACLs restrict/ });
   t.match((await sh('CIB_user=nobody crm audit')).output, /prediction may be wrong: ACLs restrict/);
+  const copies = [
+    'crm snapshot s.xml configured && CIB_user= CIB_file=s.xml',
+    'crm_shadow --batch --force --create mine && CIB_shadow=mine',
+  ];
+  for (const copy of copies)
+    t.match((await sh(`export CIB_user=nobody; ${copy} crm audit`)).output, /may be wrong: ACLs restrict/, copy);
   t.notMatch((await sh('crm audit')).output, /ACLs/);
   await run('crm configure role owner read ref:web; crm configure acl_target daemon owner');
   t.match(await run('CIB_user=daemon crm cluster health --cib-only'), /^WARNING .*ACLs hide too much.*\n$/);
