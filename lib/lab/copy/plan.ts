@@ -31,6 +31,7 @@ import {
   promotionScores,
   transientAttributes,
 } from './status.js';
+import { unsetAttributeNotes } from './unset-attributes.js';
 
 export interface CopyPlan {
   /** The original CIB, with the node ids from `members`. */
@@ -94,10 +95,13 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
         known,
         namesOf(({ online }) => online),
       );
+  const agentAttributes = maintainedAttributes(cluster);
   const notes = [
     !votes && 'The votes are unknown: each node has one, and two nodes have two_node',
     hosts.some(({ id }, at) => id !== String(members[at]?.id)) && 'Node ids that Corosync cannot use were replaced',
     (hasTimeout || haveWatchdog) && 'sbd is not copied: a node that loses quorum or hangs does not reset itself',
+    // A status has the attributes that the real agents have set.
+    ...(nodes.length === 0 ? unsetAttributeNotes(cluster, agentAttributes) : []),
   ];
   return {
     cib,
@@ -106,11 +110,7 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
     attributes,
     votes: known,
     standIns: {
-      remotes: remotes.map(({ name, remote }) => ({
-        name,
-        container: remote?.container?.id,
-        isBundle: Boolean(remote && bundleOf(remote)),
-      })),
+      remotes: remotes.map(copiedRemote),
       scores: promotionScores(active, attributes),
       ports: mappedPorts(cib),
       hasWatchdog: hasTimeout || haveWatchdog,
@@ -118,9 +118,7 @@ export async function planCopy(given: Element, now: number, votes = savedVotes(g
     agents: agentMetadata(cluster, active.filter(isOutdated)),
     outdated: active.filter(isOutdated).map(definitionOf),
     instances: active.map(copiedInstance),
-    agentAttributes: primitivesOf(cluster).flatMap(
-      (each) => maintainedAttribute(each.agent, recordedId(each), parameters(each).get('name')) ?? [],
-    ),
+    agentAttributes,
     faults: hardErrors(cluster),
     offline: namesOf(({ kind, online, pending, unclean }) => kind === 'cluster' && (!online || pending) && !unclean),
     leaving: namesOf(({ online, shutdown, unclean }) => online && shutdown && !unclean).filter(
@@ -147,6 +145,17 @@ function withNodeIds(given: Element, members: CopyPlan['members']): Element {
   }
   return cib;
 }
+
+const copiedRemote = ({ name, remote }: Node): CopiedCluster['remotes'][number] => ({
+  name,
+  container: remote?.container?.id,
+  isBundle: Boolean(remote && bundleOf(remote)),
+});
+
+const maintainedAttributes = (cluster: Cluster): string[] =>
+  primitivesOf(cluster).flatMap(
+    (each) => maintainedAttribute(each.agent, recordedId(each), parameters(each).get('name')) ?? [],
+  );
 
 function checkNodes(hosts: readonly Node[], remotes: readonly Node[]): void {
   const refuse = (problem: string): never => {

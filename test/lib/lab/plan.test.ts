@@ -2,12 +2,14 @@ import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { emptyCib } from '../../../cib/document/empty.js';
 import { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
 import { readConfiguration } from '../../../daemon/membership/configuration.js';
 import { parseDocument } from '../../../lib/corosync/document.js';
 import { writeCopy } from '../../../lib/lab/copy/files.js';
 import { planCopy } from '../../../lib/lab/copy/plan.js';
 import { LabLayout } from '../../../lib/lab/layout.js';
 import { labCopyDirectory } from '../../../lib/os/lab.js';
+import { primitive } from '../../harness/cib.js';
 
 function cibWith(ids: Readonly<Record<string, string>>): Element {
   const cib = emptyCib();
@@ -40,4 +42,23 @@ t.test('the engine gets the votes, and ids that it can use', async (t) => {
   t.equal(labCopyDirectory(layout.environment('b', {})), layout.directory);
   t.equal(labCopyDirectory(layout.clientEnvironment({})), layout.directory);
   t.equal(labCopyDirectory({ METRONOME_DIR: '/lab/node1' }), undefined);
+});
+
+t.test('a note names each attribute that a rule reads and nothing sets', async (t) => {
+  const reads = ['#health-storage', '#uname', 'pingd', 'site', 'master-db'];
+  const rules = reads.map(
+    (name, at) => `<rsc_location id="l${at}" rsc="db"><rule id="r${at}" score="-INFINITY">
+      <expression id="e${at}" attribute="${name}" operation="not_defined"/></rule></rsc_location>`,
+  );
+  const cib = parseXml(`<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+    <crm_config/>
+    <nodes><node id="1" uname="a"><instance_attributes id="i"><nvpair id="p" name="site" value="x"/></instance_attributes></node></nodes>
+    <resources>${primitive('db')}<primitive id="ping" class="ocf" provider="pacemaker" type="ping"/></resources>
+    <constraints>${rules.join('')}</constraints></configuration><status/></cib>`);
+  t.same(
+    (await planCopy(cib, 0)).notes.filter((note) => note.includes('attribute')),
+    [
+      "No stand-in sets the node attribute #health-storage, which location l0 reads: run `crm lab sh NODE attrd_updater -n '#health-storage' -U VALUE`",
+    ],
+  );
 });
