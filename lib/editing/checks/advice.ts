@@ -1,5 +1,6 @@
 /** Configurations that are valid, but seldom do what their authors meant. Advice changes no exit status. */
 
+import { confinesClone } from '../../../cib/cluster/confined-clone.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Ordering } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -136,10 +137,7 @@ function monitorCommand(primitive: Resource, role: string): string {
 }
 
 function* confinedClones({ colocations }: Cluster): Iterable<Advice> {
-  for (const { id, dependent, dependentRole, primary, score, attribute } of colocations) {
-    if (score < INFINITY_SCORE || attribute !== '#uname' || dependentRole !== Role.unknown) continue;
-    if (!isClone(dependent) || dependent.cloneNodeMax > 1 || dependent.meta.get('clone-max') === '1') continue;
-    if (!['primitive', 'group'].includes(topResource(primary).xml.name)) continue;
+  for (const { id, dependent, primary } of colocations.filter(confinesClone)) {
     const text = `${dependent.id} runs only on the node of ${primary.id}, because of colocation ${id}: to place ${primary.id} with an instance instead, swap the two`;
     yield { code: 'clone-follows-single', resource: dependent.id, text };
   }

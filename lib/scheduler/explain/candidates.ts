@@ -1,4 +1,5 @@
 /** The changes that might alter a resource's placement. */
+import { confinesClone } from '../../../cib/cluster/confined-clone.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import {
@@ -28,6 +29,7 @@ import {
   enableTicket,
   moveTo,
   removeConstraint,
+  reverseColocation,
   setMeta,
   setOption,
   startNodes,
@@ -187,13 +189,15 @@ function* ruleAttributeEdits(cluster: Cluster, { accounts, node: requested }: Fi
   }
 }
 
-/** Moves of the resources, or promoted roles, that the subject must run with. */
+/** Moves of the resources, or promoted roles, that the subject must run with. A clone should not follow such a move. */
 function* movePrimaries({ primitives }: Subject, node: string): IterableIterator<Edit> {
   const reached = new Set(primitives.flatMap((each) => [...withAncestors(each)]));
   for (const { thisWithColocations } of reached) {
-    for (const { id, primary, primaryRole, score } of thisWithColocations) {
+    for (const colocation of thisWithColocations) {
+      const { id, primary, primaryRole, score } = colocation;
       if (score < INFINITY_SCORE) continue;
-      if (!id.startsWith('#')) yield moveTo(outermost(primary).id, node, primaryRole === Role.promoted);
+      if (confinesClone(colocation)) yield reverseColocation(colocation);
+      else if (!id.startsWith('#')) yield moveTo(outermost(primary).id, node, primaryRole === Role.promoted);
       for (const each of withAncestors(primary)) reached.add(each);
     }
   }

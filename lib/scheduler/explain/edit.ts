@@ -1,6 +1,6 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
-import type { Ticket } from '../../../cib/cluster/model/constraint.js';
+import type { Colocation, Ticket } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { isRelocation, moveIds } from '../../../cib/references/relocation.js';
@@ -66,6 +66,18 @@ export const removeConstraint = ({ id = '', name }: Element): Edit => ({
     const constraint = constraintOf(cib, id);
     constraint?.remove();
     return constraint !== undefined;
+  },
+});
+
+/** No single command does this, and a constraint with sets has no two resources to swap. */
+export const reverseColocation = ({ id, dependent, primary }: Colocation): Edit => ({
+  text: `swap the resources of the colocation constraint ${id}, so that ${primary.id} follows ${dependent.id}`,
+  corrections: [],
+  apply(cib) {
+    const constraint = constraintOf(cib, id);
+    if (constraint?.get('rsc') !== dependent.id) return false;
+    constraint.set('rsc', primary.id).set('with-rsc', dependent.id);
+    return true;
   },
 });
 
