@@ -11,6 +11,7 @@ import { CauseSearch } from '../../simulation/causes/search.js';
 import { configurationText } from '../../simulation/causes/text.js';
 import type { Effect } from './impact.js';
 import { decisionOf } from './summary.js';
+import { UnderlyingCauses } from './underlying.js';
 
 type Moment = 'before' | 'after';
 
@@ -36,8 +37,11 @@ export class Causes {
   private search: CauseSearch | undefined;
   private renames: ReadonlyMap<string, string> | undefined;
   private formerIds: ReadonlyMap<string, string> | undefined;
+  private readonly underlying: UnderlyingCauses;
 
-  constructor(private readonly evidence: Evidence) {}
+  constructor(private readonly evidence: Evidence) {
+    this.underlying = new UnderlyingCauses(evidence.cluster, evidence.earlier);
+  }
 
   /** @returns undefined if nothing can be added to the scheduler's reason */
   async of(effect: Effect): Promise<string[] | undefined> {
@@ -52,7 +56,8 @@ export class Causes {
     ];
     const more = texts.length > MAX_NAMED_EDITS ? [`${texts.length - MAX_NAMED_EDITS} more edits`] : [];
     const copies = resource && hasExtraCopies(resource) ? [`it is active on ${resource.activeNodes.length} nodes`] : [];
-    const causes = [...texts.slice(0, MAX_NAMED_EDITS), ...more, ...copies];
+    const underlying = texts.length > 0 ? this.underlying.of(effect).filter((text) => !texts.includes(text)) : [];
+    const causes = [...texts.slice(0, MAX_NAMED_EDITS), ...more, ...(copies.length > 0 ? copies : underlying)];
     return causes.length > 0 ? causes : undefined;
   }
 

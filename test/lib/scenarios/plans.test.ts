@@ -172,3 +172,25 @@ t.test('a plan admits an abort at any depth of the transition', async (t) => {
   // The group is free to move only if the abort comes after its last stop, and before its first start.
   t.match(said, /Restart +shop-a on node2 .* - may start on node1\n/);
 });
+
+t.test('the end of maintenance mode is not the whole cause', async (t) => {
+  const resources = ['a', 'b'].map((id) => service(id, 'params x=1'));
+  const cluster = await clusterOf(
+    t.testdir(),
+    [POWER, ...resources, 'group g a b', 'location home g 5: node1'].join('\n'),
+  );
+  start(cluster);
+  await cluster.run('configure property maintenance-mode=true');
+  const suspended = cluster.saved();
+  for (const [edit, expected] of [
+    ['node standby node1', /Move +b from node1 to node. \(maintenance-mode is false; node1 is in standby\)/],
+    ['configure location off g -inf: node1', /Move +a .* \(maintenance-mode is false; location constraint off\)/],
+    ['configure location to g 50: node3', /Move +a .* \(maintenance-mode is false; location constraint to\)/],
+    ['resource stop b', /Stop +b on node1 \(maintenance-mode is false; target-role is Stopped\)/],
+    ['resource param b set x 2', /Restart +b on node1 \(maintenance-mode is false; resource definition change\)/],
+  ] as const) {
+    rewrite(cluster, /.*/s, suspended);
+    await cluster.step(edit);
+    t.match(await planOf(cluster, 'property maintenance-mode=false'), expected, edit);
+  }
+});
