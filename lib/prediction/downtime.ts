@@ -60,8 +60,14 @@ export function predictDowntime(outcome: Outcome, timing: Timing, replay: (times
   const interrupted = new Set<string>();
   const downtimes = new Map<string, Downtime>();
   let elapsed = INSTANT;
-  for (const { cluster, operations, performed } of transitions) {
-    const paths = criticalPaths(cluster.graph ?? { synapses: [] }, timing, elapsed);
+  let migrations = new Map<string, CriticalPath>();
+  for (const { cluster, operations, performed, resumed = [] } of transitions) {
+    const graph = cluster.graph ?? { synapses: [] };
+    const paths = criticalPaths(
+      graph,
+      (action) => durationOf(action, timing),
+      ({ key }) => migrations.get(key) ?? elapsed,
+    );
     const instances = groupBy(primitivesOf(cluster).filter(servesClients), serviceOf);
     const succeeded = new Set(
       operations.flatMap(({ primitive, task, fault }) => (fault ? [] : `${primitive.id} ${task}`)),
@@ -82,9 +88,27 @@ export function predictDowntime(outcome: Outcome, timing: Timing, replay: (times
       if (first && interrupted.has(service) && !downtimes.has(service))
         downtimes.set(service, downtimeOf(service, first, timing));
     }
-    elapsed = performed.flatMap((action) => paths.get(action) ?? []).reduce((a, b) => (b.ms >= a.ms ? b : a), elapsed);
+    const ended = performed.flatMap((action) => (!resumed.includes(action) && paths.get(action)) || []);
+    elapsed = [...migrations.values(), ...ended].reduce((a, b) => (b.ms >= a.ms ? b : a), elapsed);
+    migrations = waitsFor(resumed, graph, timing, elapsed);
   }
   return [...downtimes.values()];
+}
+
+/** By key, the earliest time of each action if only the rest of the interrupted live migrations takes time. */
+function waitsFor(
+  resumed: readonly Action[],
+  graph: Graph,
+  timing: Timing,
+  elapsed: CriticalPath,
+): Map<string, CriticalPath> {
+  if (resumed.length === 0) return new Map();
+  const paths = criticalPaths(
+    graph,
+    (action) => (resumed.includes(action) ? durationOf(action, timing) : INSTANT),
+    () => elapsed,
+  );
+  return new Map([...paths].map(([{ key }, path]) => [key, path]));
 }
 
 const isInterrupted = ({ actions }: Primitive): boolean =>
@@ -92,18 +116,22 @@ const isInterrupted = ({ actions }: Primitive): boolean =>
 
 /**
  * Actions that would never run, since they wait for impossible fencing, are left out.
- * @param elapsed the earlier transitions
+ * @param earliest what the action waits for in the earlier transitions
  */
-function criticalPaths({ synapses }: Graph, timing: Timing, elapsed: CriticalPath): Map<Action, CriticalPath> {
+function criticalPaths(
+  { synapses }: Graph,
+  duration: (action: Action) => CriticalPath | undefined,
+  earliest: (action: Action) => CriticalPath,
+): Map<Action, CriticalPath> {
   const dependants = new Map<Action, Synapse[]>(synapses.map(({ action }) => [action, []]));
   for (const synapse of synapses) for (const input of synapse.inputs) dependants.get(input)?.push(synapse);
   const waiting = new Map(synapses.map((synapse) => [synapse, synapse.inputs.length]));
   const ready = synapses.filter(({ inputs }) => inputs.length === 0);
   const paths = new Map<Action, CriticalPath>();
   for (const { action, inputs } of ready) {
-    const own = durationOf(action, timing);
+    const own = duration(action);
     if (!own) continue;
-    const before = [elapsed, ...inputs.flatMap((input) => paths.get(input) ?? [])];
+    const before = [earliest(action), ...inputs.flatMap((input) => paths.get(input) ?? [])];
     const longest = before.reduce((a, b) => (b.ms > a.ms ? b : a), INSTANT);
     const unrecorded = new Set([...before, own].flatMap((path) => path.unrecorded));
     paths.set(action, {

@@ -1,3 +1,4 @@
+import { SNAPSHOT_ELEMENT } from '../../document/snapshot.js';
 import { int } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
@@ -24,11 +25,17 @@ export function isCorrectedError(cluster: Cluster, nodeName: string, historyId: 
   return entries.some((each) => intervalOf(each) === 0 && hasNewDigest(primitive, node, each));
 }
 
-/** A cluster report masks passwords but keeps their digests. Only the other parameters can be compared there. */
+/**
+ * A cluster report masks passwords but keeps their digests, so only `op-secure-digest` can show a change there. A
+ * snapshot has the digests of its masked parameters.
+ */
 function hasNewDigest(primitive: Primitive, node: Node, operation: Element): boolean {
   const query = { task: digestTask(operation), intervalMs: intervalOf(operation), operation, secure: true };
   const { parameters, all, secure } = calculateDigests(primitive, node, query);
   const isMasked = [...parameters.values()].some((value) => value.startsWith('****'));
-  if (isMasked && operation.get('op-secure-digest') === secure) return false;
+  const recorded = operation.get('op-secure-digest');
+  if (isMasked && recorded === secure) return false;
+  if (isMasked && recorded === undefined && !primitive.cluster.cib.child('status')?.child(SNAPSHOT_ELEMENT))
+    return false;
   return operation.has('op-digest') && operation.get('op-digest') !== all;
 }

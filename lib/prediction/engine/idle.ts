@@ -1,7 +1,7 @@
 /**
  * The DC goes idle after a transition that was not aborted, even if another scheduler run would plan more actions.
  * Those actions wait for the next event or recheck. The prediction simulates them at once, unless doing so would hide
- * an outage or loop forever.
+ * an outage, repeat a failure or loop forever.
  */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
@@ -9,6 +9,8 @@ import { placementOf, promotedOf, servesClients, serviceOf } from '../../../cib/
 import { CLEANUP_TASKS } from './agent-model.js';
 import { attributeOf } from './attributes.js';
 import type { PlayedOperation, PlayedTransition } from './play.js';
+
+const NEXT_RUN = 'the next event or cluster-recheck-interval makes the scheduler run again';
 
 export const abortsTransition = ({
   fault,
@@ -37,13 +39,29 @@ export function whyIdle(
   const sinceLastAbort = transitions.slice(transitions.findLastIndex(isAborted) + 1);
   if (sinceLastAbort.length === 0 || next.changes.length === 0) return undefined;
   const late = playsLateStarts ? [] : lateServices(next);
-  if (late.length > 0)
-    return `${late.join(', ')} stays down until the next event or cluster-recheck-interval makes the scheduler run again`;
+  if (late.length > 0) return `${late.join(', ')} stays down until ${NEXT_RUN}`;
+  const retry = retriedPromotion(transitions, next);
+  if (retry) return `the ${operationText(retry)} is retried only when ${NEXT_RUN}`;
   const keys = sinceLastAbort.map(({ operations }) =>
     operations.map(({ task, primitive, node }) => `${task} ${primitive.id} ${node.name}`).join(),
   );
   if (new Set(keys).size === keys.length) return undefined;
   return `the cluster is idle, although its next transition would repeat the ${repeatedAction(transitions)}`;
+}
+
+const operationText = ({ task, primitive, node }: PlayedOperation): string =>
+  `${task} of ${printableId(primitive)} on ${node.name}`;
+
+/** A failed promotion that the next transition would attempt again, as after `on-fail=demote`. */
+function retriedPromotion(transitions: readonly PlayedTransition[], { graph }: Cluster): PlayedOperation | undefined {
+  const isPlanned = ({ task, primitive, node }: PlayedOperation): boolean =>
+    (graph?.synapses ?? []).some(
+      ({ action }) =>
+        action.task === task && action.resource?.xml.id === primitive.xml.id && action.node?.name === node.name,
+    );
+  return transitions
+    .flatMap(({ operations }) => operations)
+    .find((operation) => operation.fault && operation.task === 'promote' && isPlanned(operation));
 }
 
 /** The services that would get their first instance, or their first primary, in the next transition. */
@@ -72,5 +90,5 @@ function servicesWith(cluster: Cluster, change: 'Start' | 'Promote'): string[] {
 export function repeatedAction(transitions: readonly PlayedTransition[]): string {
   const operations = transitions.slice(-2).flatMap((each) => each.operations);
   const repeated = operations.find(({ fault }) => fault) ?? operations[0];
-  return repeated ? `${repeated.task} of ${printableId(repeated.primitive)} on ${repeated.node.name}` : 'fencing';
+  return repeated ? operationText(repeated) : 'fencing';
 }

@@ -2,6 +2,7 @@
 import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
+import { isGuest } from '../../../cib/cluster/model/relations.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { int } from '../../../cib/number/int.js';
 import type { ActionResult } from '../../simulation/execute.js';
@@ -65,6 +66,10 @@ export function performOnNode(world: World, node: Node, action: Action, played: 
   return isQuorate && !world.facts.quorum.isQuorate ? 'failed' : 'done';
 }
 
+/** The scheduler also fences a bundle's node, and a guest whose container has failed to start and so never ran. */
+const countsAsFenced = (node: Node): boolean =>
+  hostOf(node, 'current') === node && !(isGuest(node) && node.remote.activeNodes.length === 0);
+
 function changeNode(
   world: World,
   node: Node,
@@ -82,7 +87,7 @@ function changeNode(
       `the shutdown of ${node.name} ends its unmanaged resources; if only the cluster stops there, they keep running`,
     );
   if (answer?.effect !== 'nothing') {
-    if (task === 'stonith' && hostOf(node, 'current') === node) world.fenced.add(node.name);
+    if (task === 'stonith' && countsAsFenced(node)) world.fenced.add(node.name);
     if (answer) played.fencings.push({ target: node.name, ...answer.delay });
     world.endStrays(node);
   } else if (!world.facts.off.has(node.name)) recordStrays(world, played.cluster, node);

@@ -47,6 +47,8 @@ export interface PlayedTransition {
   readonly operations: PlayedOperation[];
   /** The actions of any kind that ran. After an abort, the graph has more. */
   readonly performed: Action[];
+  /** Those of `performed` that complete an interrupted live migration. The DC runs them in its next transition. */
+  resumed?: readonly Action[];
   /** A node was fenced, unfenced or shut down. */
   changesNodes: boolean;
   /** A probe has found an instance, or a promotion score has changed. */
@@ -76,7 +78,9 @@ export function play(
   };
   if (world.times) executeTimed({ synapses }, run, world.times);
   else execute({ synapses }, run, true);
+  const { length } = played.performed;
   resumeMigrations(world, origin, played);
+  played.resumed = played.performed.slice(length);
   return played;
 }
 

@@ -177,3 +177,30 @@ t.test('a resource is not apart from an instance whose stop is blocked', async (
   for (const expectation of ['a started apart from fs', 'fs started apart from a'])
     t.match(await test(`${events}\nexpect ${expectation}`), { ok: false, said: 'where it may be active' });
 });
+
+t.test('a guest whose container fails to start is not fenced', async (t) => {
+  const { test } = await running(t, [POWER, service('vm', 'meta remote-node=guest'), 'location home vm 100: node1']);
+  t.match(await test('scenario s\nfail start of vm on node2\nmove vm to node2\nexpect no node fenced'), { ok: true });
+  t.match(await test('scenario s\nfail monitor of vm\nexpect guest fenced'), { ok: true });
+});
+
+t.test('an idle cluster retries a failed promotion only at its next event', async (t) => {
+  const database = DATABASE.replace('\n', ' op promote on-fail=demote\n');
+  const { test } = await running(t, [POWER, database, 'location primary dbs role=Promoted 50: node1']);
+  const events = 'scenario s\nfail promote of db on node2\nattribute node2 master-db=1000';
+  t.match(await test(`${events}\nexpect db promoted on node1`), {
+    ok: true,
+    said: 'the promote of db on node2 is retried only when the next event or cluster-recheck-interval makes',
+  });
+});
+
+t.test('a password that another tool has masked does not repair a resource', async (t) => {
+  const { test, file, saved } = await running(t, [POWER, service('a', 'params passwd=secret')]);
+  const entry = /<lrm_rsc_op id="a_last_0" operation_key="a_start_0".*/;
+  const failed = saved().replace(entry, (text) => text.replace('rc-code="0"', 'rc-code="6"'));
+  const scenario = 'scenario s\ncleanup a\nexpect a started';
+  writeFileSync(file, failed.replace('value="secret"', 'value="****"'));
+  t.match(await test(scenario), { ok: false, said: 'with status 6 again' });
+  writeFileSync(file, failed.replace('value="secret"', 'value="corrected"'));
+  t.match(await test(scenario), { ok: true, said: 'the new parameters of a are valid' });
+});

@@ -144,6 +144,35 @@ t.test("downtime if a new primary's score aborts the transition", async (t) => {
   t.same(recoveries(6000, 4000), [13, 40], 'the next transition waits for the starts that have begun');
 });
 
+t.test('only the dependants of a live migration wait for its rest after an abort', async (t) => {
+  const findings = findingsOf({
+    resources: `<clone id="dbs">${meta('dbs', { promotable: 'true' })}${primitive('db')}</clone>
+      ${primitive('vm', meta('vm', { 'allow-migrate': 'true' }))}${primitive('web')}${primitive('app')}`,
+    constraints: `<rsc_order id="web-order" first="dbs" first-action="promote" then="web" then-action="start"/>
+      <rsc_order id="app-order" first="vm" then="app"/>
+      <rsc_colocation id="with" rsc="vm" with-rsc="dbs" with-rsc-role="Promoted" score="100"/>
+      <rsc_location id="vm-home" rsc="vm" node="n3" score="10"/>
+      <rsc_location id="primary" rsc="dbs" role="Promoted" node="n2" score="50"/>
+      <rsc_location id="away" rsc="vm" node="n1" score="-INFINITY"/>
+      <rsc_location id="first" rsc="dbs" role="Promoted" node="n1" score="500"/>
+      <rsc_location id="home" rsc-pattern="web|app" node="n1" score="10"/>`,
+    active: { web: 'n1', app: 'n1', vm: 'n3', 'db:0': 'n1 promoted', 'db:1': 'n2', 'db:2': 'n3' },
+    transient: { n1: { 'master-db': '10' }, n2: { 'master-db': '5' }, n3: { 'master-db': '5' } },
+    facts: {
+      durations: [
+        took('db', 'promote', 2000),
+        took('vm', 'migrate_to', 3000),
+        took('vm', 'migrate_from', 20_000),
+        took('vm', 'stop', 10_000),
+        ...['web', 'app'].map((id) => took(id, 'start', 1000)),
+      ],
+    },
+  });
+  const recoveryOf = (id: string): number | undefined =>
+    findings.find(({ node, downtime }) => node === 'n1' && downtime?.resource === id)?.downtime?.recovery;
+  t.same([recoveryOf('web'), recoveryOf('app')], [4, 34]);
+});
+
 t.test('every code is documented, and every problem has a broken cluster', async (t) => {
   const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'health.md'), 'utf8');
   const documented = [...page.matchAll(/^\| `([\w-]+)` \| (ok|warning|error) \|/gm)].map((row) => row.slice(1));
