@@ -51,7 +51,9 @@ export async function runLiveTests(
     confirm: (name, action) => confirm(session, name, action, options.cluster),
     onEnd(record) {
       const isSaved = report === undefined || saveReport(session, report, record);
-      outcome = { results: record.results, failed: record.verdict !== 'passed' || !isSaved };
+      const { operator, revision, versions } = record;
+      const results = record.results.map((result) => ({ ...result, operator, revision, versions }));
+      outcome = { results, failed: record.verdict !== 'passed' || !isSaved };
       onEnd(record.results);
     },
   });

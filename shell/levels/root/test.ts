@@ -64,6 +64,9 @@ function checkOptions(options: GivenOptions<typeof OPTIONS>['options']): void {
 const BOUNDS = { atLeast: number('Seconds'), atMost: maybe(number('Absent if unknown')) };
 
 const LIVE_FIELDS = {
+  operator: maybe(text('With --live: the user who ran the test')),
+  revision: maybe(text('With --live: the revision of the tested configuration')),
+  versions: maybe(list('version', object({ node: text(), text: text() }), 'With --live: the software of each node')),
   needsOperator: maybe(text('With --live: why a fenced node is still out of the cluster')),
   downtimes: maybe(
     list(

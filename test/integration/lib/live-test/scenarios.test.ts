@@ -43,6 +43,7 @@ t.test('a live test', async (t) => {
     t.equal(run.status, 0, `${run.output}${read('out')}`);
     const [drain, loss, local, crash, commands] = JSON.parse(read('out')).result;
     t.match([drain, loss, crash, commands], Array(4).fill({ passed: true }));
+    t.match(drain, { operator: String, revision: /^\d+\.\d+/, versions: [{ node: 'node1', text: String }] });
     t.match(local, { passed: false, skipped: /would fence node1/ });
     const away = 'stop node2, start node3';
     const back = 'stop node3, start node2';
