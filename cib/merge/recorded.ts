@@ -57,7 +57,7 @@ export function parseRenames(text: unknown): Renames {
 }
 
 /** The combined renames of consecutive journal entries. */
-export const renamesIn = (entries: readonly { readonly renames?: string }[]): Renames =>
+export const renamesIn = (entries: readonly { readonly renames?: string | undefined }[]): Renames =>
   chainRenames(entries.map(({ renames }) => parseRenames(renames)));
 
 /** The renames of one change, and the combined renames of all later changes. */

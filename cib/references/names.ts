@@ -16,11 +16,17 @@ function byElement(places: readonly Place[]): (element: Element) => readonly Pla
 
 const placesOf = byElement(PLACES);
 const referencePlacesOf = byElement(PLACES.filter(({ kind }) => kind === 'reference'));
-const mentionPlacesOf = byElement(PLACES.filter(({ kind }) => kind !== 'reference'));
+const mentionPlacesOf = byElement(
+  PLACES.filter(({ kind }) => kind !== 'reference').map(({ whenUsed: _, ...place }) => place),
+);
 
-function read(element: Element, { attribute, names, when }: Place): readonly string[] {
+const applies = ({ when, whenUsed }: Place, element: Element): boolean =>
+  when?.(element) !== false && whenUsed?.(element) !== false;
+
+function read(element: Element, place: Place): readonly string[] {
+  const { attribute, names } = place;
   const value = element.get(attribute);
-  if (!value || when?.(element) === false) return NONE;
+  if (!value || !applies(place, element)) return NONE;
   return names ? (value.match(names) ?? NONE) : [value];
 }
 
@@ -62,7 +68,7 @@ export const ownId = (element: Element): string | undefined =>
 export function rewritten(element: Element, attribute: string, value: string, rename: Renamer): string {
   let result = value;
   for (const place of placesOf(element)) {
-    if (place.attribute !== attribute || place.when?.(element) === false) continue;
+    if (place.attribute !== attribute || !applies(place, element)) continue;
     result = place.names ? result.replace(place.names, (name) => rename(name, place.kind)) : rename(result, place.kind);
   }
   return result;

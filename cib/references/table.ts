@@ -1,5 +1,5 @@
 /** Every place in a configuration that can name a resource, a node or another element. */
-import type { Element } from '../xml/element.js';
+import { type Element, rootOf } from '../xml/element.js';
 import { MOVE_PREFIX } from './relocation.js';
 
 /**
@@ -17,6 +17,8 @@ export interface Place {
   /** Each match in the value is a name, and is replaced to rewrite it. By default the whole value is the name. */
   readonly names?: RegExp;
   readonly when?: (element: Element) => boolean;
+  /** A further condition. It depends on other objects, so an index must not rely on it. */
+  readonly whenUsed?: (element: Element) => boolean;
   /** The place gives a node its name, instead of referring to one. */
   readonly defines?: true;
 }
@@ -44,10 +46,16 @@ const promotionScore = (element: string, attribute: string): Place => ({
   attribute,
   kind: 'promotable',
   names: /(?<=^master-)[^:]+/g,
-  when: (each) =>
-    each.get(attribute)?.startsWith('master-') === true &&
-    (element !== 'nvpair' || each.parent?.parent?.name === 'node'),
+  when: (each) => each.get(attribute)?.startsWith('master-') === true,
 });
+
+/** A node can also take a pair, or its set, from another object by `id-ref`. */
+function isNodeAttribute(pair: Element): boolean {
+  if (pair.parent?.parent?.name === 'node') return true;
+  const ids = [pair.id, pair.parent?.id];
+  const nodes = rootOf(pair).child('configuration')?.child('nodes');
+  return nodes?.some((each) => each.has('id-ref') && ids.includes(each.get('id-ref'))) ?? false;
+}
 
 /** `n1:3,4;n2:5` maps nodes to ports or delays. Spaces also separate entries. */
 const MAP_KEYS = /(?<=^|[;\s])[^;\s:=]+(?=[:=])/g;
@@ -87,7 +95,7 @@ const REFERENCES: readonly Place[] = [
 export const PLACES: readonly Place[] = [
   ...REFERENCES,
   { ...setting('meta_attributes', 'container'), kind: 'id' },
-  promotionScore('nvpair', 'name'),
+  { ...promotionScore('nvpair', 'name'), whenUsed: isNodeAttribute },
   promotionScore('expression', 'attribute'),
   promotionScore('rule', 'score-attribute'),
 

@@ -30,6 +30,7 @@ import { TrialWatch } from './trial-watch.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 const ORIGIN = { user: 'root', client: 'pacemaker-based' };
+const MAX_LOGGED_RENAMES_LENGTH = 8192;
 const EDIT_ORIGIN = { user: 'root', client: 'cluster', command: 'apply the edit of cib.xml' };
 /** The client id under which this daemon submits an edit. */
 const OWN_CLIENT = -3;
@@ -450,13 +451,14 @@ export class Driver {
   }
 
   private notify(clients: readonly number[], { payload, configuration, isRoutine }: CommittedUpdate, job: Job): void {
-    const { user = 'root', client = '', command, comment } = job.request.origin ?? {};
+    const { user = 'root', client = '', command, comment, renames } = job.request.origin ?? {};
     const patch = payload.slice(payload.indexOf('\n') + 1);
     if (configuration && (job.client !== NO_CLIENT || job.rollback) && !client.startsWith('pacemaker-')) {
       const version = /"to":"([^"]*)"/.exec(payload)?.[1] ?? '';
       const event = { kind: 'configuration', version, user, client, command: verbOf(command), comment } as const;
       const text = `Configuration changed by client ${client} (user ${user})`;
-      this.host.log('debug', text, { ...event, changed: changedIds(patch) });
+      const logged = renames && renames.length <= MAX_LOGGED_RENAMES_LENGTH ? renames : undefined;
+      this.host.log('debug', text, { ...event, changed: changedIds(patch), renames: logged });
     }
     // Flush the waiting client's reply before notifying subscribers.
     if (this.clientsToFlush.size === 1) this.flush();

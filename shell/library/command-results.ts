@@ -1102,6 +1102,8 @@ export interface Results {
     shadow: string;
     /** Revision that the copy was made from or rebased on */
     base?: string;
+    /** Revision of the copy's last commit since then; the base includes its edits */
+    committed?: string;
     /** User who created or reset the copy, as the copy records it */
     author?: string;
     /** Caller of sudo, as the client reported it */

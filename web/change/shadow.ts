@@ -62,7 +62,7 @@ export class UserShadow {
     const { shadow, base: record } = this.branch ?? (await Branch.require(await this.store.read(), this.client));
     await this.store.write(
       serializePretty(cib),
-      { ...record, cib: base, renames, wasEdited: true, trial: undefined },
+      { ...record, cib: base, renames, wasEdited: true, committed: undefined, trial: undefined },
       shadow,
     );
   }

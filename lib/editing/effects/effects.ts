@@ -31,9 +31,12 @@ interface Difference {
 }
 
 export interface SideEffect extends Difference {
-  /** The affected object, after the edit. */
-  readonly subject: Element;
+  /** The affected objects, after the edit. A large group can gain many constraints, so they are listed on demand. */
+  subjects(): readonly Element[];
 }
+
+const on = (subject: Element, found: readonly Difference[]): SideEffect[] =>
+  found.map((difference) => ({ ...difference, subjects: () => [subject] }));
 
 /** An object before and after the edit. */
 export type Versions = readonly [old: ResourceView, now: ResourceView];
@@ -76,11 +79,11 @@ export function sideEffects(
     ];
     const hasOtherTemplate = newId(old.template?.id ?? '') !== (now.template?.id ?? '');
     const isMoved = now.isPrimitive && (oldIds.join() !== ids.join() || hasOtherTemplate);
-    return [
+    const own = [
       ...(unexpected.length > 0 ? differences(settingFacts(old), settingFacts(now), unexpected) : []),
       ...(isNamed ? lostTemplateOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),
-      ...(isMoved ? constraints.differences([old, now]) : []),
-    ].map((difference) => ({ ...difference, subject: now.element }));
+    ];
+    return [...on(now.element, own), ...(isMoved ? constraints.effectsOn([old, now]) : [])];
   });
   const roles = before.ofKind('role').flatMap(versionsOf);
   return { effects: [...effects, ...roles.flatMap((role) => accessEffects(role, affected))], affected };
@@ -150,10 +153,12 @@ class ConstraintComparison {
     this.newFacts = new ConstraintFacts(after);
   }
 
-  differences([old, now]: Versions): Difference[] {
+  /** A constraint that several members gain is one effect, which the first of them gets. */
+  effectsOn([old, now]: Versions): SideEffect[] {
     const { after } = this;
     const was = this.oldFacts.of(old);
-    const { copies, kept, unexpected } = cached(this.summaries, this.newFacts.of(now), (is) => this.summaryOf(is));
+    const present = cached(this.summaries, this.newFacts.of(now), (is) => this.summaryOf(is));
+    const { copies, kept, unexpected } = present;
     const group = old.parent?.element.name === 'group' ? after.findResource(old.parent.id) : undefined;
     const hasLeftGroup = group !== undefined && group.element !== now.parent?.element;
     const leftBehind = ({ source }: Fact): Element | undefined =>
@@ -162,16 +167,20 @@ class ConstraintComparison {
       was.filter((fact) => this.isUnexpected(fact, copies) || isMandatoryColocation(leftBehind(fact))),
     );
     const orders = was.filter((fact) => !earlier.has(fact) && isMandatoryOrder(leftBehind(fact)));
+    const lost = [...earlier].filter(({ label }) => !unexpected.has(label));
+    const lostOrders = differences(orders, []).map((order) => ({ ...order, code: 'order-left-behind' as const }));
     return [
-      ...differences(earlier, unexpected).filter(({ change }) => change !== 'changes'),
-      ...differences(orders, []).map((lost) => ({ ...lost, code: 'order-left-behind' as const })),
+      ...on(now.element, differences(lost, [])),
+      ...gains(present, { subject: now.element, had: new Set([...earlier].map(({ label }) => label)) }),
+      ...on(now.element, lostOrders),
     ];
   }
 
   private summaryOf(facts: readonly Fact[]): PresentConstraints {
     const copies = new Set(facts.filter(({ source }) => !this.before.findResource(source)).map(({ value }) => value));
     const kept = new Set(facts.map(({ source }) => source));
-    return { copies, kept, unexpected: facts.filter((fact) => this.isUnexpected(fact, copies)) };
+    const labels = facts.filter((fact) => this.isUnexpected(fact, copies)).map(({ label }) => label);
+    return { copies, kept, unexpected: new Set(labels), unreported: new Set(labels), holders: [] };
   }
 
   private isUnexpected({ source, value }: Fact, copies: ReadonlySet<string>): boolean {
@@ -182,13 +191,36 @@ class ConstraintComparison {
   }
 }
 
-/** The constraints on a resource after the edit. */
+/** The constraints after the edit, for all resources that have the same ones. */
 interface PresentConstraints {
   /** The values of the new ones. */
   readonly copies: ReadonlySet<string>;
   /** The ids of all. */
   readonly kept: ReadonlySet<string>;
-  readonly unexpected: readonly Fact[];
+  /** The labels of those that a resource is not expected to gain. */
+  readonly unexpected: ReadonlySet<string>;
+  /** Those of them that no resource has gained so far. */
+  readonly unreported: Set<string>;
+  /** The resources so far. */
+  readonly holders: Holder[];
+}
+
+interface Holder {
+  readonly subject: Element;
+  /** The labels of its constraints before the edit. */
+  readonly had: ReadonlySet<string>;
+}
+
+/** Adds a holder. @returns the effects of the constraints that it is the first to gain */
+function gains({ unreported, holders }: PresentConstraints, holder: Holder): SideEffect[] {
+  holders.push(holder);
+  const labels = [...unreported].filter((label) => !holder.had.has(label));
+  for (const label of labels) unreported.delete(label);
+  return labels.map((label) => ({
+    label,
+    change: 'now applies',
+    subjects: () => holders.flatMap(({ subject, had }) => (had.has(label) ? [] : subject)),
+  }));
 }
 
 /** The changes of a role's access that it would also undergo without an edit of its own permissions. */
@@ -216,7 +248,7 @@ function accessEffects([oldRole, role]: Versions, affected: readonly Versions[])
       if (from === to || from === permissionOn(unedited, twin)) return [];
       const isLost = to === undefined || from === 'deny' || (from === 'write' && to === 'read');
       const label = `the ${isLost ? from : to} permission of role ${role.id}`;
-      return [{ subject, label, change: isLost ? 'no longer applies' : 'now applies' }];
+      return on(subject, [{ label, change: isLost ? 'no longer applies' : 'now applies' }]);
     });
   });
 }

@@ -53,12 +53,13 @@ export async function sideEffectFindings(
   if (sectionIn(edits.base, 'acls')?.child('acl_role')) await loadEngine();
   const { effects, affected } = sideEffects(edits, changes, named);
   const groups = groupBy(effects, ({ label, change }) => `${label} ${change}`);
-  const warnings = [...groups].map(([text, same]): Problem => {
-    const resources = [...new Set(same.map(({ subject }) => subject.get('uname') ?? subject.id ?? ''))];
+  const warnings = [...groups].slice(0, MAX_WARNINGS).map(([text, same]): Problem => {
+    const subjects = same.flatMap((effect) => effect.subjects());
+    const resources = [...new Set(subjects.map((subject) => subject.get('uname') ?? subject.id ?? ''))];
     return { ...finding(same[0]?.code ?? 'side-effect', `side effect on ${listed(resources)}: ${text}`), resources };
   });
-  if (warnings.length > MAX_WARNINGS)
-    warnings.push(finding('side-effect', `and ${warnings.splice(MAX_WARNINGS).length} more side effects`));
+  if (groups.size > MAX_WARNINGS)
+    warnings.push(finding('side-effect', `and ${groups.size - MAX_WARNINGS} more side effects`));
   if (isHarmless({ effects, affected })) return warnings;
   const { impactOfEdits } = await import('../impact/edits.js');
   // ACLs may hide the status, which must not stop the edit.

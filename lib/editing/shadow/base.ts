@@ -20,6 +20,8 @@ export interface Base {
   readonly source: 'cluster' | 'file';
   /** The copy has had edits that were committed or rebased, so it is not a snapshot even if it equals its base. */
   readonly wasEdited: boolean;
+  /** The revision of the copy's last commit. `cib` has those edits, but keeps its own revision. */
+  readonly committed?: string | undefined;
   /** The renames and deletions that crm and pcs have recorded in the copy. */
   readonly renames?: Renames | undefined;
   /** The last commit needed confirmation. If it was rolled back, the base is `previous` again. */
@@ -29,6 +31,8 @@ export interface Base {
 export interface UnconfirmedBase {
   readonly revision: string;
   readonly previous: Element;
+  /** As in the base, for `previous`. */
+  readonly committed?: string | undefined;
   /** The renames and deletions in the unconfirmed commit. */
   readonly renames?: Renames | undefined;
 }
@@ -51,11 +55,13 @@ export function formatBase(base: Base | undefined): string {
     root.set('created', base.created).set('source', base.source).set('edited', String(base.wasEdited));
     if (base.author) root.set('author', base.author);
     if (base.sudoUser) root.set('sudo-user', base.sudoUser);
+    if (base.committed) root.set('committed', base.committed);
     withRenames(root, base.renames).append(configurationOf(base.cib));
   }
   if (base?.trial) {
-    const { revision, previous, renames } = base.trial;
-    root.append(withRenames(new Element('trial', { revision }, [configurationOf(previous)]), renames));
+    const { revision, previous, committed, renames } = base.trial;
+    const attributes = { revision, ...(committed && { committed }) };
+    root.append(withRenames(new Element('trial', attributes, [configurationOf(previous)]), renames));
   }
   return `${serialize(root)}\n`;
 }
@@ -87,10 +93,12 @@ export function parseBase(text: string, file: string): Base | undefined {
     sudoUser: root.get('sudo-user'),
     source: root.get('source') === 'file' ? 'file' : 'cluster',
     wasEdited: root.get('edited') === 'true',
+    committed: root.get('committed'),
     renames: parseRenames(root.get('renames')),
     trial: previous && {
       revision: trial?.get('revision') ?? '',
       previous,
+      committed: trial?.get('committed'),
       renames: parseRenames(trial?.get('renames')),
     },
   };

@@ -60,7 +60,11 @@ export class Branch {
     const { trial } = base;
     if (!trial || !(await wasRolledBack(client, base.cib, trial))) return new Branch(shadow, base, client);
     const renames = chainRenames([trial.renames ?? [], base.renames ?? []]);
-    return new Branch(shadow, { ...base, cib: trial.previous, renames, trial: undefined }, client);
+    return new Branch(
+      shadow,
+      { ...base, cib: trial.previous, committed: trial.committed, renames, trial: undefined },
+      client,
+    );
   }
 
   /** @throws CibError if the copy has no usable base */
@@ -93,16 +97,18 @@ export class Branch {
 
   /**
    * Make the committed edits part of the base, so that the next commit does not repeat them.
-   * @param trialRevision the revision of a commit that needs confirmation
+   * @param revision that of the commit, if it has written
+   * @param isTrial the commit needs confirmation
    * @returns a warning if that cannot be recorded; the commit itself stands
    */
-  async markCommitted(trialRevision?: string): Promise<string[]> {
+  async markCommitted(revision?: string, isTrial = false): Promise<string[]> {
     if (!this.hasEdits || this.client.backend === 'preview') return [];
     const { shadow, base, mine } = this;
-    const trial =
-      trialRevision === undefined ? undefined : { revision: trialRevision, previous: base.cib, renames: base.renames };
+    const earlier = { previous: base.cib, committed: base.committed, renames: base.renames };
+    const trial = isTrial && revision !== undefined ? { revision, ...earlier } : undefined;
+    const committed = revision ?? base.committed;
     try {
-      await shadow.store.writeBase({ ...base, cib: mine, wasEdited: true, renames: [], trial }, shadow);
+      await shadow.store.writeBase({ ...base, cib: mine, wasEdited: true, committed, renames: [], trial }, shadow);
       return [];
     } catch (error) {
       if (!(error instanceof CibError)) throw error;

@@ -25,7 +25,7 @@ export function mergeOf(branch: Branch): Change {
     adapt: (settings) =>
       branch.naming({ ...settings, note: { ...settings.note, shadow: branch.shadow.store.name }, keep }),
     committed: (version, { confirmWithin }) =>
-      branch.markCommitted(confirmWithin && version ? revisionOf(version) : undefined),
+      branch.markCommitted(version && revisionOf(version), Boolean(confirmWithin)),
     async failed() {
       if (resolved && branch.client.backend !== 'preview') await keepResolution(branch, resolved);
     },
@@ -65,7 +65,7 @@ export async function replacementBy(shadow: Shadow, client: CibClient, isWhole =
     async committed(version, { confirmWithin }) {
       if (client.backend === 'preview') return warnings;
       const revision = version && revisionOf(version);
-      const problems = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];
+      const problems = (await branch?.markCommitted(revision, Boolean(confirmWithin))) ?? [];
       if (!lost) return problems;
       const remedy = client.backend === 'live' ? [`to revert this commit: crm cib undo ${revision}`] : [];
       return [...problems, `overwrote ${lost}`, ...remedy];
@@ -104,6 +104,13 @@ function writeRebased(branch: Branch, { base: current, cib, renames }: Edits, st
   const schema = cib.get('validate-with');
   if (schema !== undefined) copy.set('validate-with', schema);
   copy.children.push(...cib.elements('configuration'), ...status);
-  const rebased = { ...base, cib: current, renames, wasEdited: !branch.isSnapshot, trial: undefined };
+  const rebased = {
+    ...base,
+    cib: current,
+    renames,
+    wasEdited: !branch.isSnapshot,
+    committed: undefined,
+    trial: undefined,
+  };
   return shadow.store.write(serializePretty(copy), rebased, shadow);
 }

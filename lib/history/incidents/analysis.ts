@@ -187,7 +187,7 @@ export class Analysis {
       end: end && timeText(Math.max(start, end.at)),
       partial: isPartial,
       deleted: isDeleted,
-      renamedTo: isDeleted ? await newIdOf(outage, this.transitions, this.replays) : undefined,
+      renamedTo: isDeleted ? await newIdOf(outage, this.transitions, this.replays, this.evidence.facts) : undefined,
       cause,
       otherCauses,
       chain:

@@ -105,6 +105,8 @@ export type ClusterEvent =
       readonly comment?: string | undefined;
       /** The ids of the changed elements. Absent for a large change, and in the logs of older builds. */
       readonly changed?: readonly string[] | undefined;
+      /** As in the journal. Absent for a very large change. */
+      readonly renames?: string | undefined;
     }
   /** The state of the cluster services on this node. */
   | { readonly kind: 'started' | 'stopping' | 'stopped' }

@@ -1,8 +1,9 @@
 import { statSync } from 'node:fs';
+import { renamesIn } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
-import { revisionIn } from '../../../lib/editing/journal.js';
+import { changesSince, revisionIn } from '../../../lib/editing/journal.js';
 import { changedObjects } from '../../../lib/editing/objects.js';
 import { Branch, ShadowStore } from '../../../lib/editing/shadow.js';
 import { Workspace } from '../../../lib/editing/workspace.js';
@@ -20,6 +21,7 @@ import { readShadow, SHADOW, withCluster } from './shadow.js';
 interface Status {
   readonly shadow: string;
   readonly base?: string;
+  readonly committed?: string | undefined;
   readonly author?: string | undefined;
   readonly unverifiedSudoUser?: string | undefined;
   readonly cluster: string;
@@ -36,15 +38,19 @@ async function statusOf(session: Session, name: string | undefined): Promise<Sta
     const branch = await Branch.open(shadow, client);
     const { base: current } = await Workspace.open(client);
     const base = branch?.base.cib ?? current;
+    const later = branch ? await changesSince(client, revisionIn(base)) : [];
+    // The base includes the copy's own commits.
+    const renames = renamesIn(later.filter((entry) => entry.shadow !== shadow.store.name));
     return {
       shadow: shadow.store.name,
       ...(branch && { base: revisionIn(base) }),
+      committed: branch?.base.committed,
       author: shadow.base?.author,
       unverifiedSudoUser: shadow.base?.sudoUser,
       cluster: revisionIn(current),
       commit: !branch || branch.isSnapshot ? 'replace' : 'merge',
       mine: await planOf(base, shadow.cib, secret, branch?.base.renames),
-      theirs: await planOf(base, current, secret),
+      theirs: await planOf(base, current, secret, renames),
       conflicts: branch?.hasEdits ? await branch.reconciler({ secret }).conflicts(current) : [],
     };
   });
@@ -55,7 +61,7 @@ const authorText = (author: string, sudoUser: string | undefined): string =>
   `by ${author}${sudoUser ? ` (sudo: ${sudoUser}, unverified)` : ''}`.replace(/\p{C}/gu, ' ');
 
 function statusText(status: Status, { console, isOnTerminal }: Session): string {
-  const { shadow, base, author, unverifiedSudoUser, cluster, commit, mine, theirs, conflicts } = status;
+  const { shadow, base, committed, author, unverifiedSudoUser, cluster, commit, mine, theirs, conflicts } = status;
   const section = (title: string, changes: readonly PlannedChange[]): string =>
     changes.length === 0 ? `${title}: none\n` : `${title}:\n${planText(changes, console.paint)}`;
   if (base === undefined) {
@@ -63,7 +69,7 @@ function statusText(status: Status, { console, isOnTerminal }: Session): string 
     return heading + section('Differences from the cluster', mine);
   }
   return [
-    `Shadow copy '${shadow}' is based on revision ${base}; the cluster is at ${cluster}.\n`,
+    `Shadow copy '${shadow}' is based on revision ${base}${committed ? ` and its own commit ${committed}` : ''}; the cluster is at ${cluster}.\n`,
     isOnTerminal && author ? `Created ${authorText(author, unverifiedSudoUser)}.\n` : '',
     section('Changes in the copy', mine),
     section('Changes in the cluster', theirs),
@@ -75,7 +81,7 @@ function statusText(status: Status, { console, isOnTerminal }: Session): string 
 export const STATUS = command({
   name: 'status',
   summary: 'Show what changed in a shadow copy, and in the cluster, since the copy was made',
-  help: 'Defaults to the copy in use. Also lists the conflicts that `commit` or `rebase` would report. After a commit, the base is the revision shown plus the committed edits, until `rebase` or `reset`.',
+  help: 'Defaults to the copy in use. Also lists the conflicts that `commit` or `rebase` would report. After a commit, the base also has the committed edits, until `rebase` or `reset`.',
   examples: ['status', 'status test'],
   effect: 'reads',
   grammar: optional(word(SHADOW)),
@@ -83,6 +89,7 @@ export const STATUS = command({
   output: object({
     shadow: text(),
     base: maybe(text('Revision that the copy was made from or rebased on')),
+    committed: maybe(text("Revision of the copy's last commit since then; the base includes its edits")),
     author: maybe(text('User who created or reset the copy, as the copy records it')),
     unverifiedSudoUser: maybe(text('Caller of sudo, as the client reported it')),
     cluster: text('Current revision of the cluster'),

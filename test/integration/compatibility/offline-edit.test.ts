@@ -14,6 +14,7 @@ import { DaemonProcess } from '../../daemon/cib/process.js';
 import { runBuiltCrm } from '../../harness/crm.js';
 import { eventually } from '../../harness/eventually.js';
 import { CHECKOUT } from '../../harness/examples.js';
+import { pcs } from '../../harness/pcs.js';
 
 function copyOfFixture(t: Test) {
   const directory = mkdtempSync(join(tmpdir(), 'store-'));
@@ -70,4 +71,7 @@ t.test('the history marks a gap, and is not rewound across it', async (t) => {
   for (const line of ['cib log', 'cib undo 0.11.0', 'cib restore 0.10.0 force'])
     t.match(await crm(line), /history lacks the changes between 0\.10\.\d+ and 0\.11\.0/, line);
   t.match(await crm('configure show'), 'primitive after');
+  const env = { METRONOME_DIR: directory, HOME: directory };
+  const listing = await pcs('config checkpoint', { env });
+  t.match(listing.stderr, /^Warning: .*history lacks the changes between 0\.10\.\d+ and 0\.11\.0/m);
 });

@@ -340,6 +340,8 @@ t.test('adding remote and guest nodes', async (t) => {
     const add = (name: string, options: string) =>
       site.pcs(`cluster node ${command.replace('NAME', name)} ${options}`, { env });
     site.shell.node('gamma').services.set('pacemaker', { active: true, enabled: true });
+    t.match(await add('gamma', '--dry-run'), { code: 1, stderr: /in a cluster already/ });
+    t.match(await add('gamma', '--dry-run --force'), { code: 0, stdout: /Planned changes/ });
     t.match(await add('gamma', ''), { code: 1, stderr: /in a cluster already/ });
     t.notMatch(describe(site, 'gamma'), /authkey/, "another cluster's node keeps its key");
     site.timeouts.clear();
@@ -349,6 +351,7 @@ t.test('adding remote and guest nodes', async (t) => {
     for (const name of ['gamma', 'unauthenticated']) {
       site = siteOf(PAIR);
       site.shell.node('gamma').down = true;
+      t.match(await add(name, '--dry-run'), { code: 1 });
       t.match(await add(name, ''), { code: 1 });
       t.match(await add(name, SKIP), { code: 0 });
       t.match(readFileSync(CIB, 'utf8'), butNot(new RegExp(name), /<op [^>]*"start"/));
@@ -392,6 +395,7 @@ t.test('removing remote and guest nodes', async (t) => {
   for (const [kind, name] of Object.entries({ remote: 'stranger', guest: 'epsilon' })) {
     const site = siteOf(PAIR);
     site.shell.node('epsilon').down = true;
+    t.match(await site.pcs(`cluster node delete-${kind} ${name} --dry-run`, { env }), { code: 1 });
     t.match(await site.pcs(`cluster node delete-${kind} ${name}`, { env }), { code: 1 });
     t.match(await site.pcs(`cluster node delete-${kind} ${name} ${SKIP}`, { env }), { code: 0 });
     t.notMatch(readFileSync(CIB, 'utf8'), name);

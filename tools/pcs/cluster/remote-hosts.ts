@@ -21,13 +21,15 @@ export function addressOf(context: PcsContext, name: string): string {
 }
 
 export function reportSkippedConflictCheck(context: PcsContext): void {
-  if (context.isLive) return;
+  if (context.isAboutCluster) return;
   context.reports.info(`Unable to check if there is a conflict with nodes set in corosync because ${NOT_LIVE}`);
 }
 
 /** Give a host the cluster's key, and start pacemaker_remote on it. */
 export async function prepareHost(context: PcsContext, name: string): Promise<void> {
   const { reports } = context;
+  const hosts = await reachableHosts(context, [name]);
+  if (context.isAboutCluster) await checkHosts(context, hosts, ['pacemaker_remote']);
   if (!context.isLive) {
     reports.info(
       `Distribution of 'pacemaker authkey' to '${name}' was skipped because ${NOT_LIVE}. Please, distribute the file(s) manually.`,
@@ -37,8 +39,6 @@ export async function prepareHost(context: PcsContext, name: string): Promise<vo
     );
     return;
   }
-  const hosts = await reachableHosts(context, [name]);
-  await checkHosts(context, hosts, ['pacemaker_remote']);
   const keyPath = placeOf(context.env, 'pacemaker_authkey_file', PATHS.pacemakerKey);
   const key = existsSync(keyPath) ? readFileSync(keyPath) : randomBytes(KEY_BYTES);
   const { nodeNames } = await import('../corosync/save.js');
@@ -54,6 +54,7 @@ export async function prepareHost(context: PcsContext, name: string): Promise<vo
 /** Stops pacemaker_remote on the hosts, and deletes their key. */
 export async function releaseHosts(context: PcsContext, names: readonly string[]): Promise<void> {
   const { reports } = context;
+  const hosts = await reachableHosts(context, names);
   if (!context.isLive) {
     const nodes = names.map((name) => `'${name}'`).join(', ');
     reports.info(
@@ -64,15 +65,18 @@ export async function releaseHosts(context: PcsContext, names: readonly string[]
     );
     return;
   }
-  const hosts = await reachableHosts(context, names);
   await runServiceCommands(context, hosts, ['stop', 'disable']);
   const files = { 'pacemaker_remote authkey': { type: 'pcmk_remote_authkey' } };
   await requestOrReport(context, hosts, 'remove_file', { data_json: JSON.stringify(files) });
   reports.check();
 }
 
-/** --skip-offline also skips hosts that are not authenticated: a remote node need not run pcsd at all. */
+/**
+ * A dry run asks the hosts too, but `-f` does not. --skip-offline also skips hosts that are not authenticated: a remote
+ * node need not run pcsd at all.
+ */
 async function reachableHosts(context: PcsContext, names: readonly string[]): Promise<string[]> {
+  if (!context.isAboutCluster) return [];
   const unknown = names.filter((name) => context.has('skip-offline') && !isKnown(context, name));
   for (const name of unknown) context.reports.warning(`Host '${name}' is not known to pcs, and is skipped`);
   const online = await requestOrReport(

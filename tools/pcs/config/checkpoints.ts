@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffArrays } from 'diff';
+import { ignoreCibError } from '../../../cib/result/error.js';
 import { backupName } from '../../../cib/store/disk.js';
 import { stampText } from '../../../lib/history/timeline/time.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
@@ -21,8 +22,16 @@ function fileOf(context: PcsContext, number: string): string | undefined {
   return /^\d+$/.test(number) && existsSync(path) ? path : undefined;
 }
 
+/** A node writes no checkpoints while it is down. Only the journal of a running node shows that. */
+async function gapsSince(context: PcsContext, time: number): Promise<string[]> {
+  const { gapNotes, readJournal } = await import('../../../lib/editing/journal.js');
+  const journal = await context.cib().then(readJournal).catch(ignoreCibError);
+  const gaps = [...gapNotes(journal?.entries ?? [])].filter(([entry]) => entry.time >= time);
+  return gaps.map(([, text]) => text);
+}
+
 /** `pcs config checkpoint` */
-export function listCheckpoints(context: PcsContext): PcsResult | undefined {
+export async function listCheckpoints(context: PcsContext): Promise<PcsResult> {
   const directory = directoryOf(context);
   const names = accessing(directory, 'unable to list checkpoints', () => readdirSync(directory));
   const found = names
@@ -30,6 +39,7 @@ export function listCheckpoints(context: PcsContext): PcsResult | undefined {
     .map((number) => ({ number, time: statSync(join(directory, `cib-${number}.raw`)).mtimeMs }))
     .sort((a, b) => a.time - b.time || Number(a.number) - Number(b.number));
   if (found.length === 0) context.reports.info('No checkpoints available');
+  else for (const text of await gapsSince(context, found[0]?.time ?? 0)) context.reports.warning(text);
   return {
     text: () => found.map(({ number, time }) => `checkpoint ${number}: date ${stampText(Math.round(time / 1000))}`),
   };

@@ -17,6 +17,18 @@ const compare = (a: Revision, b: Revision): number => a[0] - b[0] || a[1] - b[1]
 /** A node may log its commit after the DC has reacted to it. */
 const MAX_LOG_DELAY_MS = 5000;
 
+/** The logged commits between two scheduler inputs. */
+export function commitsBetween({ transition, before, after }: DecisionChange, events: readonly Fact[]): Commit[] {
+  const from = revisionOf(before.cib);
+  const to = revisionOf(after.cib);
+  const logged = ofKind(events, 'configuration').filter((commit) => {
+    const revision = parseRevision(commit);
+    return compare(revision, from) > 0 && compare(revision, to) <= 0 && commit.at <= transition.at + MAX_LOG_DELAY_MS;
+  });
+  // The revision number of a discarded commit is reused.
+  return [...new Map(logged.map((commit) => [parseRevision(commit).join('.'), commit])).values()];
+}
+
 /**
  * @param ids the ids of the changed element
  * @param hasAllLogs if false, an unlogged revision may be a user's commit
@@ -30,12 +42,7 @@ export function commitOf(
   const { transition, before, after } = inputPair;
   const from = revisionOf(before.cib);
   const to = revisionOf(after.cib);
-  const logged = ofKind(events, 'configuration').filter((commit) => {
-    const revision = parseRevision(commit);
-    return compare(revision, from) > 0 && compare(revision, to) <= 0 && commit.at <= transition.at + MAX_LOG_DELAY_MS;
-  });
-  // The revision number of a discarded commit is reused.
-  const commits = [...new Map(logged.map((commit) => [parseRevision(commit).join('.'), commit])).values()];
+  const commits = commitsBetween(inputPair, events);
   const candidates = commits.filter(({ changed }) => changed?.some((id) => ids.includes(id)) ?? true);
   const last = candidates.at(-1);
   const isComplete = hasAllLogs || (from[0] === to[0] && commits.length === to[1] - from[1]);

@@ -108,8 +108,8 @@ const CHANGES = linesOf(`
   tag create t a
   tag update t add b
   tag delete t
-  cluster node add-guest guest a remote-addr=127.0.0.9
-  cluster node delete-guest guest
+  cluster node add-guest guest a remote-addr=127.0.0.9 --skip-offline
+  cluster node delete-guest guest --skip-offline
   cluster node rename-cib beta gamma --force
   cluster edit
   cluster cib-push DIR/other.xml --config

@@ -108,9 +108,9 @@ t.test('a graft makes any tree equal to another, and can be reverted', async (t)
 });
 
 t.test("the side effects of a new group are linear in its members' constraints", async (t) => {
-  const readsAt = (count: number): Promise<number> => {
+  const editsAt = (count: number, score: string) => {
     const locations = (resource: (at: number) => string): string =>
-      each(count, (at) => `<rsc_location id="l${at}" rsc="${resource(at)}" node="n" score="1"/>`).join('');
+      each(count, (at) => `<rsc_location id="l${at}" rsc="${resource(at)}" node="n" score="${score}"/>`).join('');
     const base = parseXml(
       cibText(
         primitives(count),
@@ -124,7 +124,14 @@ t.test("the side effects of a new group are linear in its members' constraints",
       ),
     );
     const changes = differingObjects(base, cib);
-    return callsOf('get', () => sideEffects({ base, cib }, changes, new Set(['g'])));
+    return () => sideEffects({ base, cib }, changes, new Set(['g']));
   };
-  t.ok((await readsAt(200)) < 11 * (await readsAt(20)));
+  for (const score of ['1', '-INFINITY'])
+    t.ok((await callsOf('get', editsAt(200, score))) < 11 * (await callsOf('get', editsAt(20, score))), score);
+  const { effects } = editsAt(200, '-INFINITY')();
+  t.equal(effects.length, 200, 'a ban is one effect');
+  t.same(
+    effects.map(({ subjects }) => subjects().length),
+    effects.map(() => 199),
+  );
 });

@@ -295,6 +295,23 @@ t.test('a renamed resource is not reported as deleted', async (t) => {
   }
 });
 
+t.test('the log tells which of two equal resources got a new id', async (t) => {
+  const history = `<lrm_resource id="web" ${AGENT}><lrm_rsc_op id="web_last_0" operation="start" interval="0"
+    call-id="1" rc-code="0" op-status="0" transition-key="1:1:0:dc" transition-magic="0:0;1:1:0:dc"
+    op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>`;
+  const inputOf = (...ids: string[]) =>
+    inputWith(ids.map((id) => `<primitive id="${id}" ${AGENT}/>`).join(''), '', history);
+  const before = inputOf('web', 'web2');
+  const after = inputOf('shop', 'shop2');
+  before.cib.set('epoch', '1');
+  after.cib.set('epoch', '2');
+  const inputs = { of: async ({ at }: Fact) => (at < 9000 ? before : after), beforeLogs: async () => undefined };
+  const renames = 'web>shop web2>shop2';
+  const commit = fact(8, 'a', { kind: 'configuration', version: '0.2.0', user: 'root', client: 'crm', renames });
+  const found = await why(analyse([transition(5), commit, transition(9), operation(11, 'a', 'stop')], { inputs }));
+  t.equal(found?.renamedTo, 'shop');
+});
+
 /** The interruptions if the input of a transition at second 49 has no history, and `a` has this `resource-discovery`. */
 async function afterRefresh(discovery: string, later: readonly Fact[]): Promise<string[]> {
   const ban = `<rsc_location id="ban" rsc="web" node="a" score="-INFINITY" resource-discovery="${discovery}"/>`;

@@ -96,3 +96,19 @@ t.test('rename and delete reach ACLs, fencing levels and constraints on tags', a
   t.match(text, /alpha: power\n.*role r \\\n\twrite ref:ip\n$/s);
   t.notMatch(text, /tag|location l /);
 });
+
+t.test('a rename follows a promotion score that a node takes by id-ref', async (t) => {
+  const { feed, run, show, output } = session(t);
+  const statements = [
+    'primitive db Dummy',
+    'clone dbs db meta promotable=true',
+    'primitive holder Dummy params $id=scores master-db=5',
+    'primitive pairs Dummy params $one:master-db=6',
+    'primitive other Dummy params master-db=7',
+    'node 1: alpha attributes $id-ref=scores',
+    'node 2: beta attributes @one',
+  ];
+  t.ok(await feed('load update', statements.join('\n')), output());
+  t.ok(await run('configure rename db sql'), output());
+  t.same((await show()).match(/master-\w+=\d/g)?.sort(), ['master-db=7', 'master-sql=5', 'master-sql=6']);
+});
