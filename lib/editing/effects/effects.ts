@@ -211,7 +211,10 @@ interface Holder {
   readonly had: ReadonlySet<string>;
 }
 
-/** Adds a holder. @returns the effects of the constraints that it is the first to gain */
+/**
+ * Adds a holder.
+ * @returns the effects of the constraints that it is the first to gain
+ */
 function gains({ unreported, holders }: PresentConstraints, holder: Holder): SideEffect[] {
   holders.push(holder);
   const labels = [...unreported].filter((label) => !holder.had.has(label));
