@@ -7,6 +7,7 @@ import { lastWins } from '../lib/command/exclusive.js';
 import { optionListText, optionListXml } from '../lib/command/option-list.js';
 import { flag, optional, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
+import { withCheckedWrites } from './checked-writes.js';
 
 interface Value extends Partial<AttributeReport> {
   readonly options?: OptionList;
@@ -166,7 +167,8 @@ export const crmAttribute = command({
       const { CLUSTER_OPTIONS } = await import('../cib/options/cluster.js');
       return { value: withDisplayOptions({ options: CLUSTER_OPTIONS }, display) };
     }
-    const { value: report, ...rest } = await performAttribute(requestOf(args, context.env), context);
+    const checked = withCheckedWrites(context, { warnsOfSideEffects: true });
+    const { value: report, ...rest } = await performAttribute(requestOf(args, context.env), checked);
     return report ? { ...rest, value: withDisplayOptions({ ...report }, display) } : rest;
   },
   render: {

@@ -10,7 +10,7 @@ export * from './workspace/operations.js';
 export { isOnlyMember, type Remark, remove, removeLoneSets, removeWithMembers } from './workspace/remove.js';
 export { rename, rewriteNames } from './workspace/rename.js';
 export { revise } from './workspace/revise.js';
-export { guardId, matchesPattern, probingLocations } from './workspace/unfinished.js';
+export { guardId, isGuardId, matchesPattern, probingLocations } from './workspace/unfinished.js';
 export { define, update, updateThrough } from './workspace/update.js';
 export { changeValues, type ValueChange } from './workspace/values.js';
 export * from './workspace/xpath.js';

@@ -21,6 +21,7 @@ export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';
 export { exposuresFor } from './transaction/forecast.js';
 export type { RemovalPolicy } from './transaction/removal.js';
+export { findingsOfRequest } from './transaction/request-findings.js';
 export { watchingTrials } from './trial/watch.js';
 export type { Change, Reviewer, Safeguards, TransactionSettings };
 

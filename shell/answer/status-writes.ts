@@ -1,8 +1,10 @@
 /** Like `writes.ts`, for the requests that make another daemon change the status section. */
 
+import { withoutInstance } from '../../cib/cluster/find.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import { transientAttributes } from '../../cib/view/cluster.js';
+import { resourcesIn } from '../../cib/view/view.js';
 import type {
   Attributes,
   AttributeUpdate,
@@ -10,7 +12,8 @@ import type {
   FailureFilter,
 } from '../../lib/clients/attributes/attributes.js';
 import { failurePattern } from '../../lib/clients/attributes/failures.js';
-import type { ControllerClient } from '../../lib/clients/controller/controller.js';
+import { queryCib } from '../../lib/clients/cib/find.js';
+import type { ControllerClient, WholeCleanup } from '../../lib/clients/controller/controller.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Daemons } from '../../lib/command/daemons.js';
 import type { Session } from '../session.js';
@@ -56,10 +59,8 @@ function recordingController(session: Session, client: ControllerClient): Contro
     forget: (resource, scope) => recorded(session, () => client.forget(resource, scope)),
     ...(cleanUp && {
       cleanUp(request) {
-        const { action, node, operation, interval } = request;
-        // Pacemaker decides which resources the named one stands for, so a failure of any resource counts.
         const hasEffect = async (): Promise<boolean> =>
-          action === 'refresh' || hasFailures(session, { node, operation, interval: parseInterval(interval ?? '0') });
+          request.action === 'refresh' || coversFailures(session, request);
         return recorded(session, () => cleanUp(request), hasEffect);
       },
     }),
@@ -99,6 +100,20 @@ async function hasNewValue(
 async function hasFailures(session: Session, filter: FailureFilter): Promise<boolean> {
   const pattern = failurePattern(filter);
   return (await storedValues(session, filter.node)).some(({ name }) => pattern.test(name));
+}
+
+/** Pacemaker cleans up the whole group, clone or bundle of the named resource, unless that is forced. */
+async function coversFailures(session: Session, request: WholeCleanup): Promise<boolean> {
+  const { resource, node, operation, force } = request;
+  const filter = { node, operation, interval: parseInterval(request.interval ?? '0') };
+  if (resource === undefined) return hasFailures(session, filter);
+  const id = withoutInstance(resource);
+  const named = resourcesIn(await queryCib(await session.cib())).find((each) => each.id === id);
+  // Any failure counts for a bundle, whose implicit resources have other ids, and for what is not configured.
+  if (!named || named.top.element.name === 'bundle') return hasFailures(session, filter);
+  const patterns = (force ? named : named.top).within().map((each) => failurePattern({ ...filter, resource: each.id }));
+  const names = (await storedValues(session, node)).map(({ name }) => name.replace(/:\d+#/, '#'));
+  return names.some((name) => patterns.some((pattern) => pattern.test(name)));
 }
 
 /** The transient attributes of one node or all. */

@@ -6,6 +6,7 @@ import type { Context } from '../../lib/command/context.js';
 import { firstListedWins, lastWins } from '../../lib/command/exclusive.js';
 import { helpText } from '../../lib/command/help.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
+import { withCheckedWrites } from '../checked-writes.js';
 import { type CibadminOutput, CibCall } from './call.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, OPTIONS } from './options.js';
@@ -35,7 +36,8 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Ci
 
   if (input && ['create', 'modify', 'replace'].includes(name))
     (await import('./input.js')).checkValues(input, args, context);
-  const call = new CibCall(args, context, name);
+  const unfinishedCopy = args.has('force') ? 'warn' : 'refuse';
+  const call = new CibCall(args, withCheckedWrites(context, { unfinishedCopy, warnsOfSideEffects: true }), name);
   if (!accessRendering || !access) return call.run({ input, user });
   call.warn(...access.accessWarning(user as string));
   return call.run({ input }, (root) => access.showAccess(root, user as string, accessRendering));

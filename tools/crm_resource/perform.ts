@@ -10,6 +10,7 @@ import type { Context } from '../../lib/command/context.js';
 import { exitCode } from '../../lib/command/run.js';
 import { lookup, type Match } from '../../lib/editing/live.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
+import { withCheckedWrites } from '../checked-writes.js';
 import { type Command, type Exit, TABLE } from './commands.js';
 import { connectDaemons, type Job, readState } from './job.js';
 import type { Name } from './options.js';
@@ -22,7 +23,9 @@ export async function perform(args: Args<Name>, context: Context): Promise<Comma
   let exit: Exit;
   let reason: string | undefined;
   try {
-    exit = await attempt(requestOf(args), withFile(args, context), report);
+    // `changeAttribute` reports the side effects, also without a terminal.
+    const checks = { unfinishedCopy: args.has('force') ? 'warn' : 'refuse', warnsOfSideEffects: false } as const;
+    exit = await attempt(requestOf(args), withCheckedWrites(withFile(args, context), checks), report);
   } catch (error) {
     if (error instanceof CibError) exit = error.rc.exit;
     else if (error instanceof Fault) ({ exit, reason } = error);
