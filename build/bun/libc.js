@@ -4,6 +4,7 @@ import { dlopen } from 'bun:ffi';
 export async function loadLibc() {
   const int = 'i32';
   return dlopen('libc.so.6', {
+    close: { args: [int], returns: int },
     fcntl: { args: [int, int, int], returns: int },
     mlock: { args: ['usize', 'usize'], returns: int },
     pipe2: { args: ['ptr', int], returns: int },

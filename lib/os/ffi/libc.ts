@@ -2,6 +2,8 @@ import { loadNative } from './native.js';
 
 /** C library functions that Node lacks. */
 export interface Libc {
+  /** For a descriptor that Node has not opened. In a worker thread, `closeSync` would print a warning. */
+  close(fd: number): number;
   fcntl(fd: number, command: number, value: number): number;
   mlock(address: bigint, length: bigint): number;
   pipe2(fds: Int32Array, flags: number): number;
@@ -24,6 +26,7 @@ export interface Libc {
 export async function loadLibc(): Promise<Libc> {
   const libc = (await loadNative()).load('libc.so.6');
   return {
+    close: libc.func('int close(int fd)'),
     fcntl: libc.func('int fcntl(int fd, int command, int value)'),
     mlock: libc.func('int mlock(uintptr_t address, size_t length)'),
     pipe2: libc.func('int pipe2(void *fds, int flags)'),

@@ -1,4 +1,4 @@
-import { closeSync, constants, fchownSync, writeSync } from 'node:fs';
+import { constants, fchownSync, writeSync } from 'node:fs';
 import type { Libc } from '../ffi/libc.js';
 
 const O_CLOEXEC = 0x80000;
@@ -88,7 +88,7 @@ export class Pipe {
       clearInterval(drainTimer);
       drainTimer = undefined;
     }
-    if (this.ownEnd !== undefined) closeSync(this.ownEnd);
+    if (this.ownEnd !== undefined) this.libc.close(this.ownEnd);
     this.ownEnd = undefined;
   }
 

@@ -1,4 +1,3 @@
-import { closeSync } from 'node:fs';
 import { type Libc, loadLibc } from '../ffi/libc.js';
 import { Pipe } from './pipes.js';
 import { spawnProcess } from './spawn.js';
@@ -156,12 +155,12 @@ class RunningProgram implements Program {
       // retry a program that has already run.
       const spare = libc.fcntl(stdout, F_DUPFD_CLOEXEC, 0);
       if (spare < 0) throw Object.assign(new Error('no free descriptor'), { code: 'EMFILE' });
-      closeSync(spare);
+      libc.close(spare);
       const start = () =>
         spawnProcess(file, args, { env, stdio, user, detached: !sharesGroup, exited: this.exited, failed });
       this.pid = limits ? withLimits(libc, limits, stderr, start) : start();
     } finally {
-      for (const { childEnd } of this.pipes) closeSync(childEnd);
+      for (const { childEnd } of this.pipes) libc.close(childEnd);
     }
     if (this.pid === undefined) return;
     this.options.onSpawn?.(this.pid);

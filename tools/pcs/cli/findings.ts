@@ -21,7 +21,7 @@ const OWN: ReadonlySet<FindingCode> = new Set([
   ...(['node-unknown', 'constraint-on-member', 'deprecated', 'watchdog-unsafe', 'fence-devices-disabled'] as const),
 ] satisfies FindingCode[]);
 
-/** A file is built step by step, perhaps for another host. The rest is verified when it is pushed. */
+/** A script builds a file step by step, and may expect only pcs's messages. The push verifies the rest. */
 const ON_FILES: ReadonlySet<FindingCode> = new Set([
   'side-effect',
   'side-effect-restart',
@@ -30,7 +30,7 @@ const ON_FILES: ReadonlySet<FindingCode> = new Set([
   'setting-ignored',
 ]);
 
-export const reviewerFor = ({ reports, isAboutCluster }: PcsContext): Reviewer => ({
+export const reviewerFor = ({ reports, isAboutCluster, world }: PcsContext): Reviewer => ({
   verified({ findings }) {
     const { hasWarned } = reports;
     for (const { code, text, isBinding } of findings) {
@@ -38,7 +38,9 @@ export const reviewerFor = ({ reports, isAboutCluster }: PcsContext): Reviewer =
       // pcs reports the stop when it begins.
       if (code === 'removes-running' || (hasWarned && OWN.has(code))) continue;
       if (isBinding && isAboutCluster && !reports.forced) reports.fatal(text);
-      if (isAboutCluster || ON_FILES.has(code)) reports.warning(text);
+      // A file may get its fence devices later.
+      const isForUser = world.terminal && code !== 'fence-device-missing';
+      if (isAboutCluster || isForUser || ON_FILES.has(code)) reports.warning(text);
     }
   },
 });
