@@ -16,9 +16,9 @@ function byElement(places: readonly Place[]): (element: Element) => readonly Pla
 
 const placesOf = byElement(PLACES);
 const referencePlacesOf = byElement(PLACES.filter(({ kind }) => kind === 'reference'));
-const mentionPlacesOf = byElement(
-  PLACES.filter(({ kind }) => kind !== 'reference').map(({ whenUsed: _, ...place }) => place),
-);
+const MENTIONS = PLACES.filter(({ kind }) => kind !== 'reference');
+const mentionPlacesOf = byElement(MENTIONS);
+const possiblePlacesOf = byElement(MENTIONS.map(({ whenUsed: _, ...place }) => place));
 
 const applies = ({ when, whenUsed }: Place, element: Element): boolean =>
   when?.(element) !== false && whenUsed?.(element) !== false;
@@ -48,9 +48,14 @@ export function targetsOf(element: Element): string[] {
 export const ANY_RESOURCE = '*';
 
 /** The names in an element's free text, as keys for an index. A node's is also listed in lower case. */
-export function mentionsOf(element: Element): string[] {
+export const mentionsOf = (element: Element): string[] => keysIn(element, mentionPlacesOf(element));
+
+/** The same for an index that outlives edits of other objects, which can make a text a name. */
+export const possibleMentionsOf = (element: Element): string[] => keysIn(element, possiblePlacesOf(element));
+
+function keysIn(element: Element, places: readonly Place[]): string[] {
   const keys = element.name === 'rsc_location' && element.has('rsc-pattern') ? [ANY_RESOURCE] : [];
-  for (const place of mentionPlacesOf(element)) {
+  for (const place of places) {
     for (const name of read(element, place)) keys.push(name, ...(place.kind === 'node' ? [name.toLowerCase()] : NONE));
   }
   return keys;

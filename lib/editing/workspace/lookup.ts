@@ -1,4 +1,4 @@
-import { mentionsOf, targetsOf } from '../../../cib/references/names.js';
+import { possibleMentionsOf, targetsOf } from '../../../cib/references/names.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, objectAt, objectsOf } from '../objects/configured.js';
 import type { TakenIds } from '../objects/identity.js';
@@ -42,9 +42,9 @@ export class Lookup {
     return inDocumentOrder(this.referrerIndex.get(id));
   }
 
-  /** The elements that mention a name in free text. */
+  /** The elements that may mention a name in free text. */
   mentioning(name: string): Element[] {
-    this.mentionIndex ??= new Buckets(mentionsOf, this.configured());
+    this.mentionIndex ??= new Buckets(possibleMentionsOf, this.configured());
     return this.mentionIndex.get(name);
   }
 
