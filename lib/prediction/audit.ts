@@ -89,16 +89,7 @@ export const auditSize = (start: Outcome, options: AuditOptions): number =>
 export function* audit(start: Outcome, options: AuditOptions): IterableIterator<Consequence> {
   const { timing, isPlain } = options;
   const { failing, isolated, primitives } = subjectsOf(start, options);
-  for (const node of failing) {
-    const failNode = (from: Outcome): Outcome => predict(from, [{ kind: 'node-fails', node }]);
-    const outcome = failNode(start);
-    // The membership layer's detection time does not apply to remote and guest nodes.
-    const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
-    yield {
-      ...consequenceOf({ kind: 'node', node: node.name }, outcome),
-      downtime: own ? predictDowntime(outcome, own, (times) => failNode({ ...start, times })) : [],
-    };
-  }
+  for (const node of failing) yield nodeFailureOf(start, node, timing);
   for (const { name } of isolated) yield isolationOf(start, name);
   if (primitives.length === 0) return;
   const fail = isPlain ? (primitive: Primitive) => failPermanently(start, primitive) : failureByParts(start);
@@ -108,6 +99,18 @@ export function* audit(start: Outcome, options: AuditOptions): IterableIterator<
     const bounds = toleratingMonitors(primitive).map(({ detectionMs }) => detectionMs / 1000);
     yield bounds.length > 0 ? { ...consequence, detection: Math.max(...bounds) } : consequence;
   }
+}
+
+/** A variable in the generator would keep each outcome, with its scheduler results, in memory during the next. */
+function nodeFailureOf(start: Outcome, node: Node, timing: Timing | undefined): Consequence {
+  const failNode = (from: Outcome): Outcome => predict(from, [{ kind: 'node-fails', node }]);
+  const outcome = failNode(start);
+  // The membership layer's detection time does not apply to remote and guest nodes.
+  const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
+  return {
+    ...consequenceOf({ kind: 'node', node: node.name }, outcome),
+    downtime: own ? predictDowntime(outcome, own, (times) => failNode({ ...start, times })) : [],
+  };
 }
 
 /** Excludes remote connections, whose failure is simulated as a node failure. */

@@ -7,6 +7,8 @@ import type { Renames } from '../../cib/merge/recorded.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Environment } from '../os/environment.js';
+import { savedVotes } from '../protection/read-votes.js';
+import { schedule } from '../scheduler/schedule.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
 import { ResourceNames } from './audit-text.js';
 import { baseline, type Outcome } from './engine/predict.js';
@@ -22,32 +24,33 @@ export interface Exposure {
 }
 
 export interface ScheduledChange {
-  /** The CIB before the change, and the scheduler's result for it. */
+  /** The CIBs before and after the change. */
   readonly base: Element;
-  before(): Cluster;
+  readonly cib: Element;
+  /** Milliseconds since 1970-01-01 UTC. */
+  readonly now: number;
+  /** The scheduler's result for `cib`, or for the idle cluster if the caller has played the actions already. */
   readonly after: Cluster;
-  /** The same once its actions have ended, if the caller has played them already. */
-  readonly settled?: Cluster | undefined;
   readonly renames?: Renames | undefined;
 }
 
 export const exposuresOf = async (change: ScheduledChange, env: Environment): Promise<Exposure[]> =>
-  addedExposures(change, await votesOf({ env }, change.after));
+  addedExposures(change, savedVotes(change.cib) ?? (await votesOf({ env }, change.after)));
 
 export function addedExposures(
-  { base, before, after, settled = after, renames }: ScheduledChange,
+  { base, cib, now, after, renames }: ScheduledChange,
   votes: QuorumVotes | undefined,
 ): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.
   if (after.options.maintenanceMode) return [];
-  const ids = after.options.placementStrategy === 'default' ? relatedIds(base, after.cib) : undefined;
+  const ids = after.options.placementStrategy === 'default' ? relatedIds(base, cib) : undefined;
   const auditNodeLoss = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] => [
     ...audit(startOf(cluster, votes, ids), { nodes, resources: false }),
   ];
-  const harmful = auditNodeLoss(settled, true).filter(isHarmful);
+  const harmful = auditNodeLoss(after, true).filter(isHarmful);
   if (harmful.length === 0) return [];
   const earlier = auditNodeLoss(
-    before(),
+    schedule(base, { now }),
     harmful.map(({ failure }) => failure.node),
   );
   const names = new ResourceNames(after);

@@ -10,6 +10,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
 import { FEWEST_ABORTS, USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
 import { wholeTransition } from '../../prediction/engine/change.js';
+import type { ScheduledChange } from '../../prediction/exposure.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Edits } from '../workspace/merge.js';
@@ -60,33 +61,48 @@ export async function predict(
   installed?: InstalledScheduler,
   findExposures?: ExposureFinder,
   stop?: OrderedStop,
-  { renames, erased = [] }: Pick<Edits, 'renames' | 'erased'> = {},
+  edits: Pick<Edits, 'renames' | 'erased'> = {},
 ): Promise<Impact> {
   try {
-    const runs = await scheduleBoth(given, changed, now, renames);
-    const { base, after } = runs;
-    let scheduled = runs.before;
-    const before = (): Cluster => (scheduled ??= schedule(base, { now }));
-    const hold = stop && { ...stop, cluster: await scheduleConfigured(stop.cib, now) };
-    let { timed, settled, ...impact } = impactUntilIdle(runs, hold, before);
-    if (installed) impact = await reconcileWithInstalled(impact, runs, installed);
-    if (installed && stop)
-      impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
-    if (erased.length > 0) impact = withInterruptions(impact, interruptionsUntilProbed(after, erased));
-    const deferred = await deferredEffects(base, after, runs.summary);
-    const exposures = await findExposures?.({ base, before, after, settled, renames });
-    const renamed = await runs.causes.renamed();
-    const whole: Impact = {
-      ...impact,
-      effects: byService(impact.effects, after, scheduled, renamed),
-      ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled, renamed) }),
-      ...(timed.length > 0 && { timed }),
-      ...(exposures?.length && { exposures }),
-    };
-    return withGroups(whole, base, after.cib);
+    const { impact, change } = await predictActions(given, changed, now, installed, stop, edits);
+    const exposures = await findExposures?.(change);
+    return exposures?.length ? { ...impact, exposures } : impact;
   } catch (error) {
     return unknownImpact(error);
   }
+}
+
+/** The result holds only one scheduler run, since the search for exposures needs memory for several of its own. */
+async function predictActions(
+  given: Element,
+  changed: Element,
+  now: number,
+  installed: InstalledScheduler | undefined,
+  stop: OrderedStop | undefined,
+  { renames, erased = [] }: Pick<Edits, 'renames' | 'erased'>,
+): Promise<{ impact: Impact; change: ScheduledChange }> {
+  const runs = await scheduleBoth(given, changed, now, renames);
+  const { base, after } = runs;
+  let scheduled = runs.before;
+  const before = (): Cluster => (scheduled ??= schedule(base, { now }));
+  const hold = stop && { ...stop, cluster: await scheduleConfigured(stop.cib, now) };
+  let { timed, settled, ...impact } = impactUntilIdle(runs, hold, before);
+  if (installed) impact = await reconcileWithInstalled(impact, runs, installed);
+  if (installed && stop)
+    impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
+  if (erased.length > 0) impact = withInterruptions(impact, interruptionsUntilProbed(after, erased));
+  const deferred = await deferredEffects(base, after, runs.summary);
+  const renamed = await runs.causes.renamed();
+  const whole: Impact = {
+    ...impact,
+    effects: byService(impact.effects, after, scheduled, renamed),
+    ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled, renamed) }),
+    ...(timed.length > 0 && { timed }),
+  };
+  return {
+    impact: withGroups(whole, base, after.cib),
+    change: { base, cib: after.cib, now, after: settled ?? after, renames },
+  };
 }
 
 /** Only the first transition, as `crm_simulate` shows it. For decisions that must not rest on assumptions about agents. */

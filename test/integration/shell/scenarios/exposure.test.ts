@@ -29,7 +29,8 @@ for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(3); seed++) {
       constraintsOf(changed)?.append(constraint.clone());
       const change = {
         base,
-        before: () => schedule(base, { now: run.now }),
+        cib: changed,
+        now: run.now,
         after: schedule(changed, { now: run.now }),
       };
       const warned = addedExposures(change, undefined).flatMap(({ node, resources }) =>
