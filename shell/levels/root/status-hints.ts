@@ -1,6 +1,7 @@
-/** Leads from the status to the command that explains a failure. */
+/** Adds what crm_mon's text omits, and leads from the status to the command that explains a failure. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { isLasting, type Wait } from '../../../cib/cluster/waits/wait.js';
@@ -17,13 +18,13 @@ import { outputLines } from '../../../lib/scheduler/explain/output-text.js';
 const MAX_NAMED = 3;
 
 /** @throws CibError */
-export async function failureHints(
+export async function statusHints(
   context: EventContext,
   waits: readonly Wait[],
   now: number,
   secretNames?: RegExp,
 ): Promise<string[]> {
-  return (await Promise.all([fencingHints(context, secretNames), resourceHints(context, waits, now)])).flat();
+  return (await Promise.all([fencingHints(context, secretNames), clusterHints(context, waits, now)])).flat();
 }
 
 async function fencingHints(context: EventContext, secretNames: RegExp | undefined): Promise<string[]> {
@@ -31,9 +32,19 @@ async function fencingHints(context: EventContext, secretNames: RegExp | undefin
   return outputLines(await fencingOutputs(context, unresolvedFailures(history).slice(0, MAX_NAMED), secretNames));
 }
 
-async function resourceHints(context: EventContext, waits: readonly Wait[], now: number): Promise<string[]> {
+async function clusterHints(context: EventContext, waits: readonly Wait[], now: number): Promise<string[]> {
   const { root } = await upgradeConfigured(requireVisibleRoot(await queryCib(await context.cib())));
   const cluster = unpack(root, { now, noCounts: true });
+  return [...maintenanceHints(cluster), ...(await resourceHints(context, cluster, waits))];
+}
+
+/** As in Pacemaker, the list of nodes shows only the standby of a node that is in both modes. */
+const maintenanceHints = ({ nodes }: Cluster): string[] =>
+  nodes
+    .filter(({ online, standby, maintenance }) => online && standby && maintenance)
+    .map(({ name }) => `${name} is also in maintenance mode, so standby does not move its resources.`);
+
+async function resourceHints(context: EventContext, cluster: Cluster, waits: readonly Wait[]): Promise<string[]> {
   const primitives = primitivesOf(cluster);
   const idsOf = (some: typeof primitives): Set<string> => new Set(some.map(({ id }) => withoutInstance(id)));
   const active = idsOf(primitives.filter(({ activeNodes }) => activeNodes.length > 0));

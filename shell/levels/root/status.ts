@@ -105,9 +105,9 @@ function showWaits(session: Session, waits: readonly Wait[]): void {
 }
 
 async function showHints(session: Session, waits: readonly Wait[]): Promise<void> {
-  const { failureHints } = await import('./status-hints.js');
+  const { statusHints } = await import('./status-hints.js');
   const { secretNames } = await import('../secrets.js');
-  const hints = await failureHints(session, waits, session.now().getTime(), await secretNames(session)).catch(
+  const hints = await statusHints(session, waits, session.now().getTime(), await secretNames(session)).catch(
     ignoreCibError,
   );
   if (hints?.length) session.console.out(`\n${hints.join('\n')}\n`);

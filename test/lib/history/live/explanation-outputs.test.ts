@@ -1,5 +1,7 @@
 /** Which output `resource why` quotes, and the hints of `crm status`. */
+
 import t from 'tap';
+import { parseXml } from '../../../../cib/xml/parse.js';
 import type { CibClient } from '../../../../lib/clients/cib/client.js';
 import type { ControllerClient } from '../../../../lib/clients/controller/controller.js';
 import type { EventRequest } from '../../../../lib/clients/controller/events.js';
@@ -12,8 +14,9 @@ import { selectFailures } from '../../../../lib/os/logging/event-search.js';
 import type { EventRecord } from '../../../../lib/os/logging/events.js';
 import { explain } from '../../../../lib/scheduler/explain/explain.js';
 import { outputLines } from '../../../../lib/scheduler/explain/output-text.js';
-import { failureHints } from '../../../../shell/levels/root/status-hints.js';
+import { statusHints } from '../../../../shell/levels/root/status-hints.js';
 import { type Incident, incidentCib, NOW, PENDING, scheduled } from '../../scheduler/history.js';
+import { cibOf } from '../../scheduler/placed.js';
 
 const primitive = (id: string): string => `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy"/>`;
 const BASE: Incident = {
@@ -79,7 +82,7 @@ async function quoted(id: string, incident: Incident, log: readonly EventRecord[
 }
 
 const hints = (incident: Incident, log: readonly EventRecord[], user?: string): Promise<string[]> =>
-  failureHints(contextOf(incident, log, user), [], 1000 * NOW);
+  statusHints(contextOf(incident, log, user), [], 1000 * NOW);
 
 t.test('a resource, its group and its dependants quote the failure once', async (t) => {
   const log = ['n1', 'n2'].map((node) => failure('start', node, 'line 7: typo\nocf-exit-reason:Invalid'));
@@ -169,4 +172,14 @@ t.test('a failed stop that is gone from the CIB is reported only if the node was
   t.same(await hints(offline, [stop(7200), fenced('n3', 50)]), []);
   const rebooted: Incident = { ...offline, states: { n3: { 'boot-id': 'later' } } };
   t.same(await hints(rebooted, [stop(7200), fenced('n3', 7190)]), [], 'a later outage has another cause');
+});
+
+t.test('the status names the maintenance mode that standby hides', async (t) => {
+  const both = { standby: 'on', maintenance: 'on' };
+  const attributes = { n1: both, n2: { standby: 'on' }, n3: { maintenance: 'on' } };
+  const call = async () => ({ output: parseXml(cibOf({ resources: '', attributes })) });
+  const cib = async () => ({ backend: 'live', call }) as unknown as CibClient;
+  t.same(await statusHints({ ...contextOf(BASE, []), cib }, [], 1000 * NOW), [
+    'n1 is also in maintenance mode, so standby does not move its resources.',
+  ]);
 });
