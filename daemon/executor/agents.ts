@@ -15,7 +15,7 @@ import {
   startOperation,
 } from '../../lib/agents/execute.js';
 import { readMetadata } from '../../lib/agents/read.js';
-import { revealSecrets } from '../../lib/agents/secrets.js';
+import { revealSecrets, SECRET, SECRETS_FAILURE } from '../../lib/agents/secrets.js';
 import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
@@ -108,6 +108,12 @@ function startProgramAgent(
   };
 }
 
+/** The resource may be active, and this node cannot control it. The scheduler does not fence the node for that. */
+const NO_SECRETS: Execution = { ...SECRETS_FAILURE, status: 'noSecrets', exit: Exit.error };
+
+const hasFailed = ({ status, exit }: Execution): boolean =>
+  status === 'timeout' || (status === 'done' && exit !== Exit.ok);
+
 function startWithSecrets(
   action: ResourceAction,
   parameters: ReadonlyMap<string, string>,
@@ -119,7 +125,7 @@ function startWithSecrets(
   // The scheduler treats a probe's "invalid parameter" as "stopped", but the agent has not run.
   // Without the agent, the stop after a failed probe would fail too, and get the node fenced.
   if (secretsFailure && isProbe(action.action, action.interval))
-    return alreadyEnded(missingAgentResult(agent, env) ?? { ...secretsFailure, status: 'noSecrets', exit: Exit.error });
+    return alreadyEnded(missingAgentResult(agent, env) ?? NO_SECRETS);
   if (secretsFailure) return alreadyEnded(secretsFailure);
   const operation = {
     action: action.action,
@@ -129,11 +135,12 @@ function startWithSecrets(
     onSpawn,
   };
   const running = startOperation(agent, operation, env);
-  const ended = running.ended.then((execution) =>
-    execution.status === 'timeout'
-      ? { ...execution, reason: `Resource agent did not complete within ${formatInterval(timeout)}` }
-      : execution,
-  );
+  const lacksSecret = action.action === 'stop' && [...parameters.values()].includes(SECRET);
+  const ended = running.ended.then((execution): Execution => {
+    if (lacksSecret && hasFailed(execution)) return { ...execution, ...NO_SECRETS };
+    if (execution.status !== 'timeout') return execution;
+    return { ...execution, reason: `Resource agent did not complete within ${formatInterval(timeout)}` };
+  });
   return {
     get pid() {
       return running.pid;

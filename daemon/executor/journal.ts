@@ -95,7 +95,8 @@ export class ActionJournal {
       this.append(file, spawned);
     });
     const end = ({ status }: Partial<Execution> = {}): void => {
-      const killed = status === 'timeout' && this.recordKilled(action, spawned, file);
+      // A stop that times out without its secret ends as `noSecrets`.
+      const killed = (status === 'timeout' || status === 'noSecrets') && this.recordKilled(action, spawned, file);
       const agent = killed ? this.survivorOf({ ...spawned, action, killed }, file) : undefined;
       if (agent?.isRunning()) this.onAbandoned(agent);
       else ignoreErrors(() => system.files.remove(file));

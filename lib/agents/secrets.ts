@@ -176,8 +176,9 @@ export function revealSecrets(
       values.set(name, value);
     } else if (isChecksumDue(reading, clock))
       return pause(clock).then(() => revealSecrets(values, resource, action, env, options));
-    // A stop is attempted even without its secrets.
     else if (action !== 'stop') return SECRETS_FAILURE;
+    // A stop is attempted even without its secrets.
+    else values.set(name, lastVerified.get(file) ?? SECRET);
   }
   return undefined;
 }

@@ -97,6 +97,18 @@ t.test('other nodes get a copy', async (t) => {
   t.match(readFileSync(log, 'utf8'), `unpack ${secrets}'`);
   t.match(await run('--no-cib sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
 
+  const ban = '<rsc_location id="cibsecret-outdated-bare-on-down" rsc="bare" node="down" score="-INFINITY"/>';
+  await run('set bare key s5');
+  t.notMatch(cib.text, 'rsc_location', 'a new or unchanged secret leaves no outdated copy');
+  t.match(await run('set bare key s6'), { code: 0, stdout: /Banned bare from down until `cibsecret sync`/ });
+  t.match(cib.text, ban, 'the node that keeps the old secret may not run the resource');
+  t.equal(cib.text.split('<rsc_location').length, 2);
+  await run('sync');
+  t.match(cib.text, ban, 'while it is down');
+  program('ssh', `printf '%s\\n' "$*" >> ${log}; ${succeed}`);
+  t.match(await run('sync'), { code: 0, stdout: /Removed the ban of bare from down\n$/ });
+  t.notMatch(cib.text, 'rsc_location');
+
   const env = { ...world, CRM_CONFIG_FILE: join(cib.directory, 'crm.conf') };
   writeFileSync(env.CRM_CONFIG_FILE, '[core]\nhosts = alice@up\n');
   const ofPcs = await setupContext({ env, world: { terminal: false } } as unknown as PcsContext).runner();

@@ -3,6 +3,7 @@ import { removeCommand, setCommand } from '../../lib/agents/secret-changes.js';
 import { SECRET, type SecretStore } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
+import { banOutdated, removeBans } from './outdated.js';
 import { affectedParameters, getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
 import type { Peers } from './peers.js';
 
@@ -67,6 +68,12 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   }
   if (current !== SECRET) await checkSharing(job, resource, parameter);
   await peers.check();
+  // Before the files change, so that a repetition of an interrupted command still sees the old value.
+  if (client && current === SECRET && store.get(resource, parameter) !== secret) {
+    const banned = await banOutdated(client, resource, peers.missed);
+    if (banned)
+      job.note(`Banned ${banned} from ${peers.missed.join(', ')} until \`cibsecret sync\` updates the secret`);
+  }
   store.set(resource, parameter, secret);
   await peers.run(
     `Syncing ${store.fileOf(resource, parameter)} to`,
@@ -132,9 +139,11 @@ async function remove(job: Job, resource: string, parameter: string): Promise<un
   await removeFiles(job, resource, parameter);
 }
 
-async function sync({ store, peers }: Job): Promise<undefined> {
+async function sync({ client, store, peers, note }: Job): Promise<undefined> {
   await peers.check();
   await peers.sync(store);
+  for (const ban of client ? await removeBans(client, peers.reached) : [])
+    note(`Removed the ban of ${ban.get('rsc')} from ${ban.get('node')}`);
 }
 
 function removeFiles({ store, peers }: Job, resource: string, parameter: string): Promise<void> {

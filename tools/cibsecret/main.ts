@@ -16,7 +16,7 @@ import { addressOf } from '../../lib/patching/nodes.js';
 import { listNodes } from '../../lib/status/node-list.js';
 import type { Embedder } from '../embedded.js';
 import { type Job, SUBCOMMANDS } from './commands.js';
-import { Peers } from './peers.js';
+import { type Peer, Peers } from './peers.js';
 
 interface Value {
   /** The result of `get`. */
@@ -32,7 +32,8 @@ export const cibsecret = command({
   usage: '<subcommand> [options]',
   description: `Stores sensitive resource parameters in root-owned files, with only a reference in the CIB. The files
 are not encrypted and must be identical on all nodes. Changes are copied to the other nodes with ssh;
-run "cibsecret sync" later for nodes that are offline. Restart the resource for a change to take effect.
+run "cibsecret sync" later for nodes that are offline; until then, a resource whose secret has changed
+is banned from them. Restart the resource for a change to take effect.
 
 Sub-commands:
 
@@ -46,7 +47,7 @@ Sub-commands:
   formats: ['text', 'xml', 'json', 'none'],
   positional: { title: 'subcommand', many: true },
   options: {
-    'no-cib': flag("Don't read or write the CIB, and change only this node; sync still reads the list of nodes", {
+    'no-cib': flag("Don't read or write the CIB, and change only this node; sync still uses the CIB", {
       short: 'C',
     }),
   },
@@ -98,15 +99,12 @@ async function prepare(noCib: boolean, context: Context, note: (line: string) =>
   // The nodes of a lab share one secrets directory.
   const peerNames = isLab(env) ? [] : names.filter((name): name is string => name !== undefined && name !== hostname());
   const cib = peerNames.length > 0 ? (await client?.call({ operation: 'query' }))?.output : undefined;
-  // Guest and bundle nodes rarely run sshd.
-  const online = cib
-    ? unpack(cib, { now: context.now().getTime() }).nodes.filter(
-        (node) => node.online && (!node.remote || isRemoteNode(node)),
-      )
-    : [];
-  const peers = peerNames.map((name) => {
-    const node = online.find((each) => each.name === name);
-    return { name: node ? addressOf(node) : name, isOnline: node !== undefined };
+  const nodes = cib ? unpack(cib, { now: context.now().getTime() }).nodes : [];
+  const peers = peerNames.map((name): Peer => {
+    const node = nodes.find((each) => each.name === name);
+    const isGuest = node?.remote !== undefined && !isRemoteNode(node);
+    const address = node?.online && !isGuest ? addressOf(node) : name;
+    return { name, address, isGuest, isOnline: node?.online === true };
   });
   const { runner: callerRunner }: Context & Pick<Embedder, 'runner'> = context;
   const runner =

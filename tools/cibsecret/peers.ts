@@ -9,12 +9,15 @@ import { SSH_NOT_FOUND } from '../../lib/hosts/ssh.js';
 
 export interface Peer {
   readonly name: string;
+  readonly address: string;
+  /** Guest and bundle nodes rarely run sshd, so they need not be reachable. */
+  readonly isGuest: boolean;
   readonly isOnline: boolean;
 }
 
 /** The other nodes of the cluster, which need a copy of each secret. */
 export class Peers {
-  private reachable: readonly string[] = [];
+  private reachable: readonly Peer[] = [];
 
   constructor(
     private readonly runner: Runner,
@@ -22,24 +25,35 @@ export class Peers {
     private readonly note: (line: string) => void,
   ) {}
 
+  /** The names of the nodes that get a change. */
+  get reached(): string[] {
+    return this.reachable.map(({ name }) => name);
+  }
+
+  /** The names of the nodes that are down, and need a `sync` later. */
+  get missed(): string[] {
+    return this.peers.filter((peer) => !peer.isGuest && !this.reachable.includes(peer)).map(({ name }) => name);
+  }
+
   /**
    * Must precede a change.
    * @throws CibError if an online node cannot be reached: its resources would fail to start
    */
   async check(): Promise<void> {
-    const names = this.peers.map(({ name }) => name);
-    const results = await onEach(names, (node) => runOrThrow({ runner: this.runner }, node, ['true']));
+    const addresses = this.peers.map(({ address }) => address);
+    const results = await onEach(addresses, (node) => runOrThrow({ runner: this.runner }, node, ['true']));
     for (const [at, result] of results.entries()) {
       if (result.ok) continue;
       const { node, error } = result;
       if (error.message.endsWith(SSH_NOT_FOUND)) throw new CibError('ENOPKG', 'Please install ssh');
-      if (this.peers[at]?.isOnline)
+      const peer = this.peers[at];
+      if (peer?.isOnline && !peer.isGuest)
         throw new CibError('error', nodeError(node, error), {}, [
           `${node} is online and needs the secrets, so nothing was changed`,
         ]);
       this.note(`Node ${node} is down - you'll need to update it with \`cibsecret sync\` later`);
     }
-    this.reachable = results.flatMap(({ node, ok }) => (ok ? node : []));
+    this.reachable = this.peers.filter((_, at) => results[at]?.ok);
   }
 
   /**
@@ -47,7 +61,8 @@ export class Peers {
    * @param announcement precedes their names
    */
   async run(announcement: string, { args, input }: SecretCommand): Promise<void> {
-    const { runner, reachable } = this;
+    const { runner } = this;
+    const reachable = this.reachable.map(({ address }) => address);
     if (reachable.length === 0) return;
     this.note(`${announcement} ${reachable.join(' ')} ...`);
     await everywhere(reachable, (node) => runOrThrow({ runner }, node, ['sh', ...args], input));

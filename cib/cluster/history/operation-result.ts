@@ -156,7 +156,13 @@ function applyError(operation: HistoryOperation, progress: HistoryProgress): voi
   }
   const config = findConfig(resource, task, intervalMs);
   const meta = operationMeta(resource, node, task, intervalMs, config);
-  const onFail = onFailOf(resource, task, intervalMs, meta.get('on-fail'));
+  const configured = onFailOf(resource, task, intervalMs, meta.get('on-fail'));
+  const lacksSecret = cluster.safeguards && int(operation.xml.get('op-status'), 0) === Execution.noSecrets;
+  // Fencing would not bring the secret back, and would be repeated after every reboot.
+  const onFail = lacksSecret && task === 'stop' && configured === 'fence' ? 'block' : configured;
+  // The probe has not run, so nothing suggests that an instance on another node is damaged.
+  if (lacksSecret && operation.probe && resource.multipleActive === 'stop_start')
+    resource.multipleActive = 'stop_unexpected';
   const failRole = roleAfterFailure(resource, task, onFail);
   const scope = banScope(resource);
   if (execution === Execution.notInstalled) {

@@ -58,7 +58,7 @@ function overlaid(earlier: string, later: string): string {
 }
 
 /** systemd also accepts CRLF, and spaces around the equals sign. */
-const LINE = /^\s*([A-Z_]+)\s*=(.*)\r?$/;
+const LINE = /^\s*([A-Z_][A-Za-z_]*)\s*=(.*)\r?$/;
 
 /** The value of a setting, quotes removed; undefined if it has none. */
 export function settingOf({ text }: Pick<Settings, 'text'>, name: string): string | undefined {

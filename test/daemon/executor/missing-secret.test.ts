@@ -7,13 +7,13 @@ import { checksumOf } from '../../../lib/agents/secret-changes.js';
 import { SecretStore } from '../../../lib/agents/secrets.js';
 import type { AgentReference } from '../../../lib/clients/executor/executor.js';
 
-function monitor(env: { OCF_ROOT: string }, agent: AgentReference, interval = 0) {
+function perform(env: { OCF_ROOT: string }, agent: AgentReference, interval = 0, action = 'monitor') {
   const units = { loginSessions: { begin: (_: unknown) => () => {} } };
   const others = { units, nodes: { watchContainer: (_, running) => running } } as OtherAgents;
   const journal = new ActionJournal(join(env.OCF_ROOT, 'actions'), localJournalHost(env), () => {});
   return hostAgents(env, others, journal).start({
     resource: 'db',
-    action: 'monitor',
+    action,
     agent,
     interval,
     timeout: 20_000,
@@ -31,7 +31,7 @@ for (const [standard, type, status, exit] of [
   t.test(`a probe of ${standard}:${type} without its secret ends as ${status}`, async (t) => {
     const directory = t.testdir({ 'resource.d': { test: { Installed: '' } } });
     const env = { OCF_ROOT: directory, PCMK_secrets_dir: join(directory, 'secrets') };
-    const { ended } = monitor(env, { standard, provider: 'test', type });
+    const { ended } = perform(env, { standard, provider: 'test', type });
     t.has(await ended, { status, exit });
   });
 
@@ -46,12 +46,29 @@ t.test('an action waits for a checksum, and a recurring one survives the removal
   utimesSync(`${file}.sign`, 1, 1);
   writeFileSync(`${file}.new`, 'new');
   renameSync(`${file}.new`, file);
-  const waiting = monitor(env, agent);
-  const cancelled = monitor(env, agent);
+  const waiting = perform(env, agent);
+  const cancelled = perform(env, agent);
   cancelled.kill();
   writeFileSync(`${file}.sign`, checksumOf('new'));
   t.has([await waiting.ended, await cancelled.ended], [{ stdout: 'new\n' }, { status: 'cancelled' }]);
   store.remove('db', 'password');
-  t.has(await monitor(env, agent, 1000).ended, { stdout: 'new\n' });
-  t.has(await monitor(env, agent).ended, { status: 'noSecrets' });
+  t.has(await perform(env, agent, 1000).ended, { stdout: 'new\n' });
+  t.has(await perform(env, agent).ended, { status: 'noSecrets' });
+});
+
+t.test('a stop that fails without its secret says so', async (t) => {
+  const directory = t.testdir({ 'resource.d': { test: {} } });
+  const env = { OCF_ROOT: directory, PCMK_secrets_dir: join(directory, 'secrets') };
+  const stop = (type: string, body: string): Promise<unknown> => {
+    writeFileSync(join(directory, 'resource.d/test', type), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
+    return perform(env, { standard: 'ocf', provider: 'test', type }, 0, 'stop').ended;
+  };
+  const login = '[ "$OCF_RESKEY_password" = right ]';
+  t.has(await stop('Simple', 'true'), { status: 'done', exit: 0 });
+  t.has(await stop('Login', login), { status: 'noSecrets', exit: 1, reason: 'Unable to load CIB secrets' });
+  const store = SecretStore.of(env);
+  store.set('db', 'password', 'right');
+  t.has(await stop('Broken', 'false'), { status: 'done', exit: 1 }, 'with the secret, it is an ordinary failure');
+  writeFileSync(store.fileOf('db', 'password'), 'damaged');
+  t.has(await stop('Login', login), { status: 'done', exit: 0 }, 'a stop gets the secret that was last read');
 });

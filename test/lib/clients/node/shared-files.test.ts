@@ -25,3 +25,12 @@ t.same(
   [0o700, 0o700, 0o600],
 );
 t.same(['/etc/booth/a.key', '/etc/booth/../other', '/etc/booth2/a', ''].map(isSharedPath), [true, false, false, false]);
+
+const moved = nodeOf('moved');
+const next = nodeOf('next');
+await moved.access.write('/etc/default/pacemaker', '# PCMK_secrets_dir=/no\nPCMK_secrets_dir="/var/lib/a/"\n');
+await next.access.write('/etc/sysconfig/pacemaker', 'PCMK_secrets_dir=/var/lib/b\n');
+new SecretStore(nodeFile(moved.env, '/var/lib/a')).set('db', 'password', 'elsewhere');
+await installSharedFiles(next.access, await readSharedFiles(moved.access, (path) => nodeFile(moved.env, path)));
+const copy = new SecretStore(nodeFile(next.env, '/var/lib/b')).verify('db', 'password');
+t.equal(copy.value, 'elsewhere', 'each node has them in the directory that its daemons read');

@@ -1,0 +1,46 @@
+/**
+ * A node that misses the change of a secret keeps the old one. With that, a start and the following stop can fail, and
+ * get the node fenced. So the resource is banned there until `sync` has reached the node.
+ */
+import { resourcesIn, sectionIn } from '../../cib/view/view.js';
+import { Element } from '../../cib/xml/element.js';
+import { sanitizeId } from '../../cib/xml/name.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import { changeCib } from '../../lib/editing/workspace.js';
+
+const PREFIX = 'cibsecret-outdated-';
+
+/** @returns the id of the banned resource, which contains `id`; undefined if no ban is needed */
+export async function banOutdated(
+  client: CibClient,
+  id: string,
+  nodes: readonly string[],
+): Promise<string | undefined> {
+  if (nodes.length === 0) return undefined;
+  let banned: string | undefined;
+  await changeCib(client, (cib) => {
+    const resource = resourcesIn(cib).find((each) => each.id === id);
+    const constraints = sectionIn(cib, 'constraints');
+    // A fence device's stop needs no secret, and a ban would keep the node from trying to fence.
+    if (!resource || !constraints || resource.agent?.standard === 'stonith') return;
+    banned = resource.top.id;
+    for (const node of nodes) {
+      const banId = sanitizeId(`${PREFIX}${banned}-on-${node}`);
+      if (constraints.child('rsc_location', banId)) continue;
+      constraints.append(new Element('rsc_location', { id: banId, rsc: banned, node, score: '-INFINITY' }));
+    }
+  });
+  return banned;
+}
+
+/** @returns the removed constraints */
+export async function removeBans(client: CibClient, nodes: readonly string[]): Promise<Element[]> {
+  if (nodes.length === 0) return [];
+  let bans: Element[] = [];
+  await changeCib(client, (cib) => {
+    const locations = sectionIn(cib, 'constraints')?.elements('rsc_location') ?? [];
+    bans = locations.filter((each) => each.id?.startsWith(PREFIX) && nodes.includes(each.get('node') ?? ''));
+    for (const ban of bans) ban.remove();
+  });
+  return bans;
+}
