@@ -127,6 +127,7 @@ const UNVERIFIED: Readonly<Record<string, string>> = {
   'lib/outcome/rollback.ts': 'a rollback restores the earlier problems too',
   'lib/setup/bootstrap/remove.ts': 'the host driver checks its own steps',
   'lib/setup/configure.ts': 'the configuration is still incomplete',
+  'tools/cibsecret/outdated.ts': 'a low-level tool',
   'tools/cibsecret/parameter.ts': 'a low-level tool',
   'tools/crm_resource/attributes/holds.ts': 'a low-level tool',
   'tools/crm_shadow.ts': "--commit --force replaces, as Pacemaker's does",

@@ -31,9 +31,14 @@ export const posixPattern = (source: string): Pattern | undefined => compilePatt
 
 /**
  * Compiles a pattern from a message that every node applies. All releases must match it identically, so stacked
- * repetitions, an unmatched `)`, `[[.x.]]` and `[[=x=]]` stay unsupported until the protocol version is raised.
+ * repetitions, an unmatched `)`, `[[.x.]]` and `[[=x=]]` are unsupported.
  */
 export const replicatedPattern = (source: string): Pattern | undefined => compilePattern(source, 'replicated');
+
+/** Whether `replicatedPattern` reads a pattern as `posixPattern` does. */
+export const isReplicable = (source: string): boolean =>
+  replicatedPattern(source) !== undefined &&
+  tokenize(source, 'replicated')?.join('') === tokenize(source, 'posix')?.join('');
 
 type Syntax = 'posix' | 'replicated';
 

@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, parseScore } from '../../cib/number/score.js';
-import { replicatedPattern } from '../../cib/posix/pattern.js';
+import { isReplicable, posixPattern, replicatedPattern } from '../../cib/posix/pattern.js';
 import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
 import { failurePattern } from '../../lib/clients/attributes/failures.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
@@ -43,11 +43,18 @@ export type AttributeChange =
 export type AttributeTable = Map<string, Attribute>;
 
 /** The names of the attributes that an update affects. */
-export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate): string[] {
+export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate, compile = posixPattern): string[] {
   if (!pattern) return [name];
-  const expression = replicatedPattern(name);
+  const expression = compile(name);
   return [...table.keys()].filter((known) => expression?.test(known));
 }
+
+const byName = (names: readonly string[], update: SentUpdate): SentUpdate[] =>
+  names.map((name) => ({ ...update, name, pattern: false }));
+
+/** The updates to multicast for a client's update. The sender expands a pattern that the receivers would misread. */
+export const replicableUpdates = (table: AttributeTable, update: SentUpdate): SentUpdate[] =>
+  update.pattern && !isReplicable(update.name) ? byName(namesOf(table, update), update) : [update];
 
 /** Attributes without a value on any node. They are kept so that a new writer deletes them from the CIB. */
 export const unsetNames = (table: AttributeTable): string[] =>
@@ -69,7 +76,7 @@ export const namesSetOn = (table: AttributeTable, node: string): string[] =>
  */
 export function applyUpdate(table: AttributeTable, update: SentUpdate): AttributeChange[] {
   if (update.pattern) {
-    return namesOf(table, update).flatMap((name) => applyUpdate(table, { ...update, name, pattern: false }));
+    return byName(namesOf(table, update, replicatedPattern), update).flatMap((each) => applyUpdate(table, each));
   }
   const { changes = 'value' } = update;
   const known = table.get(update.name);

@@ -1,3 +1,4 @@
+import { replicatedPattern } from '../../cib/posix/pattern.js';
 import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
 import { type AttributeTable, namesOf } from './attribute.js';
 
@@ -46,7 +47,7 @@ export class Quota {
     }
     this.size += growthOf(table, update);
     if (update.value !== undefined) return;
-    for (const name of namesOf(table, update)) this.deletedSize += sizeOf(name, update.node);
+    for (const name of namesOf(table, update, replicatedPattern)) this.deletedSize += sizeOf(name, update.node);
   }
 }
 

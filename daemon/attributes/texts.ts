@@ -1,5 +1,5 @@
 import { maskedValue, SECRET_NAMES } from '../../cib/options/secrets.js';
-import { replicatedPattern } from '../../cib/posix/pattern.js';
+import { posixPattern } from '../../cib/posix/pattern.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
 import type { ClusterEvent } from '../../lib/os/logging/events.js';
@@ -50,7 +50,7 @@ export function refusal(
 ): Refusal | undefined {
   if (request.kind !== 'update') return undefined;
   for (const { name, pattern, changes } of request.updates) {
-    if (pattern && !replicatedPattern(name)) return refusedUpdate(`Bad regex '${name}'`);
+    if (pattern && !posixPattern(name)) return refusedUpdate(`Bad regex '${name}'`);
     if (!pattern && changes === 'dampening' && !table.has(name)) {
       const reason = `Attribute ${name} does not exist`;
       return { text: (client) => `Processed update-delay request from client ${client}: Error (${reason})` };

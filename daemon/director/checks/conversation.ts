@@ -9,16 +9,22 @@ export const withoutTerminator = (line: string): string => line.replace(/\r?\n$/
 interface Server {
   readonly address: string;
   readonly port: number;
+  /** The host name to request in a TLS handshake. */
+  readonly name?: string | undefined;
 }
 
 /**
  * @param signal destroys the socket
  * @throws if the connection fails
  */
-export async function openSocket({ address, port }: Server, signal: AbortSignal, secure: boolean): Promise<Socket> {
+export async function openSocket(
+  { address, port, name }: Server,
+  signal: AbortSignal,
+  secure: boolean,
+): Promise<Socket> {
   // Real servers are identified by address, so there is no name to verify a certificate against
   const socket = secure
-    ? connectSecurely({ host: address, port, rejectUnauthorized: false })
+    ? connectSecurely({ host: address, port, rejectUnauthorized: false, ...(name && { servername: name }) })
     : connect({ host: address, port });
   const abort = () => socket.destroy(new Error('timed out'));
   signal.addEventListener('abort', abort, { once: true });
@@ -94,6 +100,12 @@ export class Conversation {
   async bytes(length: number): Promise<Buffer> {
     while (this.received.length < length)
       if (!(await this.waitForData())) throw new Error('connection closed during the response');
+    return this.take(length);
+  }
+
+  /** Fewer bytes only if the connection ends or fails first. */
+  async bytesUpTo(length: number): Promise<Buffer> {
+    while (this.received.length < length) if (!(await this.waitForData().catch(() => false))) break;
     return this.take(length);
   }
 

@@ -1,14 +1,12 @@
-import { type IncomingMessage, type RequestOptions, request } from 'node:http';
-import { request as requestSecurely } from 'node:https';
-import { finished } from 'node:stream';
+import { isIP } from 'node:net';
 import { endpoint } from '../../../lib/ipvs/table.js';
 import type { Check } from '../configuration/check.js';
 import { patternOf } from '../configuration/pattern.js';
+import { Conversation } from './conversation.js';
+import { readBody, readHead } from './http-response.js';
 
-/** Only this much of a body is matched. */
-const MAX_BODY_BYTES = 1024 * 1024;
-const MAX_HEADER_BYTES = 256 * 1024;
 const MAX_REDIRECTS = 7;
+const NO_CONTENT = 204;
 /** A pattern that starts with `HTTP/` is matched against the status line, as many guides assume. */
 const STATUS_LINE_PATTERN = /^\^?HTTP\\?\//;
 
@@ -18,64 +16,54 @@ export async function checkHttp(check: Check, signal: AbortSignal): Promise<stri
   const path = check.request.replace(/^\/+/, '');
   const isAbsolute = /^https?:\/\//.test(path);
   let url = new URL(isAbsolute ? path : `${scheme}://${endpoint(check.address, check.port)}/${path}`);
-  const pattern = patternOf(check.receive);
-  const isStatus = STATUS_LINE_PATTERN.test(check.receive);
   for (let step = 0; step <= MAX_REDIRECTS; step++) {
-    const answer = await sendRequest(url, check, signal);
-    const status = `HTTP/${answer.httpVersion} ${answer.statusCode} ${answer.statusMessage}`;
-    if (isStatus) {
-      answer.destroy();
-      if (!pattern.test(status)) throw new Error(status);
-      return status;
-    }
-    const { statusCode: code = 0, headers } = answer;
-    if (code >= 300 && code < 400 && headers.location !== undefined) {
-      answer.destroy();
-      url = new URL(headers.location, url);
-      continue;
-    }
-    const page = await readBody(answer);
     signal.throwIfAborted();
-    if (code < 200 || code >= 300) throw new Error(status);
-    if (check.receive !== '' && !pattern.test(page)) throw new Error(`the page does not match: ${page.slice(0, 80)}`);
-    return status;
+    const conversation = await sendRequest(url, check, signal);
+    try {
+      const { status, location } = await checkResponse(conversation, check);
+      signal.throwIfAborted();
+      if (location === undefined) return status;
+      url = new URL(location, url);
+    } finally {
+      conversation.close();
+    }
   }
   throw new Error('too many redirects');
 }
 
-function sendRequest(url: URL, check: Check, signal: AbortSignal): Promise<IncomingMessage> {
+/** Each request has its own connection, because a check must prove that the server accepts connections. */
+async function sendRequest(url: URL, check: Check, signal: AbortSignal): Promise<Conversation> {
   const isProxy = check.service === 'http_proxy';
-  const options: RequestOptions & { rejectUnauthorized: boolean } = {
-    host: isProxy ? check.address : url.hostname.replace(/^\[(.*)\]$/, '$1'),
-    port: isProxy ? check.port : url.port || (url.protocol === 'https:' ? 443 : 80),
-    path: isProxy ? url.href : `${url.pathname}${url.search}`,
-    method: check.method,
-    headers: { Host: isProxy ? url.host : (check.virtualHost ?? url.hostname), Connection: 'close' },
-    // No connection reuse: each check must prove that the server accepts connections
-    agent: false,
-    signal,
-    rejectUnauthorized: false,
-    // Health endpoints are often shell scripts, which end their lines with a bare LF
-    insecureHTTPParser: true,
-    maxHeaderSize: MAX_HEADER_BYTES,
-  };
-  return new Promise((resolve, reject) => {
-    const send = url.protocol === 'https:' && !isProxy ? requestSecurely : request;
-    send(options, resolve)
-      .on('error', reject)
-      .on('close', () => reject(new Error('connection closed without a response')))
-      .end();
-  });
+  const isSecure = url.protocol === 'https:' && !isProxy;
+  const host = isProxy ? url.host : (check.virtualHost ?? url.hostname);
+  const address = withoutBrackets(url.hostname);
+  const port = Number(url.port) || (isSecure ? 443 : 80);
+  const name = withoutBrackets(host.replace(/:\d+$/, ''));
+  const server = isProxy ? check : { address, port, name: isIP(name) ? undefined : name };
+  const conversation = await Conversation.open(server, signal, isSecure);
+  const target = isProxy ? url.href : `${url.pathname}${url.search}`;
+  conversation.send(`${check.method} ${target} HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n\r\n`);
+  return conversation;
 }
 
-/** As in the Perl ldirectord, a body may be shorter than its Content-Length, which scripts often get wrong. */
-function readBody(response: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  let length = 0;
-  response.on('data', (chunk: Buffer) => {
-    chunks.push(chunk);
-    length += chunk.length;
-    if (length > MAX_BODY_BYTES) response.destroy();
-  });
-  return new Promise((resolve) => finished(response, () => resolve(Buffer.concat(chunks).toString())));
+const withoutBrackets = (host: string): string => host.replace(/^\[(.*)\]$/, '$1');
+
+/** @returns the status line, and the target of a redirect @throws if the response does not match */
+async function checkResponse(
+  conversation: Conversation,
+  { receive, method }: Check,
+): Promise<{ readonly status: string; readonly location?: string }> {
+  const head = await readHead(conversation);
+  const { status, code } = head;
+  const pattern = patternOf(receive);
+  if (STATUS_LINE_PATTERN.test(receive)) {
+    if (!pattern.test(status)) throw new Error(status);
+    return { status };
+  }
+  const location = head.headers.get('location');
+  if (code >= 300 && code < 400 && location !== undefined) return { status, location };
+  if (code < 200 || code >= 300) throw new Error(status);
+  const page = method === 'HEAD' || code === NO_CONTENT ? '' : await readBody(conversation, head);
+  if (receive !== '' && !pattern.test(page)) throw new Error(`the page does not match: ${page.slice(0, 80)}`);
+  return { status };
 }

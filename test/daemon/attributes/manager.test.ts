@@ -66,6 +66,17 @@ t.test('values are written to the CIB, and deleted when they are unset', async (
   driver.stop();
 });
 
+t.test('a pattern is a POSIX extended regular expression', async (t) => {
+  const { driver, set, status } = await start();
+  for (const name of ['^xa**$', '^xa)?$', '^[[.x.]]a$', '^[[=x=]]a$']) {
+    await set({ name: 'xa', value: 'matched' }, { name: 'ya', value: 'other' });
+    await t.resolves(set({ name, pattern: true }), name);
+    t.same(status().match(/matched|other/g), ['other'], name);
+  }
+  await t.rejects(set({ name: '(', pattern: true }), /Bad regex/);
+  driver.stop();
+});
+
 t.test("removing a node's attributes keeps one that appears while the user's rights are checked", async (t) => {
   const { driver, set, status } = await start();
   const forget = () =>
