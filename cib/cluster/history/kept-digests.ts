@@ -28,7 +28,7 @@ function isSoundDemotion(entry: Element): boolean {
 /** The operation whose parameters an entry's digests cover. */
 export function digestTask(entry: Element): string {
   const own = entry.get('operation') ?? '';
-  if (!isSoundDemotion(entry)) return own;
+  if (!isSoundDemotion(entry) || !entry.has('op-digest')) return own;
   const [task, key] = entry.get(DIGESTS_FROM)?.split(';') ?? [];
   return task && key === entry.get('transition-key') ? task : own;
 }
@@ -53,4 +53,14 @@ export function keepDigests(entry: Element, replaced: Element | undefined): void
     if (value === undefined) entry.unset(name);
     else entry.set(name, value);
   }
+}
+
+/**
+ * Like `keepDigests`, if only the CIB has the replaced entry. The CIB merges the demotion into that entry, so its
+ * digests stay if the demotion has none.
+ */
+export function leaveDigests(entry: Element): void {
+  if (!isSoundDemotion(entry)) return;
+  entry.set(DIGESTS_FROM, `promote;${entry.get('transition-key')}`);
+  for (const name of DIGESTS) entry.unset(name);
 }

@@ -8,7 +8,6 @@
  */
 
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
-import { keepDigests } from '../../../cib/cluster/history/kept-digests.js';
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
@@ -28,6 +27,8 @@ import {
   dateAfterEarlierResults,
   findsActive,
   isStopped,
+  keepRunningDigests,
+  noteStart,
   outdatesFailure,
   type ResourceHistory,
   recordSuccess,
@@ -127,7 +128,8 @@ export class NodeHistory {
     const { resource, action, interval, parameters } = request;
     const history = this.getOrCreate(request);
     const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
-    for (const entry of entries) keepDigests(entry, history.entries.get(entry.id as string));
+    for (const entry of entries) keepRunningDigests(history, entry, this.kind === 'inherited');
+    noteStart(history, request);
     this.hasBeenActive ||= activates(request) || findsActive(result);
     trackRole(this.promoted, this.hasUnknownPast, result, entries);
     if (status !== 'pending') {

@@ -1,4 +1,5 @@
 /** One resource's history on one node, and the rules for entries that would mislead the scheduler if they stayed. */
+import { keepDigests, leaveDigests } from '../../../cib/cluster/history/kept-digests.js';
 import { Exit, effectiveExit, MAY_BE_PROMOTED } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
@@ -12,6 +13,8 @@ export interface ResourceHistory {
   readonly entries: Map<string, Element>;
   /** A resource is stopped with the parameters that it was started with. */
   parameters: Readonly<Record<string, string>> | undefined;
+  /** The entry that the last promotion has replaced, if their digests differ. */
+  beforePromotion?: Element | undefined;
   lastCall: number;
   /**
    * If set, every stop announces again that the migration is over, in case the source missed the first announcement.
@@ -55,7 +58,7 @@ export function recordSuccess(
   action: string,
   parameters: Readonly<Record<string, string>>,
 ): void {
-  if (/^(?:start|migrate_from|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
+  if (/^(?:reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
   if (action === 'monitor') return;
   // A change of the resource's state ends its recurring operations.
   for (const [id, entry] of history.entries) {
@@ -64,6 +67,26 @@ export function recordSuccess(
     if (effectiveExit(int(entry.get('rc-code'), Exit.ok)) === Exit.runningPromoted)
       history.endedPromotedMonitors = new Set(history.endedPromotedMonitors).add(id);
   }
+}
+
+/** Even a start that fails may leave something to stop. */
+export function noteStart(history: ResourceHistory, { action, parameters }: ResourceAction): void {
+  if (action === 'start' || action === 'migrate_from') history.parameters = parameters;
+}
+
+/**
+ * Gives a demotion's entry the digests of the parameters with which the instance runs. Those exclude any that only its
+ * promotion had, such as `trace_ra`.
+ * @param isInherited the CIB may have entries that `history` lacks
+ */
+export function keepRunningDigests(history: ResourceHistory, entry: Element, isInherited: boolean): void {
+  const replaced = history.entries.get(entry.id as string);
+  const wasPromotion = replaced?.get('operation') === 'promote';
+  if (entry.get('operation') === 'promote' && !wasPromotion && entry.id?.endsWith('_last_0'))
+    history.beforePromotion = replaced?.get('op-digest') === entry.get('op-digest') ? undefined : replaced;
+  const kept = (wasPromotion && history.beforePromotion) || replaced;
+  if (isInherited && !kept?.has('op-digest')) leaveDigests(entry);
+  else keepDigests(entry, kept);
 }
 
 /**
