@@ -341,6 +341,11 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     return this.state === 'shutting_down' || this.state === 'shutdown_complete';
   }
 
+  /** The controller has shut down cleanly, so the peers no longer rely on sbd to reset this node. */
+  get hasLeftCleanly(): boolean {
+    return !this.needsDaemons && !this.isFatal && !this.hasControllerFailed;
+  }
+
   /** During a shutdown, the controller needs the other daemons until it has stopped the node's resources. */
   private get needsDaemons(): boolean {
     return !this.isShuttingDown || (this.stopping?.name === CONTROLLER && this.stopping.isAlive);
@@ -364,7 +369,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       const text = this.isFatal ? 'Shutting down and staying down after fatal error' : 'Shutdown complete';
       this.log('notice', text, { kind: 'stopped' });
       // After a clean stop sbd no longer resets this node. After a failure, peers may rely on that reset.
-      if (this.isWatched && !this.isFatal && !this.hasControllerFailed) this.stopDeadline = now + SBD_TIMEOUT_MS;
+      if (this.isWatched && this.hasLeftCleanly) this.stopDeadline = now + SBD_TIMEOUT_MS;
       else this.exit();
       return;
     }

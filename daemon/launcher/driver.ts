@@ -64,9 +64,16 @@ export class LauncherDriver {
       post({ kind: 'cluster', isConnected });
       this.sbd?.changed();
     });
-    const state = () => launcher.state;
-    const isQuorate = () => cluster.isQuorate;
-    this.sbd = host.openSbd({ env, clock, log, node, state, isQuorate, post });
+    this.sbd = host.openSbd({
+      env,
+      clock,
+      log,
+      node,
+      post,
+      state: () => launcher.state,
+      hasLeftCleanly: () => launcher.hasLeftCleanly,
+      isQuorate: () => cluster.isQuorate,
+    });
     const awaitsSbd = await this.sbd.attach({ isResumed: hasSurvivors(host) });
     this.processes = new DaemonProcesses(host, post);
     post({ kind: 'start', survivors: this.processes.pids, awaitsSbd });

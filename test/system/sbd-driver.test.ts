@@ -11,6 +11,7 @@ const SERVER = `
   import { systemClock as clock } from '${new URL('../../lib/os/time/clock.js', import.meta.url)}';
   const env = { SBD_OPTS: '-n bob' };
   const world = { env, clock, node: 'alice', log() {}, post() {}, state: () => 'running', isQuorate: () => true };
+  world.hasLeftCleanly = () => false;
   await new SbdDriver(world).serve();
   console.log('serving');`;
 const NOBODY = 65534;

@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { openLive } from '../../../lib/clients/cib/live.js';
 import type { LauncherState } from '../../../lib/clients/launcher/launcher.js';
 import { CHANGED, cibReply, pingReply } from '../../../lib/clients/sbd/messages.js';
-import { minimalCib } from '../../../lib/clients/sbd/minimal-cib.js';
+import { minimalCib, type NodeHealth } from '../../../lib/clients/sbd/minimal-cib.js';
 import { hasSbdDisks, sbdOption } from '../../../lib/clients/sbd/settings.js';
 import type { Packet } from '../../../lib/ipc/libqb/packet.js';
 import { type QbClient, type QbService, serveLibqb } from '../../../lib/ipc/libqb/server.js';
@@ -25,6 +25,8 @@ export interface SbdHost {
   /** Name of this node. */
   readonly node: string;
   state(): LauncherState;
+  /** Whether the controller has shut down cleanly. */
+  hasLeftCleanly(): boolean;
   /** Quorum as the cluster layer reports it. The CIB's value is stale if the controller hangs. */
   isQuorate(): boolean;
   post(event: LauncherEvent): void;
@@ -144,12 +146,19 @@ export class SbdDriver {
   };
 
   private async query(client: QbClient, request: Packet): Promise<void> {
-    const health = await this.observer.health();
-    const quorate = health.quorate && this.host.isQuorate();
-    // The node is offline once its controller has left. sbd would stop feeding the watchdog at once, while the other
-    // daemons are still stopping. For a pending node it first waits as long as for a lost quorum.
-    const state = health.state === 'offline' && this.host.state() === 'shutting_down' ? 'pending' : health.state;
-    client.reply(request, cibReply(request.message, minimalCib({ ...health, quorate, state }, ...this.nodeNames)));
+    const health = this.reportedHealth(await this.observer.health());
+    client.reply(request, cibReply(request.message, minimalCib(health, ...this.nodeNames)));
+  }
+
+  /**
+   * During a shutdown, the node is offline once its controller has left. sbd would stop feeding the watchdog at once,
+   * while the other daemons are still stopping. For a pending node it first waits as long as for a lost quorum.
+   */
+  private reportedHealth(health: NodeHealth): NodeHealth {
+    const { host } = this;
+    if (host.hasLeftCleanly() && health.state !== 'unclean') return { hasDc: true, quorate: true, state: 'online' };
+    const state = health.state === 'offline' && host.state() === 'shutting_down' ? 'pending' : health.state;
+    return { ...health, quorate: health.quorate && host.isQuorate(), state };
   }
 
   private readonly launcher: QbService = {

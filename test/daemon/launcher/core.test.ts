@@ -215,3 +215,18 @@ t.test('a daemon that has listened is not killed for a missing socket', async (t
   t.same(refuse('pacemaker-based'), []);
   t.same(refuse('pacemaker-attrd'), ['SIGKILL pacemaker-attrd']);
 });
+
+t.test('a node has left cleanly once its controller has shut down without a failure', async (t) => {
+  const hasLeftAfter = (act: (run: LauncherRun) => unknown): boolean => {
+    const run = new LauncherRun();
+    run.step({ kind: 'start' });
+    act(run);
+    return run.launcher.hasLeftCleanly;
+  };
+  const shutDown = (status?: number) => (run: LauncherRun) => {
+    run.step({ kind: 'shutdown' });
+    if (status !== undefined) run.ended('pacemaker-controld', status);
+  };
+  t.equal(hasLeftAfter(shutDown(0)), true);
+  for (const status of [undefined, 1, 69, 100]) t.equal(hasLeftAfter(shutDown(status)), false, `exit status ${status}`);
+});

@@ -8,9 +8,18 @@ import { minimalCib, type NodeHealth } from '../../../../lib/clients/sbd/minimal
 import type { QbService } from '../../../../lib/ipc/libqb/server.js';
 
 /** The `crmd` and `join` that sbd reads of its node. */
-async function reported(launcher: LauncherState, state: NodeHealth['state']): Promise<string> {
+async function reported(launcher: LauncherState, state: NodeHealth['state'], hasLeft = false): Promise<string> {
   const clock = { now: () => 1_800_000_000_000, monotonic: () => 0, after: () => () => {} };
-  const host = { env: {}, clock, node: 'alice', log() {}, post() {}, state: () => launcher, isQuorate: () => true };
+  const host = {
+    env: {},
+    clock,
+    node: 'alice',
+    log() {},
+    post() {},
+    state: () => launcher,
+    isQuorate: () => true,
+    hasLeftCleanly: () => hasLeft,
+  };
   let service: QbService | undefined;
   await new SbdDriver(host).serve({
     listen: async (services) => (service = services['cib_ro']),
@@ -35,4 +44,9 @@ t.test('a node that has left during its shutdown is neither healthy nor unhealth
   t.equal(await reported('shutting_down', 'online'), 'online member');
   t.equal(await reported('shutting_down', 'unclean'), 'offline down');
   t.equal(await reported('running', 'offline'), 'offline down');
+});
+
+t.test('once the controller has stopped cleanly, the other daemons may take their time', async (t) => {
+  t.equal(await reported('shutting_down', 'offline', true), 'online member');
+  t.equal(await reported('shutting_down', 'unclean', true), 'offline down');
 });
