@@ -201,6 +201,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private configure(configuration: Configuration): void {
     this.configuration = configuration;
     this.readiness.isConfigured = true;
+    this.local.nodes = configuration.nodes ?? [];
     for (const device of configuration.devices) this.local.register(device, 'cib');
     const known = new Set(configuration.devices.map(({ id }) => id));
     for (const { id, inCib } of this.local.devices.values())

@@ -102,6 +102,8 @@ export class LocalDevices {
   /** For each target, the last operation that a local device completed, and its duration in ms including delays. */
   readonly lastFencing = new Map<string, { readonly operation: string; readonly took: number }>();
   readonly agents = new AgentCatalog((effect) => this.output.effect(effect));
+  /** The names of the cluster's nodes. */
+  nodes: readonly string[] = [];
   /** The peers have yet to be notified of a change of `switching`. */
   needsAnnouncement = false;
   private commands: Command[] = [];

@@ -169,9 +169,21 @@ export class OwnedOperation {
   /** Whether fencing can begin without the remaining answers. */
   private isSufficient(answer: PeerDevices): boolean {
     const { current } = this;
-    return this.plan.hasLevels
-      ? this.hasAllDevices()
-      : !isTarget(answer, current) && countUsable(answer, current, true) > 0;
+    if (this.plan.hasLevels) return this.hasAllDevices();
+    if (current.action === 'on' && !this.providesUnfencing(answer)) return false;
+    return !isTarget(answer, current) && countUsable(answer, current, true) > 0;
+  }
+
+  private providesUnfencing(answer: Answer): boolean {
+    return this.plan.required.some((id) => usableDevice(answer, id, this.current));
+  }
+
+  /** Without levels, whether a peer has a suitable device. A power device cannot stand in for an unfencing device. */
+  private isCapable(answer: Answer, verifiedOnly: boolean): boolean {
+    const { current } = this;
+    const needsUnfencing = current.action === 'on' && this.plan.required.length > 0;
+    if (answer.isTried || (needsUnfencing && !this.providesUnfencing(answer))) return false;
+    return countUsable(answer, current, verifiedOnly) > 0;
   }
 
   /** Whether a queried peer has yet to reply. */
@@ -281,7 +293,7 @@ export class OwnedOperation {
     const { current } = this;
     const found = this.answers.find((answer) => {
       if (isTarget(answer, current) !== target) return false;
-      if (device === undefined) return !answer.isTried && countUsable(answer, current, verifiedOnly) > 0;
+      if (device === undefined) return this.isCapable(answer, verifiedOnly);
       const known = usableDevice(answer, device, current);
       return known !== undefined && (known.isVerified || !verifiedOnly);
     });

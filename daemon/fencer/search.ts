@@ -1,5 +1,6 @@
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import {
+  confusesTarget,
   type Device,
   hostCheck,
   includesName,
@@ -52,6 +53,10 @@ export function findDevices(
   };
   if (devices.length === 0) found([]);
   const check = (device: Device, now: number): void => {
+    if (confusesTarget(device, target, local.nodes)) {
+      record(device.id, false, 'pcmk_host_map gives the port of that name to another node');
+      return;
+    }
     const eligibility = checkEligibility(device, node, query, now);
     if (eligibility.kind === 'known') {
       record(device.id, eligibility.can, eligibility.why);

@@ -23,6 +23,8 @@ export interface Configuration {
   /** Devices that this node may use. */
   readonly devices: readonly FencingDevice[];
   readonly levels: readonly FencingLevel[];
+  /** The names of all nodes. */
+  readonly nodes?: readonly string[];
   /** Nodes that self-fence within `timeout` milliseconds. */
   readonly watchdog: { readonly timeout: number; readonly nodes: readonly string[] } | undefined;
   /** Whether a node has this permanent attribute. */
@@ -73,6 +75,7 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
       ...(hasLocalWatchdog ? [self] : []),
     ],
     levels: levelsIn(cib),
+    nodes: cluster.nodes.map(({ name }) => name),
     watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
     hasAttribute: attributeTest(configuration?.child('nodes')?.clone()),
   };

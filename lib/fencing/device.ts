@@ -138,6 +138,12 @@ export const listsStatically = ({ parameters, aliases }: Device, target: string)
   aliases.has(target.toLowerCase()) ||
   includesName([...aliases.values()], target);
 
+/** Whether the device would switch another node, because that node's port has the name of the target. */
+export const confusesTarget = ({ aliases }: Device, target: string, nodes: readonly string[]): boolean =>
+  !aliases.has(target.toLowerCase()) &&
+  includesName(nodes, target) &&
+  [...aliases].some(([node, port]) => isSameName(port, target) && includesName(nodes, node));
+
 /**
  * Parses a duration.
  * @returns undefined if it is absent or invalid

@@ -3,6 +3,7 @@ import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import type { FencingDevice } from '../clients/fencer/fencer.js';
 import {
   clampDelays,
+  confusesTarget,
   type Device,
   delaysOf,
   includesName,
@@ -96,7 +97,7 @@ function usableSteps(
 ): Map<string, FencingStep> {
   const disks = [...sbd.values()].flatMap(({ headers }) => headers);
   const steps = new Map<string, FencingStep>();
-  for (const [survivor, { devices }] of fencers) {
+  for (const [survivor, { devices, nodes = [] }] of fencers) {
     if (survivor === target) continue;
     const rehearsal = rehearsals.get(survivor);
     for (const configured of devices.filter((each) => each.id !== WATCHDOG_ID && !broken.includes(each))) {
@@ -105,7 +106,7 @@ function usableSteps(
         ?.find((each) => each.device === device.id)
         ?.targets.find((each) => each.target === target);
       const works = rehearsal ? result !== undefined && result.answer !== 'failed' : mayTarget(device, target);
-      if (!works) continue;
+      if (!works || confusesTarget(device, target, nodes)) continue;
       const known = steps.get(device.id);
       steps.set(device.id, {
         device,

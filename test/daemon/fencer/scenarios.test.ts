@@ -41,6 +41,27 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     devices: { a: { ...DYNAMIC, pcmk_host_map: 'n3:7' }, b: { ...DYNAMIC, pcmk_host_map: 'n3:7', lists: '7' } },
     events: '0 n1 a list, 0 n1 b list, 0 n1 b reboot 7, 0 success',
   },
+  "another node's port has the target's name": {
+    devices: { a: { pcmk_host_map: 'n2:n3' }, b: { ...DYNAMIC, pcmk_host_map: 'n2:n3' }, c: {} },
+    events: '0 n1 c reboot n3, 0 success',
+  },
+  "a port has the target's name, and is mapped to no node": {
+    devices: { a: { pcmk_host_map: 'n3.example.org:n3' } },
+    events: AT_ONCE,
+  },
+  'a port is fenced by its name': {
+    devices: { a: { pcmk_host_map: 'n3:7' } },
+    request: { target: '7' },
+    events: '0 n1 a reboot 7, 0 success',
+  },
+  'a power device does not stand in for the unfencing that only the target can run': {
+    up: [1, 2, 3],
+    devices: { power: {}, disk: {} },
+    traits: { disk: { unfences: true, onTarget: ['on'] } },
+    constraints: ban('power', 'n3'),
+    request: { action: 'on' },
+    events: '0 n3 disk on n3, 0 success',
+  },
   'no host argument': { devices: { a: { pcmk_host_argument: 'none' } }, events: '0 n1 a reboot, 0 success' },
   'a random delay reaches its maximum': {
     devices: { a: { pcmk_delay_max: '3' } },
