@@ -3,6 +3,7 @@ import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
 import { isGuest, isRemoteNode } from './model/relations.js';
 import type { RequiredAction } from './model/required-action.js';
+import type { Resource } from './model/resource.js';
 
 const SOURCE = 'pe_fence_node';
 
@@ -58,12 +59,16 @@ export function markForFencing(
   return undefined;
 }
 
+/** Whether a container that the cluster may not stop is down already, or will be once its hosts are fenced. */
+export const isDownWithoutStop = ({ managed, activeNodes, cluster }: Resource): boolean =>
+  !managed && activeNodes.every((host) => host.unclean && host.kind === 'cluster' && canFence(cluster, host));
+
 /** A guest node is fenced by recovering its container. */
 function fenceGuest(cluster: Cluster, node: Node, reason: string): void {
   const container = node.remote?.container;
   if (!container || container.failed) return;
-  if (!container.managed && cluster.safeguards && container.activeNodes.length === 0) {
-    // The container is already down. Pacemaker sends the guest's stops although no node is connected to it.
+  if (cluster.safeguards && isDownWithoutStop(container)) {
+    // Pacemaker sends the guest's stops although no node is connected to it.
     node.remoteReset = true;
     return;
   }

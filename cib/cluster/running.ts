@@ -18,6 +18,7 @@ export function addRunning(resource: Resource, node: Node, failed: boolean): voi
       resource.managed = false;
       resource.maintenance = true;
     }
+    if (resource.maintenance && resource.activeNodes.length > 1) leaveGuestAlone(resource);
   }
   if (!resource.managed) {
     note(resource.cluster, 'info', 'native_add_running', `resource ${resource.id} isn't managed`);
@@ -27,6 +28,18 @@ export function addRunning(resource: Resource, node: Node, failed: boolean): voi
   }
   if (isMultiplyActive(resource)) applyMultipleActive(resource);
   if (resource.parent) addRunning(resource.parent, node, false);
+}
+
+/**
+ * Only one host of a migrating container may be in maintenance mode. Pacemaker then still recovers the connection, and
+ * assigns resources to a guest that cannot be restarted.
+ */
+function leaveGuestAlone({ cluster, contained }: Resource): void {
+  if (!cluster.safeguards) return;
+  for (const connection of contained.filter(({ isRemoteConnection }) => isRemoteConnection)) {
+    connection.managed = false;
+    connection.maintenance = true;
+  }
 }
 
 /** Adds a resource's priority to its node, and to a guest node's host, for priority-fencing-delay. */

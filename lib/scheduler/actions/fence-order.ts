@@ -1,3 +1,4 @@
+import { isDownWithoutStop } from '../../../cib/cluster/fence.js';
 import { note } from '../../../cib/cluster/log.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -123,7 +124,11 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
   fencing.runnable = true;
   const log = (when: string): void =>
     note(cluster, 'info', 'pcmk__fence_guest', `Implying guest ${node.name} is down (action ${fencing.id})${when}`);
-  if (stop?.pseudo && stop.node) {
+  const hosts = container && cluster.safeguards && isDownWithoutStop(container) ? container.activeNodes : [];
+  if (hosts.length > 0) {
+    for (const host of hosts) orderActions(fenceAction(host, cluster, { optional: false }), fencing, IMPLIED);
+    log(` after ${hosts.map(({ name }) => name).join(', ')} fencing`);
+  } else if (stop?.pseudo && stop.node) {
     const host = fenceAction(stop.node, cluster, { optional: false });
     log(` after ${stop.node.name} fencing`);
     orderActions(host, fencing, IMPLIED);
@@ -131,7 +136,7 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
     orderActions(stop, fencing, IMPLIED);
     log(` after launcher ${container?.id} is stopped (action ${stop.id})`);
   } else afterConnection(fencing, connection, log);
-  if (container && cluster.safeguards)
+  if (container && cluster.safeguards && hosts.length === 0)
     for (const other of findActions(container, 'stop')) if (other !== stop) afterOtherStop(fencing, other, cluster);
   orderAroundFencing(fencing, cluster);
 }

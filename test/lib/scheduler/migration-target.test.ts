@@ -182,3 +182,37 @@ t.test('a guest counts as fenced once its container is down wherever it may run'
     t.ok(done.get('start vm n3')?.includes('stonith guest'), `${title}: recovery`);
   }
 });
+
+t.test("the fencing of a migration's source implies the stop on an unmanaged guest that it hosts", async (t) => {
+  const box = BOX.replace('</meta', '<nvpair id="u" name="is-managed" value="false"/>$&');
+  const host = history('box', STARTED) + history('guest', STARTED) + history('x', STARTED, ['stop', 1]);
+  for (const membership of [UP, LOST]) {
+    const states =
+      state('n1', membership, migrating('n1', 'guest') + host) + state('guest', UP, history('vm', STOPPED));
+    const done = transition(box + primitive('x'), states + state('n2', UP));
+    t.ok(done.get('stonith guest')?.includes('stonith n1'));
+    t.ok(done.get('stop vm guest')?.includes('stonith guest'));
+    t.ok(done.get('start vm n3')?.includes('stop vm guest'));
+  }
+});
+
+t.test('a failed guest whose container has migrated to a node in maintenance mode holds up nothing else', async (t) => {
+  const box = BOX.replace('</meta', '<nvpair id="a" name="allow-migrate" value="true"/>$&');
+  const moved: Result = ['migrate_to', 0, 'migrate_source="n1" migrate_target="n2"'];
+  const maintenance = `<transient_attributes id="t"><instance_attributes id="i">
+    <nvpair id="m" name="maintenance" value="true"/></instance_attributes></transient_attributes>`;
+  const failures: readonly (readonly [connection: Result[], vm: Result[]])[] = [
+    [[FAILED], []],
+    [[], [['stop', 1]]],
+  ];
+  for (const [connection, vm] of failures) {
+    const states =
+      state('n1', UP, history('guest', STARTED, ...connection) + history('box', STARTED, moved)) +
+      state('n2', UP, history('box', STOPPED)).replace('<lrm>', `${maintenance}$&`) +
+      state('guest', UP, history('vm', STARTED, ...vm) + history('x', STOPPED));
+    const changes = [...transition(box + primitive('x'), states).keys()].filter((name) =>
+      /^st\w+ (?!power)/.test(name),
+    );
+    t.match(changes.join(), /^start x n\d$/, 'the guest and its resource are left as they are');
+  }
+});
