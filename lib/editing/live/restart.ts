@@ -1,6 +1,6 @@
 /** Restarts resources for crm, pcs, crm_resource and the web UI: hold, await the stop, release, await the start. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isClone, topResource, within } from '../../../cib/cluster/model/relations.js';
+import { isClone, isPrimitive, topResource, within } from '../../../cib/cluster/model/relations.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -84,7 +84,7 @@ export async function restartResources(
     'start',
     (now) => isQuiet(now) && startProblems(plan, now).length + notPromoted(plan, now).length === 0,
   );
-  const skipped = wasOverridden ? ids.filter((id) => keptRunning(plan, after, id)) : [];
+  const skipped = wasOverridden ? idsIn(plan, after).filter((id) => keptRunning(plan, after, id)) : [];
   return {
     phase: 'start',
     problems: [
@@ -115,13 +115,27 @@ async function planRestart(client: CibClient, now: Date, request: RestartRequest
   return { ...request, before, affected: [...new Set([...stopping, ...demoted, ...request.ids])] };
 }
 
-function notStopped({ ids, on }: Plan, cluster: Cluster): string[] {
+/** The ids to restart. The members stand for a group or clone that another command has renamed since. */
+const idsIn = ({ ids, before }: Plan, cluster: Cluster): string[] =>
+  ids.flatMap((id) => {
+    const exists = (each: string): boolean => instancesNamed(cluster, each).some(({ removed }) => !removed);
+    if (exists(id)) return id;
+    const parts = instancesNamed(before, id).flatMap((each) => [...within(each)].filter(isPrimitive));
+    const members = [...new Set(parts.map((part) => part.xml.id ?? part.id))];
+    return members.length > 0 && members.every(exists) ? members : id;
+  });
+
+function notStopped(plan: Plan, cluster: Cluster): string[] {
+  const { on } = plan;
+  const ids = idsIn(plan, cluster);
   if (on?.promoted) return ids.filter((id) => placementOf(cluster, id).promoted.includes(on.node));
   const active = activeResources(cluster);
   return ids.filter((id) => (on ? active.get(id)?.nodes.has(on.node) : active.has(id)));
 }
 
-function startProblems({ ids, affected, before }: Plan, cluster: Cluster): Problem[] {
+function startProblems(plan: Plan, cluster: Cluster): Problem[] {
+  const { affected, before } = plan;
+  const ids = idsIn(plan, cluster);
   const then = activeResources(before);
   const now = activeResources(cluster);
   return affected.flatMap((id) => {

@@ -1,7 +1,8 @@
 /** A stop that times out gets the node fenced, so it must end whatever the agent's processes do. */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { AGENTS, Sandbox, withoutMounts } from './sandbox.js';
@@ -68,3 +69,13 @@ for (const [starter, directory] of Object.entries({ Pacemaker: 'run', '0.5.0': '
     t.same(['monitor', 'reload-agent', 'stop', 'monitor'].map(status), [0, 0, 0, 7]);
     t.notOk(existsSync(file));
   });
+
+t.test('the attribute agent publishes its stop once the attribute daemon is back', async (t) => {
+  const sandbox = new Sandbox(t);
+  const pipe = sandbox.path('published');
+  const hung = sandbox.path('hung');
+  execFileSync('mkfifo', [pipe]);
+  sandbox.mock('attrd_updater', `[ -e '${hung}' ] || { touch '${hung}'; exec sleep 60; }; echo "$*" > '${pipe}'`);
+  if (t.equal(stop(sandbox, 'pacemaker/attribute'), 0))
+    t.equal(await readFile(pipe, 'utf8'), '--name opa- --update 0\n');
+});
