@@ -17,6 +17,7 @@ import { checkExpiry } from './expiry.js';
 import { applyFailure, recordFailure, setActive } from './failure.js';
 import { noteInFlight } from './in-flight.js';
 import { addArriving, afterMigrateTo } from './migration.js';
+import { confineToNode, lacksSecret } from './missing-secret.js';
 import type { HistoryProgress } from './node.js';
 import { Execution, Exit, type HistoryOperation, historyKey, intervalOf, readOperation } from './operation.js';
 import { remapResult } from './remap.js';
@@ -35,7 +36,7 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   if (masked) maskProbe(operation, reported, progress);
   else if (operation.execution === Execution.pending) applyPending(operation, progress.lastFailure);
   else if (operation.execution === Execution.done) updateState(operation, operation.exit, progress);
-  else applyError(operation, progress);
+  else if (!(lacksSecret(operation) && confineToNode(operation))) applyError(operation, progress);
 }
 
 /** Whether to ignore an expired result. */
@@ -157,12 +158,8 @@ function applyError(operation: HistoryOperation, progress: HistoryProgress): voi
   const config = findConfig(resource, task, intervalMs);
   const meta = operationMeta(resource, node, task, intervalMs, config);
   const configured = onFailOf(resource, task, intervalMs, meta.get('on-fail'));
-  const lacksSecret = cluster.safeguards && int(operation.xml.get('op-status'), 0) === Execution.noSecrets;
-  // Fencing would not bring the secret back, and would be repeated after every reboot.
-  const onFail = lacksSecret && task === 'stop' && configured === 'fence' ? 'block' : configured;
-  // The probe has not run, so nothing suggests that an instance on another node is damaged.
-  if (lacksSecret && operation.probe && resource.multipleActive === 'stop_start')
-    resource.multipleActive = 'stop_unexpected';
+  // Fencing would not bring a secret back, and would be repeated after every reboot.
+  const onFail = configured === 'fence' && lacksSecret(operation) ? 'block' : configured;
   const failRole = roleAfterFailure(resource, task, onFail);
   const scope = banScope(resource);
   if (execution === Execution.notInstalled) {

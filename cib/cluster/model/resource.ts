@@ -83,6 +83,7 @@ export interface ResourceBase {
   /** The source of a migration that was under way and cannot continue, if it is still active there. */
   abandonedSource: Node | undefined;
   migrationTarget: Node | undefined;
+  /** Nodes that need a stop although the resource does not count as active there. */
   readonly danglingMigrationSources: Node[];
   /** The resource that launches this one: a guest's container, or the one that `container` names. */
   container: Resource | undefined;

@@ -1,7 +1,11 @@
 import t from 'tap';
 import { Execution } from '../../../cib/cluster/history/operation.js';
+import { parameterDigest } from '../../../cib/cluster/operations/digest.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { stallOf } from '../../../lib/scheduler/graph/stall.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
+import { primitive } from '../../harness/cib.js';
+import { type Incident, incidentCib } from './history.js';
 
 const AGENT = 'class="ocf" provider="heartbeat" type="Dummy"';
 
@@ -9,7 +13,7 @@ const state = (node: string, task: string, exit: number, status: number): string
   `<node_state id="${node}" uname="${node}" in_ccm="true" crmd="online" join="member" expected="member">
     <lrm><lrm_resources><lrm_resource id="db" ${AGENT}>
       <lrm_rsc_op id="db_last_0" operation="${task}" interval="0" rc-code="${exit}" op-status="${status}" call-id="1"
-        transition-key="1:1:${task === 'monitor' ? 7 : 0}:term"/>
+        transition-key="1:1:${task === 'monitor' ? 7 : 0}:term" op-digest="${parameterDigest(new Map())}"/>
     </lrm_resource></lrm_resources></lrm></node_state>`;
 
 /** The actions for `db` and the fencing, after the last operation on n1 has succeeded and that on n2 has failed. */
@@ -27,10 +31,34 @@ function actions(succeeded: string, failed: string, status: number): string[] | 
 t.test('a node that lacks a secret', async (t) => {
   t.same(actions('start', 'monitor', Execution.noSecrets), ['stop n2'], 'does not restart the running resource');
   t.same(actions('start', 'stop', Execution.noSecrets), [], 'is not fenced for a failed stop');
+  t.same(actions('stop', 'monitor', Execution.noSecrets), ['start n1', 'stop n2']);
   t.same(actions('stop', 'stop', Execution.noSecrets), [], 'may run the resource, so no other node starts it');
 });
 
 t.test('other failures', async (t) => {
   t.same(actions('start', 'monitor', Execution.done), ['start n2', 'stop n1', 'stop n2']);
   t.same(actions('stop', 'stop', Execution.done), ['start n1', 'stonith n2']);
+});
+
+t.test('in a group that runs on another node', async (t) => {
+  const changes = (...operations: NonNullable<Incident['operations']>): string[] | undefined => {
+    const cib = incidentCib({
+      resources: `<group id="g">${['disk', 'db', 'ip'].map((id) => primitive(id)).join('')}</group>${primitive('app')}`,
+      constraints:
+        '<rsc_order id="o" first="g" then="app"/><rsc_colocation id="c" rsc="app" with-rsc="g" score="INFINITY"/>',
+      active: { disk: 'n1', db: 'n1', ip: 'n1', app: 'n1' },
+      operations,
+    });
+    for (const entry of cib.walk())
+      if (entry.id === 'db_last_failure_0') entry.set('op-status', `${Execution.noSecrets}`);
+    const cluster = schedule(cib, { now: 1e12, safeguards: true });
+    t.equal(stallOf(cluster), undefined);
+    return cluster.graph?.synapses
+      .filter(({ action }) => !action.pseudo && action.task !== 'monitor')
+      .map(({ action }) => `${action.key} ${action.node?.name}`);
+  };
+  const probed = changes(['db', 'monitor', 'n2', 1]);
+  t.same(probed, ['db_stop_0 n2', 'ip_start_0 n1', 'ip_stop_0 n1'], 'any stop of a member restarts the later ones');
+  t.same(changes(['db', 'monitor', 'n2', 1], ['db', 'stop', 'n2', 0]), [], 'the stop is not repeated');
+  t.same(changes(['db', 'stop', 'n2', 1]), [], 'a failed stop leaves the dependants running');
 });
