@@ -174,12 +174,12 @@ export class OwnedOperation {
     return !isTarget(answer, current) && countUsable(answer, current, true) > 0;
   }
 
-  private providesUnfencing(answer: Answer): boolean {
+  private providesUnfencing(answer: PeerDevices): boolean {
     return this.plan.required.some((id) => usableDevice(answer, id, this.current));
   }
 
   /** Without levels, whether a peer has a suitable device. A power device cannot stand in for an unfencing device. */
-  private isCapable(answer: Answer, verifiedOnly: boolean): boolean {
+  private isCapable(answer: PeerDevices, verifiedOnly: boolean): boolean {
     const { current } = this;
     const needsUnfencing = current.action === 'on' && this.plan.required.length > 0;
     if (answer.isTried || (needsUnfencing && !this.providesUnfencing(answer))) return false;

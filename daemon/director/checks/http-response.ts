@@ -17,7 +17,10 @@ export interface ResponseHead {
   readonly headers: ReadonlyMap<string, string>;
 }
 
-/** Skips interim responses. @throws if the response is not HTTP */
+/**
+ * Skips interim responses.
+ * @throws if the response is not HTTP
+ */
 export async function readHead(conversation: Conversation): Promise<ResponseHead> {
   for (;;) {
     const [, version, digits, reason = ''] = STATUS_LINE.exec(await conversation.expect(STATUS_LINE)) ?? [];

@@ -48,7 +48,10 @@ async function sendRequest(url: URL, check: Check, signal: AbortSignal): Promise
 
 const withoutBrackets = (host: string): string => host.replace(/^\[(.*)\]$/, '$1');
 
-/** @returns the status line, and the target of a redirect @throws if the response does not match */
+/**
+ * @returns the status line, and the target of a redirect
+ * @throws if the response does not match
+ */
 async function checkResponse(
   conversation: Conversation,
   { receive, method }: Check,
