@@ -11,6 +11,7 @@ import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { ANY_RESOURCE } from '../resource-selection.js';
 import { currentCib } from '../schedule.js';
+import { objectsOf } from '../selector.js';
 import type { Rows } from './rows-text.js';
 
 const TABLE_NAMES = Object.keys(COLUMNS) as TableName[];
@@ -104,6 +105,18 @@ async function transitionOf(session: Session, cluster: PresentCluster): Promise<
   return pendingTransition(await session.cib(), cluster);
 }
 
+/** Replaces each `type:KIND` by its objects. The rows resolve the other selectors, which can also match instances. */
+async function withoutKinds({ cib }: Cluster, words: readonly string[]): Promise<readonly string[]> {
+  const isKind = (text: string): boolean => text.startsWith('type:');
+  if (!words.some(isKind)) return words;
+  const { Configuration } = await import('../../../lib/editing/workspace.js');
+  const configuration = new Configuration(cib);
+  return words.flatMap((text) => {
+    const objects = isKind(text) ? objectsOf(configuration, text) : [];
+    return objects.length > 0 ? objects.map(({ id, element }) => element.get('uname') ?? id) : text;
+  });
+}
+
 export const GET = command<Query, Rows | string>({
   name: 'get',
   readsStatus: true,
@@ -126,7 +139,7 @@ export const GET = command<Query, Rows | string>({
     const secret = name === 'attributes' ? await (await import('../secrets.js')).secretNames(session) : undefined;
     const cluster = await clusterFor(session, name === 'services');
     const scheduled = name === 'services' ? await transitionOf(session, cluster) : undefined;
-    const rows: Rows = rowsOf(cluster, name, ids, { secret, scheduled });
+    const rows: Rows = rowsOf(cluster, name, await withoutKinds(cluster, ids), { secret, scheduled });
     if (session.options.format !== 'text') return { value: rows };
     const { constraintsTable, rowsTable, servicesTable, tabSeparated } = await import('./rows-text.js');
     const columns = Object.keys(COLUMNS[name]);

@@ -55,6 +55,9 @@ const CIB = onlineCib({
 /** Each command, the fields to keep, and the rows. */
 const CASES: readonly (readonly [line: string, fields: readonly number[], ...rows: string[]])[] = [
   ['resources web', [1, 2, 3, 4, 5, 8], 'vip Started n1 false active web', 'site Started n1 true failed web'],
+  ['resources type:group', [1], 'vip', 'site'],
+  ['nodes type:node', [1], 'n1', 'n2'],
+  ['constraints type:colocation', [1], 'near'],
   ['resources pings', [1, 3], 'ping n1', 'ping n2'],
   ['resources ping N2', [1, 3], 'ping n2'],
   ['resources front', [1, 2, 3, 5], 'vip Started n1 active', 'idle Stopped - stopped'],
