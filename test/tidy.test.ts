@@ -230,6 +230,17 @@ t.test('no line is packed', async (t) => {
   t.same(packed, []);
 });
 
+t.test("a type of the glossary is exported once, besides the library's released names", async (t) => {
+  const internal = all.filter(({ path }) => !path.startsWith('shell/library/'));
+  const exporters = (word: string): string[] =>
+    matching(internal, new RegExp(`^export (?:interface|type|class) ${word}\\b`, 'm'));
+  const words = ['Answer', 'Draft', 'Finding', 'Hold', 'Outcome', 'Plan', 'Prediction', 'Snapshot', 'Trial', 'Verdict'];
+  t.same(
+    words.map(exporters).filter((paths) => paths.length > 1),
+    [],
+  );
+});
+
 t.test('clock and randomness are injected', async (t) => {
   const inside = all.filter(({ path }) => !IO_MODULES.some((edge) => path.startsWith(edge)));
   t.same(matching(inside, /Date\.now\(|new Date\(\)|Math\.random\(|\bBun\./), []);
