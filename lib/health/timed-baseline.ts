@@ -2,7 +2,7 @@ import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { SetupContext } from '../hosts/context.js';
 import type { Timing } from '../prediction/downtime.js';
-import { baseline, type Outcome } from '../prediction/engine/predict.js';
+import { baseline, type Prediction } from '../prediction/engine/predict.js';
 import { infrastructureOf } from '../prediction/infrastructure.js';
 import { votesOf } from '../prediction/start.js';
 import { localSurvey } from './report.js';
@@ -12,7 +12,7 @@ import { timingOf } from './timing.js';
 export async function timedBaseline(
   context: SetupContext,
   cib: Element,
-): Promise<{ present: PresentCluster; start: Outcome; timing: Timing }> {
+): Promise<{ present: PresentCluster; start: Prediction; timing: Timing }> {
   const survey = await localSurvey(context, cib);
   const { cluster, votes = await votesOf(context, cluster) } = survey;
   return {

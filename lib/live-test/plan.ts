@@ -9,7 +9,7 @@ import { changeClauses, ResourceNames } from '../prediction/audit-text.js';
 import { type Downtime, predictDowntime, type Timing } from '../prediction/downtime.js';
 import { effectsOf } from '../prediction/engine/effects.js';
 import { type ClusterEvent, monitorOf } from '../prediction/engine/events.js';
-import { type Outcome, predict } from '../prediction/engine/predict.js';
+import { type Prediction, predict } from '../prediction/engine/predict.js';
 import { undivided } from '../prediction/engine/split.js';
 import { lastingOutages } from '../prediction/outages.js';
 import { advance, type Branch, firstBranch, sidesOf } from '../scenarios/branches.js';
@@ -30,7 +30,7 @@ export interface Forecast {
   /** Undefined for the restoration. */
   readonly step: ScenarioStep | undefined;
   readonly text: string;
-  readonly outcome: Outcome;
+  readonly prediction: Prediction;
   readonly downtimes: readonly Downtime[];
   /** For a crash, the most seconds until a monitor runs. */
   readonly monitorDelay?: number | undefined;
@@ -43,7 +43,7 @@ export interface ForecastCase extends Case {
 }
 
 export interface Site {
-  readonly start: Outcome;
+  readonly start: Prediction;
   readonly timing: Timing;
   /** The node on which the test runs. */
   readonly ownNode: string;
@@ -68,7 +68,7 @@ export function planCases(cases: readonly Case[], site: Site): ForecastCase[] {
   let { start } = site;
   return cases.map((each) => {
     const plan = planCase(each, { ...site, start });
-    start = plan.forecasts.at(-1)?.outcome ?? start;
+    start = plan.forecasts.at(-1)?.prediction ?? start;
     return plan;
   });
 }
@@ -91,22 +91,22 @@ export function planCase({ scenario, node }: Case, site: Site): ForecastCase {
     const branches = advance(branch, step.event);
     const obstacle = firstObstacle(step.event, branch, branches, site);
     if (obstacle) return skip(`'${step.text}' ${obstacle}`);
-    const play = (from: Outcome): Outcome =>
+    const play = (from: Prediction): Prediction =>
       (advance({ ...branch, current: from, situation: undivided(from) }, step.event)[0] as Branch).current;
     const next = branches[0] as Branch;
     const waits = step.event.kind === 'split' ? timing : deliberate(timing);
     const downtimes = predictDowntime(next.current, waits, (times) => play({ ...current, times }));
     branch = next;
     const monitorDelay = monitorDelayOf(step.event, current, branch.that);
-    forecasts.push({ step, text: step.text, outcome: branch.current, downtimes, monitorDelay });
+    forecasts.push({ step, text: step.text, prediction: branch.current, downtimes, monitorDelay });
   }
   const happened = events.map(({ event }) => event);
-  const restore = (from: Outcome): Outcome => predict(from, restoration(start, from, happened));
-  const outcome = restore(branch.current);
-  const lost = outagesIn(lastingOutages(outcome));
+  const restore = (from: Prediction): Prediction => predict(from, restoration(start, from, happened));
+  const prediction = restore(branch.current);
+  const lost = outagesIn(lastingOutages(prediction));
   if (lost.length > 0) return skip(`${lost.join(', ')} would not recover afterwards`);
-  const downtimes = predictDowntime(outcome, deliberate(timing), (times) => restore({ ...branch.current, times }));
-  return { scenario, node, forecasts: [...forecasts, { step: undefined, text: RESTORE, outcome, downtimes }] };
+  const downtimes = predictDowntime(prediction, deliberate(timing), (times) => restore({ ...branch.current, times }));
+  return { scenario, node, forecasts: [...forecasts, { step: undefined, text: RESTORE, prediction, downtimes }] };
 }
 
 /** Nothing waits for a detection first. The others notice the loss of a fenced node while its device is still at work. */
@@ -171,14 +171,18 @@ export function monitorDelayMs(primitive: Primitive): number {
   return (monitorOf(primitive)?.intervalMs ?? 0) * (1 + tolerated);
 }
 
-function monitorDelayOf(event: ScenarioEvent, { cluster }: Outcome, nodes: readonly string[]): number | undefined {
+function monitorDelayOf(event: ScenarioEvent, { cluster }: Prediction, nodes: readonly string[]): number | undefined {
   if (event.kind !== 'crash') return undefined;
   const targets = failureTargets(cluster, event.resource.id);
   const hit = targets.filter(({ activeNodes }) => activeNodes.some(({ name }) => nodes.includes(name)));
   return Math.max(0, ...hit.map(monitorDelayMs)) / 1000;
 }
 
-function restoration(start: Outcome, { cluster, facts }: Outcome, events: readonly ScenarioEvent[]): ClusterEvent[] {
+function restoration(
+  start: Prediction,
+  { cluster, facts }: Prediction,
+  events: readonly ScenarioEvent[],
+): ClusterEvent[] {
   const crashed = events.flatMap((event) => (event.kind === 'crash' ? failureTargets(cluster, event.resource.id) : []));
   const off = cluster.nodes.filter(({ name }) => facts.off.has(name) && !start.facts.off.has(name));
   return [
@@ -190,21 +194,23 @@ function restoration(start: Outcome, { cluster, facts }: Outcome, events: readon
 
 /** The services that a plan stops, moves, restarts or demotes. */
 export const interruptedBy = ({ forecasts }: ForecastCase): string[] =>
-  forecasts.flatMap(({ outcome, downtimes }) => [
-    ...outagesIn(effectsOf(outcome)),
+  forecasts.flatMap(({ prediction, downtimes }) => [
+    ...outagesIn(effectsOf(prediction)),
     ...downtimes.map(({ resource }) => resource),
   ]);
 
-function forecastClauses({ outcome, downtimes, monitorDelay }: Forecast): string[] {
-  const before = new Map([...outcome.before].filter(([, [instance]]) => instance && servesClients(instance.primitive)));
+function forecastClauses({ prediction, downtimes, monitorDelay }: Forecast): string[] {
+  const before = new Map(
+    [...prediction.before].filter(([, [instance]]) => instance && servesClients(instance.primitive)),
+  );
   const clauses = changeClauses(
-    { ...effectsOf({ ...outcome, before }), fenced: outcome.fenced },
-    new ResourceNames(outcome.cluster),
+    { ...effectsOf({ ...prediction, before }), fenced: prediction.fenced },
+    new ResourceNames(prediction.cluster),
   );
   const [longest] = downtimes.toSorted((a, b) => b.seconds - a.seconds);
   if (!longest) return clauses;
-  const prediction = { predicted: longest.seconds, isPartial: longest.unrecorded.length > 0, monitorDelay };
-  return [...clauses, `downtime ${predictedText(prediction)}`];
+  const downtime = { predicted: longest.seconds, isPartial: longest.unrecorded.length > 0, monitorDelay };
+  return [...clauses, `downtime ${predictedText(downtime)}`];
 }
 
 /** The interruptions that the operator confirms. */

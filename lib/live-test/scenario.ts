@@ -100,15 +100,15 @@ class ScenarioRun {
     if (obstacles.length > 0) throw new StepFailure(`not run, because ${obstacles.join(', and ')}`);
     this.begin(forecast);
     await performer.perform(event, step.text);
-    const predicted = baselineOf(servicesOf(forecast.outcome.cluster));
+    const predicted = baselineOf(servicesOf(forecast.prediction.cluster));
     await this.observe(
       forecast,
       (cluster) => outages(predicted, servicesOf(cluster)),
       event.kind === 'fail-node' ? observer.that : [],
     );
     if (performer.unfenced) throw new StepFailure(`${performer.unfenced} was cut off, but not fenced`);
-    const { placement } = (plan.forecasts.at(-1) as Forecast).outcome;
-    const expectsOutage = outagesIn(effectsOf({ ...forecast.outcome, before: placement })).length > 0;
+    const { placement } = (plan.forecasts.at(-1) as Forecast).prediction;
+    const expectsOutage = outagesIn(effectsOf({ ...forecast.prediction, before: placement })).length > 0;
     for (const node of observer.cluster.nodes.filter((each) => performer.away.has(each.name) && isUp(each)))
       this.warnings.push(`${node.name} had already rejoined when '${step.text}' was judged`);
     const down = outages(predicted, servicesOf(observer.cluster));
@@ -123,7 +123,7 @@ class ScenarioRun {
    * @throws StepFailure for harm that no scenario may do
    */
   private async observe(
-    { outcome }: Forecast,
+    { prediction }: Forecast,
     missing: (cluster: Cluster) => readonly string[],
     targets: readonly string[] = [],
   ): Promise<void> {
@@ -137,7 +137,7 @@ class ScenarioRun {
     for (const node of fenced) performer.away.add(node);
     if (fenced.some((node) => node === performer.unfenced)) performer.unfenced = undefined;
     // The DC may also fence the test's target, if it notices the loss first.
-    const allowed = [...targets, ...outcome.fenced];
+    const allowed = [...targets, ...prediction.fenced];
     const count = (nodes: readonly string[], node: string): number => nodes.filter((each) => each === node).length;
     const unexpected = [...new Set(fenced)].filter((node) => count(fenced, node) > count(allowed, node));
     if (unexpected.length > 0) throw new StepFailure(`${unexpected.join(', ')}: fenced more often than predicted`);
@@ -180,7 +180,7 @@ class ScenarioRun {
     };
     await this.observe(forecast, missing);
     // Services that only the absent node can run were predicted to be down.
-    const { cluster: last } = (this.plan.forecasts.at(-2) ?? forecast).outcome;
+    const { cluster: last } = (this.plan.forecasts.at(-2) ?? forecast).prediction;
     const excused = absences.length > 0 ? outages(baseline, servicesOf(last)) : [];
     const lost = missing(observer.cluster).filter((service) => !excused.includes(service));
     if (lost.length > 0) throw new StepFailure(`${lost.join(', ')} did not recover: see 'crm resource why ${lost[0]}'`);

@@ -3,7 +3,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Verb } from '../../cib/cluster/model/graph.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { blockageOf } from '../prediction/engine/effects.js';
-import { baseline, type Outcome, predict } from '../prediction/engine/predict.js';
+import { baseline, type Prediction, predict } from '../prediction/engine/predict.js';
 import { infrastructureOf } from '../prediction/infrastructure.js';
 import { baselineOf, outages, servicesOf, servingOf } from './services.js';
 
@@ -40,7 +40,7 @@ export interface PlannedTurn {
 export function planOrder(cluster: Cluster, nodes: readonly string[], driver?: string): PlannedTurn[] {
   let budget = Math.min(MAX_SIMULATED_TURNS, MAX_SEARCH_SIZE / [...primitivesOf(cluster)].length);
   let best: { turns: PlannedTurn[]; cost: number } | undefined;
-  const search = (state: Outcome, left: readonly string[], turns: PlannedTurn[], cost: number): void => {
+  const search = (state: Prediction, left: readonly string[], turns: PlannedTurn[], cost: number): void => {
     if (best && cost >= best.cost) return;
     if (left.length === 0) best = { turns, cost };
     for (const node of leastBusyFirst(state.cluster, left, driver)) {
@@ -70,9 +70,9 @@ function leastBusyFirst(cluster: Cluster, nodes: readonly string[], driver: stri
 export const simulateTurn = (cluster: Cluster, node: string): { turn: PlannedTurn } =>
   predictTurn(baseline(cluster, infrastructureOf(cluster)), node);
 
-function predictTurn(start: Outcome, node: string): { turn: PlannedTurn; after: Outcome } {
-  const named = (state: Outcome) => state.cluster.nodes.filter(({ name }) => name === node);
-  const withStandby = (state: Outcome, isOn: boolean): Outcome =>
+function predictTurn(start: Prediction, node: string): { turn: PlannedTurn; after: Prediction } {
+  const named = (state: Prediction) => state.cluster.nodes.filter(({ name }) => name === node);
+  const withStandby = (state: Prediction, isOn: boolean): Prediction =>
     predict(
       state,
       named(state).map((each) => ({ kind: 'attribute', node: each, name: 'standby', value: String(isOn) })),
@@ -94,16 +94,16 @@ function predictTurn(start: Outcome, node: string): { turn: PlannedTurn; after: 
   return { turn: { node, interruptions, obstacle }, after: returned };
 }
 
-function interruptionsOf(start: Outcome, outcome: Outcome, isOnReturn: boolean): Interruption[] {
+function interruptionsOf(start: Prediction, prediction: Prediction, isOnReturn: boolean): Interruption[] {
   const interrupted = new Set<string>();
-  for (const { cluster } of outcome.transitions) {
+  for (const { cluster } of prediction.transitions) {
     const changes = cluster.changes.flatMap((change) => (change.kind === 'resource' && !change.blocked ? change : []));
     const affected = new Set(changes.flatMap(({ change, resource }) => (INTERRUPTING.has(change) ? resource : [])));
     for (const [name, instances] of servicesOf(cluster))
       if (instances.length > 0 && servingOf(instances).every(({ id }) => affected.has(id))) interrupted.add(name);
   }
   const before = servicesOf(start.cluster);
-  const after = servicesOf(outcome.cluster);
+  const after = servicesOf(prediction.cluster);
   return [...interrupted].map((service) => {
     const from = servingOf(before.get(service) ?? []);
     const to = servingOf(after.get(service) ?? []);

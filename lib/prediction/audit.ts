@@ -17,7 +17,7 @@ import { orderingCycles } from '../scheduler/orderings/cycles.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
 import { blockageOf, doubleRunCause, type Effects, effectsOf } from './engine/effects.js';
 import { failPermanently, failureByParts } from './engine/parts.js';
-import { type Outcome, predict } from './engine/predict.js';
+import { type Prediction, predict } from './engine/predict.js';
 import { isolate } from './engine/split.js';
 import type { DoubleRun } from './engine/strays.js';
 import { serviceFaults } from './outages.js';
@@ -69,7 +69,7 @@ export const onlineNodes = ({ nodes }: Cluster): Node[] =>
   );
 
 function subjectsOf(
-  { cluster, members }: Outcome,
+  { cluster, members }: Prediction,
   { nodes, isolation, resources }: AuditOptions,
 ): { failing: Node[]; isolated: Node[]; primitives: Primitive[] } {
   const failing = onlineNodes(cluster).filter(({ name }) =>
@@ -82,11 +82,11 @@ function subjectsOf(
 }
 
 /** How many consequences `audit` will yield. */
-export const auditSize = (start: Outcome, options: AuditOptions): number =>
+export const auditSize = (start: Prediction, options: AuditOptions): number =>
   Object.values(subjectsOf(start, options)).flat().length;
 
 /** Fails and isolates each node, and fails each active instance permanently on its node, one at a time. */
-export function* audit(start: Outcome, options: AuditOptions): IterableIterator<Consequence> {
+export function* audit(start: Prediction, options: AuditOptions): IterableIterator<Consequence> {
   const { timing, isPlain } = options;
   const { failing, isolated, primitives } = subjectsOf(start, options);
   for (const node of failing) yield nodeFailureOf(start, node, timing);
@@ -101,15 +101,15 @@ export function* audit(start: Outcome, options: AuditOptions): IterableIterator<
   }
 }
 
-/** A variable in the generator would keep each outcome, with its scheduler results, in memory during the next. */
-function nodeFailureOf(start: Outcome, node: Node, timing: Timing | undefined): Consequence {
-  const failNode = (from: Outcome): Outcome => predict(from, [{ kind: 'node-fails', node }]);
-  const outcome = failNode(start);
+/** A variable in the generator would keep each prediction, with its scheduler results, in memory during the next. */
+function nodeFailureOf(start: Prediction, node: Node, timing: Timing | undefined): Consequence {
+  const failNode = (from: Prediction): Prediction => predict(from, [{ kind: 'node-fails', node }]);
+  const prediction = failNode(start);
   // The membership layer's detection time does not apply to remote and guest nodes.
   const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
   return {
-    ...consequenceOf({ kind: 'node', node: node.name }, outcome),
-    downtime: own ? predictDowntime(outcome, own, (times) => failNode({ ...start, times })) : [],
+    ...consequenceOf({ kind: 'node', node: node.name }, prediction),
+    downtime: own ? predictDowntime(prediction, own, (times) => failNode({ ...start, times })) : [],
   };
 }
 
@@ -120,7 +120,7 @@ const activePrimitives = (cluster: Cluster): Primitive[] =>
   );
 
 /** Isolates a node, and returns the worst result of the fencing race between the partitions. */
-function isolationOf(start: Outcome, node: string): Consequence {
+function isolationOf(start: Prediction, node: string): Consequence {
   const harm = (each: Consequence): number =>
     Number(each.losesAllNodes) +
     Number(isHarmful(each)) +
@@ -134,10 +134,10 @@ function isolationOf(start: Outcome, node: string): Consequence {
   return results.reduce((worst, each) => (harm(each) > harm(worst) ? each : worst));
 }
 
-function consequenceOf(failure: Consequence['failure'], outcome: Outcome): Consequence {
-  const { fenced, unfenced, hasQuorum, assumptions, before } = outcome;
-  const effects = effectsOf(outcome);
-  const stalled = blockageOf(outcome);
+function consequenceOf(failure: Consequence['failure'], prediction: Prediction): Consequence {
+  const { fenced, unfenced, hasQuorum, assumptions, before } = prediction;
+  const effects = effectsOf(prediction);
+  const stalled = blockageOf(prediction);
   const pinned = effects.down.filter((service) =>
     before
       .get(service)
@@ -153,8 +153,8 @@ function consequenceOf(failure: Consequence['failure'], outcome: Outcome): Conse
     fenced,
     unfenced,
     losesQuorum: !hasQuorum,
-    losesAllNodes: outcome.members.length === 0 && fenced.length > 0,
-    twice: outcome.twice.map((each) => ({ ...each, cause: doubleRunCause(outcome) })),
+    losesAllNodes: prediction.members.length === 0 && fenced.length > 0,
+    twice: prediction.twice.map((each) => ({ ...each, cause: doubleRunCause(prediction) })),
     ...(stalled !== undefined && { stalled }),
     downtime: [],
     assumptions,
@@ -200,7 +200,7 @@ export const harmsOnlyPinned = (consequence: Consequence): boolean =>
  * Outages and faults that exist before any simulated failure.
  * @param start the baseline of that cluster
  */
-export function existingFaults(cluster: PresentCluster, start: Outcome): string[] {
+export function existingFaults(cluster: PresentCluster, start: Prediction): string[] {
   const { present, coming } = serviceFaults(cluster, start);
   const listed = (what: string, services: readonly string[]): string | undefined =>
     services.length > 0 ? `${what}: ${services.join(', ')} (see \`resource why\`)` : undefined;

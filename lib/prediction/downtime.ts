@@ -8,7 +8,7 @@ import { Role } from '../../cib/cluster/model/role.js';
 import { promotedOf, servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { ActionTimes } from '../simulation/execute.js';
-import type { Outcome } from './engine/predict.js';
+import type { Prediction } from './engine/predict.js';
 
 export interface FencingTime {
   readonly ms: number;
@@ -49,14 +49,18 @@ const MAX_UNRECORDED = 8;
 
 /**
  * A service is down from the failure until its first instance is back in service, unless one stays in service.
- * @param outcome of the failure, predicted without durations
+ * @param prediction of the failure, predicted without durations
  * @param replay predicts it again with the real durations, which decide what an abort defers
  */
-export function predictDowntime(outcome: Outcome, timing: Timing, replay: (times: ActionTimes) => Outcome): Downtime[] {
+export function predictDowntime(
+  prediction: Prediction,
+  timing: Timing,
+  replay: (times: ActionTimes) => Prediction,
+): Downtime[] {
   // No action may end before the others that are ready have begun.
   const times = { durationOf: (action: Action): number => durationOf(action, timing)?.ms || 1 };
-  const isAborted = outcome.transitions.length > 1;
-  const { before, placement, transitions } = isAborted ? replay(times) : outcome;
+  const isAborted = prediction.transitions.length > 1;
+  const { before, placement, transitions } = isAborted ? replay(times) : prediction;
   const interrupted = new Set<string>();
   const downtimes = new Map<string, Downtime>();
   let elapsed = INSTANT;

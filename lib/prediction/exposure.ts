@@ -11,7 +11,7 @@ import { savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
 import { ResourceNames } from './audit-text.js';
-import { baseline, type Outcome } from './engine/predict.js';
+import { baseline, type Prediction } from './engine/predict.js';
 import { relatedIds, restrictedTo } from './engine/related.js';
 import { infrastructureOf } from './infrastructure.js';
 import { votesOf } from './start.js';
@@ -72,7 +72,7 @@ export function addedExposures(
 }
 
 /** The pending actions are played on the whole cluster, since unrelated resources break ties between nodes. */
-function startOf(cluster: Cluster, votes: QuorumVotes | undefined, ids: ReadonlySet<string> | undefined): Outcome {
+function startOf(cluster: Cluster, votes: QuorumVotes | undefined, ids: ReadonlySet<string> | undefined): Prediction {
   const whole = baseline(cluster, infrastructureOf(cluster, votes));
   if (!ids) return whole;
   const part = unpack(restrictedTo(whole.cib, ids), whole.run);

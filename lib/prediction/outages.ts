@@ -16,7 +16,7 @@ import {
 import { isInFencedBoot } from '../../cib/document/boots.js';
 import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../scheduler/dependencies/relations.js';
-import { hasNeverRun, type Outcome } from './engine/predict.js';
+import { hasNeverRun, type Prediction } from './engine/predict.js';
 
 export interface ServiceFaults {
   /** The nodes on which a service is failed now. */
@@ -30,10 +30,10 @@ export interface ServiceFaults {
 }
 
 /** The outages that last once the cluster is idle. */
-export const lastingOutages = ({ cluster, placement }: Outcome): Outages => outagesOf(cluster, placement);
+export const lastingOutages = ({ cluster, placement }: Prediction): Outages => outagesOf(cluster, placement);
 
 /** @param idle the baseline of that cluster */
-export function serviceFaults(cluster: PresentCluster, idle: Outcome): ServiceFaults {
+export function serviceFaults(cluster: PresentCluster, idle: Prediction): ServiceFaults {
   const lasting = lastingOutages(idle);
   if (hasNeverRun(cluster.cib))
     return { failed: new Map(), unreachable: new Map(), present: lasting, coming: { down: [], unpromoted: [] } };

@@ -12,7 +12,7 @@ import { membersOf } from '../protection/protection.js';
 import { quorumVotes, savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
 import type { AgentModel } from './engine/agent-model.js';
-import { baseline, hasNeverRun, NO_STATUS, type Outcome } from './engine/predict.js';
+import { baseline, hasNeverRun, NO_STATUS, type Prediction } from './engine/predict.js';
 import { infrastructureOf } from './infrastructure.js';
 
 export interface PredictionContext {
@@ -36,7 +36,7 @@ export async function votesOf(
   }).catch(ignoreCibError);
 }
 
-export async function baselineFor(context: PredictionContext, cib: Element, agents?: AgentModel): Promise<Outcome> {
+export async function baselineFor(context: PredictionContext, cib: Element, agents?: AgentModel): Promise<Prediction> {
   const cluster = schedule(cib, { now: context.now().getTime() });
   return baseline(cluster, infrastructureOf(cluster, await votesOf(context, cluster)), agents);
 }

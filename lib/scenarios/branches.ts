@@ -2,7 +2,7 @@
 
 import { onlineNodes } from '../prediction/audit.js';
 import { withoutFencingRetry } from '../prediction/engine/fencing-retry.js';
-import type { Outcome } from '../prediction/engine/predict.js';
+import type { Prediction } from '../prediction/engine/predict.js';
 import { heal, isolate, predictSides, type Situation, split, undivided } from '../prediction/engine/split.js';
 import type { Fault } from '../prediction/engine/world.js';
 import { type Resolved, resolveEvent, type SideEvent } from './events.js';
@@ -19,9 +19,9 @@ export interface Branch extends Progress {
   readonly faults: ReadonlyMap<ScenarioEvent, readonly Fault[]>;
 }
 
-export const firstBranch = (start: Outcome, each?: string): Branch => ({
+export const firstBranch = (start: Prediction, each?: string): Branch => ({
   current: start,
-  outcomes: [start],
+  predictions: [start],
   each,
   that: [],
   situation: undivided(start),
@@ -37,7 +37,7 @@ export function advance(branch: Branch, event: ScenarioEvent): Branch[] {
   const faults = events.flatMap((each) => (each.kind === 'fault' ? each.fault : []));
   return situations.map((situation) => ({
     current: situation.whole,
-    outcomes: [...(branch.faults.size > 0 ? branch.outcomes : []), situation.whole],
+    predictions: [...(branch.faults.size > 0 ? branch.predictions : []), situation.whole],
     each: branch.each,
     that: nodes,
     situation,
@@ -52,7 +52,7 @@ export function advance(branch: Branch, event: ScenarioEvent): Branch[] {
  * does not have.
  * @throws StepFailure
  */
-function refuseIgnoredRoleChange({ transitions }: Outcome): void {
+function refuseIgnoredRoleChange({ transitions }: Prediction): void {
   for (const { fault, task, action } of transitions.flatMap(({ operations }) => operations))
     if (fault && (task === 'promote' || task === 'demote') && action.meta.get('on-fail') === 'ignore')
       throw new StepFailure(`cannot predict a failed ${task} of ${fault.resource} with on-fail=ignore: use --lab`);

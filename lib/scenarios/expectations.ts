@@ -31,7 +31,7 @@ import { StepFailure } from './step-failure.js';
 
 /** @throws StepFailure */
 export function checkExpectation(progress: Progress, expectation: ScenarioExpectation): void {
-  const fenced = [...new Set(progress.outcomes.flatMap((outcome) => outcome.fenced))];
+  const fenced = [...new Set(progress.predictions.flatMap((prediction) => prediction.fenced))];
   switch (expectation.kind) {
     case 'order':
       checkOrder(progress, expectation.first, expectation.second);
@@ -59,11 +59,11 @@ export function checkExpectation(progress: Progress, expectation: ScenarioExpect
   }
 }
 
-function checkDoubleRuns({ outcomes }: Progress, services: readonly string[], isWanted: boolean): void {
+function checkDoubleRuns({ predictions }: Progress, services: readonly string[], isWanted: boolean): void {
   const texts = new Map(
-    outcomes.flatMap((outcome) => {
-      const twice = [...[outcome.before, outcome.placement].flatMap(doubleRunsIn), ...outcome.twice];
-      return doubleRunTexts({ ...outcome, twice }).map((text, at) => [twice[at]?.resource, text] as const);
+    predictions.flatMap((prediction) => {
+      const twice = [...[prediction.before, prediction.placement].flatMap(doubleRunsIn), ...prediction.twice];
+      return doubleRunTexts({ ...prediction, twice }).map((text, at) => [twice[at]?.resource, text] as const);
     }),
   );
   const mismatch = services.find((service) => texts.has(service) !== isWanted);

@@ -6,7 +6,7 @@ import type { Instance } from '../../cib/cluster/placement/instances.js';
 import { nodesOf, serviceOf } from '../../cib/cluster/placement/services.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { hostsOf } from '../health/survey.js';
-import type { Outcome } from '../prediction/engine/predict.js';
+import type { Prediction } from '../prediction/engine/predict.js';
 import type { Situation } from '../prediction/engine/split.js';
 import { primitivesNamed } from './names.js';
 import { type NodeReference, type ResourceReference, referenceText } from './scenario.js';
@@ -14,18 +14,18 @@ import { StepFailure } from './step-failure.js';
 
 /** One state of a cluster, which is either predicted or real. */
 export interface Scene {
-  readonly current: { readonly cluster: Cluster } & Pick<Outcome, 'placement' | 'doubtful'> &
-    Partial<Pick<Outcome, 'facts' | 'members'>>;
+  readonly current: { readonly cluster: Cluster } & Pick<Prediction, 'placement' | 'doubtful'> &
+    Partial<Pick<Prediction, 'facts' | 'members'>>;
   /** The current values of `each node` and `that node`. */
   readonly each: string | undefined;
   readonly that: readonly string[];
 }
 
 export interface Progress extends Scene {
-  readonly current: Outcome;
+  readonly current: Prediction;
   readonly situation: Situation;
-  /** One outcome per event so far. Before the first event, this holds the baseline. */
-  readonly outcomes: readonly Outcome[];
+  /** One prediction per event so far. Before the first event, this holds the baseline. */
+  readonly predictions: readonly Prediction[];
 }
 
 export const servicesNamed = ({ current }: Scene, id: string): string[] => [

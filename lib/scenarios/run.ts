@@ -4,7 +4,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
 import { onlineNodes } from '../prediction/audit.js';
 import { blockageOf, doubleRunTexts } from '../prediction/engine/effects.js';
-import type { Outcome } from '../prediction/engine/predict.js';
+import type { Prediction } from '../prediction/engine/predict.js';
 import { explain } from '../scheduler/explain/explain.js';
 import { explanationText } from '../scheduler/explain/text.js';
 import { schedule } from '../scheduler/schedule.js';
@@ -37,7 +37,7 @@ export interface ScenarioResult {
 }
 
 /** @throws CibError if the file has an unknown name, or the cluster has no online node */
-export function* runScenarios(tests: TestFile, start: Outcome): Iterable<ScenarioResult> {
+export function* runScenarios(tests: TestFile, start: Prediction): Iterable<ScenarioResult> {
   checkNames(tests, start.cluster);
   const online = onlineNodes(start.cluster).map(({ name }) => name);
   if (online.length === 0) throw new CibError('ENXIO', 'cannot run the tests: the CIB has no online node');
@@ -63,7 +63,7 @@ const MAX_BRANCHES = 256;
 
 export function runScenario(
   { steps }: Scenario,
-  start: Outcome,
+  start: Prediction,
   each: string | undefined,
 ): Pick<ScenarioResult, 'failures' | 'assumptions' | 'warnings'> {
   let branches = [firstBranch(start, each)];
@@ -92,7 +92,7 @@ function unreportedDoubleRuns(
   const expected = steps
     .flatMap((step) => ('expectation' in step ? step.expectation : []))
     .flatMap((each) => (each.kind === 'twice' && each.is ? servicesNamed(branch, each.resource.id) : []));
-  return branch.outcomes
+  return branch.predictions
     .flatMap((each) =>
       doubleRunTexts({ ...each, twice: each.twice.filter(({ resource }) => !expected.includes(resource)) }),
     )
@@ -120,8 +120,8 @@ function runStep(before: Branch[], step: ScenarioStep): { branches: Branch[]; fa
 /** Reports injected faults whose operation never ran, since the scenario has not tested them. */
 function unusedFaults(steps: readonly ScenarioStep[], branches: readonly Branch[]): FailedStep[] {
   const hasRun = (event: ScenarioEvent): boolean =>
-    branches.some(({ outcomes, faults }) =>
-      outcomes
+    branches.some(({ predictions, faults }) =>
+      predictions
         .flatMap(({ transitions }) => transitions)
         .some(({ operations }) => operations.some(({ fault }) => fault && faults.get(event)?.includes(fault))),
     );
@@ -134,12 +134,12 @@ function unusedFaults(steps: readonly ScenarioStep[], branches: readonly Branch[
 function failureOf(
   { line, text }: ScenarioStep,
   { message, resource }: StepFailure,
-  { current: outcome, conditions }: Branch,
+  { current: prediction, conditions }: Branch,
 ): FailedStep {
   const premise = conditions.length > 0 ? `if ${conditions.join(' and ')}: ` : '';
-  const problem = premise + [...new Set([message, blockageOf(outcome) ?? message])].join('; ');
+  const problem = premise + [...new Set([message, blockageOf(prediction) ?? message])].join('; ');
   if (resource === undefined) return { line, statement: text, problem };
-  return { line, statement: text, problem, why: whyText(outcome, resource) };
+  return { line, statement: text, problem, why: whyText(prediction, resource) };
 }
 
 /** The answer of `resource why`. It suggests no command, which would be run on a cluster in another state. */

@@ -1,5 +1,7 @@
 /** The state from which scenarios start, and whether its prediction can be trusted. */
 
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { dcVersionOf, isOlder } from '../../cib/document/release.js';
 import { isSameConfiguration } from '../../cib/merge/configuration.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
@@ -9,11 +11,15 @@ import { ChangeComparison, installedChanges, scheduleConfigured, withStatus } fr
 import { heldCopy, resourcesToStop } from '../editing/live.js';
 import { removedIds } from '../editing/workspace.js';
 import { USUAL_AGENTS } from '../prediction/engine/agent-model.js';
-import { hasNeverRun, type Outcome } from '../prediction/engine/predict.js';
+import { hasNeverRun, type Prediction } from '../prediction/engine/predict.js';
 import { baselineFor, type PredictionContext } from '../prediction/start.js';
 
 /** The baseline after a commit, which first stops the running resources that it removes. Both CIBs have the status. */
-export async function baselineAfterCommit(context: PredictionContext, base: Element, cib: Element): Promise<Outcome> {
+export async function baselineAfterCommit(
+  context: PredictionContext,
+  base: Element,
+  cib: Element,
+): Promise<Prediction> {
   const removed = removedIds({ base, cib });
   const ids = removed.length > 0 ? await resourcesToStop(removed, base, cib, context.now().getTime()) : [];
   const agents = hasNeverRun(base) || isSameConfiguration(base, cib) ? undefined : USUAL_AGENTS;
@@ -23,7 +29,14 @@ export async function baselineAfterCommit(context: PredictionContext, base: Elem
   return { ...changed, before: stopped.before, transitions: [...stopped.transitions, ...changed.transitions] };
 }
 
-/** A warning if the cluster runs a Pacemaker whose scheduler already plans other actions than ours does. */
+/** Our scheduler follows Pacemaker 3. Where resources compete for capacity, Pacemaker 2 can stop other ones. */
+function capacityWarning({ cib, options }: Cluster): string | undefined {
+  const version = dcVersionOf(cib);
+  if (options.placementStrategy === 'default' || version === undefined || !isOlder(version, '3')) return undefined;
+  return `the prediction may be wrong: Pacemaker ${version} may place resources otherwise if they compete for capacity`;
+}
+
+/** A warning if the cluster runs a Pacemaker whose scheduler plans other actions than ours does, or is known to. */
 export async function schedulerWarning(
   client: Pick<CibClient, 'call' | 'installedScheduler'>,
   now: number,
@@ -34,7 +47,7 @@ export async function schedulerWarning(
   try {
     const ours = await scheduleConfigured(cib, now);
     if (new ChangeComparison(ours).areSame(await installedChanges(installed, cib, { now }), ours.changes))
-      return undefined;
+      return capacityWarning(ours);
     return "the prediction may be wrong: metronome's scheduler and the installed Pacemaker's disagree about the current placement (see `cluster migrate --check`)";
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

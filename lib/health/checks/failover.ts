@@ -3,7 +3,7 @@
 import { outagesIn } from '../../../cib/cluster/placement/services.js';
 import { audit } from '../../prediction/audit.js';
 import { downtimeText } from '../../prediction/downtime.js';
-import { baseline, type Outcome } from '../../prediction/engine/predict.js';
+import { baseline, type Prediction } from '../../prediction/engine/predict.js';
 import { infrastructureOf } from '../../prediction/infrastructure.js';
 import { canFence, fencingPlan } from '../../protection/fencing-plan.js';
 import { crm } from '../../protection/fixes.js';
@@ -18,7 +18,7 @@ import { checkServices } from './services.js';
 /** Testing whether an obstacle causes an outage costs one prediction for each lost node. */
 const MAX_OBSTACLES_TESTED = 16;
 
-const baselineOf = (survey: Survey, cluster = survey.cluster): Outcome =>
+const baselineOf = (survey: Survey, cluster = survey.cluster): Prediction =>
   baseline(cluster, infrastructureOf(cluster, survey.votes, survey));
 
 export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {

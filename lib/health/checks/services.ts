@@ -1,12 +1,12 @@
 /** Services that are failed or down without any simulated failure. */
 import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
-import type { Outcome } from '../../prediction/engine/predict.js';
+import type { Prediction } from '../../prediction/engine/predict.js';
 import { serviceFaults } from '../../prediction/outages.js';
 import { crm } from '../../protection/fixes.js';
 import { finding, type HealthCode, type HealthFinding } from '../codes.js';
 
 /** @param idle the baseline of that cluster */
-export function* checkServices(cluster: PresentCluster, idle: Outcome): Iterable<HealthFinding> {
+export function* checkServices(cluster: PresentCluster, idle: Prediction): Iterable<HealthFinding> {
   const { failed, unreachable, present, coming } = serviceFaults(cluster, idle);
   const about = (code: HealthCode, resource: string, problem: string): HealthFinding =>
     finding(code, `${resource} ${problem}`, { resource, inspect: crm('resource', 'why', resource) });

@@ -8,7 +8,7 @@ import {
   servesClients,
   serviceOf,
 } from '../../../cib/cluster/placement/services.js';
-import type { Outcome } from './predict.js';
+import type { Prediction } from './predict.js';
 
 export interface Shift {
   readonly resource: string;
@@ -27,7 +27,7 @@ export interface Effects extends Outages {
 }
 
 /** The nodes on which each service was started. A live migration does not count as a start. */
-export function startsOf({ transitions }: Outcome): ReadonlyMap<string | undefined, readonly string[]> {
+export function startsOf({ transitions }: Prediction): ReadonlyMap<string | undefined, readonly string[]> {
   const starts = new Map<string | undefined, string[]>();
   for (const { primitive, node, task, fault } of transitions.flatMap(({ operations }) => operations)) {
     const service = serviceOf(primitive);
@@ -37,7 +37,7 @@ export function startsOf({ transitions }: Outcome): ReadonlyMap<string | undefin
   return starts;
 }
 
-export function effectsOf(outcome: Outcome): Effects {
+export function effectsOf(prediction: Prediction): Effects {
   const effects: { [Name in keyof Effects]: Effects[Name][number][] } = {
     down: [],
     unpromoted: [],
@@ -46,9 +46,9 @@ export function effectsOf(outcome: Outcome): Effects {
     promoted: [],
     restarted: [],
   };
-  const starts = startsOf(outcome);
-  for (const [resource, before] of outcome.before) {
-    const after = outcome.placement.get(resource);
+  const starts = startsOf(prediction);
+  for (const [resource, before] of prediction.before) {
+    const after = prediction.placement.get(resource);
     if (!before[0] || !after) continue;
     if (after.length === 0) {
       if (servesClients(before[0].primitive)) effects.down.push(resource);
@@ -97,7 +97,7 @@ function without(list: readonly string[], removed: readonly string[]): string[] 
 }
 
 /** Why the cluster cannot complete its recovery, other than for the lack of quorum. */
-export function blockageOf({ cluster, stalled, unfenced, hasQuorum, fencingProblems }: Outcome): string | undefined {
+export function blockageOf({ cluster, stalled, unfenced, hasQuorum, fencingProblems }: Prediction): string | undefined {
   if (!hasQuorum || unfenced.length === 0) return stalled;
   // In these cases, the scheduler does not even request fencing.
   const unrequested = cluster.haveFencing ? 'no resource is managed' : 'no fence device is configured';
@@ -106,12 +106,12 @@ export function blockageOf({ cluster, stalled, unfenced, hasQuorum, fencingProbl
 }
 
 /** Why fencing did not prevent a double run. */
-export function doubleRunCause({ cluster, fencingProblems }: Outcome): string {
+export function doubleRunCause({ cluster, fencingProblems }: Prediction): string {
   if (!cluster.options.fencingEnabled) return 'fencing is disabled';
   return [...new Set(fencingProblems.values())].join('; ') || 'its start does not wait for fencing';
 }
 
-export const doubleRunTexts = (outcome: Outcome): string[] =>
-  outcome.twice.map(
-    ({ resource, nodes }) => `${resource} runs twice, on ${nodes.join(' and ')}: ${doubleRunCause(outcome)}`,
+export const doubleRunTexts = (prediction: Prediction): string[] =>
+  prediction.twice.map(
+    ({ resource, nodes }) => `${resource} runs twice, on ${nodes.join(' and ')}: ${doubleRunCause(prediction)}`,
   );

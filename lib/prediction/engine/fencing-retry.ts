@@ -4,7 +4,7 @@
  */
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { faultsAfterRepair } from './events.js';
-import type { Outcome } from './predict.js';
+import type { Prediction } from './predict.js';
 import { predictSides, type SideEvents, type Situation } from './split.js';
 
 const GIVEN_UP = 'the DC has given up fencing until the next event or recheck';
@@ -16,17 +16,17 @@ const hasFailCount = ({ cluster, xml }: Primitive): boolean =>
   );
 
 /**
- * The alternative outcomes in which the DC does not retry fencing after a device is repaired. They are possible if the
+ * The alternative predictions in which the DC does not retry fencing after a device is repaired. They are possible if the
  * device has no fail count, because its cleanup then leaves the CIB unchanged.
  */
-export function withoutFencingRetry(before: Outcome, sides: readonly SideEvents[]): Situation[] {
+export function withoutFencingRetry(before: Prediction, sides: readonly SideEvents[]): Situation[] {
   const devices = (sides[0]?.events ?? []).flatMap((event) =>
     event.kind === 'repair' && event.primitive.fenceDevice ? event.primitive : [],
   );
   if (before.unfenced.length === 0 || devices.length === 0 || devices.some(hasFailCount)) return [];
-  const repaired = (outcome: Outcome): Outcome => ({
-    ...outcome,
-    facts: { ...outcome.facts, faults: devices.reduce(faultsAfterRepair, outcome.facts.faults) },
+  const repaired = (prediction: Prediction): Prediction => ({
+    ...prediction,
+    facts: { ...prediction.facts, faults: devices.reduce(faultsAfterRepair, prediction.facts.faults) },
   });
   const unchanged = predictSides(
     before,

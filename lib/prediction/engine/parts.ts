@@ -6,7 +6,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { schedule } from '../../scheduler/schedule.js';
-import { type Outcome, predict } from './predict.js';
+import { type Prediction, predict } from './predict.js';
 import { independentParts, restrictedTo } from './related.js';
 
 /** Up to this many primitives, the whole cluster is simulated if a failure could rebalance unrelated resources. */
@@ -14,11 +14,11 @@ const MAX_REBALANCED = 200;
 const NO_REBALANCING =
   'the failure of a resource moves no unrelated one, although some have no stickiness and may be rebalanced';
 
-export const failPermanently = (start: Outcome, primitive: Primitive): Outcome =>
+export const failPermanently = (start: Prediction, primitive: Primitive): Prediction =>
   predict(start, [{ kind: 'crash', primitive, isPermanent: true }]);
 
-/** @returns a faster `failPermanently` for the primitives of `start`. Its outcome may omit unaffected resources. */
-export function failureByParts(start: Outcome): (primitive: Primitive) => Outcome {
+/** @returns a faster `failPermanently` for the primitives of `start`. Its prediction may omit unaffected resources. */
+export function failureByParts(start: Prediction): (primitive: Primitive) => Prediction {
   const cluster = start.cluster;
   const all = primitivesOf(cluster);
   const mayRebalance = all.some((each) => !each.fenceDevice && isPlacedByLoad(each));
@@ -29,15 +29,15 @@ export function failureByParts(start: Outcome): (primitive: Primitive) => Outcom
   const partOf = new Map(parts.flatMap((part) => [...part].map((id) => [id, part] as const)));
   const loads = loadsOf(start);
   const assumptions = [...start.assumptions, ...(mayRebalance ? [NO_REBALANCING] : [])];
-  const starts = new Map<ReadonlySet<string>, Outcome>();
+  const starts = new Map<ReadonlySet<string>, Prediction>();
   return (primitive) => {
     const part = partOf.get(primitive.xml.id ?? '');
     if (!part) return failPermanently(start, primitive);
     const restricted = starts.get(part) ?? restrict({ ...start, assumptions }, new Set([...shared, ...part]), loads);
     starts.set(part, restricted);
     const counterpart = primitivesOf(restricted.cluster).find(({ id }) => id === primitive.id);
-    const outcome = counterpart && restricted.transitions.length === 0 && failPermanently(restricted, counterpart);
-    return outcome && staysWithin(outcome, part, cluster) ? outcome : failPermanently(start, primitive);
+    const prediction = counterpart && restricted.transitions.length === 0 && failPermanently(restricted, counterpart);
+    return prediction && staysWithin(prediction, part, cluster) ? prediction : failPermanently(start, primitive);
   };
 }
 
@@ -55,7 +55,7 @@ interface Load {
   readonly added: readonly number[];
 }
 
-function loadsOf({ cib, run }: Outcome): ReadonlyMap<string, Load> {
+function loadsOf({ cib, run }: Prediction): ReadonlyMap<string, Load> {
   const counts: number[][] = [];
   const count = ({ nodes }: Cluster): void => void counts.push(nodes.map(({ assigned }) => assigned.length));
   const cluster = schedule(cib, { ...run, beforeAssignment: (resource) => count(resource.cluster) });
@@ -65,7 +65,7 @@ function loadsOf({ cib, run }: Outcome): ReadonlyMap<string, Load> {
   return new Map(cluster.resources.map(({ id }, at) => [id, { before: between(0, at), added: between(at, at + 1) }]));
 }
 
-function restrict(start: Outcome, ids: ReadonlySet<string>, loads: ReadonlyMap<string, Load>): Outcome {
+function restrict(start: Prediction, ids: ReadonlySet<string>, loads: ReadonlyMap<string, Load>): Prediction {
   let included: number[] = [];
   const beforeAssignment = (resource: Resource): void => {
     const { nodes, resources } = resource.cluster;
@@ -82,7 +82,11 @@ function restrict(start: Outcome, ids: ReadonlySet<string>, loads: ReadonlyMap<s
 }
 
 /** False if the failure affects a node's state, or a resource outside the part other than a fence device. */
-function staysWithin({ transitions, unfenced, cluster }: Outcome, part: ReadonlySet<string>, before: Cluster): boolean {
+function staysWithin(
+  { transitions, unfenced, cluster }: Prediction,
+  part: ReadonlySet<string>,
+  before: Cluster,
+): boolean {
   const keepsNodes = ({ nodes }: Cluster): boolean =>
     nodes.every(
       ({ standby, unclean }, at) => standby === before.nodes[at]?.standby && unclean === before.nodes[at].unclean,

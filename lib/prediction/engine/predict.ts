@@ -34,7 +34,7 @@ export const NO_STATUS = 'all nodes are online, since the CIB has no status';
 export const hasNeverRun = (cib: Element): boolean => !cib.child('status')?.child('node_state');
 
 /** An idle cluster, and how it got there. It is the starting point for further events. */
-export interface Outcome extends WorldState {
+export interface Prediction extends WorldState {
   readonly cib: PredictedCib;
   readonly cluster: PredictedCluster;
   /** The placement before the events. */
@@ -80,7 +80,7 @@ export function worldOf(cluster: Cluster, infrastructure: Infrastructure, agents
  * The cluster after its pending actions have completed. If it has never run, all its nodes start first.
  * @param cluster the result of a scheduler run
  */
-export function baseline(cluster: Cluster, infrastructure: Infrastructure, agents?: AgentModel): Outcome {
+export function baseline(cluster: Cluster, infrastructure: Infrastructure, agents?: AgentModel): Prediction {
   const { cib, nodes } = cluster;
   const members = nodes.filter(({ kind }) => kind === 'cluster');
   const world = worldOf(cluster, infrastructure, agents);
@@ -108,21 +108,21 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure, agent
  * @param events happen at the same time
  * @param isFencingPending predicts only what the cluster does before any fencing completes
  */
-export function predict(from: Outcome, events: readonly ClusterEvent[], isFencingPending = false): Outcome {
+export function predict(from: Prediction, events: readonly ClusterEvent[], isFencingPending = false): Prediction {
   const cluster = from.cluster;
   const world = new World(from, cluster.nodes);
   for (const event of events) applyEvent(world, cluster, event);
   world.updateQuorum();
   world.isFencingPending = isFencingPending;
   const dead = [...world.facts.off.keys()].filter((name) => !world.facts.isolated.includes(name));
-  const outcome = playUntilIdle(world, cluster, from.placement, world.schedule());
-  const fencesLiveNode = outcome.transitions.some(({ fencings }) =>
+  const prediction = playUntilIdle(world, cluster, from.placement, world.schedule());
+  const fencesLiveNode = prediction.transitions.some(({ fencings }) =>
     fencings.some(({ target }) => !dead.includes(target)),
   );
-  if (isFencingPending || !fencesLiveNode) return outcome;
+  if (isFencingPending || !fencesLiveNode) return prediction;
   // A resource that does not require fencing starts while its old node still runs.
   const early = predict(from, events, true).twice.filter(({ resource }) => !world.twice.has(resource));
-  return { ...outcome, twice: [...outcome.twice, ...early] };
+  return { ...prediction, twice: [...prediction.twice, ...early] };
 }
 
 export function transitionLimit(world: World, first: Cluster): number {
@@ -134,13 +134,13 @@ export function transitionLimit(world: World, first: Cluster): number {
   return MAX_TRANSITIONS + world.nodes.length + (world.agents ? 4 : 2) * aborts;
 }
 
-function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Outcome {
+function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Prediction {
   const transitions: PlayedTransition[] = [];
   const limit = transitionLimit(world, first);
   for (let cluster = first; ; cluster = world.schedule()) {
     for (const last of transitions.slice(-1)) recordDoubleRuns(world, cluster, last);
     if (transitions.length > limit) {
-      return outcomeOf(world, cluster, {
+      return predictionOf(world, cluster, {
         before,
         transitions,
         stalled: `the cluster does not become idle: it repeats the ${repeatedAction(transitions)}`,
@@ -149,11 +149,11 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
     const reason = whyIdle(transitions, cluster, hasNeverRun(origin.cib) || world.facts.strays.length > 0);
     if (reason !== undefined) {
       world.assumptions.add(reason);
-      return outcomeOf(world, cluster, { before, transitions, stalled: undefined });
+      return predictionOf(world, cluster, { before, transitions, stalled: undefined });
     }
     const played = play(world, origin, cluster);
     if (played.operations.length === 0 && !played.changesNodes) {
-      return outcomeOf(world, cluster, { before, transitions, stalled: stallText(cluster) });
+      return predictionOf(world, cluster, { before, transitions, stalled: stallText(cluster) });
     }
     transitions.push(played);
   }
@@ -198,11 +198,11 @@ function recordDoubleRuns(world: World, cluster: Cluster, { operations }: Played
     if (activations.some(({ primitive }) => serviceOf(primitive) === resource)) world.twice.set(resource, nodes);
 }
 
-function outcomeOf(
+function predictionOf(
   world: World,
   cluster: Cluster,
-  history: Pick<Outcome, 'before' | 'transitions' | 'stalled'>,
-): Outcome {
+  history: Pick<Prediction, 'before' | 'transitions' | 'stalled'>,
+): Prediction {
   const placement = reallyActive(world, cluster, ({ state }) => state !== 'failed');
   for (const [service, instances] of history.before) {
     const lost = instances.find(

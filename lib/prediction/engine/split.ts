@@ -3,7 +3,7 @@
  * fencing, by the quorum device's vote and on remote nodes, so there can be several results.
  */
 import type { ClusterEvent } from './events.js';
-import { type Outcome, predict } from './predict.js';
+import { type Prediction, predict } from './predict.js';
 import type { QuorumState } from './quorum.js';
 import { firstToFence } from './race.js';
 import { doubleRunsIn, unionOf } from './strays.js';
@@ -15,30 +15,30 @@ export interface Situation {
    * The partitions that have a running node; one partition remains if all nodes are down. Operator commands apply to
    * the first.
    */
-  readonly sides: readonly [Outcome, ...Outcome[]];
-  /** The combined outcome of all partitions, with the first partition's CIB. */
-  readonly whole: Outcome;
+  readonly sides: readonly [Prediction, ...Prediction[]];
+  /** The combined prediction of all partitions, with the first partition's CIB. */
+  readonly whole: Prediction;
   /** The race results that lead to this state. */
   readonly conditions: readonly string[];
 }
 
-export const undivided = (whole: Outcome): Situation => ({ sides: [whole], whole, conditions: [] });
+export const undivided = (whole: Prediction): Situation => ({ sides: [whole], whole, conditions: [] });
 
 /** A partition and its events. */
 export interface SideEvents {
-  readonly from: Outcome;
+  readonly from: Prediction;
   readonly members: readonly string[];
   readonly events: readonly ClusterEvent[];
 }
 
 const nodeEvents = (
-  from: Outcome,
+  from: Prediction,
   kind: 'node-fails' | 'remote-isolated' | 'remote-reachable',
   names: readonly string[],
 ): ClusterEvent[] => from.cluster.nodes.flatMap((node) => (names.includes(node.name) ? { kind, node } : []));
 
 /** Cuts nodes off from all others and from the quorum device. */
-export function isolate(from: Outcome, names: readonly string[]): Situation[] {
+export function isolate(from: Prediction, names: readonly string[]): Situation[] {
   const [inside, outside] = [true, false].map((is) => from.members.filter((name) => names.includes(name) === is)) as [
     string[],
     string[],
@@ -58,7 +58,7 @@ export function isolate(from: Outcome, names: readonly string[]): Situation[] {
 }
 
 /** @param sides the members of each partition. All partitions reach the quorum device, which prefers the largest. */
-export function split(from: Outcome, sides: readonly (readonly string[])[]): Situation[] {
+export function split(from: Prediction, sides: readonly (readonly string[])[]): Situation[] {
   const { votes, isDeviceDown } = from.facts.quorum;
   const largest = sides.filter((side) => sides.every((other) => other.length <= side.length));
   if (votes.device === 0 || largest.length === 1) return divide(from, sides, largest[0]);
@@ -74,7 +74,7 @@ export function split(from: Outcome, sides: readonly (readonly string[])[]): Sit
 }
 
 function divide(
-  from: Outcome,
+  from: Prediction,
   sides: readonly (readonly string[])[],
   withDevice: readonly string[] | undefined,
   withoutDevice: QuorumState['deviceVote'] = 'taken',
@@ -102,10 +102,10 @@ function divide(
 }
 
 interface Side extends SideEvents {
-  /** The outcome before any fencing has completed. */
-  readonly early: Outcome;
-  /** The outcome if no other partition interferes. */
-  readonly alone: Outcome;
+  /** The prediction before any fencing has completed. */
+  readonly early: Prediction;
+  /** The prediction if no other partition interferes. */
+  readonly alone: Prediction;
 }
 
 const survivorsOf = ({ members, events }: SideEvents): string[] =>
@@ -121,7 +121,7 @@ function reassignDeviceVote(sides: readonly SideEvents[]): readonly SideEvents[]
 }
 
 /** @param before the whole cluster */
-export function predictSides(before: Outcome, partitions: readonly SideEvents[]): Situation[] {
+export function predictSides(before: Prediction, partitions: readonly SideEvents[]): Situation[] {
   const sides = reassignDeviceVote(partitions).map((side): Side => {
     const alone = predict(side.from, side.events);
     const isRace = partitions.length > 1 && alone.transitions.some(({ fencings }) => fencings.length > 0);
@@ -163,7 +163,7 @@ function afterFencing(
   { from, members, events, alone }: Side,
   dead: ReadonlySet<string>,
   stops: readonly ClusterEvent[],
-): Outcome {
+): Prediction {
   const extraEvents = [
     ...stops,
     ...nodeEvents(
@@ -176,15 +176,15 @@ function afterFencing(
 }
 
 function combine(
-  before: Outcome,
+  before: Prediction,
   partitions: readonly Side[],
-  results: readonly Outcome[],
+  results: readonly Prediction[],
   dead: ReadonlySet<string>,
   assumption: string | undefined,
 ): Omit<Situation, 'conditions'> {
-  const rank = ({ members, facts }: Outcome): number =>
+  const rank = ({ members, facts }: Prediction): number =>
     members.length + (facts.quorum.isQuorate ? before.members.length : 0);
-  const [main, ...rest] = results.toSorted((a, b) => rank(b) - rank(a)) as [Outcome, ...Outcome[]];
+  const [main, ...rest] = results.toSorted((a, b) => rank(b) - rank(a)) as [Prediction, ...Prediction[]];
   const sides = [main, ...rest.filter(({ members }) => members.length > 0)] as const;
   const placement = unionOf(sides.map((side) => side.placement));
   // A start in one partition does not wait for a stop in another, so the instances can overlap.
@@ -195,7 +195,7 @@ function combine(
   const lastFailures = partitions
     .filter(({ members }) => members.every((name) => dead.has(name)))
     .flatMap(({ early }) => early.transitions.filter(({ operations }) => operations.some(({ fault }) => fault)));
-  const whole: Outcome = {
+  const whole: Prediction = {
     ...main,
     before: before.placement,
     placement,
@@ -212,7 +212,7 @@ function combine(
 }
 
 /** The instances that ran in a partition before its events, except on nodes that the events power off. */
-function survivingPlacement(side: Side): Outcome['placement'] {
+function survivingPlacement(side: Side): Prediction['placement'] {
   const alive = survivorsOf(side);
   return new Map(
     [...side.from.placement].map(([service, instances]) => [
@@ -223,7 +223,7 @@ function survivingPlacement(side: Side): Outcome['placement'] {
 }
 
 /** Merges the partitions, keeping the first partition's configuration. */
-export function heal({ sides: [main, ...others], whole }: Situation): Outcome {
+export function heal({ sides: [main, ...others], whole }: Situation): Prediction {
   const merges = others.flatMap(({ cib, members, cluster }) =>
     cluster.nodes.flatMap((node): ClusterEvent[] => {
       const state = cib

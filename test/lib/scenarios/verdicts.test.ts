@@ -154,6 +154,22 @@ t.test('a Pacemaker that plans other actions is reported', async (t) => {
   );
 });
 
+t.test('Pacemaker 2 is reported if resources compete for capacity', async (t) => {
+  const simulate = async () => '<pacemaker-result><actions/></pacemaker-result>';
+  for (const [options, warns] of [
+    ['dc-version=2.1.5 placement-strategy=balanced', true],
+    ['dc-version=3.0.0 placement-strategy=balanced', false],
+    ['dc-version=2.1.5', false],
+  ] as const) {
+    const client = await (await running(t, [POWER, `property ${options}`])).session.cib();
+    const warning = await schedulerWarning(
+      { call: (request) => client.call(request), installedScheduler: async () => ({ simulate }) },
+      Date.UTC(2026, 0, 1),
+    );
+    t.equal(/Pacemaker 2.1.5 may place/.test(warning ?? ''), warns, options);
+  }
+});
+
 t.test('a resource whose stop is blocked is neither stopped nor started', async (t) => {
   const { test } = await running(t, [POWER, service('fs', 'op stop on-fail=block'), 'rsc_ticket t site: fs']);
   const events = 'scenario "blocked"\nticket grant site\nfail stop of fs\nticket revoke site';

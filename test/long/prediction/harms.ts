@@ -1,7 +1,7 @@
 /** The outages, restarts, fencing and double runs of one event, as predicted and as a lab's stand-ins recorded them. */
 import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
-import type { Outcome } from '../../../lib/prediction/engine/predict.js';
+import type { Prediction } from '../../../lib/prediction/engine/predict.js';
 import { doubleRunsIn } from '../../../lib/prediction/engine/strays.js';
 import type { Facts } from '../../../lib/scenarios/observed/facts.js';
 import { restarts } from '../../../lib/scenarios/restarts.js';
@@ -13,17 +13,17 @@ interface Account {
   readonly fenced: readonly string[];
 }
 
-const accountOf = (outcome: Outcome): Account => ({
-  active: [...outcome.placement].flatMap(([service, instances]) => instances.map((each) => ({ ...each, service }))),
-  restarted: [...outcome.placement.keys()].filter((service) => restarts(outcome, service)),
-  activeTwice: [...doubleRunsIn(outcome.before), ...doubleRunsIn(outcome.placement), ...outcome.twice].map(
+const accountOf = (prediction: Prediction): Account => ({
+  active: [...prediction.placement].flatMap(([service, instances]) => instances.map((each) => ({ ...each, service }))),
+  restarted: [...prediction.placement.keys()].filter((service) => restarts(prediction, service)),
+  activeTwice: [...doubleRunsIn(prediction.before), ...doubleRunsIn(prediction.placement), ...prediction.twice].map(
     ({ resource }) => resource,
   ),
-  fenced: outcome.fenced,
+  fenced: prediction.fenced,
 });
 
-export function compare(outcome: Outcome, facts: Facts) {
-  const cluster = outcome.cluster;
+export function compare(prediction: Prediction, facts: Facts) {
+  const cluster = prediction.cluster;
   const services = [
     ...new Set(
       primitivesOf(cluster).flatMap((each) => (!each.removed && servesClients(each) && serviceOf(each)) || []),
@@ -37,7 +37,7 @@ export function compare(outcome: Outcome, facts: Facts) {
       return [
         own.length === 0 ? `outage of ${id}` : [],
         own.some(({ isPromoted }) => isPromoted) ? [] : `outage of ${id}:Promoted`,
-        outcome.before.get(id)?.length && (own.length === 0 || restarted.includes(id)) ? `restart of ${id}` : [],
+        prediction.before.get(id)?.length && (own.length === 0 || restarted.includes(id)) ? `restart of ${id}` : [],
         activeTwice.includes(id) ? `double run of ${id}` : [],
       ].flat();
     }),
@@ -45,16 +45,16 @@ export function compare(outcome: Outcome, facts: Facts) {
   ];
   const placesOf = ({ active }: Account): string =>
     active
-      .filter(({ service }) => outcome.placement.has(service))
+      .filter(({ service }) => prediction.placement.has(service))
       .map(({ service, node, isPromoted }) => `${service}@${node}${isPromoted ? '*' : ''}`)
       .sort()
       .join(' ');
-  const predicted = harmsOf(accountOf(outcome));
+  const predicted = harmsOf(accountOf(prediction));
   const real = harmsOf(facts);
   return {
     missed: real.filter((each) => !predicted.includes(each)),
     falseAlarms: predicted.filter((each) => !real.includes(each)),
-    predicted: placesOf(accountOf(outcome)),
+    predicted: placesOf(accountOf(prediction)),
     real: placesOf(facts),
   };
 }
