@@ -7,12 +7,23 @@ import { basename, join } from 'node:path';
 import { assetsModule } from '../page.mjs';
 import { substituting } from './substitutes.js';
 
+/** The other check, `proof-checks`, costs too much CPU time (bench/hardening.mjs). */
+const HARDENING = ['bounds-checks'];
+
 /**
  * `identity` names the build, `aot` selects machine code instead of bytecode, and `cross` is the target and the Bun
  * executable of another architecture. Tests set `protocol`, the version range of a future release, and `entry`,
  * another program. `harden` lists the compiler's hardening checks.
  */
-const { outfile, identity, aot = false, harden = [], cross, protocol, entry } = JSON.parse(process.argv[2] ?? '{}');
+const {
+  outfile,
+  identity,
+  aot = false,
+  harden = HARDENING,
+  cross,
+  protocol,
+  entry,
+} = JSON.parse(process.argv[2] ?? '{}');
 if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile and identity');
 
 /** Substitutes the modules that depend on Node.js or read build files. */
@@ -96,7 +107,6 @@ const { logs } = await Bun.build({
   bytecode: !aot,
   compile: {
     outfile,
-    // `aotHarden` is off: it costs the scheduler's cases and the simulator about half as much CPU time again.
     ...(aot && { aot }),
     ...(aot && harden.length > 0 && { aotHarden: harden }),
     ...cross,
