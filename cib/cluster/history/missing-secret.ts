@@ -26,12 +26,14 @@ export const lacksSecret = ({ resource, xml, probe, task }: HistoryOperation): b
 export function confineToNode(operation: HistoryOperation): boolean {
   const { resource, node, xml, id, probe } = operation;
   if (resource.role > Role.stopped || cloneOf(resource) || bundleOf(resource)) return false;
-  if (!node.online || !resource.cluster.nodes.some((other) => other !== node && runsOn(resource, other))) return false;
+  // Maintenance mode allows no stop, and the operator may run the resource there.
+  if (node.maintenance) return false;
+  if (!resource.cluster.nodes.some((other) => other !== node && runsOn(resource, other))) return false;
   resource.role = Role.stopped;
   recordFailure(operation);
   prefer(resource, node, -INFINITY_SCORE, { source: 'failure', id, failure: operation });
   const isLatest = latestOn(resource, node)?.get('call-id') === xml.get('call-id');
-  if (probe && isLatest) resource.danglingMigrationSources.unshift(node);
+  if (probe && isLatest && node.online) resource.danglingMigrationSources.unshift(node);
   return true;
 }
 

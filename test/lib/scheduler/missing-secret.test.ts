@@ -62,3 +62,28 @@ t.test('in a group that runs on another node', async (t) => {
   t.same(changes(['db', 'monitor', 'n2', 1], ['db', 'stop', 'n2', 0]), [], 'the stop is not repeated');
   t.same(changes(['db', 'stop', 'n2', 1]), [], 'a failed stop leaves the dependants running');
 });
+
+t.test('the state of the node that lacks the secret', async (t) => {
+  const changes = (task: string, incident: Partial<Incident>): string[] | undefined => {
+    const cib = incidentCib({
+      options: { 'fencing-enabled': 'true' },
+      nodes: ['n1', 'n2'],
+      constraints: '<rsc_location id="l" rsc="db" node="n1" score="1"/>',
+      resources: `${primitive('db')}<primitive id="power" class="stonith" type="fence_x"/>`,
+      active: { db: 'n1' },
+      operations: [['db', task, 'n2', 1]],
+      ...incident,
+    });
+    for (const entry of cib.walk())
+      if (entry.id === 'db_last_failure_0') entry.set('op-status', `${Execution.noSecrets}`);
+    return schedule(cib, { now: 1e12, safeguards: true })
+      .graph?.synapses.filter(({ action }) => !action.pseudo && !/^power|_monitor_/.test(action.key))
+      .map(({ action }) => `${action.task} ${action.node?.name}`);
+  };
+  const down = (expected: string) => ({ n2: { in_ccm: 'false', crmd: 'offline', join: 'down', expected } });
+  t.same(changes('stop', { states: down('down') }), [], 'it is not fenced after a clean shutdown');
+  for (const task of ['monitor', 'stop'])
+    t.same(changes(task, { states: down('member') }), ['stonith n2'], 'its loss does not restart the resource');
+  t.same(changes('stop', { states: down('down'), active: {} }), ['start n1', 'stonith n2'], 'a recovery needs fencing');
+  t.same(changes('monitor', { attributes: { n2: { maintenance: 'true' } } }), [], 'maintenance mode allows no stop');
+});
