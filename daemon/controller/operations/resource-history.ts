@@ -69,9 +69,21 @@ export function recordSuccess(
   }
 }
 
-/** Even a start that fails may leave something to stop. */
-export function noteStart(history: ResourceHistory, { action, parameters }: ResourceAction): void {
-  if (action === 'start' || action === 'migrate_from') history.parameters = parameters;
+/** The exit statuses with which an agent rejects its parameters, or a program or device that they name. */
+const REJECTIONS = new Set<number>([
+  Exit.invalidParameter,
+  Exit.insufficientPrivileges,
+  Exit.notInstalled,
+  Exit.notConfigured,
+]);
+
+/**
+ * Even a start that fails may leave something to stop. But parameters that the agent has rejected would also fail the
+ * stop, and get the node fenced.
+ */
+export function noteStart(history: ResourceHistory, { request, status, exitStatus }: OperationResult): void {
+  if (status === 'pending' || (status === 'done' && REJECTIONS.has(exitStatus))) return;
+  if (request.action === 'start' || request.action === 'migrate_from') history.parameters = request.parameters;
 }
 
 /**

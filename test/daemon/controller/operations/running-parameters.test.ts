@@ -51,5 +51,7 @@ t.test('a stop gets the parameters of a start that has failed', async (t) => {
     play('cluster', new Element('lrm_rsc_op'), ...steps).get('db')?.parameters;
   t.same(parametersAfter(['monitor', OLD, 7], ['start', NEW, 1]), NEW);
   t.same(parametersAfter(['start', OLD], ['stop', OLD], ['migrate_from', NEW, 1]), NEW);
+  for (const exit of [2, 4, 5, 6])
+    t.same(parametersAfter(['start', OLD], ['stop', OLD], ['start', NEW, exit]), OLD, 'unless the agent rejected them');
   t.same(parametersAfter(['start', OLD], ['reload', NEW, 1]), OLD, 'a failed reload has changed nothing');
 });
