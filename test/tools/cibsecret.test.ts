@@ -1,6 +1,8 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
+import { CibError } from '../../cib/result/error.js';
 import { markedCommand } from '../../lib/hosts/login-shell.js';
 import { cibsecret } from '../../tools/cibsecret/main.js';
 import type { PcsContext } from '../../tools/pcs/cli/context.js';
@@ -145,4 +147,28 @@ t.test('usage errors', async (t) => {
     ['get bare ..', "cibsecret: Invalid name '..'\n"],
   ];
   for (const [line, stderr] of cases) t.match(await run(line), { code: 64, stdout: '', stderr }, line);
+});
+
+t.test('the node that has missed a change does not spread its old secret', async (t) => {
+  const ban = `<rsc_location id="cibsecret-outdated-bare-on-me" rsc="bare" node="${hostname()}" score="-INFINITY"/>`;
+  cib.reset({ ...SECTIONS, nodes: `<node id="1" uname="up"/><node id="2" uname="${hostname()}"/>`, constraints: ban });
+  t.match(await run('sync'), { code: 1, stdout: /^$/, stderr: /missed a change.*cibsecret-outdated-bare-on-me/s });
+});
+
+t.test('without quorum, a secret changes although no ban can be added', async (t) => {
+  cib.reset({ ...SECTIONS, nodes: '<node id="1" uname="down"/>' });
+  await run('set bare key old');
+  writeFileSync(join(cib.directory, 'bin', 'ssh'), '#!/bin/sh\nexit 255\n');
+  const withoutQuorum: typeof cibsecret = {
+    ...cibsecret,
+    async run(args, context) {
+      const client = await context.cib();
+      const call: typeof client.call = (request) =>
+        request.operation === 'query' ? client.call(request) : Promise.reject(new CibError('no_quorum'));
+      return cibsecret.run(args, { ...context, cib: async () => ({ ...client, call }) });
+    },
+  };
+  const result = await cib.run(withoutQuorum, 'set bare key new', { env: world });
+  t.match(result, { code: 0, stderr: /^warning: cannot ban bare from down without quorum/ });
+  t.same(await run('get bare key'), { ...done, stdout: 'new\n' });
 });

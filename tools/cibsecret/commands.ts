@@ -3,7 +3,7 @@ import { removeCommand, setCommand } from '../../lib/agents/secret-changes.js';
 import { SECRET, type SecretStore } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
-import { banOutdated, removeBans } from './outdated.js';
+import { banOutdated, removeBans, requireUpToDate } from './outdated.js';
 import { affectedParameters, getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
 import type { Peers } from './peers.js';
 
@@ -69,11 +69,7 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   if (current !== SECRET) await checkSharing(job, resource, parameter);
   await peers.check();
   // Before the files change, so that a repetition of an interrupted command still sees the old value.
-  if (client && current === SECRET && store.get(resource, parameter) !== secret) {
-    const banned = await banOutdated(client, resource, peers.missed);
-    if (banned)
-      job.note(`Banned ${banned} from ${peers.missed.join(', ')} until \`cibsecret sync\` updates the secret`);
-  }
+  if (current === SECRET && store.get(resource, parameter) !== secret) await banFromMissed(job, resource);
   store.set(resource, parameter, secret);
   await peers.run(
     `Syncing ${store.fileOf(resource, parameter)} to`,
@@ -83,6 +79,18 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   await setParameter(client, resource, parameter, SECRET);
   for (const id of await plainTextIds(client, resource, parameter))
     job.context.warn(`warning: another value of ${parameter} remains in the CIB, in nvpair ${id}\n`);
+}
+
+async function banFromMissed({ client, peers, context, note }: Job, resource: string): Promise<void> {
+  const nodes = peers.missed.join(', ');
+  try {
+    const banned = client && (await banOutdated(client, resource, peers.missed));
+    if (banned) note(`Banned ${banned} from ${nodes} until \`cibsecret sync\` updates the secret`);
+  } catch (error) {
+    if (!(error instanceof CibError) || error.code !== 'no_quorum') throw error;
+    const advice = 'run `cibsecret sync` here before the cluster starts there';
+    context.warn(`warning: cannot ban ${resource} from ${nodes} without quorum; ${advice}\n`);
+  }
 }
 
 /** Standard input keeps the secret off the command line, which every user can see. */
@@ -139,7 +147,8 @@ async function remove(job: Job, resource: string, parameter: string): Promise<un
   await removeFiles(job, resource, parameter);
 }
 
-async function sync({ client, store, peers, note }: Job): Promise<undefined> {
+async function sync({ client, store, peers, context, note }: Job): Promise<undefined> {
+  if (client) await requireUpToDate(client, context);
   await peers.check();
   await peers.sync(store);
   for (const ban of client ? await removeBans(client, peers.reached) : [])

@@ -2,10 +2,14 @@
  * A node that misses the change of a secret keeps the old one. With that, a start and the following stop can fail, and
  * get the node fenced. So the resource is banned there until `sync` has reached the node.
  */
+import { hostname } from 'node:os';
+import { CibError } from '../../cib/result/error.js';
 import { resourcesIn, sectionIn } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { Context } from '../../lib/command/context.js';
+import { controllerNodeName } from '../../lib/command/daemons.js';
 import { changeCib } from '../../lib/editing/workspace.js';
 
 const PREFIX = 'cibsecret-outdated-';
@@ -33,13 +37,28 @@ export async function banOutdated(
   return banned;
 }
 
+const bansIn = (cib: Element): Element[] =>
+  (sectionIn(cib, 'constraints')?.elements('rsc_location') ?? []).filter(({ id }) => id?.startsWith(PREFIX));
+
+/** @throws CibError if this node has missed a change, which its `sync` would undo on all other nodes */
+export async function requireUpToDate(client: CibClient, context: Context): Promise<void> {
+  const bans = bansIn((await client.call({ operation: 'query' })).output as Element);
+  if (bans.length === 0) return;
+  const name = await controllerNodeName(context);
+  const names = name === undefined ? [hostname(), hostname().replace(/\..*/, '')] : [name];
+  const ban = bans.find((each) => names.includes(each.get('node') ?? ''));
+  if (!ban) return;
+  throw new CibError('error', `Cannot sync: this node has missed a change of a secret of ${ban.get('rsc')}`, {}, [
+    `Run \`cibsecret sync\` on another node. To copy this node's secrets anyway, first delete the constraint ${ban.id}`,
+  ]);
+}
+
 /** @returns the removed constraints */
 export async function removeBans(client: CibClient, nodes: readonly string[]): Promise<Element[]> {
   if (nodes.length === 0) return [];
   let bans: Element[] = [];
   await changeCib(client, (cib) => {
-    const locations = sectionIn(cib, 'constraints')?.elements('rsc_location') ?? [];
-    bans = locations.filter((each) => each.id?.startsWith(PREFIX) && nodes.includes(each.get('node') ?? ''));
+    bans = bansIn(cib).filter((each) => nodes.includes(each.get('node') ?? ''));
     for (const ban of bans) ban.remove();
   });
   return bans;
