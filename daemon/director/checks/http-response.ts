@@ -18,12 +18,16 @@ export interface ResponseHead {
 }
 
 /**
- * Skips interim responses.
+ * Skips blank lines and interim responses.
  * @throws if the response is not HTTP
  */
 export async function readHead(conversation: Conversation): Promise<ResponseHead> {
   for (;;) {
-    const [, version, digits, reason = ''] = STATUS_LINE.exec(await conversation.expect(STATUS_LINE)) ?? [];
+    const line = (await conversation.line())?.trim();
+    if (line === undefined) throw new Error('connection closed without a response');
+    if (line === '') continue;
+    const [, version, digits, reason = ''] = STATUS_LINE.exec(line) ?? [];
+    if (version === undefined) throw new Error(line);
     const code = Number(digits);
     const headers = await readHeaders(conversation);
     if (code >= 200 || code === SWITCHING_PROTOCOLS) return { status: `${version} ${code} ${reason}`, code, headers };

@@ -195,6 +195,8 @@ t.test('HTTP responses of shell scripts', async (t) => {
     ['HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\nnot synced', false],
     ['HTTP/1.1 200 OK\r\nTransfer-Encoding: Chunked\r\n\r\n3;a=b\r\nsyn\r\n3\r\nced\r\n0\r\n\r\n', true],
     ['HTTP/1.1 100 Continue\r\n\r\nHTTP/1.0 200\r\n\r\nsynced', true],
+    ['\r\nHTTP/1.1 200 OK\r\n\r\nsynced', true],
+    ['HTTP/1.1 200 OK\r\r\n\r\nsynced', true],
     ['synced\r\n\r\nsynced', false],
     ['HTTP/1.1 101 Switching\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n', false],
   ];
