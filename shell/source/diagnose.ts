@@ -3,6 +3,7 @@
 import { dcVersionOf } from '../../cib/document/release.js';
 import { CibError, errorsIn } from '../../cib/result/error.js';
 import { configuredPrimitives, type ResourceView } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { ignoredAdvice } from '../../lib/command/crm-conf.js';
 import { nearest } from '../../lib/command/suggest.js';
@@ -53,7 +54,7 @@ export const isTestFile = (file: string): boolean => /\.test$/i.test(file);
 export async function diagnose(sources: readonly Source[], given: Surroundings): Promise<Diagnosis> {
   const configuration = sources.filter(({ file }) => !isTestFile(file));
   const alone = await load(configuration, given);
-  const surroundings = given.ofPart && isPart(alone) ? given.ofPart : given;
+  const surroundings = given.ofPart && isPart(alone, given.ofPart.base) ? given.ofPart : given;
   const loaded = surroundings === given ? alone : await load(configuration, surroundings);
   const { entries, workspace } = loaded;
   const found = [
@@ -80,11 +81,17 @@ export async function diagnose(sources: readonly Source[], given: Surroundings):
   return { diagnostics: [...unique.values()].sort(byPlace), entries, workspace };
 }
 
-/** A whole configuration has a fence device, or a property that does without one. */
-function isPart({ entries, workspace }: Loaded): boolean {
+/**
+ * A whole configuration has a fence device, or a property that does without one. If it has lost those by mistake, it
+ * still has most of the cluster's primitives.
+ */
+function isPart({ entries, workspace }: Loaded, cluster: Element): boolean {
   const fences = ({ isFenceDevice, agent }: ResourceView): boolean => isFenceDevice && agent?.type !== STAND_IN_TYPE;
   const hasProperties = entries.all.some(({ kind }) => kind === PROPERTY);
-  return entries.all.length > 0 && !hasProperties && !configuredPrimitives(workspace.cib).some(fences);
+  if (entries.all.length === 0 || hasProperties || configuredPrimitives(workspace.cib).some(fences)) return false;
+  const stated = new Set(entries.all.flatMap(({ ids }) => ids));
+  const primitives = configuredPrimitives(cluster).filter(({ isFenceDevice }) => !isFenceDevice);
+  return 2 * primitives.filter(({ id }) => stated.has(id)).length <= primitives.length;
 }
 
 const PARTIAL = {

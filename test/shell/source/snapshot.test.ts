@@ -61,6 +61,12 @@ t.test("a team's files may refer to the cluster's other objects", async (t) => {
   );
 });
 
+t.test('a whole configuration that has lost its fence devices is not taken for a part', async (t) => {
+  const [status, ...found] = await check(`primitive db ocf:pacemaker:Dummy\n${WEB}`);
+  t.equal(status, 1);
+  t.notOk(found.includes('note files-partial'));
+});
+
 t.test('a unit needs its own file or that of its template', async (t) => {
   const units = unitFiles([join(directory, 'units')]);
   t.same(units, ['app@.service', 'plain.timer']);
