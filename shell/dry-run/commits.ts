@@ -1,7 +1,9 @@
 /** The commits of a script's dry run. The cluster acts on each one, so the plan of their sum can miss an interruption. */
 import { withoutInstance } from '../../cib/cluster/find.js';
+import { chainRenames } from '../../cib/merge/recorded.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
+import { restrictionWarning } from '../../lib/clients/cib/restricted.js';
 import {
   type Effect,
   effectText,
@@ -11,12 +13,12 @@ import {
 } from '../../lib/editing/impact.js';
 import type { Objection, Safeguards } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
+import type { Environment } from '../../lib/os/environment.js';
 
-interface Commit {
+interface Commit extends Safeguards {
   /** Such as `line 3`. */
   readonly place: string;
   readonly edits: Edits;
-  readonly noInterrupt: boolean | undefined;
 }
 
 interface PlannedCommit extends Omit<Commit, 'edits'> {
@@ -39,6 +41,7 @@ export class ScriptCommits {
   private cib: Element;
   private writes = 0;
   private erasures = 0;
+  private renamings = 0;
 
   constructor(
     private readonly copy: PreviewClient,
@@ -52,24 +55,32 @@ export class ScriptCommits {
     return this.planned.length + Number(this.last !== undefined);
   }
 
+  /** The `--if-plan` of a script's only commit, whose plan is that of the sum. */
+  get ifPlan(): string | undefined {
+    return this.count === 1 ? this.last?.ifPlan : undefined;
+  }
+
   /** Records the writes since the previous call as one commit, if there are any. */
-  async record(place: string, { noInterrupt }: Safeguards): Promise<void> {
-    const { writes, stops, renames, erased } = this.copy;
+  async record(place: string, { ifPlan, noInterrupt }: Safeguards): Promise<void> {
+    const { writes, stops, renamings, erased } = this.copy;
     if (writes === this.writes && erased.length === this.erasures) return;
     await this.planLast();
     const cib = this.copy.cib.clone();
+    const renames = chainRenames(renamings.slice(this.renamings));
     this.last = {
       place,
+      ifPlan,
       noInterrupt,
       edits: { base: this.cib, cib, stops, renames, erased: erased.slice(this.erasures) },
     };
     this.cib = cib;
     this.writes = writes;
     this.erasures = erased.length;
+    this.renamings = renamings.length;
   }
 
   /** What the plan of the sum lacks. */
-  async judge(sum: Impact | undefined, { ifPlan }: Safeguards): Promise<Judgement> {
+  async judge(sum: Impact | undefined, { ifPlan }: Safeguards, env: Environment): Promise<Judgement> {
     if (this.count > 1 || this.last?.noInterrupt) await this.planLast();
     const known = new Set(interruptionsIn(sum).map(({ subject }) => withoutInstance(subject)));
     const warnings = this.planned.flatMap(({ place, impact }) =>
@@ -77,14 +88,20 @@ export class ScriptCommits {
         .filter(({ subject }) => !known.has(withoutInstance(subject)))
         .map((effect) => `${place} also causes an interruption: ${effectText(effect).replace(/ +/, ' ')}`),
     );
-    if (ifPlan === undefined || this.count <= 1) return { warnings, objection: this.objectionToInterruptions() };
-    const message = `--if-plan admits one commit, but the script has ${this.count}`;
-    return { warnings, objection: { code: 'ESTALE', message } };
+    if (ifPlan !== undefined && this.count > 1) {
+      const message = `--if-plan admits one commit, but the script has ${this.count}`;
+      return { warnings, objection: { code: 'ESTALE', message } };
+    }
+    for (const { place } of this.planned.filter((each) => this.count > 1 && each.ifPlan !== undefined))
+      warnings.push(`${place}: --if-plan is not checked, because the script has several commits`);
+    return { warnings, objection: await this.objectionToInterruptions(env) };
   }
 
-  private objectionToInterruptions(): Objection | undefined {
-    for (const { place, impact, noInterrupt } of this.planned) {
-      const objection = noInterrupt ? objectionToInterruptions({ impact }) : undefined;
+  private async objectionToInterruptions(env: Environment): Promise<Objection | undefined> {
+    const guarded = this.planned.filter(({ noInterrupt }) => noInterrupt);
+    const restriction = guarded.length > 0 ? await restrictionWarning(this.copy, env) : undefined;
+    for (const { place, impact } of guarded) {
+      const objection = objectionToInterruptions({ impact, restriction });
       if (objection) return { ...objection, message: `${objection.message} (${place})` };
     }
     return undefined;

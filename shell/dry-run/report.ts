@@ -35,10 +35,11 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   }
   // If a copy was edited and then committed, the cluster's changes say it all.
   const [shadow = '', copy] = changed.find(([name]) => name === '') ?? changed[0] ?? [];
-  const plan = await (copy ? planOfCopy(session, copy, shadow) : emptyPlan(session.options));
   if (isScript) await previews.endStep('the end of the script', session.options, session.now);
   const { commits } = previews;
-  const steps = await commits?.judge(plan.impact, session.options);
+  const ifPlan = session.options.ifPlan ?? commits?.ifPlan;
+  const plan = await (copy ? planOfCopy(session, copy, shadow, ifPlan) : emptyPlan({ ifPlan }));
+  const steps = await commits?.judge(plan.impact, session.options, session.env);
   for (const text of [...plan.warnings, ...(steps?.warnings ?? [])]) session.say('warning', text);
   const isSum = commits !== undefined && commits.count > 1;
   // --if-plan admits one commit.
@@ -52,13 +53,18 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   return problem ? { ...result, ok: false, status: 1 } : result;
 }
 
-export async function planOfCopy(session: Session, copy: PreviewClient, shadow: string): Promise<Plan> {
+export async function planOfCopy(
+  session: Session,
+  copy: PreviewClient,
+  shadow: string,
+  ifPlan = session.options.ifPlan,
+): Promise<Plan> {
   const { now, env, options } = session;
   return planOfPreview(copy, {
     now,
     env,
     secret: await secretNames(session),
-    ifPlan: options.ifPlan,
+    ifPlan,
     noInterrupt: options.noInterrupt,
     impactOf: shadow === '' ? undefined : (edits: Edits) => impactOfCopy(session, edits, shadow),
   });

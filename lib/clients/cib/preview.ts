@@ -19,7 +19,8 @@ export class PreviewClient implements CibClient {
   /** The number of requests that have changed the copy. */
   writes = 0;
   stops: Stops | undefined;
-  renames: Renames = [];
+  /** Those of each request that has any. */
+  readonly renamings: Renames[] = [];
   readonly erased: ErasedHistory[] = [];
   private readonly copy: Cib;
 
@@ -39,6 +40,10 @@ export class PreviewClient implements CibClient {
   /** The whole CIB with the changes. */
   get cib(): Element {
     return this.copy.root;
+  }
+
+  get renames(): Renames {
+    return chainRenames(this.renamings);
   }
 
   get location(): string {
@@ -65,7 +70,7 @@ export class PreviewClient implements CibClient {
     const options = { ...request.options, noModificationTime: true };
     const { output, version, edits } = await perform(this.copy, { ...request, options }, { ...environment, validate });
     if (edits) this.writes++;
-    if (edits && request.note?.renames) this.renames = chainRenames([this.renames, parseRenames(request.note.renames)]);
+    if (edits && request.note?.renames) this.renamings.push(parseRenames(request.note.renames));
     if (edits?.changesConfiguration && !request.options?.withoutQuorum) this.needsQuorum = true;
     return { output: output?.clone(), version, upgrade };
   }

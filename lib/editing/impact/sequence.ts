@@ -1,7 +1,6 @@
 /** The impact of each of several commits, on the cluster as the earlier ones leave it. */
 import { ignoreCibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { serialize } from '../../../cib/xml/serialize.js';
+import { type Element, equal } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
 import { reactionTo } from '../../prediction/engine/change.js';
@@ -10,8 +9,6 @@ import { predictEdits, withStatus } from './edits.js';
 import type { Impact } from './impact.js';
 import { scheduleConfigured } from './predict.js';
 
-const statusText = (cib: Element): string => cib.elements('status').map((status) => serialize(status))[0] ?? '';
-
 export class ImpactSequence {
   private previous: Element | undefined;
 
@@ -19,11 +16,9 @@ export class ImpactSequence {
 
   /** @param edits of whole CIBs, whose status lacks the results of the earlier commits' actions */
   async next(edits: Edits, at: number): Promise<Impact> {
-    // An edit of the status, such as a cleanup, fits only the status that it was made on.
-    const keepsStatus = statusText(edits.base) === statusText(edits.cib);
-    const status = this.previous && keepsStatus ? await idleStatus(this.previous, at) : undefined;
+    const status = this.previous && (await idleStatus(this.previous, at));
     const step = status
-      ? { ...edits, base: withStatus(edits.base, status), cib: withStatus(edits.cib, status) }
+      ? { ...edits, base: withStatus(edits.base, status), cib: withStatus(edits.cib, editedStatus(status, edits)) }
       : edits;
     this.previous = step.cib;
     return predictEdits(step, this.client, at);
@@ -33,4 +28,30 @@ export class ImpactSequence {
 async function idleStatus(cib: Element, at: number): Promise<Element | undefined> {
   const cluster = await scheduleConfigured(cib, at).catch(ignoreCibError);
   return cluster && reactionTo(cluster, { agents: USUAL_AGENTS }).status();
+}
+
+/** A predicted status with the commit's own edits of the status, such as a cleanup or a transient attribute. */
+function editedStatus(predicted: Element, { base, cib }: Edits): Element {
+  const before = base.child('status');
+  const after = cib.child('status');
+  if (!after || (before && equal(before, after))) return predicted;
+  const edited = predicted.clone();
+  repeatEdits(edited, before, after);
+  return edited;
+}
+
+function repeatEdits(target: Element, before: Element | undefined, after: Element): void {
+  for (const name of new Set([...(before?.attributeNames() ?? []), ...after.attributeNames()])) {
+    const value = after.get(name);
+    if (value === undefined) target.unset(name);
+    else if (value !== before?.get(name)) target.set(name, value);
+  }
+  for (const { name, id } of before?.elements() ?? []) if (!after.child(name, id)) target.child(name, id)?.remove();
+  for (const child of after.elements()) {
+    const old = before?.child(child.name, child.id);
+    if (old && equal(old, child)) continue;
+    const own = target.child(child.name, child.id);
+    if (own) repeatEdits(own, old, child);
+    else target.append(child.clone());
+  }
 }
