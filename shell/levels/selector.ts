@@ -39,6 +39,13 @@ export function objectsOf(configuration: Configuration, word: string): readonly 
   );
 }
 
+/** Replaces each selector by the ids that it matches in any of these. A word without a match stays. */
+export const idsAcross = (configurations: readonly Configuration[], words: readonly string[]): string[] =>
+  words.flatMap((word) => {
+    const found = isSelector(word) ? configurations.flatMap((each) => objectsOf(each, word)) : [];
+    return found.length > 0 ? [...new Set(found.map(({ id }) => id))] : word;
+  });
+
 function membersOf(configuration: Configuration, { kind, element }: ConfiguredObject): ConfiguredObject[] {
   const members =
     kind === TAG ? element.elements('obj_ref') : RESOURCES.has(element.name) ? resourceView(element).members : [];

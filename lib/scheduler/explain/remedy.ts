@@ -1,5 +1,6 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { schedule } from '../schedule.js';
+import { addScores, missingScores } from './assumed-scores.js';
 import { configurationEdits, type Findings, undoingEdits } from './candidates.js';
 import type { Correction } from './correction.js';
 import { costOf } from './cost.js';
@@ -15,6 +16,7 @@ const MAX_ATTEMPTS = 30;
 interface Success {
   readonly edit: Edit;
   readonly after: Subject;
+  readonly assumesScores: boolean;
 }
 
 /** @returns undefined if the edit does not alter the result */
@@ -30,30 +32,36 @@ export function findRemedy(
   commandOf: (correction: Correction) => string,
   argumentsOf?: (correction: Correction) => string,
 ): Remedy | undefined {
-  const attempt: Attempt = (edit) => {
+  const scores = missingScores(cluster);
+  const attemptWith = (edit: Edit, assumesScores: boolean): Success | undefined => {
     const cib = cluster.cib.clone();
     if (!edit.apply(cib)) return undefined;
+    if (assumesScores) addScores(cib, scores);
     const after = subjectNamed(schedule(cib, { now: cluster.run.now }), findings.subject.id);
     if (!after || !altersResult(findings, after)) return undefined;
     const isHarmful = edit.corrections.some(
       (each) => each.kind === 'delete-constraint' && isNeeded(each.id, cluster, after.resource.cluster),
     );
-    return isHarmful ? undefined : { edit, after };
+    return isHarmful ? undefined : { edit, after, assumesScores };
   };
+  const mayStartClone = ({ corrections }: Edit): boolean =>
+    scores.length > 0 && !findings.runs && corrections.some(({ kind }) => kind === 'start');
+  const attempt: Attempt = (edit) =>
+    attemptWith(edit, false) ?? (mayStartClone(edit) ? attemptWith(edit, true) : undefined);
   const undoing = distinct(undoingEdits(cluster, findings));
   const found =
     firstOf(undoing, attempt) ??
     fewestOf(undoing, attempt) ??
     firstOf(distinct(configurationEdits(cluster, findings)), attempt);
   if (!found) return undefined;
-  const { edit, after } = found;
+  const { edit, after, assumesScores } = found;
   const commands = edit.corrections.map(commandOf);
   return {
     change: edit.text,
     command: commands.join('; '),
     commands,
     ...(argumentsOf && commands.length > 0 && { arguments: edit.corrections.map(argumentsOf) }),
-    result: resultOf(after),
+    result: assumesScores ? `${after.id} would run once an instance is promoted` : resultOf(after),
     cost: costOf(findings.subject, cluster, after.resource.cluster),
   };
 }

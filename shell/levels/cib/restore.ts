@@ -13,7 +13,7 @@ import type { Session } from '../../session.js';
 import { reportDeadline, withCommitWords } from '../commit-words.js';
 import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
-import { isSelector, objectsOf } from '../selector.js';
+import { idsAcross } from '../selector.js';
 import {
   configurationInUse,
   configurationNamed,
@@ -112,12 +112,7 @@ export const RESTORE = command({
 type Restoration = Restored & { readonly renames: Renames | undefined };
 
 function limitedTo(words: readonly string[], current: Element, whole: Restoration, session: Session): Restoration {
-  const ids = words.flatMap((text) => {
-    const found = isSelector(text)
-      ? [whole.cib, current].flatMap((cib) => objectsOf(new Configuration(cib), text))
-      : [];
-    return found.length > 0 ? [...new Set(found.map(({ id }) => id))] : text;
-  });
+  const ids = idsAcross([new Configuration(whole.cib), new Configuration(current)], words);
   for (const tag of words.filter((text) => new Configuration(current).find(text)?.kind === TAG))
     session.say('warning', `this restores the tag ${tag} itself; for its resources, write tag:${tag}`);
   const workspace = new Workspace(current);

@@ -6,6 +6,7 @@ import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { noteStaged, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { idsAcross } from '../selector.js';
 
 type Direction = 'undo' | 'redo';
 
@@ -28,16 +29,18 @@ async function step(name: Direction, session: Session): Promise<CommandResult<ne
   return { messages: [{ level: 'info', text: `${name}: ${label}` }, ...(await session.follow())] };
 }
 
-async function dropEdits(ids: readonly string[], session: Session): Promise<CommandResult<never>> {
+async function dropEdits(words: readonly string[], session: Session): Promise<CommandResult<never>> {
   const workspace = await session.workspace({ showsConflicts: false });
+  const ids = idsAcross([workspace.original, workspace], words);
+  const named = words.join(', ');
   workspace.edit((editor) => {
     for (const text of restoreObjects(editor, workspace.base, ids, workspace.renames)) session.say('warning', text);
     if (!equal(editor.cib, workspace.cib)) return [];
-    throw nothingStaged(session, `no staged edit of ${ids.join(', ')}`, `restore <revision> ${ids.join(' ')}`);
+    throw nothingStaged(session, `no staged edit of ${named}`, `restore <revision> ${words.join(' ')}`);
   });
   // The dropped edits may have been the ones that conflicted with the cluster.
   for (const message of await session.follow()) session.tell(message);
-  return remarks(`undo: dropped the staged edits of ${ids.join(', ')}`);
+  return remarks(`undo: dropped the staged edits of ${named}`);
 }
 
 const EDITED: Expectation = {
@@ -52,7 +55,7 @@ const EDITED: Expectation = {
 export const UNDO = command({
   name: 'undo',
   summary: 'Undo the last staged edit, or those of some objects',
-  help: `${helpOf('undo')}\n\nWith IDs, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
+  help: `${helpOf('undo')}\n\nWith IDs, patterns or \`tag:TAG\`, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
   effect: 'edits',
   grammar: many(word(EDITED)),
   run: (ids: string[], session) => (ids.length > 0 ? dropEdits(ids, session) : step('undo', session)),

@@ -87,11 +87,9 @@ async function setOne(session: Session, workspace: Workspace, given: string, ass
     const parts = resourceView(holder)
       .within()
       .flatMap((part) => [part.id, part.template?.id ?? '']);
-    // A template's value is meant for its later primitives too.
-    const isKept = (part: string): boolean => {
-      const element = elementOf(workspace, part);
-      return element.name === 'template' && settingsOf(element, 'meta_attributes').usual(name) === value;
-    };
+    // The same value stays: a member was stopped by itself, and a template's is meant for its later primitives too.
+    const isKept = (part: string): boolean =>
+      settingsOf(elementOf(workspace, part), 'meta_attributes').usual(name)?.toLowerCase() === value.toLowerCase();
     for (const part of new Set(parts))
       if (part !== id && covered.has(part) && !isKept(part)) cleared.push([part, name]);
     for (const member of opposite === undefined ? [] : membersWith(holder, opposite)) {

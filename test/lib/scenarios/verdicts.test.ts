@@ -41,6 +41,15 @@ t.test('a database without scores is down', async (t) => {
   t.match((await step('cluster health')).said, 'db has no promoted instance [resource-down]');
 });
 
+t.test('starting a stopped database is a remedy, although it has no scores', async (t) => {
+  const cluster = await running(t, WITH_PRIMARY);
+  const { run, step, file, saved } = cluster;
+  await run('resource stop dbs');
+  start(cluster);
+  writeFileSync(file, saved().replace(/<nvpair [^>]*"master-db"[^>]*>/g, ''));
+  t.match((await step('resource why ip')).said, /ip would run once an instance is promoted.*resource start dbs/s);
+});
+
 t.test('nothing to simulate is no approval', async (t) => {
   const { step } = await clusterOf(t.testdir(), `${POWER}\n${service('a')}`, { nodes: 0 });
   t.match(await step('audit'), { ok: false, said: 'No failure was simulated' });

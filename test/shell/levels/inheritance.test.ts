@@ -53,6 +53,13 @@ t.test('only the container gets the value', async (t) => {
   }
 });
 
+t.test('a selected member keeps a stop of its own', async (t) => {
+  const cib = cibWith({ 'wiki-ip': meta('wiki-ip', 'target-role', 'Stopped') });
+  const { run, saved } = clusterBench(t.testdir(), { cib });
+  t.ok(await run("resource stop 'wiki*'", 'resource start wiki'));
+  t.equal(values(saved(), 'target-role'), 'wiki-ip=Stopped wiki=Started');
+});
+
 t.test('a selected member does not keep another value', async (t) => {
   const cases: [owner: string, line: string, expected: string][] = [
     ['wiki-ip', "resource stop 'wiki*'", 'wiki=Stopped'],
