@@ -17,10 +17,14 @@ const needsValues = (text: string): boolean =>
 const usesOthers = (value: string, variables: Variables): boolean =>
   needsValues(value) || [...value.matchAll(/\$\{?(\w+)/g)].some(([, name = '']) => variables.has(name));
 
-function problemsOf({ text }: Word, variables: Variables | undefined): string[] {
-  if (!variables) return needsValues(text) ? [NO_VARIABLES] : [];
+const namesUsingOthers = (variables: Variables): Set<string> =>
+  new Set([...variables].flatMap(([name, value]) => (usesOthers(value, variables) ? name : [])));
+
+/** @param nested the variables whose values use others; undefined if no variables are given */
+function problemsOf({ text }: Word, nested: ReadonlySet<string> | undefined): string[] {
+  if (!nested) return needsValues(text) ? [NO_VARIABLES] : [];
   return usesIn(text)
-    .filter(({ name = '' }) => usesOthers(variables.get(name) ?? '', variables))
+    .filter(({ name = '' }) => nested.has(name))
     .map(
       ({ name }) =>
         `the value of ${name} uses another variable, which is kept as literal text: write the value in full`,
@@ -31,9 +35,10 @@ function problemsOf({ text }: Word, variables: Variables | undefined): string[] 
 export function unreplacedVariables({ file, text, variables }: Source): Diagnostic[] {
   const found = new Map<string, Diagnostic>();
   const lines = (mayUseVariables(text) && tryOrUndefined(() => logicalLines(text))) || [];
+  const nested = variables && namesUsingOthers(variables);
   for (const line of lines.filter(({ text }) => mayUseVariables(text) && !text.startsWith('#'))) {
     for (const word of scanWords(line.text)) {
-      for (const message of problemsOf(word, variables).filter((each) => !found.has(each))) {
+      for (const message of problemsOf(word, nested).filter((each) => !found.has(each))) {
         const last = line.place(word.end - 1);
         const place = { file, ...line.place(word.start), endLine: last.line, endColumn: last.column + 1 };
         found.set(message, { ...place, severity: 'note', code: 'variable-not-replaced', message });
