@@ -15,6 +15,7 @@ export async function waiterOf(session: Session): Promise<Waiter> {
     sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
     controller: session.daemons('crm').controller,
     progress: session.console.progress,
+    warn: (text) => session.say('warning', text),
     timeoutMs: Number((await session.preferences()).get('core.idle_timeout')) * 1000,
     onInterrupt: (cleanUp) =>
       onCancel(() =>

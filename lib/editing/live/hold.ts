@@ -1,6 +1,7 @@
 /** Stops resources for a while, and then restores their configuration unless a later command has changed it. */
 
 import { tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
+import type { Version } from '../../../cib/operations/request.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withCleanupGrace } from '../../clients/abort.js';
@@ -31,6 +32,8 @@ export const BY_TARGET_ROLE: HoldMethod = {
   remedy: (ids) => `crm resource start ${ids.join(' ')}`,
 };
 
+type Reporter = Pick<Waiter, 'onInterrupt' | 'progress' | 'warn'>;
+
 export class Hold {
   readonly resources: string[] = [];
   /** One token for each write that may have taken effect. */
@@ -39,6 +42,10 @@ export class Hold {
   private trial: string | undefined;
   private applying: Promise<unknown> | undefined;
   private releasing: Promise<void> | undefined;
+  /** Whether the release has found one of the holds still in the CIB. */
+  private hasReverted = false;
+  /** Set while `during` runs, until an interruption has been reported. */
+  private reporter: Reporter | undefined;
   private stopListening: (() => void) | undefined;
 
   constructor(
@@ -52,24 +59,46 @@ export class Hold {
   }
 
   /** Run an action, and release the hold even if the action fails or is interrupted. */
-  async during<T>({ onInterrupt }: Pick<Waiter, 'onInterrupt'>, act: () => Promise<T>): Promise<T> {
-    onInterrupt?.(() => this.release());
+  async during<T>(reporter: Reporter, act: () => Promise<T>): Promise<T> {
+    this.reporter = reporter;
+    reporter.onInterrupt?.(() => this.interrupt());
     try {
       return await act();
     } finally {
-      await this.release();
+      await this.release().finally(() => {
+        this.reporter = undefined;
+        this.stopListening?.();
+      });
     }
   }
 
+  /** Releases the hold, and reports what has become of the command. */
+  private async interrupt(): Promise<void> {
+    const { reporter, isReleased: wasReleased } = this;
+    this.reporter = undefined;
+    await this.release();
+    // Otherwise nothing was held yet, the removal was written, or another command has taken over.
+    if (!this.hasReverted) return;
+    reporter?.progress?.('');
+    reporter?.warn?.(`interrupted: ${this.outcomeText(wasReleased)}`);
+  }
+
+  private outcomeText(wasReleased: boolean): string {
+    const ids = this.resources.join(', ');
+    const reverted = `the temporary stop of ${ids} is reverted`;
+    if (this.purpose === 'removal') return `nothing was deleted or renamed, and ${reverted}`;
+    return wasReleased ? `the cluster goes on to start ${ids}` : `the restart is abandoned, and ${reverted}`;
+  }
+
   /**
-   * Stop resources by one change. A signal that ends the process releases them first.
+   * Stop resources by one change. Within `during`, a signal that ends the process releases them first.
    * @param confirmWithin makes that change a trial
    * @returns the epoch of the configuration before that change
    */
   async apply(ids: readonly string[], confirmWithin?: number): Promise<number> {
     const { client, method, tokens } = this;
     if (this.isReleased) throw new CibError('ECANCELED');
-    this.stopListening ??= beforeSignal(() => this.release());
+    if (this.reporter) this.stopListening ??= beforeSignal(() => this.interrupt());
     this.resources.push(...ids);
     const applying = retrying(
       () => readCurrent(client),
@@ -120,16 +149,14 @@ export class Hold {
    * @throws CibError naming the resources that are still held
    */
   release(): Promise<void> {
-    this.releasing ??= withCleanupGrace(() => this.revert())
-      .catch((error: unknown) => {
-        if (!(error instanceof CibError)) throw error;
-        const advice = `run \`${this.method.remedy(this.resources)}\``;
-        throw new CibError(
-          error.code,
-          `could not let ${this.resources.join(', ')} start again (${error.message}): ${advice}`,
-        );
-      })
-      .finally(this.stopListening);
+    this.releasing ??= withCleanupGrace(() => this.revert()).catch((error: unknown) => {
+      if (!(error instanceof CibError)) throw error;
+      const advice = `run \`${this.method.remedy(this.resources)}\``;
+      throw new CibError(
+        error.code,
+        `could not let ${this.resources.join(', ')} start again (${error.message}): ${advice}`,
+      );
+    });
     return this.releasing;
   }
 
@@ -143,18 +170,18 @@ export class Hold {
     await this.applying?.catch(() => undefined);
     if (this.tokens.size === 0) return;
     const client = forced(this.client);
-    const write = (keepsSets: boolean): Promise<unknown> =>
+    const write = (keepsSets: boolean): Promise<Version | undefined> =>
       retrying(
         () => readCurrent(client),
         async (current) => () =>
           writeOver(client, current, { cib: this.without(current.cib, keepsSets), renames: [] }, {}),
       );
     try {
-      await write(false);
+      this.hasReverted = (await write(false)) !== undefined;
     } catch (error) {
       // A user whose ACL allows only target-role may create the enclosing set, but may not delete it.
       if (!(error instanceof CibError) || error.code !== 'EACCES') throw error;
-      await write(true);
+      this.hasReverted = (await write(true)) !== undefined;
     }
     await this.confirm();
   }

@@ -57,23 +57,25 @@ export async function restartResources(
   request: RestartRequest,
 ): Promise<RestartResult> {
   const plan = await planRestart(client, waiter.now(), request);
+  const hold = new Hold(client, 'restart', request.on?.method);
+  return hold.during(waiter, () => stopAndStart(client, waiter, plan, hold));
+}
+
+async function stopAndStart(client: CibClient, waiter: Waiter, plan: Plan, hold: Hold): Promise<RestartResult> {
   const { ids, affected } = plan;
   const isQuiet = (cluster: Cluster): boolean => busyAmong(cluster, affected).length === 0;
   const wait = (phase: Phase, orUntil: (cluster: Cluster) => boolean): Promise<Cluster> => {
-    const timeoutMs = request.announce?.(phase, affected) ?? waiter.timeoutMs;
+    const timeoutMs = plan.announce?.(phase, affected) ?? waiter.timeoutMs;
     return waitForIdle(client, { ...waiter, timeoutMs }, { needsDc: true, orUntil });
   };
-  const hold = new Hold(client, 'restart', request.on?.method);
-  const stopped = await hold.during(waiter, async () => {
-    await hold.apply(ids);
-    const isStoppedOrBlocked = (cluster: Cluster): boolean => {
-      const active = activeResources(cluster);
-      return notStopped(plan, cluster).length === 0 || affected.some((id) => active.get(id)?.isBlocked);
-    };
-    const cluster = await wait('stop', (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isStoppedOrBlocked(now)));
-    if (hold.isReleased) throw new CibError('ECANCELED', 'the restart was interrupted');
-    return cluster;
-  });
+  await hold.apply(ids);
+  const isStoppedOrBlocked = (cluster: Cluster): boolean => {
+    const active = activeResources(cluster);
+    return notStopped(plan, cluster).length === 0 || affected.some((id) => active.get(id)?.isBlocked);
+  };
+  const stopped = await wait('stop', (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isStoppedOrBlocked(now)));
+  if (hold.isReleased) throw new CibError('ECANCELED', 'the restart was interrupted');
+  await hold.release();
   const wasOverridden = !hold.isInForce(stopped.cib);
   const stuck = wasOverridden ? [] : notStopped(plan, stopped);
   if (stuck.length > 0) {

@@ -28,6 +28,8 @@ export interface Waiter {
   controller(): Promise<ControllerClient>;
   /** Replaces the line of progress; an empty text erases it. */
   readonly progress?: ((text: string) => void) | undefined;
+  /** Writes to standard error at once. */
+  readonly warn?: ((text: string) => void) | undefined;
   /** What the line of progress reports, instead of the pending actions. */
   readonly subject?: () => string | undefined;
   /** An hour if absent or 0. */

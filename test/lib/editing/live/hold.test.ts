@@ -52,3 +52,42 @@ t.test('a release during the write waits for it, and keeps what was set meanwhil
   t.notMatch(saved(), 'target-role');
   t.match(saved(), 'name="priority" value="5"');
 });
+
+type Progress = (hold: Hold, run: (line: string) => Promise<boolean>) => Promise<unknown>;
+
+const held: Progress = (hold) => hold.apply(['vip']);
+const released: Progress = (hold) => hold.apply(['vip']).then(() => hold.release());
+const deleted: Progress = (hold, run) => hold.apply(['vip']).then(() => run('configure delete vip'));
+
+const INTERRUPTIONS: readonly (readonly ['restart' | 'removal', Progress, ...warnings: string[]])[] = [
+  ['removal', held, 'interrupted: nothing was deleted or renamed, and the temporary stop of vip is reverted'],
+  ['removal', deleted],
+  ['removal', async () => {}],
+  ['restart', held, 'interrupted: the restart is abandoned, and the temporary stop of vip is reverted'],
+  ['restart', released, 'interrupted: the cluster goes on to start vip'],
+];
+
+t.test('an interruption reports once what became of the command', async (t) => {
+  for (const [purpose, progress, ...expected] of INTERRUPTIONS) {
+    const { run, saved, session } = bench(t.testdir(), { options: { force: true } });
+    const hold = new Hold(await session.cib(), purpose);
+    const warnings: string[] = [];
+    let interrupt = async (): Promise<void> => {};
+    const onInterrupt = (cleanUp: () => Promise<void>): void => {
+      interrupt = cleanUp;
+    };
+    await hold.during({ onInterrupt, warn: (text: string) => warnings.push(text) }, async () => {
+      await progress(hold, run);
+      await Promise.all([interrupt(), interrupt()]);
+    });
+    t.same(warnings, expected);
+    t.notMatch(saved(), 'target-role');
+  }
+});
+
+t.test('an interruption after the command has ended reports nothing', async (t) => {
+  const hold = new Hold(await bench(t.testdir()).session.cib(), 'restart');
+  const cleanUps: (() => Promise<void>)[] = [];
+  await hold.during({ onInterrupt: (cleanUp) => cleanUps.push(cleanUp), warn: t.fail }, () => hold.apply(['vip']));
+  await t.resolves(Promise.all(cleanUps.map((cleanUp) => cleanUp())));
+});
