@@ -35,6 +35,8 @@ const MAX_NAMED_EDITS = 3;
 
 export class Causes {
   private search: CauseSearch | undefined;
+  /** Among the search's differences. Without one, nothing was renamed. */
+  private hasDeletions = false;
   private renames: ReadonlyMap<string, string> | undefined;
   private formerIds: ReadonlyMap<string, string> | undefined;
   private readonly underlying: UnderlyingCauses;
@@ -51,8 +53,9 @@ export class Causes {
     this.search ??= this.newSearch();
     const edits = this.search.causesOf(decisionOf(effect)).flat();
     const own = lineageOf(resource);
+    const newIds = this.hasDeletions ? await this.newIds() : undefined;
     const texts = [
-      ...new Set(edits.flatMap((edit) => (edit.kind === 'configuration' ? configurationText(edit, own) : []))),
+      ...new Set(edits.flatMap((edit) => (edit.kind === 'configuration' ? configurationText(edit, own, newIds) : []))),
     ];
     const more = texts.length > MAX_NAMED_EDITS ? [`${texts.length - MAX_NAMED_EDITS} more edits`] : [];
     const copies = resource && hasExtraCopies(resource) ? [`it is active on ${resource.activeNodes.length} nodes`] : [];
@@ -66,7 +69,9 @@ export class Causes {
     const decisionsOf = (each: Cluster): Set<string> => new Set(effectsOf(each).map(decisionOf));
     const replays = Math.min(MAX_REPLAYS, Math.max(MIN_REPLAYS, REPLAY_BUDGET / cluster.resourcesById.size));
     const input = { cib: cibs.after, now: cluster.run.now };
-    const search = new CauseSearch(input, configurationDifferences(cibs.before, cibs.after), decisionsOf, replays);
+    const differences = configurationDifferences(cibs.before, cibs.after);
+    this.hasDeletions = differences.some(({ changes }) => changes.some(({ after }) => !after));
+    const search = new CauseSearch(input, differences, decisionsOf, replays);
     if (earlier) search.cacheBaseline(decisionsOf(earlier));
     return search;
   }

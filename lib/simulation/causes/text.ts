@@ -32,8 +32,15 @@ export function resourcesOf({ changes }: DifferenceOf<'configuration'>): string[
   });
 }
 
-/** @param own the ids of a resource and its parents, which the text need not name */
-export function configurationText({ changes }: DifferenceOf<'configuration'>, own: readonly string[] = []): string {
+/**
+ * @param own the ids of a resource and its parents, which the text need not name
+ * @param newIds the new id of each renamed object, whose differences are a deletion and a creation
+ */
+export function configurationText(
+  { changes }: DifferenceOf<'configuration'>,
+  own: readonly string[] = [],
+  newIds: ReadonlyMap<string, string> = new Map(),
+): string {
   const [change] = changes as [ElementChange];
   if (changes.length > 1) {
     const moved = changes.flatMap(resourcesIn).filter((id, index, all) => all.indexOf(id) !== index);
@@ -49,6 +56,9 @@ export function configurationText({ changes }: DifferenceOf<'configuration'>, ow
     return `the ${NOUNS[path[1]?.name ?? ''] ?? `${element.name} section`} changed`;
   if (element.name === 'op') return `${element.get('name')} operation${ownerSuffix(owner, own)} ${verb}`;
   const noun = NOUNS[owner.name] ?? (owner.name === 'primitive' ? 'resource' : owner.name);
+  const isRenamed = ([from, to]: readonly [string, string]): boolean => (after ? to : from) === owner.id;
+  const rename = owner === element && verb !== 'changed' ? [...newIds].find(isRenamed) : undefined;
+  if (rename) return `${noun} ${rename[0]} renamed to ${rename[1]}`;
   return `${noun} ${owner.get('uname') ?? owner.id} ${owner === element ? verb : 'changed'}`;
 }
 

@@ -47,6 +47,13 @@ const CASES: readonly (readonly [configured: string, edits: string, ...actions: 
   ['', 'delete a', 'Stop a on n1 (deleted)'],
   ['', B, 'Start b on n2 (created)'],
   ['', 'rename a z', 'Stop a on n1 (renamed to z)', 'Start z on n1 (renamed from a)'],
+  [
+    'primitive g-b ocf:test:Dummy; group g g-b; order a-after-g Mandatory: g a',
+    'rename --recursive g h',
+    'Restart a on n1 (group g renamed to h; order constraint a-after-g renamed to a-after-h)',
+    'Stop g-b on n2 (renamed to h-b)',
+    'Start h-b on n2 (renamed from g-b)',
+  ],
   ['', 'set a.x 2', 'Restart a on n1 (parameter x changed)'],
   ['', 'set a.target-role Stopped', 'Stop a on n1 (target-role is Stopped)'],
   [`${B} meta target-role=Stopped`, 'set b.target-role Started', 'Start b on n2 (target-role is Started)'],
