@@ -1897,7 +1897,7 @@ export interface Results {
       partial: boolean;
       /** The resource, or its promoted role, was removed from the configuration */
       deleted: boolean;
-      /** Its new id, if it was deleted by a rename */
+      /** Its new id, if it was renamed while it was down, or deleted by a rename */
       renamedTo?: string;
       /** The first cause */
       cause: {
@@ -1996,7 +1996,7 @@ export interface Results {
     partial: boolean;
     /** The resource, or its promoted role, was removed from the configuration */
     deleted: boolean;
-    /** Its new id, if it was deleted by a rename */
+    /** Its new id, if it was renamed while it was down, or deleted by a rename */
     renamedTo?: string;
     /** The first cause */
     cause: {

@@ -24,7 +24,7 @@ export type ChangeSubject = string | RegExp;
 /**
  * The configuration changes, newest first. Rewinds the journal's CIB in place.
  * @param subjects if any, only the changes of these objects and of their members at the time, also under their earlier
- * ids, and their moves and bans
+ * ids, and their moves and bans. The changes of a former id end with its rename.
  */
 export function* pastChanges({ cib, entries }: Journal, ...subjects: readonly ChangeSubject[]): Generator<PastChange> {
   const isAll = subjects.length === 0;
@@ -68,7 +68,7 @@ function isInside(element: Element | undefined, isNamed: IdTest): boolean {
 }
 
 const belongsTo = ({ id, element, earlier }: ObjectChange, isNamed: IdTest): boolean =>
-  isNamed(id) || isInside(element, isNamed) || isInside(earlier?.element, isNamed);
+  isNamed(id) || isNamed(earlier?.id ?? id) || isInside(element, isNamed) || isInside(earlier?.element, isNamed);
 
 /** Whether an object is a move or ban of a named resource, or of one of its members in this configuration. */
 function relocates({ element }: ObjectChange, configuration: Configuration, isNamed: IdTest): boolean {

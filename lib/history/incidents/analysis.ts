@@ -20,7 +20,7 @@ import {
 } from './downtime.js';
 import { type Evidence, type Fact, type Operation, ofKind, operationStart, type Transition } from './evidence.js';
 import { type Cause, type Incident, type Interruption, timeText } from './incident.js';
-import { isScheduledStop, type Outage, outagesIn } from './outages.js';
+import { isScheduledStop, latestIdOf, type Outage, outagesIn } from './outages.js';
 import { outputsOf } from './outputs.js';
 import { newIdOf } from './renames.js';
 import { Replays } from './replay/replays.js';
@@ -118,15 +118,16 @@ export class Analysis {
   }
 
   /**
-   * The last interruption of any of these resources that began by `time`. Among overlapping ones with the same cause,
-   * it prefers the longest, and a service outage to the loss of one clone instance.
+   * The last interruption of any of these resources that began by `time`, also under a former id. Among overlapping
+   * ones with the same cause, it prefers the longest, and a service outage to the loss of one clone instance.
    * @param others matches the ids of further resources
    */
   async last(resources: readonly string[], time: number, others?: RegExp): Promise<Interruption | undefined> {
-    const candidates = this.outages.filter(({ resource, start }) => {
-      const isNamed = resources.includes(resource) || resources.includes(withoutInstance(resource));
-      return start <= time && (isNamed || others?.test(resource));
-    });
+    const isNamed = (id: string): boolean =>
+      resources.includes(id) || resources.includes(withoutInstance(id)) || others?.test(id) === true;
+    const candidates = this.outages.filter(
+      ({ resource, laterIds, start }) => start <= time && [resource, ...laterIds].some(isNamed),
+    );
     let latest: ClassifiedOutage | undefined;
     while (!latest && candidates.length > 0) latest = await this.classify(candidates.pop() as Outage);
     if (!latest) return undefined;
@@ -152,7 +153,7 @@ export class Analysis {
     const ordering = onset.kind === 'action' && onset.interval === 0 ? this.transitions.of(onset) : undefined;
     const inventory = (await this.replays.decisionOf(ordering ?? this.transitions.after(start)))?.inventory;
     const then = inventory?.get(resource);
-    const now = present?.get(resource);
+    const now = present?.get(latestIdOf(outage));
     const exists = (state: typeof then): boolean =>
       state?.isConfigured === true && (role === 'Started' || state.isPromotable);
     if (inventory && !then?.isConfigured && onset.kind !== 'action') return undefined;
@@ -187,7 +188,7 @@ export class Analysis {
       end: end && timeText(Math.max(start, end.at)),
       partial: isPartial,
       deleted: isDeleted,
-      renamedTo: isDeleted ? await newIdOf(outage, this.transitions, this.replays, this.evidence.facts) : undefined,
+      renamedTo: await this.renamedTo(outage, isDeleted),
       cause,
       otherCauses,
       chain:
@@ -200,6 +201,14 @@ export class Analysis {
         ...this.timingGaps(outage),
       ],
     };
+  }
+
+  /** The id under which the resource came back, or is still down. */
+  private async renamedTo(outage: Outage, isDeleted: boolean): Promise<string | undefined> {
+    // Only a rename that had no temporary stop looks like a deletion to the scheduler.
+    if (isDeleted) return newIdOf(outage, this.transitions, this.replays, this.evidence.facts);
+    const id = outage.end?.resource ?? latestIdOf(outage);
+    return id === outage.resource ? undefined : withoutInstance(id);
   }
 
   private async downtime(outage: Outage, end: Operation) {
@@ -240,11 +249,11 @@ export class Analysis {
    * Explains the placement from the first transition that chose the node, since later ones see its effects.
    * @returns undefined if no input shows it
    */
-  private async placement({ resource, node, end }: Outage): Promise<readonly string[] | undefined> {
+  private async placement({ node, end }: Outage): Promise<readonly string[] | undefined> {
     if (!end || end.target === node || end.action === 'monitor') return [];
     let placement: readonly string[] | undefined;
     for (const transition of this.transitions.leadingTo(end)) {
-      const lines = (await this.replays.decisionOf(transition))?.placement(resource, end.target);
+      const lines = (await this.replays.decisionOf(transition))?.placement(end.resource, end.target);
       if (!lines) break;
       placement = lines;
     }
@@ -252,15 +261,16 @@ export class Analysis {
   }
 
   /** The operations that the recovery waited for. For an ongoing outage, only the resource's own are known. */
-  private async operationsOf({ resource, start, end }: Outage): Promise<Operation[]> {
+  private async operationsOf(outage: Outage): Promise<Operation[]> {
+    const { resource, start, end } = outage;
     const transition = end && this.transitions.of(end);
     const relatedTo =
       this.orderingClosures.get(transition) ??
       orderingClosures((await this.replays.decisionOf(transition))?.predecessors() ?? new Map());
     this.orderingClosures.set(transition, relatedTo);
-    const { dependencies, dependants } = relatedTo(resource);
+    const { dependencies, dependants } = relatedTo(end?.resource ?? latestIdOf(outage));
     const limit = end?.at ?? NEVER;
-    return [...dependants]
+    return [...new Set([...dependants, resource])]
       .flatMap((each) => this.byResource.get(each) ?? [])
       .filter((operation) => {
         const isAwaited = isScheduledStop(operation) || dependencies.has(operation.resource);

@@ -8,7 +8,13 @@ export function secondsText(seconds: number): string {
   return minutes < 60 ? `${minutes}m${whole % 60}s` : `${Math.floor(minutes / 60)}h${minutes % 60}m`;
 }
 
-export function changeText({ change, from, to }: Interruption): string {
+export function changeText(interruption: Interruption): string {
+  const { deleted, renamedTo } = interruption;
+  // Where the downtime is not counted, its text names the rename.
+  return placeText(interruption) + (renamedTo && !deleted ? `, renamed to ${renamedTo}` : '');
+}
+
+function placeText({ change, from, to }: Interruption): string {
   switch (change) {
     case 'stop':
       return `stopped on ${from}`;
@@ -45,8 +51,8 @@ export function boundsText({ atLeast, atMost }: Pick<Downtime, 'atLeast' | 'atMo
 
 export function downText({ downtime, deleted, renamedTo }: Interruption): string {
   if (downtime) return `down ${boundsText(downtime)}`;
-  if (renamedTo) return `renamed to ${renamedTo}`;
-  return deleted ? 'deleted' : 'still down';
+  if (!deleted) return 'still down';
+  return renamedTo ? `renamed to ${renamedTo}` : 'deleted';
 }
 
 const lengthOf = ({ downtime, deleted }: Interruption): number =>
@@ -73,10 +79,10 @@ function downtimeLines(downtime: Downtime): string[] {
 
 function withoutDowntime({ resource, partial, deleted, renamedTo, change }: Interruption): string {
   if (partial) return 'not counted for a single instance of a clone';
-  if (renamedTo) return `not counted: ${resource} was renamed to ${renamedTo}`;
+  if (deleted && renamedTo) return `not counted: ${resource} was renamed to ${renamedTo}`;
   if (deleted)
     return change === 'demotion' ? `none: ${resource} is no longer promotable` : `not counted: ${resource} was deleted`;
-  return change === 'migration' ? 'none: live migration' : `not ended; see \`resource why ${resource}\``;
+  return change === 'migration' ? 'none: live migration' : `not ended; see \`resource why ${renamedTo ?? resource}\``;
 }
 
 const outputLines = ({ outputs = [] }: Interruption): string[] => [

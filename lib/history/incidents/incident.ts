@@ -50,7 +50,7 @@ export interface Interruption {
   readonly partial: boolean;
   /** The resource, or its promoted role, was removed from the configuration, so it is not waiting to come back. */
   readonly deleted: boolean;
-  /** The new id, if the deletion was part of a rename. */
+  /** The new id, if the resource was renamed while it was down, or its deletion was part of a rename. */
   readonly renamedTo?: string | undefined;
   readonly cause: Cause;
   readonly otherCauses: readonly OtherCause[];

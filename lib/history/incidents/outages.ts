@@ -1,4 +1,6 @@
 /** Tracks where each resource runs, and finds its outages. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { parseRenames, type Renames } from '../../../cib/merge/recorded.js';
 import {
   type ErasedInstance,
   type Evidence,
@@ -24,9 +26,13 @@ export interface Outage {
   readonly lastSeen: Operation | undefined;
   /** Another instance still had the role. */
   readonly isPartial: boolean;
-  /** The operation that restored the role, or found it restored. */
+  /** The operation that restored the role, or found it restored. After a rename, it has the new id. */
   end?: Operation;
+  /** The ids that the resource has got since the outage began, in order. */
+  readonly laterIds: string[];
 }
+
+export const latestIdOf = ({ resource, laterIds }: Outage): string => laterIds.at(-1) ?? resource;
 
 interface Instance {
   readonly role: Role;
@@ -64,6 +70,7 @@ export function outagesIn({ facts, erased, hosts, present }: Evidence, restarts:
   for (const fact of [...erased, ...facts].sort((a, b) => effectiveTime(a) - effectiveTime(b))) {
     if (fact.kind === 'action') tracker.operation(fact);
     else if (fact.kind === 'erased') tracker.erase(fact);
+    else if (fact.kind === 'configuration') tracker.rename(parseRenames(fact.renames));
     else if (fact.kind === 'lost') tracker.markUnreachable(fact.target, fact as FactOf<'lost'>, fact.at);
     else if (fact.kind === 'member') tracker.markReachable(fact.target);
     else if (fact.kind === 'fencing' && fact.action !== 'on') tracker.confirmSurvival(fact.target);
@@ -126,6 +133,26 @@ class Tracker {
   /** No agent has found the instance down, so no outage begins. */
   erase({ resource, target }: ErasedInstance): void {
     this.instances.get(resource)?.delete(target);
+  }
+
+  /** A renamed resource's outage goes on until it runs under the new id. */
+  rename(renames: Renames): void {
+    const newIds = new Map(renames);
+    if (newIds.size === 0) return;
+    const renamed = (id: string): string | undefined => {
+      const primitive = withoutInstance(id);
+      return newIds.get(primitive)?.concat(id.slice(primitive.length));
+    };
+    for (const outage of this.outages) {
+      const id = renamed(latestIdOf(outage));
+      if (id !== undefined) outage.laterIds.push(id);
+    }
+    const open = [...this.open];
+    this.open.clear();
+    for (const [former, outages] of open) {
+      const id = renamed(former) ?? former;
+      this.open.set(id, [...(this.open.get(id) ?? []), ...outages]);
+    }
   }
 
   clusterNodes(): string[] {
@@ -248,6 +275,7 @@ class Tracker {
       start,
       lastSeen,
       isPartial: others.length > successors.length,
+      laterIds: [],
     };
     this.outages.add(outage);
     if (successors[0]) outage.end = successors[0];

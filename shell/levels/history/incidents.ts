@@ -62,7 +62,7 @@ const INTERRUPTION = object({
   end: maybe(text('ISO 8601')),
   partial: flag('It concerns a single instance of a clone, not the service'),
   deleted: flag('The resource, or its promoted role, was removed from the configuration'),
-  renamedTo: maybe(text('Its new id, if it was deleted by a rename')),
+  renamedTo: maybe(text('Its new id, if it was renamed while it was down, or deleted by a rename')),
   cause: CAUSE,
   otherCauses: list('cause', OTHER_CAUSE),
   chain: list('link', text(), 'From the cause to this resource'),
@@ -107,8 +107,9 @@ async function analyse({ report }: Explorer, session: Session) {
 const incidentsOf = (incidents: readonly Incident[], { primitives, containers }: Subjects): Incident[] =>
   incidents.flatMap((incident) => {
     const interruptions = incident.interruptions.filter(
-      ({ resource }) =>
-        primitives.includes(resource) || primitives.includes(withoutInstance(resource)) || containers?.test(resource),
+      ({ resource, renamedTo }) =>
+        [resource, withoutInstance(resource), renamedTo].some((id) => id && primitives.includes(id)) ||
+        containers?.test(resource),
     );
     return interruptions.length > 0 ? { ...incident, interruptions } : [];
   });

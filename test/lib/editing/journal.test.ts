@@ -108,6 +108,7 @@ t.test('the history', async (t) => {
       ({ entry, objects }) => `${entry.to.epoch} ${objects?.map((each) => `${each.change} ${each.id}`) ?? 'unknown'}`,
     );
   t.same(changes('z'), ['6 update z', '4 update a', '2 create a']);
+  t.same(changes('a'), changes('z'), 'the history of a former id ends with the rename');
   t.same(changes('n1'), ['7 update 7']);
   t.equal(changes().length, CHANGES.length);
   t.same(changes('b', { ...copy(), cib: configurationAt(journal, '0.4.0') }), [], 'later than the CIB that was read');

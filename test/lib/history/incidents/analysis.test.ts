@@ -312,6 +312,30 @@ t.test('the log tells which of two equal resources got a new id', async (t) => {
   t.equal(found?.renamedTo, 'shop');
 });
 
+const renaming = (second: number, renames: string): Fact =>
+  fact(second, 'a', { kind: 'configuration', version: `0.${second}.0`, user: 'root', client: 'crm', renames });
+
+t.test('the start under a new id ends the stop before a rename', async (t) => {
+  const there = [operation(10, 'a', 'stop'), renaming(11, 'web>shop'), operation(13, 'a', 'start', 'shop')];
+  const back = [operation(60, 'a', 'stop', 'shop'), renaming(61, 'shop>web'), operation(64, 'b', 'start')];
+  for (const id of ['web', 'shop']) {
+    const found = await why(analyse(there), id);
+    t.match(found, { resource: 'web', renamedTo: 'shop', deleted: false, downtime: { seconds: 4, agents: 2 } }, id);
+    t.match(found && interruptionText(found), 'web restarted on a, renamed to shop\n');
+  }
+  const undone = analyse([...there, ...back], { present: presentWith({}) });
+  t.match(await why(undone), { resource: 'shop', renamedTo: 'web', change: 'move', downtime: { seconds: 5 } });
+  t.match(await undone.last(['web'], 30_000), { downtime: { seconds: 4 } });
+});
+
+t.test('a new id has the history of the former one', async (t) => {
+  const restart = [operation(10, 'a', 'stop', 'old'), operation(12, 'a', 'start', 'old')];
+  t.match(await why(analyse([...restart, renaming(20, 'old>new')]), 'new'), { resource: 'old', renamedTo: undefined });
+  const stopped = [operation(10, 'a', 'stop', 'old'), renaming(20, 'old>web')];
+  const found = await why(analyse(stopped, { present: presentWith({}) }));
+  t.match(found && interruptionText(found), 'Downtime:  not ended; see `resource why web`');
+});
+
 /** The interruptions if the input of a transition at second 49 has no history, and `a` has this `resource-discovery`. */
 async function afterRefresh(discovery: string, later: readonly Fact[]): Promise<string[]> {
   const ban = `<rsc_location id="ban" rsc="web" node="a" score="-INFINITY" resource-discovery="${discovery}"/>`;
