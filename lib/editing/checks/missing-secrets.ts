@@ -8,6 +8,7 @@ import { isLabCopy } from '../../os/lab.js';
 import { deployedCib, isOnSnapshot } from './deployed.js';
 import { type CheckFinding, findingOn } from './finding.js';
 import type { Scope } from './scope.js';
+import { guardedIn } from './unfinished.js';
 
 interface Placeholder {
   readonly resource: ResourceView;
@@ -36,6 +37,7 @@ export function secretFindings(scope: Scope): CheckFinding[] {
   if (all.length === 0) return [];
   const known = new Set(placeholdersIn(deployedCib(scope)).map(keyOf));
   const store = SecretStore.of(settings.env);
+  const guarded = guardedIn(workspace.cib);
   return all
     .filter((each) => !known.has(keyOf(each)))
     .flatMap(({ resource, name }): CheckFinding[] => {
@@ -54,7 +56,8 @@ export function secretFindings(scope: Scope): CheckFinding[] {
       // Each instance of a unique clone has its own.
       const isStored = (resource.parent && store.has(`${id}:0`, name)) || store.has(id, name);
       if (isStored === undefined) return report('warning', unverified);
-      return isStored ? [] : report(wouldStart(resource) ? 'error' : 'warning', `this node has no secret for ${name}`);
+      const level = wouldStart(resource) && !guarded.has(id) ? 'error' : 'warning';
+      return isStored ? [] : report(level, `this node has no secret for ${name}`);
     });
 }
 

@@ -38,6 +38,10 @@ function copiesIn(cib: Element): Copy[] {
 const leavesOf = (resource: ResourceView): ResourceView[] =>
   resource.within().filter(({ members }) => members.length === 0);
 
+/** The ids of the primitives that cannot start, because they belong to an unfinished copy. */
+export const guardedIn = (cib: Element): Set<string> =>
+  new Set(copiesIn(cib).flatMap(({ resource }) => leavesOf(resource).map(({ id }) => id)));
+
 const isUnmanaged = (resource: ResourceView): boolean =>
   leavesOf(resource).every(({ meta }) => booleanValue(meta.usual('is-managed')) === false);
 
@@ -70,7 +74,7 @@ export function unfinishedFindings(workspace: Workspace): CheckFinding[] {
     })),
   );
 
-  const guarded = new Set(copies.flatMap(({ resource }) => leavesOf(resource).map(({ id }) => id)));
+  const guarded = guardedIn(cib);
   const uncovered = earlier.flatMap((copy) => {
     const guard = newId(copy.guard);
     if (!guardsIn(cib).some(({ id }) => id === guard)) return [];

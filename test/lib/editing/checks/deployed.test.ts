@@ -28,6 +28,8 @@ const CIB = `<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" admin_e
 
 const STAGING = 'property cluster-name=staging\nnode s1\nnode s2';
 const secretOf = (id: string): string => `primitive ${id} Web params password=lrm://`;
+const guardOf = (id: string): string =>
+  `location ${id}-unfinished ${id} resource-discovery=never rule -inf: defined #uname`;
 
 type Target = 'live' | 'lab' | 'new' | 'file' | 'shadow';
 
@@ -50,6 +52,8 @@ const CHANGES: readonly (readonly [Target, text: string, found: string])[] = [
   ['live', `${secretOf('a')}\ngroup g a meta target-role=Stopped`, 'warning secret-missing'],
   ['live', `${secretOf('a')}\nrsc_defaults target-role=Stopped`, 'warning secret-missing'],
   ['live', `${secretOf('a')}\nproperty maintenance-mode=true`, 'warning secret-missing'],
+  ['live', `${secretOf('a')}\ngroup g a\n${guardOf('g')}`, 'warning secret-missing'],
+  ['live', `${secretOf('a')}\nprimitive b Web\n${guardOf('b')}`, 'error secret-missing'],
   ['live', secretOf('unreadable'), 'warning secret-missing'],
   ['live', `${secretOf('stored')}\n${secretOf('old')} port=1`, ''],
   ['live', `${secretOf('unique')}\nclone u unique meta globally-unique=true`, ''],
