@@ -3010,7 +3010,7 @@ export interface Results {
         /** Source of the score */
         source: string;
         score: number;
-        /** ID of the constraint, ticket or attribute */
+        /** ID of the constraint or its rule, or of the ticket or attribute */
         id?: string;
         /** The other resource of a colocation */
         other?: string;
@@ -3024,7 +3024,7 @@ export interface Results {
           /** Source of the score */
           source: string;
           score: number;
-          /** ID of the constraint, ticket or attribute */
+          /** ID of the constraint or its rule, or of the ticket or attribute */
           id?: string;
           /** The other resource of a colocation */
           other?: string;
@@ -3138,7 +3138,7 @@ export interface Results {
         /** Source of the score */
         source: string;
         score: number;
-        /** ID of the constraint, ticket or attribute */
+        /** ID of the constraint or its rule, or of the ticket or attribute */
         id?: string;
         /** The other resource of a colocation */
         other?: string;
@@ -3152,7 +3152,7 @@ export interface Results {
           /** Source of the score */
           source: string;
           score: number;
-          /** ID of the constraint, ticket or attribute */
+          /** ID of the constraint or its rule, or of the ticket or attribute */
           id?: string;
           /** The other resource of a colocation */
           other?: string;

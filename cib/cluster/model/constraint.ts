@@ -3,7 +3,10 @@ import type { Resource } from './resource.js';
 import type { Role } from './role.js';
 
 export interface Location {
+  /** For a rule, the rule's id, as in Pacemaker. */
   readonly id: string;
+  /** The id of the constraint that has or refers to that rule. */
+  readonly constraint: string | undefined;
   readonly resource: Resource;
   /** The role that it applies to; `Role.unknown` for all roles. */
   readonly role: Role;

@@ -41,6 +41,8 @@ export interface Cause {
   readonly source: Source;
   /** The id of the constraint, ticket or attribute. */
   readonly id?: string | undefined;
+  /** If `id` is that of a location rule: the id of its constraint. */
+  readonly constraint?: string | undefined;
   /** The other resource of a colocation. */
   readonly other?: string | undefined;
   readonly failure?: FailureOrigin;

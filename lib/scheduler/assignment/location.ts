@@ -18,10 +18,10 @@ export function applyLocation(
   if (!applies(resource, location)) return;
   if (isPrimitive(resource) && bansActiveNode(resource, location)) resource.banned = true;
   if (!scoreTrace) return;
-  const { id } = location;
+  const { id, constraint } = location;
   const source =
     options.healthStrategy !== 'none' && id === options.text.get('node-health-strategy') ? 'health' : 'location';
-  for (const { node, score } of nodes) scoreTrace.add(resource, node, score, { source, id });
+  for (const { node, score } of nodes) scoreTrace.add(resource, node, score, { source, id, constraint });
 }
 
 const applies = ({ nextRole }: Resource, { role }: Location): boolean => role === Role.unknown || role === nextRole;

@@ -57,9 +57,10 @@ export function addLocation(
   nodes: Candidate[],
   role: Role = Role.unknown,
   discovery?: string,
+  constraint?: string,
 ): Location {
   const { cluster } = resource;
-  const location: Location = { id, resource, role, probe: probeMode(resource, discovery), nodes };
+  const location: Location = { id, constraint, resource, role, probe: probeMode(resource, discovery), nodes };
   if (location.probe === 'exclusive') resource.exclusiveProbes = true;
   cluster.locations.push(location);
   resource.locations.push(location);

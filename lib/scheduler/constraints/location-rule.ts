@@ -51,7 +51,7 @@ export function addLocationRule(
     }
   }
   // Reversed to match Pacemaker's list order.
-  addLocation(rule.id, resource, nodes.reverse(), role, constraint.get('resource-discovery'));
+  addLocation(rule.id, resource, nodes.reverse(), role, constraint.get('resource-discovery'), constraint.id);
 }
 
 function errorOf(rule: Element, role: Role | undefined): string | undefined {

@@ -141,7 +141,7 @@ function textOf(contribution: Contribution): string {
   const { source, id, other, resource, node, score, detail } = contribution;
   switch (source) {
     case 'location':
-      return `location constraint ${id}${ruleFacts(resource.cluster, id ?? '', node)}`;
+      return `location constraint ${contribution.constraint ?? id}${ruleFacts(resource.cluster, id ?? '', node)}`;
     case 'health':
       return `node health (${[id, ...unhealthy(resource.cluster, node)].join('; ')})`;
     case 'stickiness':

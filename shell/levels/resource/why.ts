@@ -16,7 +16,7 @@ const CONTRIBUTIONS = list(
   object({
     source: text('Source of the score'),
     score: number(),
-    id: maybe(text('ID of the constraint, ticket or attribute')),
+    id: maybe(text('ID of the constraint or its rule, or of the ticket or attribute')),
     other: maybe(text('The other resource of a colocation')),
     text: text(),
   }),

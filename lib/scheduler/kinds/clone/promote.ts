@@ -106,13 +106,13 @@ function markStartedAsUnpromoted(resource: Resource): void {
 }
 
 function addPromotedLocations(instance: Resource, locations: readonly Location[], node: Node): void {
-  for (const { id, role, nodes } of locations) {
+  for (const { id, constraint, role, nodes } of locations) {
     if (role !== Role.promoted) continue;
     const found = nodes.find((candidate) => candidate.node === node);
     if (!found) continue;
     if (found.score <= -INFINITY_SCORE) notePromotionBan(instance);
     instance.priority = addScores(instance.priority, found.score);
-    instance.cluster.scoreTrace?.add(instance, node, found.score, { source: 'location', id }, 'promotion');
+    instance.cluster.scoreTrace?.add(instance, node, found.score, { source: 'location', id, constraint }, 'promotion');
   }
 }
 

@@ -127,3 +127,16 @@ t.test('a clone that follows a primitive needs the colocation reversed', async (
     result: /would run on (?=.*n1)(?=.*n2)(?=.*n3)/,
   });
 });
+
+t.test('a constraint with a rule is named by its own id, also if it shares the rule', (t) => {
+  const rule = '<rule id="r" score="-INFINITY"><expression id="e" attribute="#uname" operation="defined"/></rule>';
+  for (const constraints of [
+    `<rsc_location id="mine" rsc="x">${rule}</rsc_location>`,
+    `<rsc_location id="other" rsc="y">${rule}</rsc_location><rsc_location id="mine" rsc="x"><rule id-ref="r"/></rsc_location>`,
+  ]) {
+    const text = explanationText(whyIn(cibOf({ resources: x + y, constraints })));
+    t.match(text, 'location constraint mine');
+    t.notMatch(text, /constraint r\b/);
+  }
+  t.end();
+});
