@@ -1,3 +1,4 @@
+import { CibError } from '../cib/result/error.js';
 import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
 import { noting } from '../lib/clients/cib/forced.js';
 import type { Environment, Session } from './session.js';
@@ -13,7 +14,9 @@ async function openClient(session: Session, env: Environment, warnsOfTrials: boo
   const { openCib } = await import('../lib/clients/cib/open.js');
   const warn = (text: string): void => session.console.err(text);
   const open = () =>
-    openCib(env, 'crm', undefined, { unchecked: true, warn, commandLine: session.outside.commandLine });
+    openCib(env, 'crm', undefined, { unchecked: true, warn, commandLine: session.outside.commandLine }).catch(
+      rewordMissingFile,
+    );
   const first = await open();
   if (first.backend !== 'live') return first;
   const { ReconnectingClient } = await import('../lib/clients/cib/reconnecting.js');
@@ -21,6 +24,12 @@ async function openClient(session: Session, env: Environment, warnsOfTrials: boo
   const reconnecting = new ReconnectingClient(first as LiveClient, open as () => Promise<LiveClient>);
   const client = noting(reconnecting, () => ({ subcommand: subcommandOf(session), comment: session.options.comment }));
   return warnsOfTrials ? watchingTrials(client, session.now, (text) => session.say('warning', text)) : client;
+}
+
+/** The tools report a missing CIB file as Pacemaker's do, with the text of `ENXIO`. crm keeps only that code. */
+export function rewordMissingFile(error: unknown): never {
+  const isMissing = error instanceof CibError && error.code === 'ENXIO' && error.place.file !== undefined;
+  throw isMissing ? new CibError('ENXIO', 'No such file or directory', error.place) : error;
 }
 
 function subcommandOf({ prompter, line, command, commandArguments }: Session): string | undefined {

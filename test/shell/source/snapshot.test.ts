@@ -77,3 +77,12 @@ t.test('a unit needs its own file or that of its template', async (t) => {
   t.same(await check(`${FENCE}primitive a systemd:other`, []), [1, 'warning agent-missing']);
   t.same(await check(`${FENCE}primitive a systemd:other@one`), [0, 'note agent-not-checked'], 'an older snapshot');
 });
+
+t.test('a missing snapshot is reported as a missing file', async (t) => {
+  writeFileSync(join(directory, 'a.crm'), WEB);
+  for (const command of ['check', 'configure apply --plan']) {
+    const { run, output } = bench(directory);
+    t.notOk(await run(`${command} --snapshot ${directory}/nosuch.xml ${directory}/a.crm`));
+    t.match(output(), 'nosuch.xml: No such file or directory', command);
+  }
+});
