@@ -20,20 +20,19 @@ export const lacksSecret = ({ resource, xml, probe, task }: HistoryOperation): b
 
 /**
  * While the resource runs well elsewhere, such a failure only bans it from the node, and a failed probe is followed by
- * a stop there. Counting it as active on both nodes would stop the working instance and its dependants.
+ * a stop there, once the node is online and out of maintenance mode. Counting it as active on both nodes would stop the
+ * working instance and its dependants.
  * @returns whether the failure has been applied
  */
 export function confineToNode(operation: HistoryOperation): boolean {
   const { resource, node, xml, id, probe } = operation;
   if (resource.role > Role.stopped || cloneOf(resource) || bundleOf(resource)) return false;
-  // Maintenance mode allows no stop, and the operator may run the resource there.
-  if (node.maintenance) return false;
   if (!resource.cluster.nodes.some((other) => other !== node && runsOn(resource, other))) return false;
   resource.role = Role.stopped;
   recordFailure(operation);
   prefer(resource, node, -INFINITY_SCORE, { source: 'failure', id, failure: operation });
   const isLatest = latestOn(resource, node)?.get('call-id') === xml.get('call-id');
-  if (probe && isLatest && node.online) resource.danglingMigrationSources.unshift(node);
+  if (probe && isLatest && node.online && !node.maintenance) resource.danglingMigrationSources.unshift(node);
   return true;
 }
 

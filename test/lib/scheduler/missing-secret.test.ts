@@ -87,3 +87,19 @@ t.test('the state of the node that lacks the secret', async (t) => {
   t.same(changes('stop', { states: down('down'), active: {} }), ['start n1', 'stonith n2'], 'a recovery needs fencing');
   t.same(changes('monitor', { attributes: { n2: { maintenance: 'true' } } }), [], 'maintenance mode allows no stop');
 });
+
+t.test('maintenance mode on the node that lacks the secret stops no dependant elsewhere', async (t) => {
+  for (const task of ['monitor', 'stop']) {
+    const cib = incidentCib({
+      resources: `<group id="g">${primitive('db')}${primitive('ip')}</group>`,
+      active: { db: 'n1', ip: 'n1' },
+      operations: [['db', task, 'n2', 1]],
+      attributes: { n2: { maintenance: 'true' } },
+    });
+    for (const entry of cib.walk())
+      if (entry.id === 'db_last_failure_0') entry.set('op-status', `${Execution.noSecrets}`);
+    const actions = schedule(cib, { now: 1e12, safeguards: true }).graph?.synapses.map(({ action }) => action);
+    const changes = actions?.filter(({ pseudo, task }) => !pseudo && task !== 'monitor').map(({ key }) => key);
+    t.same(changes, [], task);
+  }
+});
