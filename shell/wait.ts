@@ -15,7 +15,7 @@ export async function waiterOf(session: Session): Promise<Waiter> {
     sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
     controller: session.daemons('crm').controller,
     progress: session.console.progress,
-    warn: (text) => session.say('warning', text),
+    warn: (text) => session.say('warning', text.trimEnd()),
     timeoutMs: Number((await session.preferences()).get('core.idle_timeout')) * 1000,
     onInterrupt: (cleanUp) =>
       onCancel(() =>

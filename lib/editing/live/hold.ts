@@ -80,7 +80,7 @@ export class Hold {
     // Otherwise nothing was held yet, the removal was written, or another command has taken over.
     if (!this.hasReverted) return;
     reporter?.progress?.('');
-    reporter?.warn?.(`interrupted: ${this.outcomeText(wasReleased)}`);
+    reporter?.warn?.(`interrupted: ${this.outcomeText(wasReleased)}\n`);
   }
 
   private outcomeText(wasReleased: boolean): string {

@@ -28,7 +28,7 @@ export interface Waiter {
   controller(): Promise<ControllerClient>;
   /** Replaces the line of progress; an empty text erases it. */
   readonly progress?: ((text: string) => void) | undefined;
-  /** Writes to standard error at once. */
+  /** Writes to standard error at once. The text ends with a newline. */
   readonly warn?: ((text: string) => void) | undefined;
   /** What the line of progress reports, instead of the pending actions. */
   readonly subject?: () => string | undefined;

@@ -80,7 +80,7 @@ t.test('an interruption reports once what became of the command', async (t) => {
       await progress(hold, run);
       await Promise.all([interrupt(), interrupt()]);
     });
-    t.same(warnings, expected);
+    t.equal(warnings.join(''), expected.map((line) => `${line}\n`).join(''));
     t.notMatch(saved(), 'target-role');
   }
 });
