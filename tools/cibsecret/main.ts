@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { isRemoteNode } from '../../cib/cluster/model/relations.js';
+import { isGuest } from '../../cib/cluster/model/relations.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element, Text } from '../../cib/xml/element.js';
@@ -102,9 +102,9 @@ async function prepare(noCib: boolean, context: Context, note: (line: string) =>
   const nodes = cib ? unpack(cib, { now: context.now().getTime() }).nodes : [];
   const peers = peerNames.map((name): Peer => {
     const node = nodes.find((each) => each.name === name);
-    const isGuest = node?.remote !== undefined && !isRemoteNode(node);
-    const address = node?.online && !isGuest ? addressOf(node) : name;
-    return { name, address, isGuest, isOnline: node?.online === true };
+    const isGuestNode = node !== undefined && isGuest(node);
+    const address = node?.online && !isGuestNode ? addressOf(node) : name;
+    return { name, address, isGuest: isGuestNode, isOnline: node?.online === true };
   });
   const { runner: callerRunner }: Context & Pick<Embedder, 'runner'> = context;
   const runner =

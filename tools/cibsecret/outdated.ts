@@ -26,7 +26,7 @@ export async function banOutdated(
     const resource = resourcesIn(cib).find((each) => each.id === id);
     const constraints = sectionIn(cib, 'constraints');
     // A fence device's stop needs no secret, and a ban would keep the node from trying to fence.
-    if (!resource || !constraints || resource.agent?.standard === 'stonith') return;
+    if (!resource || !constraints || resource.isFenceDevice) return;
     banned = resource.top.id;
     for (const node of nodes) {
       const banId = sanitizeId(`${PREFIX}${banned}-on-${node}`);

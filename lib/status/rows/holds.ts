@@ -1,5 +1,6 @@
 /** What keeps a service from running where it could: settings, bans, failures and missing dependencies. */
 import { failureIndex } from '../../../cib/cluster/failcounts.js';
+import type { Location } from '../../../cib/cluster/model/constraint.js';
 import { isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
@@ -32,8 +33,6 @@ export interface Ban {
   /** A location constraint of the configuration, unlike the result of `resource ban`. */
   readonly isRoutine: boolean;
 }
-
-type Location = Resource['locations'][number];
 
 const bansOf = ({ id, nodes, role }: Location): Ban[] =>
   nodes

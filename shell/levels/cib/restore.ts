@@ -112,8 +112,9 @@ export const RESTORE = command({
 type Restoration = Restored & { readonly renames: Renames | undefined };
 
 function limitedTo(words: readonly string[], current: Element, whole: Restoration, session: Session): Restoration {
-  const ids = idsAcross([new Configuration(whole.cib), new Configuration(current)], words);
-  for (const tag of words.filter((text) => new Configuration(current).find(text)?.kind === TAG))
+  const present = new Configuration(current);
+  const ids = idsAcross([new Configuration(whole.cib), present], words);
+  for (const tag of words.filter((text) => present.find(text)?.kind === TAG))
     session.say('warning', `this restores the tag ${tag} itself; for its resources, write tag:${tag}`);
   const workspace = new Workspace(current);
   workspace.edit((editor) => {
