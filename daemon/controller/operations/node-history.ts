@@ -28,7 +28,6 @@ import {
   findsActive,
   isStopped,
   keepRunningDigests,
-  noteStart,
   outdatesFailure,
   type ResourceHistory,
   recordSuccess,
@@ -129,7 +128,6 @@ export class NodeHistory {
     const history = this.getOrCreate(request);
     const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
     for (const entry of entries) keepRunningDigests(history, entry, this.kind === 'inherited');
-    noteStart(history, result);
     this.hasBeenActive ||= activates(request) || findsActive(result);
     trackRole(this.promoted, this.hasUnknownPast, result, entries);
     if (status !== 'pending') {

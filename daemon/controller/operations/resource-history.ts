@@ -11,7 +11,10 @@ import type { OperationResult } from './entry.js';
 export interface ResourceHistory {
   readonly agent: AgentReference;
   readonly entries: Map<string, Element>;
-  /** A resource is stopped with the parameters that it was started with. */
+  /**
+   * A resource is stopped with the parameters that it was started with. Those of a failed start do not count: an agent
+   * may reject them in the stop too, which gets the node fenced.
+   */
   parameters: Readonly<Record<string, string>> | undefined;
   /** The entry that the last promotion has replaced, if their digests differ. */
   beforePromotion?: Element | undefined;
@@ -58,7 +61,7 @@ export function recordSuccess(
   action: string,
   parameters: Readonly<Record<string, string>>,
 ): void {
-  if (/^(?:reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
+  if (/^(?:start|migrate_from|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
   if (action === 'monitor') return;
   // A change of the resource's state ends its recurring operations.
   for (const [id, entry] of history.entries) {
@@ -67,23 +70,6 @@ export function recordSuccess(
     if (effectiveExit(int(entry.get('rc-code'), Exit.ok)) === Exit.runningPromoted)
       history.endedPromotedMonitors = new Set(history.endedPromotedMonitors).add(id);
   }
-}
-
-/** The exit statuses with which an agent rejects its parameters, or a program or device that they name. */
-const REJECTIONS = new Set<number>([
-  Exit.invalidParameter,
-  Exit.insufficientPrivileges,
-  Exit.notInstalled,
-  Exit.notConfigured,
-]);
-
-/**
- * Even a start that fails may leave something to stop. But parameters that the agent has rejected would also fail the
- * stop, and get the node fenced.
- */
-export function noteStart(history: ResourceHistory, { request, status, exitStatus }: OperationResult): void {
-  if (status === 'pending' || (status === 'done' && REJECTIONS.has(exitStatus))) return;
-  if (request.action === 'start' || request.action === 'migrate_from') history.parameters = request.parameters;
 }
 
 /**

@@ -46,12 +46,12 @@ t.test('a demoted instance does not keep the parameters that only its promotion 
   t.same(shown(last), ['start', digestOf(NEW)], 'a later reload counts');
 });
 
-t.test('a stop gets the parameters of a start that has failed', async (t) => {
+t.test('a stop never gets parameters with which the agent has only failed', async (t) => {
   const parametersAfter = (...steps: readonly Step[]): unknown =>
     play('cluster', new Element('lrm_rsc_op'), ...steps).get('db')?.parameters;
-  t.same(parametersAfter(['monitor', OLD, 7], ['start', NEW, 1]), NEW);
-  t.same(parametersAfter(['start', OLD], ['stop', OLD], ['migrate_from', NEW, 1]), NEW);
-  for (const exit of [2, 4, 5, 6])
-    t.same(parametersAfter(['start', OLD], ['stop', OLD], ['start', NEW, exit]), OLD, 'unless the agent rejected them');
-  t.same(parametersAfter(['start', OLD], ['reload', NEW, 1]), OLD, 'a failed reload has changed nothing');
+  for (const action of ['start', 'migrate_from', 'reload']) {
+    t.same(parametersAfter(['start', OLD], [action, NEW]), NEW, action);
+    for (const exit of [1, 2, 4, 5, 6])
+      t.same(parametersAfter(['start', OLD], ['stop', OLD], [action, NEW, exit]), OLD, `${action} exits with ${exit}`);
+  }
 });
