@@ -70,7 +70,8 @@ export function sideEffects(
   const constraints = new ConstraintComparison(before, after, named);
   const effects = affected.flatMap(([old, now]) => {
     const [oldIds = [], ids = []] = [old, now].map((each) => lineageOf(each).map(({ id }) => id));
-    const isNamed = ids.some((id) => named.has(id)) || edited.has(now.element);
+    const isTarget = named.has(now.id) || edited.has(now.element);
+    const isNamed = isTarget || ids.some((id) => named.has(id));
     // A container's settings are meant for its members, and those of a new one are part of the command.
     const unexpected = [
       ...(isNamed ? [] : [old.id, now.id]),
@@ -82,6 +83,7 @@ export function sideEffects(
     const own = [
       ...(unexpected.length > 0 ? differences(settingFacts(old), settingFacts(now), unexpected) : []),
       ...(isNamed ? lostTemplateOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),
+      ...(isNamed && !isTarget ? templateChanges([old, now]) : []),
     ];
     return [...on(now.element, own), ...(isMoved ? constraints.effectsOn([old, now]) : [])];
   });
@@ -117,6 +119,14 @@ function differences(before: Iterable<Fact>, after: Iterable<Fact>, sources?: re
     if (was?.value === is?.value || sources?.every((id) => id !== was?.source && id !== is?.source)) return [];
     return { label, change: was && is ? 'changes' : was ? 'no longer applies' : 'now applies' };
   });
+}
+
+/** What a primitive inherits from an edit of its template. */
+function templateChanges([old, now]: Versions): Difference[] {
+  if (!old.template || !now.template) return [];
+  const factsOf = (resource: ResourceView): Fact[] => [...settingFacts(resource), ...operationFacts(resource)];
+  const ofTemplate = differences(factsOf(resourceView(old.template)), factsOf(resourceView(now.template)));
+  return differences(factsOf(old), factsOf(now)).filter(({ label }) => ofTemplate.some((each) => each.label === label));
 }
 
 /**

@@ -124,6 +124,16 @@ for (const [given, line, ...warnings] of CASES) {
   });
 }
 
+t.test("a template's edit names a member whose group is edited too", async (t) => {
+  const { run, output } = bench(t.testdir(), { cib: EMPTY });
+  t.ok(await run('configure', ...`${COMMON}; ${TEMPLATE}; group g a p`.split('; '), 'commit'), output());
+  t.ok(await run('set t.monitor.timeout 55s', 'set t.params.x 2', 'set g.meta.priority 4', 'commit'));
+  t.same(output().match(/side effect.*/g), [
+    'side effect on p: parameter x changes',
+    'side effect on p: operation monitor (interval 10s) changes',
+  ]);
+});
+
 t.test("untrace keeps an own operation that equals the template's", async (t) => {
   const { command, saved } = await running(t.testdir(), `${TEMPLATE} op monitor interval=10s`);
   for (const verb of ['trace', 'untrace']) t.equal((await command(`crm resource ${verb} p`)).code, 0);
