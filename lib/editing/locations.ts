@@ -2,5 +2,12 @@
 export { constraintFor, locationsIn, type Preference, removedConstraints } from './locations/constrain.js';
 export { endOf, InvalidLifetime } from './locations/lifetime.js';
 export { NodeRequired, planBan, planClear, planMove, type RelocationPlan, type State } from './locations/plan.js';
-export { type Relocated, type Relocation, relocate, relocateAll, relocateCopy } from './locations/relocate.js';
+export {
+  type Relocated,
+  type Relocation,
+  relocate,
+  relocateAll,
+  relocateCopy,
+  relocatedRelatives,
+} from './locations/relocate.js';
 export { banLines, lifetimeLines } from './locations/text.js';

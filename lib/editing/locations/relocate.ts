@@ -3,15 +3,19 @@ import { findNode } from '../../../cib/cluster/nodes.js';
 import { Cib } from '../../../cib/document/cib.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
 import { perform } from '../../../cib/operations/perform.js';
+import { nodeOfLocation } from '../../../cib/references/names.js';
+import { isRelocation } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { withStatus } from '../impact/edits.js';
 import { type Placement, placementOf } from '../live/goals.js';
 import { lookup } from '../live/resource-lookup.js';
 import { currentState } from '../live/state.js';
+import { Configuration } from '../workspace/configuration.js';
 import type { CommitEdits } from '../workspace/merge.js';
-import { removedConstraints } from './constrain.js';
+import { locationsIn, removedConstraints } from './constrain.js';
 import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan, type State } from './plan.js';
 
 const PLANNERS = { move: planMove, ban: planBan, clear: planClear };
@@ -87,4 +91,18 @@ export async function relocateCopy(state: State, relocation: Relocation, now: Da
   }
   const cib = withStatus(copy.root, state.cib.child('status'));
   return { ...plan, cib, removed: removedConstraints(state.cib, cib), before: placementOf(state.cluster, id) };
+}
+
+/** The resources in the same group or clone as these that have a move or ban, on the node if one is given. */
+export function relocatedRelatives(cib: Element, ids: readonly string[], node: string | undefined): string[] {
+  const configuration = new Configuration(cib);
+  const topOf = (id: string): Element | undefined => {
+    const resource = configuration.findResource(id);
+    return resource && resourceView(resource.element).top.element;
+  };
+  const tops = new Set(ids.flatMap((id) => topOf(id) ?? []));
+  const relocated = locationsIn(cib)
+    .filter((location) => isRelocation(location) && (node === undefined || nodeOfLocation(location) === node))
+    .flatMap((location) => location.get('rsc') ?? []);
+  return [...new Set(relocated)].filter((id) => !ids.includes(id) && tops.has(topOf(id) as Element));
 }

@@ -6,6 +6,7 @@ import {
   type Relocated,
   type Relocation,
   relocateAll,
+  relocatedRelatives,
 } from '../../../lib/editing/locations.js';
 import type { CommitEdits, Configuration } from '../../../lib/editing/workspace.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -173,13 +174,16 @@ export const CLEAR = command({
   name: 'clear',
   aliases: ['unmove', 'unban', 'unmigrate'],
   summary: 'Clear the constraints that move and ban created',
-  help: 'With a node, clears only those that name it.',
+  help: 'With a node, clears only those that name it. A group and its members each have their own.',
   effect: 'edits',
   grammar: selectionAndNode(),
   skill: 'administrator',
   async run(words, session) {
     const { ids, node } = await selectedOn(session, words);
     const cleared = await relocateNow(session, ids, { action: 'clear', node });
+    const { cib } = cleared.at(-1) as Relocated;
+    for (const id of relocatedRelatives(cib, ids, node))
+      session.say('warning', `${id} still has a move or ban: use \`crm resource clear ${id}\``);
     return remarks(
       ...ids.map((id, at) =>
         cleared[at]?.removed.length

@@ -161,6 +161,19 @@ t.test('a move or ban is cleared under the name that its resource has now', asyn
   }
 });
 
+t.test('clear names the moves and bans that remain in the same group', async (t) => {
+  const { run, output } = clusterBench(t.testdir(), { options: { force: true } });
+  t.ok(await run('configure group h vip', 'resource ban vip alpha'), output());
+  t.ok(await run('resource clear h beta'));
+  t.notMatch(output(), 'still');
+  t.ok(await run('resource clear h'));
+  t.match(output(), 'WARNING: vip still has a move or ban: use `crm resource clear vip`');
+  t.ok(await run('resource ban h alpha', 'resource clear vip'));
+  t.match(output(), 'WARNING: h still has a move or ban');
+  t.ok(await run('resource ban vip alpha', 'resource clear h vip'));
+  t.notMatch(output(), 'still');
+});
+
 t.test('trace and untrace', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir());
   t.ok(await run('resource trace vip start /traces'));
