@@ -30,6 +30,18 @@ A line that ends in a backslash continues on the next line. Lines that begin wit
       'use live` switches back.',
   },
   {
+    name: 'Selections',
+    summary: 'Naming several resources',
+    text: `A command that names resources takes any number of these:
+
+  web                    the object with that id
+  shop-*, disk?          the objects whose ids match; quote a pattern in a Unix shell
+  storage, tag:storage   the resources of a tag
+  type:group             all objects of one kind
+
+A change of several resources is one commit with one plan. If it is refused for one resource, none changes.`,
+  },
+  {
     name: 'Times',
     summary: 'Times and durations',
     text: `A duration is written 30s, 5min, 1h30m, 2d or PT1H. A bare number is seconds, or minutes after confirm.

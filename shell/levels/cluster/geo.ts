@@ -5,7 +5,7 @@ import { type OptionTable, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { DRY_RUN, hostEffect } from '../shared-options.js';
 import { setupFor } from './host-engine.js';
-import { AGENT, COMMON_OPTIONS } from './setup.js';
+import { AGENT, SETUP_OPTIONS } from './setup.js';
 
 /** The commands for geo clusters. */
 
@@ -22,7 +22,7 @@ const NODE = {
 } as const;
 
 const INIT = {
-  ...COMMON_OPTIONS,
+  ...SETUP_OPTIONS,
   dryRun: DRY_RUN,
   clusters: CLUSTERS,
   arbitrator: { flags: ['-a', '--arbitrator'], value: 'IP', nonEmpty: true, summary: 'address of the arbitrator' },
@@ -54,7 +54,7 @@ export const GEO_INIT = command({
 });
 
 const JOIN = {
-  ...COMMON_OPTIONS,
+  ...SETUP_OPTIONS,
   dryRun: DRY_RUN,
   node: NODE,
   clusters: CLUSTERS,
@@ -79,7 +79,7 @@ export const GEO_JOIN = command({
   },
 });
 
-const ARBITRATOR = { ...COMMON_OPTIONS, dryRun: DRY_RUN, node: NODE, ...AGENT } as const satisfies OptionTable;
+const ARBITRATOR = { ...SETUP_OPTIONS, dryRun: DRY_RUN, node: NODE, ...AGENT } as const satisfies OptionTable;
 
 export const GEO_INIT_ARBITRATOR = command({
   name: 'geo_init_arbitrator',

@@ -19,7 +19,13 @@ import { setupFor } from './host-engine.js';
 
 export const COMMON_OPTIONS = {
   quiet: { flags: ['-q', '--quiet'], summary: 'report only problems' },
-  yes: { flags: ['-y', '--yes'], summary: 'answer yes to all prompts; overwrites existing configuration' },
+  yes: { flags: ['-y', '--yes'], summary: 'answer yes to all prompts' },
+} as const satisfies OptionTable;
+
+/** For a command that writes a node's first configuration. */
+export const SETUP_OPTIONS = {
+  ...COMMON_OPTIONS,
+  yes: { ...COMMON_OPTIONS.yes, summary: 'answer yes to all prompts; overwrites existing configuration' },
 } as const satisfies OptionTable;
 
 const INTERFACE = {
@@ -34,7 +40,7 @@ export const AGENT = {
 } as const satisfies OptionTable;
 
 const INIT = {
-  ...COMMON_OPTIONS,
+  ...SETUP_OPTIONS,
   dryRun: DRY_RUN,
   name: { flags: ['-n', '--name'], value: 'NAME', summary: 'name of the cluster (hacluster)' },
   nodes: {
@@ -216,7 +222,7 @@ export const INIT_COMMAND = command({
 });
 
 const JOIN = {
-  ...COMMON_OPTIONS,
+  ...SETUP_OPTIONS,
   dryRun: DRY_RUN,
   seed: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'an existing cluster node, as [USER@]HOST' },
   interfaces: INTERFACE,
