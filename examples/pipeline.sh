@@ -27,7 +27,7 @@ case ${1-} in
     deploy)
         deploy "$2" && exit
         status=$?
-        # A repeated job may find its plan carried out. The plan of nothing then judges what runs.
+        # If an earlier job has applied the change, deploy the empty plan. That checks that the services run.
         [ $status = 1 ] && nothing=$(apply --plan -o json) || exit $status
         deploy "$(echo "$nothing" | sed -n 's/.*"plan_id": "\([0-9a-f]*\)".*/\1/p')"
         ;;
