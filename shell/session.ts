@@ -308,7 +308,7 @@ export class Session implements SetupContext {
   async workspace({ showsConflicts = true } = {}): Promise<Workspace> {
     const { mayBeStale } = this;
     this.mayBeStale = false;
-    const messages = mayBeStale ? await this.follow() : [];
+    const messages = mayBeStale ? await this.rebase() : [];
     for (const { level, text } of showsConflicts || !this.conflict ? messages : []) this.say(level, text);
     if (!this.space) {
       const [client, { Workspace }] = await Promise.all([this.cib(), import('../lib/editing/workspace.js')]);
@@ -322,7 +322,7 @@ export class Session implements SetupContext {
    * Rebase the open workspace on the cluster's configuration, one call at a time.
    * @returns messages for the user
    */
-  follow(): Promise<Message[]> {
+  rebase(): Promise<Message[]> {
     const rebased = this.pendingRebase.then(async () => {
       const { space } = this;
       return space ? (await import('./rebasing.js')).rebaseOnCluster(this, space) : [];
@@ -363,7 +363,7 @@ export class Session implements SetupContext {
     const { Workspace } = await import('../lib/editing/workspace.js');
     this.space = Workspace.resumed(base, cib, changed, renames);
     await this.parseContextOf(this.space);
-    for (const { level, text } of await this.follow()) this.say(level, text);
+    for (const { level, text } of await this.rebase()) this.say(level, text);
   }
 
   /** The workspace, if it is already open. */

@@ -234,7 +234,7 @@ t.test("a type of the glossary is exported once, besides the library's released 
   const internal = all.filter(({ path }) => !path.startsWith('shell/library/'));
   const exporters = (word: string): string[] =>
     matching(internal, new RegExp(`^export (?:interface|type|class) ${word}\\b`, 'm'));
-  const words = ['Answer', 'Draft', 'Finding', 'Hold', 'Outcome', 'Plan', 'Prediction', 'Snapshot', 'Trial', 'Verdict'];
+  const words = 'Answer Draft Finding Hold Outcome Plan Prediction Service Snapshot Trial Verdict'.split(' ');
   t.same(
     words.map(exporters).filter((paths) => paths.length > 1),
     [],

@@ -3,7 +3,7 @@ import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js
 import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { MessageGroup } from '../../lib/clients/membership/messages.js';
-import type { Caller, Service } from '../../lib/ipc/service.js';
+import type { Caller, DaemonService } from '../../lib/ipc/service.js';
 import { checkRequest } from '../../lib/ipc/shape.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
@@ -33,7 +33,7 @@ export interface AttributesHost {
 }
 
 /** Runs the attribute manager's state machine, and performs its effects. */
-export class AttributesDriver implements Service {
+export class AttributesDriver implements DaemonService {
   private readonly running: Running<AttributesEvent>;
   private readonly tickets = new Map<number, { done(): void; failed(error: CibError): void }>();
   private nextTicket = 1;

@@ -14,7 +14,7 @@ import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { MessageGroup, type MessageListener } from '../../lib/clients/membership/messages.js';
 import type { Scheduler } from '../../lib/clients/scheduler/scheduler.js';
-import type { Caller, Service } from '../../lib/ipc/service.js';
+import type { Caller, DaemonService } from '../../lib/ipc/service.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
 import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
@@ -81,7 +81,7 @@ const toError = (error: unknown): CibError => {
 const ticketOf = ({ term, id }: Ticket): Ticket => ({ term, id });
 
 /** Runs the controller's state machine, and performs its effects. */
-export class ControllerDriver implements Service {
+export class ControllerDriver implements DaemonService {
   readonly controller: Controller;
   readonly relay: EventRelay | undefined;
   private readonly machine: Running<ControllerEvent>;

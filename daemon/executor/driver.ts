@@ -3,7 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import { alreadyEnded, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
 import type { AgentReference, AlertRun, Executor, ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { ExecutorEvent, ExecutorRequest } from '../../lib/clients/executor/live.js';
-import type { Caller, Service } from '../../lib/ipc/service.js';
+import type { Caller, DaemonService } from '../../lib/ipc/service.js';
 import { describeIgnored } from '../../lib/os/logging/events.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { printable } from '../../lib/os/logging/printable.js';
@@ -60,7 +60,7 @@ const SURVIVOR_POLL_INTERVAL_MS = 100;
 const seconds = (milliseconds: number) => Math.floor(milliseconds / 1000);
 
 /** Performs the core's effects, and serves clients. */
-export class ExecutorDriver implements Service {
+export class ExecutorDriver implements DaemonService {
   /** Wraps the start of every resource action. */
   track = (_action: ResourceAction, start: () => RunningOperation): RunningOperation => start();
   private readonly core = new ExecutorCore();

@@ -3,7 +3,7 @@ import type { RemoteGreeting } from '../../lib/clients/executor/live.js';
 import { identify } from '../../lib/ipc/identity.js';
 import type { DaemonName } from '../../lib/ipc/location.js';
 import { secure } from '../../lib/ipc/remote/secure-stream.js';
-import { type Caller, type Service, type ServiceOptions, serveTrusted } from '../../lib/ipc/service.js';
+import { type Caller, type DaemonService, type ServiceOptions, serveTrusted } from '../../lib/ipc/service.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { loadCredentials } from '../../lib/os/net/credentials.js';
 import type { SocketConnection } from '../../lib/os/net/socket-listener.js';
@@ -22,7 +22,7 @@ const PROXIED: readonly DaemonName[] = ['attributes', 'cib', 'controller', 'fenc
 const SHUTDOWN_RETRY_INTERVAL_MS = 20_000;
 
 /** Serves a remote node's executor to cluster nodes, and proxies local clients to them. */
-export class RemoteService implements Service {
+export class RemoteService implements DaemonService {
   /** The connected cluster nodes. Local clients are proxied to the last, which is the newest. */
   private readonly hosts: Caller[] = [];
   private readonly channels = new Map<number, { readonly connection: SocketConnection; readonly host: Caller }>();

@@ -7,7 +7,7 @@ import { MessageGroup } from '../../lib/clients/membership/messages.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import type { AgentRun, AgentTraits } from '../../lib/fencing/device.js';
-import type { Caller, Service } from '../../lib/ipc/service.js';
+import type { Caller, DaemonService } from '../../lib/ipc/service.js';
 import { checkRequest } from '../../lib/ipc/shape.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
@@ -37,7 +37,7 @@ export interface FencerHost extends Pick<FencerSettings, 'boot' | 'followsCib'> 
 const DEVICE_QUERY_TIMEOUT_MS = 60_000;
 
 /** Runs the fencer's state machine, and performs its effects. */
-export class FencerDriver implements Service {
+export class FencerDriver implements DaemonService {
   private readonly running: Running<FencerEvent>;
   private readonly core: FencerCore;
   private readonly tickets = new Map<number, (value: unknown) => void>();

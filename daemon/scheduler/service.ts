@@ -7,7 +7,7 @@ import { parsePlain } from '../../cib/xml/plain.js';
 import { withRootAttribute } from '../../cib/xml/root-attribute.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { SchedulingReply, SchedulingRequest } from '../../lib/clients/scheduler/scheduler.js';
-import type { Service } from '../../lib/ipc/service.js';
+import type { DaemonService } from '../../lib/ipc/service.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { graphXml } from '../../lib/scheduler/graph/graph-xml.js';
 import { changeLog } from '../../lib/scheduler/graph/summary.js';
@@ -17,7 +17,7 @@ import type { SavedInputs, Series } from './inputs.js';
 const MAX_DEPTH = 256;
 
 /** Calculates transitions for the DC, and saves their inputs. */
-export class SchedulerService implements Service {
+export class SchedulerService implements DaemonService {
   /** The last input, and where it is saved. */
   private last: { readonly digest: string; readonly file: string | undefined } | undefined;
   /** The last input's deprecation messages. Each is logged when it appears, not with every transition. */

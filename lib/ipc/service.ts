@@ -39,7 +39,7 @@ export interface Caller extends Identity {
 }
 
 /** A daemon's request handlers. Requests and replies are JSON. */
-export interface Service {
+export interface DaemonService {
   /** @throws CibError, which is passed on to the client */
   request(body: unknown, caller: Caller): unknown;
   /** Bytes on a channel that client and daemon have agreed on; valid only until this returns. */
@@ -59,7 +59,10 @@ export interface ServiceOptions {
  * Serve clients on a Unix socket.
  * @returns a function that closes the server
  */
-export async function serve(service: Service, { path, mode, accounts, log }: ServiceOptions): Promise<() => void> {
+export async function serve(
+  service: DaemonService,
+  { path, mode, accounts, log }: ServiceOptions,
+): Promise<() => void> {
   const admission = new Admission({
     limits: admissionLimits(descriptorLimit()),
     daemon: process.geteuid?.() ?? 0,
@@ -84,7 +87,7 @@ export async function serve(service: Service, { path, mode, accounts, log }: Ser
 }
 
 /** Serve a client that authenticated with the pre-shared key. It has root's permissions. */
-export function serveTrusted(service: Service, connection: SocketConnection, log: Log): void {
+export function serveTrusted(service: DaemonService, connection: SocketConnection, log: Log): void {
   const identity = { uid: 0, user: 'root', groups: [], privileged: true };
   const admitted = new AdmittedClient(connection, identity, { connections: 1, bytes: 0 }, Infinity, () => {}, log);
   const turns = new Turns({ now: systemClock.monotonic, pause: yieldToEventLoop });
@@ -103,7 +106,7 @@ class ClientSession {
 
   constructor(
     private readonly admitted: AdmittedClient,
-    private readonly service: Service,
+    private readonly service: DaemonService,
     private readonly turns: Turns,
   ) {
     const { connection, identity } = admitted;

@@ -180,7 +180,7 @@ export class Observer {
   private async rebaseEdits(): Promise<void> {
     const { session } = this;
     if (!session.isConfiguring || session.cibName !== 'live') return;
-    const messages = await session.follow();
+    const messages = await session.rebase();
     if (messages.length > 0) this.listener.announce(...messages.map(({ text }) => text));
     this.listener.changed();
   }

@@ -15,7 +15,7 @@ import {
 } from '../../lib/clients/executor/executor.js';
 import { executorOver } from '../../lib/clients/executor/live.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
-import type { Caller, Service } from '../../lib/ipc/service.js';
+import type { Caller, DaemonService } from '../../lib/ipc/service.js';
 import type { ProgramEnd } from '../../lib/os/processes/program.js';
 import { Host } from './host.js';
 import { ProcessTable } from './process-table.js';
@@ -391,7 +391,7 @@ export function simulatedExecutor(
 const clientOf = (driver: ExecutorDriver, host: Host): Executor => executorOver(connectTo(driver, host));
 
 /** A connection to a daemon in this process. */
-export function connectTo(service: Service | Promise<Service>, host: Host): Connection {
+export function connectTo(service: DaemonService | Promise<DaemonService>, host: Host): Connection {
   const listeners: ((event: unknown) => void)[] = [];
   const send = (event: object) => {
     for (const listener of listeners) host.after(0, () => listener(event));

@@ -12,7 +12,7 @@ import {
 import type { GroupMember, Membership } from '../../../lib/clients/membership/membership.js';
 import type { MessageGroup, MessageListener } from '../../../lib/clients/membership/messages.js';
 import { isSameName } from '../../../lib/clients/membership/registry.js';
-import type { Service } from '../../../lib/ipc/service.js';
+import type { DaemonService } from '../../../lib/ipc/service.js';
 import { type ActionRecord, selectFailures } from '../../../lib/os/logging/event-search.js';
 import type { ClusterEvent } from '../../../lib/os/logging/events.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
@@ -81,7 +81,7 @@ export class EventRelay {
   }
 
   /** Takes the requests for events, and passes the others on. Events reveal what ACLs hide, so no ACL grants them. */
-  serving(controller: Service): Service {
+  serving(controller: DaemonService): DaemonService {
     return {
       request: (body, caller) => {
         if (!isEventRequest(body)) return controller.request(body, caller);

@@ -1,7 +1,7 @@
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { Caller, Service } from '../../ipc/service.js';
+import type { Caller, DaemonService } from '../../ipc/service.js';
 import { isSameName } from '../membership/registry.js';
 import { withClient } from '../with-client.js';
 import type { ClientEnvironment, LiveClient } from './client.js';
@@ -30,12 +30,12 @@ const MAX_QUEUED = 256;
  * @param narrow replaces a request by one that names what it affects now, which then cannot grow during the check
  */
 export function guarded(
-  service: Service,
+  service: DaemonService,
   equivalent: Equivalent,
   env: ClientEnvironment,
   program: string,
   narrow = (body: unknown): unknown => body,
-): Service {
+): DaemonService {
   const queues = new Map<string, Queue>();
   /** @returns the request to perform */
   const check = (body: unknown, user: string): Promise<unknown> =>

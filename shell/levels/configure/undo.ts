@@ -26,7 +26,7 @@ async function step(name: Direction, session: Session): Promise<CommandResult<ne
   if (label === undefined) throw nothingStaged(session, `no staged edit to ${name}`, `${name} <revision>`);
   noteStaged(session);
   // The step is restored with its original base, which can create or remove a conflict with the cluster.
-  return { messages: [{ level: 'info', text: `${name}: ${label}` }, ...(await session.follow())] };
+  return { messages: [{ level: 'info', text: `${name}: ${label}` }, ...(await session.rebase())] };
 }
 
 async function dropEdits(words: readonly string[], session: Session): Promise<CommandResult<never>> {
@@ -39,7 +39,7 @@ async function dropEdits(words: readonly string[], session: Session): Promise<Co
     throw nothingStaged(session, `no staged edit of ${named}`, `restore <revision> ${words.join(' ')}`);
   });
   // The dropped edits may have been the ones that conflicted with the cluster.
-  for (const message of await session.follow()) session.tell(message);
+  for (const message of await session.rebase()) session.tell(message);
   return remarks(`undo: dropped the staged edits of ${named}`);
 }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { Launcher, type LauncherEvent } from '../../../daemon/launcher/core.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
-import type { Caller, Service } from '../../../lib/ipc/service.js';
+import type { Caller, DaemonService } from '../../../lib/ipc/service.js';
 import { type Running, runMachine } from '../../../lib/os/machine.js';
 import { Reality, simulatedExecutor } from '../../simulator/agents.js';
 import { EmbeddedCluster } from '../../simulator/embedded.js';
@@ -75,7 +75,7 @@ const attributes =
   };
 
 /** A client connects, makes one request and disconnects. */
-async function visit(service: Service, body: object): Promise<void> {
+async function visit(service: DaemonService, body: object): Promise<void> {
   const caller: Caller = {
     pid: 1,
     uid: 0,

@@ -5,7 +5,7 @@ import t, { type Test } from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import { connectDaemon } from '../../../lib/clients/connection.js';
 import { aloneMembership } from '../../../lib/clients/membership/alone.js';
-import { type Caller, type Service, serve } from '../../../lib/ipc/service.js';
+import { type Caller, type DaemonService, serve } from '../../../lib/ipc/service.js';
 import { systemAccounts } from '../../../lib/os/accounts.js';
 
 t.test('a client receives replies, errors, events and the disconnection', async (t) => {
@@ -54,7 +54,7 @@ t.test('a client receives replies, errors, events and the disconnection', async 
   await t.rejects(connection.request({ say: 'b' }), { code: 'ENOTCONN' });
 });
 
-async function connectToService(t: Test, service: Service) {
+async function connectToService(t: Test, service: DaemonService) {
   const directory = mkdtempSync(join(tmpdir(), 'service-'));
   const path = `${directory}/run/executor`;
   const close = await serve(service, { path, mode: 0o600, accounts: systemAccounts, log() {} });

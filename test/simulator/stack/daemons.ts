@@ -14,7 +14,7 @@ import type { Membership } from '../../../lib/clients/membership/membership.js';
 import { connectWithRetry, reconnecting } from '../../../lib/clients/retry.js';
 import type { SchedulingRequest } from '../../../lib/clients/scheduler/scheduler.js';
 import { readConfiguration } from '../../../lib/fencing/configuration.js';
-import type { Service } from '../../../lib/ipc/service.js';
+import type { DaemonService } from '../../../lib/ipc/service.js';
 import { PANIC } from '../../../lib/os/processes/panic.js';
 import type { LocalSystem } from '../../../lib/os/processes/system.js';
 import { graphXml } from '../../../lib/scheduler/graph/graph-xml.js';
@@ -73,7 +73,7 @@ async function runCib(spawned: Spawned): Promise<Driver> {
     .driver;
 }
 
-async function runFencer(spawned: Spawned): Promise<Service> {
+async function runFencer(spawned: Spawned): Promise<DaemonService> {
   const { site, machine, process } = spawned;
   const { node } = machine;
   const { fencing, cib, fenceAgentMs } = site.configuration;
@@ -102,7 +102,7 @@ async function runFencer(spawned: Spawned): Promise<Service> {
   return fencer.driver;
 }
 
-async function runExecutor({ site, machine, process }: Spawned): Promise<Service> {
+async function runExecutor({ site, machine, process }: Spawned): Promise<DaemonService> {
   const { name } = machine.node;
   const driver = executorDriver(
     name,
@@ -120,7 +120,7 @@ async function runExecutor({ site, machine, process }: Spawned): Promise<Service
   return driver;
 }
 
-async function runAttributes(spawned: Spawned): Promise<Service> {
+async function runAttributes(spawned: Spawned): Promise<DaemonService> {
   const { site, machine, process, system, env } = spawned;
   const section = new StatusSection(() => machine.openCib(process, 'pacemaker-attrd'));
   let driver: AttributesDriver | undefined;
@@ -146,7 +146,7 @@ async function runAttributes(spawned: Spawned): Promise<Service> {
   return driver;
 }
 
-async function runScheduler({ site: { random }, process }: Spawned): Promise<Service> {
+async function runScheduler({ site: { random }, process }: Spawned): Promise<DaemonService> {
   return {
     request: (body) =>
       new Promise((resolve) => {
@@ -195,7 +195,7 @@ function runController(spawned: Spawned): Promise<ControllerDriver> {
 }
 
 /** Each resolves when the daemon listens, and throws a `CibError` if it cannot start. */
-export const MAINS: Readonly<Record<Daemon, (spawned: Spawned) => Promise<Service | Driver>>> = {
+export const MAINS: Readonly<Record<Daemon, (spawned: Spawned) => Promise<DaemonService | Driver>>> = {
   cib: runCib,
   fencer: runFencer,
   executor: runExecutor,

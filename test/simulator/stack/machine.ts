@@ -7,7 +7,7 @@ import { LauncherDriver } from '../../../daemon/launcher/driver.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import type { Connection } from '../../../lib/clients/connection.js';
 import type { Member, Membership } from '../../../lib/clients/membership/membership.js';
-import type { Service } from '../../../lib/ipc/service.js';
+import type { DaemonService } from '../../../lib/ipc/service.js';
 import { PANIC } from '../../../lib/os/processes/panic.js';
 import type { ProcessEnd } from '../../../lib/os/processes/subdaemon.js';
 import type { Disk } from '../../daemon/cib/disk.js';
@@ -47,7 +47,7 @@ export class Machine {
   private isStopRequested = false;
   private launcherDriver: LauncherDriver | undefined;
   /** The daemons that listen on their sockets. */
-  private readonly services = new Map<Daemon, Service | Driver>();
+  private readonly services = new Map<Daemon, DaemonService | Driver>();
   private lastClient = 0;
 
   /** @param env the node's settings */
@@ -214,7 +214,7 @@ export class Machine {
 
   /** @throws CibError `ENOTCONN` */
   async connect(client: Process, daemon: Daemon, program?: string): Promise<Connection> {
-    const service = this.services.get(daemon) as Service | undefined;
+    const service = this.services.get(daemon) as DaemonService | undefined;
     if (!service) throw new CibError('ENOTCONN');
     return connect(client, this.processes.get(daemon) as Process, service, this.site.random, program);
   }

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Connection } from '../../../lib/clients/connection.js';
-import type { Caller, Service } from '../../../lib/ipc/service.js';
+import type { Caller, DaemonService } from '../../../lib/ipc/service.js';
 import type { ProcessEnd } from '../../../lib/os/processes/subdaemon.js';
 import { Host } from '../host.js';
 import { Lane } from '../network.js';
@@ -101,7 +101,7 @@ export class Socket {
 export function connect(
   client: Process,
   server: Process,
-  service: Service,
+  service: DaemonService,
   random: Random,
   program = 'pacemaker-controld',
 ): Connection {
