@@ -39,7 +39,7 @@ A line that ends in a backslash continues on the next line. Lines that begin wit
   storage, tag:storage   the resources of a tag
   type:group             all objects of one kind
 
-A change of several resources is one commit with one plan. If it is refused for one resource, none changes.`,
+A change of several resources is one commit with one plan. If it is refused for one resource, none changes. \`expect\` takes one selector, and failover tests need ids.`,
   },
   {
     name: 'Times',

@@ -183,7 +183,10 @@ export const CLEAR = command({
     const cleared = await relocateNow(session, ids, { action: 'clear', node });
     const { cib } = cleared.at(-1) as Relocated;
     for (const id of relocatedRelatives(cib, ids, node))
-      session.say('warning', `${id} still has a move or ban: use \`crm resource clear ${id}\``);
+      session.say(
+        'warning',
+        `${id} still has a move or ban: use \`crm resource clear ${id}${node ? ` ${node}` : ''}\``,
+      );
     return remarks(
       ...ids.map((id, at) =>
         cleared[at]?.removed.length

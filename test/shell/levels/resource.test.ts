@@ -168,6 +168,8 @@ t.test('clear names the moves and bans that remain in the same group', async (t)
   t.notMatch(output(), 'still');
   t.ok(await run('resource clear h'));
   t.match(output(), 'WARNING: vip still has a move or ban: use `crm resource clear vip`');
+  t.ok(await run('resource clear h alpha'));
+  t.match(output(), '`crm resource clear vip alpha`');
   t.ok(await run('resource ban h alpha', 'resource clear vip'));
   t.match(output(), 'WARNING: h still has a move or ban');
   t.ok(await run('resource ban vip alpha', 'resource clear h vip'));
