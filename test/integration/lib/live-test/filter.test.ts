@@ -1,6 +1,7 @@
 /** The filter's scripts in a real shell, with a stand-in for iptables that keeps its rules in a file. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { Runner } from '../../../../lib/hosts/runner.js';
@@ -20,6 +21,12 @@ case $1 in
 esac
 `;
 
+/** The detached process inherits this lock, so a test can wait for its end. */
+const SETSID = `#!/bin/sh
+exec 8>> "$0.lock"; flock -s 8
+exec /usr/bin/setsid "$@"
+`;
+
 const CONF = `totem {
 interface {
 linknumber: 2
@@ -37,9 +44,15 @@ ring2_addr: fd00::1
 `;
 
 function host(t: Test) {
-  const directory = t.testdir({ 'corosync.conf': CONF });
+  const directory = mkdtempSync(join(tmpdir(), 'filter-'));
+  t.teardown(() => {
+    spawnSync('flock', ['--timeout', '60', join(directory, 'setsid.lock'), 'true']);
+    rmSync(directory, { recursive: true });
+  });
+  writeFileSync(join(directory, 'corosync.conf'), CONF);
   const install = (name: string, text: string): void => writeFileSync(join(directory, name), text, { mode: 0o755 });
   for (const name of ['iptables', 'ip6tables']) install(name, IPTABLES);
+  install('setsid', SETSID);
   const env = { PATH: `${directory}:/usr/bin:/bin`, COROSYNC_MAIN_CONFIG_FILE: join(directory, 'corosync.conf') };
   const run = async (_host: unknown, [program = '', ...args]: readonly string[]) =>
     spawnSync(program, args, { env, encoding: 'utf8' });
