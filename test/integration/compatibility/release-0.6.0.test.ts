@@ -5,10 +5,9 @@
  * `new` failed just after it had switched the link.
  */
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import t, { type Test } from 'tap';
+import t from 'tap';
 import { readDelays } from '../../../cib/document/blocks.js';
 import { snapshotIn } from '../../../cib/document/snapshot.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -23,17 +22,9 @@ import { readEvents } from '../../../lib/os/logging/events.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { runCommandLine } from '../../harness/command-line.js';
 import { runCrm } from '../../harness/crm.js';
-import { CHECKOUT } from '../../harness/examples.js';
+import { fixture } from './fixture.js';
 
-const FIXTURE = join(CHECKOUT, 'test/golden/stores/release-0.6.0');
-const read = (name: string): string => readFileSync(join(FIXTURE, name), 'utf8');
-
-function copyFixture(t: Test): string {
-  const directory = mkdtempSync(join(tmpdir(), 'store-'));
-  t.teardown(() => rmSync(directory, { recursive: true }));
-  cpSync(FIXTURE, directory, { recursive: true });
-  return directory;
-}
+const { read, copyFixture } = fixture('release-0.6.0');
 
 t.test("the callers of sudo, a client's rollback and a shadow copy's author", async (t) => {
   const directory = copyFixture(t);

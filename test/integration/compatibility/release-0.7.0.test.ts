@@ -4,10 +4,9 @@
  * while a command followed the trial that creates `tried`. `outdated.json` is from simulated hosts, where `gamma` was
  * down while the cluster got a quorum device.
  */
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import t, { type Test } from 'tap';
+import t from 'tap';
 import { snapshotIn } from '../../../cib/document/snapshot.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { parseBase } from '../../../lib/editing/shadow/base.js';
@@ -21,17 +20,9 @@ import { DaemonProcess } from '../../daemon/cib/process.js';
 import { runCommandLine } from '../../harness/command-line.js';
 import { runCrm } from '../../harness/crm.js';
 import { eventually } from '../../harness/eventually.js';
-import { CHECKOUT } from '../../harness/examples.js';
+import { fixture } from './fixture.js';
 
-const FIXTURE = join(CHECKOUT, 'test/golden/stores/release-0.7.0');
-const read = (name: string): string => readFileSync(join(FIXTURE, name), 'utf8');
-
-function copyFixture(t: Test): string {
-  const directory = mkdtempSync(join(tmpdir(), 'store-'));
-  t.teardown(() => rmSync(directory, { recursive: true }));
-  cpSync(FIXTURE, directory, { recursive: true });
-  return directory;
-}
+const { read, copyFixture } = fixture('release-0.7.0');
 
 t.test('a followed trial, and a shadow copy that was committed before', async (t) => {
   const directory = copyFixture(t);
