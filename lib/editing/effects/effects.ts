@@ -68,6 +68,7 @@ export function sideEffects(
   const isMeant = (change: ObjectChange): boolean => change.kind.section !== 'resources' || trees.has(topOf(change));
   const edited = new Set(changes.filter(isMeant).map(({ element }) => element));
   const constraints = new ConstraintComparison(before, after, named);
+  const templateEdits = new Map<Element, ReadonlySet<string>>();
   const effects = affected.flatMap(([old, now]) => {
     const [oldIds = [], ids = []] = [old, now].map((each) => lineageOf(each).map(({ id }) => id));
     const isTarget = named.has(now.id) || edited.has(now.element);
@@ -83,7 +84,7 @@ export function sideEffects(
     const own = [
       ...(unexpected.length > 0 ? differences(settingFacts(old), settingFacts(now), unexpected) : []),
       ...(isNamed ? lostTemplateOperations([old, now]) : differences(operationFacts(old), operationFacts(now))),
-      ...(isNamed && !isTarget ? templateChanges([old, now]) : []),
+      ...(isNamed && !isTarget ? templateChanges([old, now], templateEdits) : []),
     ];
     return [...on(now.element, own), ...(isMoved ? constraints.effectsOn([old, now]) : [])];
   });
@@ -121,12 +122,20 @@ function differences(before: Iterable<Fact>, after: Iterable<Fact>, sources?: re
   });
 }
 
-/** What a primitive inherits from an edit of its template. */
-function templateChanges([old, now]: Versions): Difference[] {
-  if (!old.template || !now.template) return [];
-  const factsOf = (resource: ResourceView): Fact[] => [...settingFacts(resource), ...operationFacts(resource)];
-  const ofTemplate = differences(factsOf(resourceView(old.template)), factsOf(resourceView(now.template)));
-  return differences(factsOf(old), factsOf(now)).filter(({ label }) => ofTemplate.some((each) => each.label === label));
+const factsOf = (resource: ResourceView): Fact[] => [...settingFacts(resource), ...operationFacts(resource)];
+
+/**
+ * What a primitive inherits from an edit of its template.
+ * @param edits a cache of the labels that differ, by template
+ */
+function templateChanges([old, now]: Versions, edits: Map<Element, ReadonlySet<string>>): Difference[] {
+  const { template } = old;
+  if (!template || !now.template) return [];
+  const edited = cached(edits, now.template, (later) => {
+    const found = differences(factsOf(resourceView(template)), factsOf(resourceView(later)));
+    return new Set(found.map(({ label }) => label));
+  });
+  return edited.size > 0 ? differences(factsOf(old), factsOf(now)).filter(({ label }) => edited.has(label)) : [];
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Request } from '../../../cib/operations/request.js';
-import { banIds, moveIds, type RelocationIds } from '../../../cib/references/relocation.js';
+import { banIds, isRelocation, moveIds, type RelocationIds } from '../../../cib/references/relocation.js';
 import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -53,6 +53,9 @@ export const change = (operation: 'modify' | 'delete', ...constraints: readonly 
 
 export const locationsIn = (cib: Element): Element[] =>
   cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? [];
+
+/** The constraints of moves and bans. */
+export const relocationsIn = (cib: Element): Element[] => locationsIn(cib).filter(isRelocation);
 
 export function removedConstraints(before: Element, after: Element): string[] {
   const kept = new Set(locationsIn(after).map(({ id }) => id));

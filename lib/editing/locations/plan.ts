@@ -6,11 +6,11 @@ import { isClone } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { nodeOfLocation } from '../../../cib/references/names.js';
-import { banIds, isBanOnNode, isRelocation, movedResource } from '../../../cib/references/relocation.js';
+import { banIds, isBanOnNode, movedResource } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { activityOf, promotedOf } from './active.js';
-import { banRequests, change, clearRequests, locationsIn, type Preference, preferRequests } from './constrain.js';
+import { banRequests, change, clearRequests, type Preference, preferRequests, relocationsIn } from './constrain.js';
 import { expiryRequests } from './expiry.js';
 import { endOf } from './lifetime.js';
 
@@ -100,7 +100,7 @@ export function planClear(
 }
 
 const relocationsOf = ({ cib }: State, id: string): Element[] =>
-  locationsIn(cib).filter((location) => location.get('rsc') === id && isRelocation(location));
+  relocationsIn(cib).filter((location) => location.get('rsc') === id);
 
 /** Like `clearRequests`, but also clears moves and bans whose ids have the name of a member, or of a renamed node. */
 function clearOwn(state: State, id: string, nodes: readonly string[], { force = false, keepBans = false }): Request[] {

@@ -4,7 +4,6 @@ import { Cib } from '../../../cib/document/cib.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
 import { perform } from '../../../cib/operations/perform.js';
 import { nodeOfLocation } from '../../../cib/references/names.js';
-import { isRelocation } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -15,7 +14,7 @@ import { lookup } from '../live/resource-lookup.js';
 import { currentState } from '../live/state.js';
 import { Configuration } from '../workspace/configuration.js';
 import type { CommitEdits } from '../workspace/merge.js';
-import { locationsIn, removedConstraints } from './constrain.js';
+import { relocationsIn, removedConstraints } from './constrain.js';
 import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan, type State } from './plan.js';
 
 const PLANNERS = { move: planMove, ban: planBan, clear: planClear };
@@ -95,14 +94,16 @@ export async function relocateCopy(state: State, relocation: Relocation, now: Da
 
 /** The resources in the same group or clone as these that have a move or ban, on the node if one is given. */
 export function relocatedRelatives(cib: Element, ids: readonly string[], node: string | undefined): string[] {
+  const relocated = relocationsIn(cib)
+    .filter((location) => node === undefined || nodeOfLocation(location) === node)
+    .flatMap((location) => location.get('rsc') ?? []);
+  const others = [...new Set(relocated)].filter((id) => !ids.includes(id));
+  if (others.length === 0) return [];
   const configuration = new Configuration(cib);
   const topOf = (id: string): Element | undefined => {
     const resource = configuration.findResource(id);
     return resource && resourceView(resource.element).top.element;
   };
   const tops = new Set(ids.flatMap((id) => topOf(id) ?? []));
-  const relocated = locationsIn(cib)
-    .filter((location) => isRelocation(location) && (node === undefined || nodeOfLocation(location) === node))
-    .flatMap((location) => location.get('rsc') ?? []);
-  return [...new Set(relocated)].filter((id) => !ids.includes(id) && tops.has(topOf(id) as Element));
+  return others.filter((id) => tops.has(topOf(id) as Element));
 }
