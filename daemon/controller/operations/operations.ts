@@ -13,6 +13,7 @@ import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import type { Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import type { OperationResult } from './entry.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
+import { NeedlessStops } from './needless-stops.js';
 import { changesState, NodeHistory, type NodeKind } from './node-history.js';
 import { actionLabel, logResult } from './result-log.js';
 
@@ -43,6 +44,7 @@ export class NodeOperations {
   private readonly cancelling = new Map<string, Cancellation>();
   /** Actions whose results were lost, by the transition key of the probe that checks on them. */
   private readonly unreported = new Map<string, ResourceAction>();
+  private readonly needlessStops = new NeedlessStops();
   /** The remote node, as the executor's requests name it. */
   private readonly remoteNode: string | undefined;
   private effects: OperationEffect[] = [];
@@ -274,7 +276,18 @@ export class NodeOperations {
         this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.error, refused: 'cancelled' } });
     } else if (UNRECORDED.has(action)) {
       this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.ok } });
-    } else this.record(result);
+    } else this.recordEnd(result);
+  }
+
+  private recordEnd(reported: ActionResult): void {
+    const isNeedless = this.needlessStops.includes(reported, this.history.hasUnknownPast);
+    if (isNeedless) {
+      const what = `${reported.request.resource} on ${this.node.name}`;
+      this.log('notice', `Treating ${what} as stopped: the cluster has not started it there`);
+    }
+    const result: ActionResult = isNeedless ? { ...reported, status: 'done', exitStatus: Exit.ok } : reported;
+    this.needlessStops.note(result);
+    this.record(result);
   }
 
   /** Whether the DC's order or a change of state explains the end of a recurring operation. */

@@ -1,3 +1,4 @@
+import { isPrecaution, PRECAUTION } from '../../../cib/cluster/history/missing-secret.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -39,6 +40,7 @@ export function actionAttributes(action: Action, located: boolean): Map<string, 
   for (let ancestor: Resource | undefined = resource; ancestor; ancestor = ancestor.parent) {
     kindOf(ancestor).addMeta(ancestor, (name, value) => found.set(name, value));
   }
+  if (action.task === 'stop' && resource && node && isPrecaution(resource, node)) addMeta(PRECAUTION, 'true');
   if (resource) addHost(action, resource, addMeta);
   return found;
 }

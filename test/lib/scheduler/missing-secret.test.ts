@@ -1,10 +1,12 @@
 import t from 'tap';
 import { Execution } from '../../../cib/cluster/history/operation.js';
 import { parameterDigest } from '../../../cib/cluster/operations/digest.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { actionAttributes } from '../../../lib/scheduler/graph/attributes.js';
 import { stallOf } from '../../../lib/scheduler/graph/stall.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
-import { primitive } from '../../harness/cib.js';
+import { pairs, primitive } from '../../harness/cib.js';
 import { type Incident, incidentCib } from './history.js';
 
 const AGENT = 'class="ocf" provider="heartbeat" type="Dummy"';
@@ -102,4 +104,37 @@ t.test('maintenance mode on the node that lacks the secret stops no dependant el
     const changes = actions?.filter(({ pseudo, task }) => !pseudo && task !== 'monitor').map(({ key }) => key);
     t.same(changes, [], task);
   }
+});
+
+t.test('the stop after the failed probe is a precaution if other nodes leave no place for this one', async (t) => {
+  const isPrecaution = (resources: string, active: NonNullable<Incident['active']>[], lost = ''): boolean => {
+    const nodes = ['n1', 'n2', 'n3'].map((name) => (name === lost ? `!${name}` : name));
+    const cib = incidentCib({ nodes, resources, operations: [['db', 'monitor', 'n3', 1]] });
+    for (const each of active) {
+      const running = incidentCib({ nodes, resources, active: each });
+      const [history] = [...running.walk()].filter(({ name }) => name === 'lrm_resource');
+      const lists = [...cib.walk()].filter(({ name }) => name === 'lrm_resources');
+      lists.find(({ parent }) => parent?.id === history?.parent?.parent?.id)?.append(history?.clone() as Element);
+    }
+    for (const entry of cib.walk())
+      if (entry.id === 'db_last_failure_0') entry.set('op-status', `${Execution.noSecrets}`);
+    const stops = schedule(cib, { now: 1e12, safeguards: true })
+      .graph?.synapses.map(({ action }) => action)
+      .filter(({ task, node, pseudo }) => task === 'stop' && node && !pseudo);
+    const marked = stops?.filter((stop) => actionAttributes(stop, true).has('CRM_meta_precaution')) ?? [];
+    t.ok(stops?.some(({ node }) => node?.name === 'n3') && marked.every(({ node }) => node?.name === 'n3'));
+    return marked.length > 0;
+  };
+  const clone = (meta: Record<string, string>): string =>
+    `<clone id="c">${pairs('meta_attributes', 'm', meta)}${primitive('db')}</clone>`;
+  const promotable = clone({ promotable: 'true' });
+  t.ok(isPrecaution(primitive('db'), [{ db: 'n1' }]));
+  t.notOk(isPrecaution(primitive('db'), []), 'it runs nowhere else');
+  t.notOk(isPrecaution(primitive('db'), [{ db: 'n1' }], 'n1'), 'it ran on a node that is lost');
+  t.ok(isPrecaution(clone({}), []), 'every node may run an instance');
+  t.notOk(isPrecaution(clone({ 'clone-max': '2' }), [{ db: 'n1' }]), 'an instance is missing');
+  t.ok(isPrecaution(clone({ 'clone-max': '2' }), [{ db: 'n1' }, { db: 'n2' }]));
+  t.notOk(isPrecaution(promotable, [{ db: 'n1' }, { db: 'n2' }]), 'it may be the primary');
+  t.ok(isPrecaution(promotable, [{ db: 'n1 promoted' }]));
+  t.notOk(isPrecaution(clone({ promotable: 'true', 'promoted-max': '2' }), [{ db: 'n1 promoted' }]));
 });
