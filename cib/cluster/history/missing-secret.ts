@@ -38,24 +38,27 @@ export function confineToNode(operation: HistoryOperation): boolean {
   return true;
 }
 
+/** Whether the history shows that a node lacks the resource's secret. */
+export const lacksSecretOn = (resource: Resource, node: Node): boolean =>
+  resource.cluster.safeguards && entriesOn(resource, node).some(isWithoutSecret);
+
 /** The meta attribute of a stop for which `isPrecaution` holds. */
-export const PRECAUTION = 'precaution';
+export const PRECAUTION = 'precautionary_stop';
 
 /**
  * Whether a stop only follows a probe that lacked a secret, while the other nodes run all that may not run twice. The
- * cluster cannot have started such a copy here, so the node's controller ignores a failure of this stop. The scheduler
- * cannot do that itself, because it forgets the other copies once they have stopped.
+ * node's controller then ignores a failure of this stop. The scheduler cannot do that itself, because it forgets the
+ * other copies once they have stopped.
  */
 export function isPrecaution(resource: Resource, node: Node): boolean {
-  const { cluster } = resource;
-  if (!cluster.safeguards || !entriesOn(resource, node).some(isWithoutSecret) || bundleOf(resource)) return false;
+  if (!lacksSecretOn(resource, node) || bundleOf(resource)) return false;
   const latest = latestOn(resource, node) as Element;
   if (latest.get('operation') !== 'monitor' || !isWithoutSecret(latest)) return false;
   const copies = copiesElsewhere(resource, node);
   const clone = cloneOf(resource);
   if (!isAnonymousClone(clone)) return copies.length > 0;
   if (clone.promotable && copies.filter(showsPromoted).length < clone.promotedMax) return false;
-  return clone.cloneMax >= cluster.nodes.length || copies.length >= clone.cloneMax;
+  return clone.cloneMax >= resource.cluster.nodes.length || copies.length >= clone.cloneMax;
 }
 
 /** The last entry of each other node on which the resource runs well. */

@@ -30,12 +30,9 @@ export class NeedlessStops {
     else if (action === 'stop' && status === 'done' && exitStatus === Exit.ok) this.active.delete(resource);
   }
 
-  /** @param hasUnknownPast resources may have run here before the first result that was noted */
-  includes({ request, status }: OperationResult, hasUnknownPast: boolean): boolean {
+  includes({ request, status }: OperationResult): boolean {
     const { resource, action, parameters } = request;
     if (action !== 'stop' || status !== 'noSecrets' || this.active.has(resource)) return false;
-    if (this.refused.has(resource) || isTrue(parameters[`CRM_meta_${PRECAUTION}`])) return true;
-    // Only an anonymous clone may also run elsewhere if it was started here outside the cluster.
-    return !hasUnknownPast && parameters['CRM_meta_globally_unique'] === 'false';
+    return this.refused.has(resource) || isTrue(parameters[`CRM_meta_${PRECAUTION}`]);
   }
 }

@@ -280,10 +280,10 @@ export class NodeOperations {
   }
 
   private recordEnd(reported: ActionResult): void {
-    const isNeedless = this.needlessStops.includes(reported, this.history.hasUnknownPast);
+    const isNeedless = this.needlessStops.includes(reported);
     if (isNeedless) {
       const what = `${reported.request.resource} on ${this.node.name}`;
-      this.log('notice', `Treating ${what} as stopped: the cluster has not started it there`);
+      this.log('notice', `Treating ${what} as stopped: its stop needs the secret, and nothing shows that it runs`);
     }
     const result: ActionResult = isNeedless ? { ...reported, status: 'done', exitStatus: Exit.ok } : reported;
     this.needlessStops.note(result);

@@ -110,7 +110,8 @@ export function findsActive({ request, status, exitStatus }: OperationResult): b
 /**
  * Tracks a clone instance's role, and marks a failed stop if the instance may still be promoted.
  * @param promoted the instances that may be promoted
- * @param hasUnknownPast if true, an instance whose probe fails may be promoted; if false, it has never run
+ * @param hasUnknownPast if true, an instance whose probe fails may be promoted. If false, that holds only if the probe
+ *   lacked a secret, since no fencing follows the failed stop.
  */
 export function trackRole(
   promoted: Set<string>,
@@ -122,7 +123,7 @@ export function trackRole(
   if (parameters['CRM_meta_clone_max'] === undefined || status === 'pending') return;
   const exit = effectiveExit(exitStatus);
   const isUnpromoted = status === 'done' && UNPROMOTED_EXITS.has(exit);
-  const isDoubtful = PROMOTED_EXITS.has(exit) || (interval === 0 && hasUnknownPast);
+  const isDoubtful = PROMOTED_EXITS.has(exit) || (interval === 0 && (hasUnknownPast || status === 'noSecrets'));
   if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) promoted.delete(resource);
   else if (action === 'promote' || (action === 'monitor' && isDoubtful)) promoted.add(resource);
   else if (action === 'stop' && promoted.has(resource)) for (const entry of entries) entry.set(MAY_BE_PROMOTED, 'true');

@@ -121,7 +121,7 @@ t.test('the stop after the failed probe is a precaution if other nodes leave no 
     const stops = schedule(cib, { now: 1e12, safeguards: true })
       .graph?.synapses.map(({ action }) => action)
       .filter(({ task, node, pseudo }) => task === 'stop' && node && !pseudo);
-    const marked = stops?.filter((stop) => actionAttributes(stop, true).has('CRM_meta_precaution')) ?? [];
+    const marked = stops?.filter((stop) => actionAttributes(stop, true).has('CRM_meta_precautionary_stop')) ?? [];
     t.ok(stops?.some(({ node }) => node?.name === 'n3') && marked.every(({ node }) => node?.name === 'n3'));
     return marked.length > 0;
   };
@@ -137,4 +137,20 @@ t.test('the stop after the failed probe is a precaution if other nodes leave no 
   t.notOk(isPrecaution(promotable, [{ db: 'n1' }, { db: 'n2' }]), 'it may be the primary');
   t.ok(isPrecaution(promotable, [{ db: 'n1 promoted' }]));
   t.notOk(isPrecaution(clone({ promotable: 'true', 'promoted-max': '2' }), [{ db: 'n1 promoted' }]));
+});
+
+t.test('a node that lacks the secret gets no monitor of the stopped role, which would fail too', async (t) => {
+  const cib = incidentCib({
+    resources: `<primitive id="db" class="ocf" provider="pacemaker" type="Dummy">
+      <operations><op id="m" name="monitor" interval="11s" role="Stopped"/></operations></primitive>`,
+    active: { db: 'n1' },
+    operations: [['db', 'monitor', 'n2', 1]],
+  });
+  for (const entry of cib.walk())
+    if (entry.id === 'db_last_failure_0') entry.set('op-status', `${Execution.noSecrets}`);
+  const actions = schedule(cib, { now: 1e12, safeguards: true }).graph?.synapses.map(({ action }) => action);
+  t.same(
+    actions?.filter(({ key }) => key === 'db_monitor_11000').map(({ node }) => node?.name),
+    ['n3'],
+  );
 });

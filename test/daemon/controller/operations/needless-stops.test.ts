@@ -10,7 +10,7 @@ type Step = readonly [action: string, result: Partial<ActionResult>];
 const NO_SECRET = { status: 'noSecrets', exitStatus: 1 } as const;
 const BLIND_PROBE: Step = ['monitor', NO_SECRET];
 const REFUSED = { exitStatus: SECRETS_FAILURE.exit, exitReason: SECRETS_FAILURE.reason as string };
-const PRECAUTION = { CRM_meta_precaution: 'true' };
+const PRECAUTION = { CRM_meta_precautionary_stop: 'true' };
 const CLONE = { CRM_meta_clone_max: '3', CRM_meta_globally_unique: 'false' };
 
 /** Whether the history shows the resource as stopped, after the steps and a stop that fails. */
@@ -36,7 +36,6 @@ function isStoppedAfter(
 t.test('a stop that fails for want of a secret counts as done', async (t) => {
   t.ok(isStoppedAfter([BLIND_PROBE], PRECAUTION), 'if the resource runs on other nodes');
   t.ok(isStoppedAfter([BLIND_PROBE], { ...CLONE, ...PRECAUTION }, { kind: 'remote' }), 'also on a remote node');
-  t.ok(isStoppedAfter([BLIND_PROBE], CLONE), 'for an instance that this node has not run since its boot');
   t.ok(isStoppedAfter([['start', REFUSED]]), 'after a start whose agent has not run');
   t.ok(
     isStoppedAfter([
@@ -49,10 +48,9 @@ t.test('a stop that fails for want of a secret counts as done', async (t) => {
 });
 
 t.test('it stays a failure', async (t) => {
-  t.notOk(isStoppedAfter([BLIND_PROBE]), 'if the resource may have been started outside the cluster');
+  t.notOk(isStoppedAfter([BLIND_PROBE]), 'if the resource may have been started earlier, or by hand');
   t.notOk(isStoppedAfter([['start', REFUSED], BLIND_PROBE]), 'or since its failed start');
-  t.notOk(isStoppedAfter([BLIND_PROBE], { ...CLONE, CRM_meta_globally_unique: 'true' }), 'for a unique instance');
-  t.notOk(isStoppedAfter([BLIND_PROBE], CLONE, { kind: 'remote' }), 'if the past of the node is unknown');
+  t.notOk(isStoppedAfter([BLIND_PROBE], CLONE), 'an instance can outlive a restart of the stack in maintenance mode');
   t.notOk(isStoppedAfter([BLIND_PROBE], PRECAUTION, { stop: { exitStatus: 1 } }), 'if the node has the secret');
   const signs: Step[] = [
     ['start', {}],
