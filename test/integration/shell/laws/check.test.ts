@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import t from 'tap';
 import { emptyCib } from '../../../../cib/document/empty.js';
+import type { Element } from '../../../../cib/xml/element.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
 import { bench } from '../../../shell/harness.js';
 import { law } from './law.js';
@@ -10,6 +11,15 @@ const directory = t.testdir();
 const SUMMARY = /Do you still want|verification failed|nothing was changed|Update does not conform/;
 /** `check` lists a warning for each object, and leaves out the errors that follow from another. */
 const REWORDED = /^[^\s:]+, |references a resource|refers to missing object/;
+const RESOURCE = /(?<= for (?:resource )?)(?!resource )\S+/;
+const OPTIONS = ['crm_config', 'rsc_defaults', 'op_defaults'];
+
+/** `check` reports an option's invalid value once, and `apply` for each resource that inherits or refers to it. */
+function isSameOption(message: string, reported: string, cib: Element): boolean {
+  const options = [...cib.walk()].filter(({ name }) => OPTIONS.includes(name)).flatMap((each) => [...each.walk()]);
+  const isOption = options.some((pair) => message.includes(`because '${pair.get('value')}'`));
+  return isOption && message.replace(RESOURCE, '') === reported.replace(RESOURCE, '');
+}
 
 law('check fails exactly if apply is refused, and reports each of its messages', 100, async ({ cib, open, random }) => {
   const editor = await open(cib);
@@ -27,9 +37,8 @@ law('check fails exactly if apply is refused, and reports each of its messages',
   const { messages = [], status } = JSON.parse(output());
   const missing = [...messages.map(({ text }: { text: string }) => text), ...(status.errors ?? [])]
     .map((each: string) => each.replace(/^(?:configure.apply: )?(?:\S+\/input(?::\d+)*: )?/, ''))
-    .filter(
-      (each) => !SUMMARY.test(each) && !REWORDED.test(each) && !found.some(({ message }) => message.startsWith(each)),
-    );
+    .filter((each) => !SUMMARY.test(each) && !REWORDED.test(each))
+    .filter((each) => !found.some(({ message }) => message.startsWith(each) || isSameOption(each, message, cib)));
   assert.deepEqual({ isValid, missing }, { isValid: isApplied, missing: [] });
   return true;
 });
