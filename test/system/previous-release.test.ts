@@ -5,7 +5,7 @@ import { buildPackage, formCluster, installPackage, waitForNodes } from '../harn
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { hasReleasedCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
-import { whileWriting } from '../harness/debian/writer.js';
+import { acknowledged, whileWriting } from '../harness/debian/writer.js';
 
 /** It is "not installed" unless /usr/local/bin is in its PATH. */
 const AGENT = `#!/bin/sh
@@ -20,6 +20,11 @@ clone dbs db meta promotable=true
 ${Array.from({ length: 30 }, (_, index) => `primitive r${index} ocf:pacemaker:Dummy op monitor interval=5s`).join('\n')}
 commit`;
 
+/** Its deadline is beyond the test's timeout. */
+const TRIAL = `primitive tried ocf:pacemaker:Dummy
+set app-next.score 60
+commit confirm 120`;
+
 /** What 0.5.0-dev.2 leaves on a node that has gone back and upgraded again. */
 const DROP_IN = '/etc/systemd/system/pacemaker.service.d/stack.conf';
 const LEFTOVER =
@@ -27,6 +32,10 @@ const LEFTOVER =
 
 const SYSTEM_FILES = 'systemctl cat pacemaker pcsd; ls /etc/systemd/system /etc/profile.d';
 let original: string[] = [];
+
+const SERVICES = 'cibadmin -Q -o resources; cibadmin -Q -o constraints';
+/** The pending trial's revision, user and deadline, and the services before and after its commit. */
+let trial = { summary: '', before: '', after: '' };
 
 const crm = (hosts: DebianHosts, words: string): Promise<string> => hosts.run('node1', `/usr/sbin/crm ${words}`);
 
@@ -65,6 +74,51 @@ async function failOver(t: Test, hosts: DebianHosts, from: string, to: string): 
   await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /Promoted: \[/);
 }
 
+/** In a login shell, the commands are those of the release that the node runs. */
+const inLoginShell = (command: string): string => `bash -lc '${command}'`;
+
+async function trialSummary(hosts: DebianHosts, host: string): Promise<string> {
+  const status = await hosts.run(host, inLoginShell('crm status'));
+  return /commit \S+ by \S+ will be rolled back at [^(]+/.exec(status)?.[0] ?? '';
+}
+
+async function beginTrial(t: Test, hosts: DebianHosts): Promise<void> {
+  const before = await hosts.run('node1', SERVICES);
+  await hosts.run('node1', inLoginShell('crm -w configure'), TRIAL);
+  trial = { summary: await trialSummary(hosts, 'node1'), before, after: await hosts.run('node1', SERVICES) };
+  t.match(trial.summary, 'by root');
+  t.match(trial.after, /id="tried".*id="app-next"[^>]* score="60"/s);
+}
+
+async function checkPending(t: Test, hosts: DebianHosts): Promise<void> {
+  await hosts.each(async (host) => {
+    t.equal(await trialSummary(hosts, host), trial.summary, `the trial is pending on ${host}`);
+    t.equal(await hosts.run(host, SERVICES), trial.after, `its change is in effect on ${host}`);
+  });
+}
+
+/** Only the timer of 0.6.0 rolls a trial back, so this restarts the cluster with a stored deadline that has passed. */
+async function expireTrial(hosts: DebianHosts): Promise<void> {
+  const setDeadline = `sed -i -E 's/"deadline":[0-9]+/"deadline":${Date.now()}/' /var/lib/pacemaker/cib/unconfirmed`;
+  await hosts.run('node1', inLoginShell('crm cluster stop --all'));
+  await hosts.each((host) => hosts.run(host, setDeadline));
+  await hosts.run('node1', inLoginShell('crm cluster start --all'));
+  await waitForNodes(hosts);
+  await hosts.each((host) => hosts.until(host, SERVICES, /id="app-next"[^>]* score="50"/));
+  await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /Promoted: \[/);
+}
+
+async function checkRolledBack(t: Test, hosts: DebianHosts): Promise<void> {
+  await hosts.each(async (host) => {
+    await hosts.until(host, 'crm_resource --wait; test ! -e /run/Dummy-tried.state');
+    t.notMatch(await hosts.run(host, inLoginShell('crm status')), /tried|Unconfirmed|Failed rollbacks/);
+    t.equal(await hosts.run(host, SERVICES), trial.before, `the trial is reverted on ${host}`);
+    const properties = await hosts.run(host, 'cibadmin -Q -o crm_config');
+    const lost = [...acknowledged.keys()].filter((name) => !properties.includes(`name="${name}"`));
+    t.same(lost, [], `later changes stay on ${host}`);
+  });
+}
+
 const STAGES: Record<string, Stage> = {
   async 'the previous release runs the services'(t, hosts) {
     await installPackage(hosts, buildPackage('deb', previousBuild()));
@@ -83,16 +137,22 @@ const STAGES: Record<string, Stage> = {
   'one node upgrades': (t, hosts) => upgrade(t, hosts, 'node2', ['node1', 'node3']),
   'a service fails over from the previous release': (t, hosts) => failOver(t, hosts, 'node3', 'node2'),
   'the others upgrade': (t, hosts) => upgrade(t, hosts, '', []),
+  'a trial begins on this release': beginTrial,
   'one node goes back': (t, hosts) => upgrade(t, hosts, '--back node3', ['node3']),
   'a service fails over to the previous release': (t, hosts) => failOver(t, hosts, 'node2', 'node3'),
+  'both releases have the trial': checkPending,
   'the others go back': (t, hosts) => upgrade(t, hosts, '--back', hosts.names),
+  async 'the trial outlasts the downgrade, and the previous release rolls it back'(t, hosts) {
+    await checkPending(t, hosts);
+    await expireTrial(hosts);
+    await checkRolledBack(t, hosts);
+  },
   async 'a trial of the previous release outlasts the upgrade, and can be rolled back'(t, hosts) {
-    await hosts.run('node1', 'crm -w configure', 'primitive tried ocf:pacemaker:Dummy\ncommit confirm 120');
+    await beginTrial(t, hosts);
     await upgrade(t, hosts, '', []);
-    for (const status of await hosts.each((host) => hosts.run(host, 'crm status')))
-      t.match(status, 'Unconfirmed commit');
+    await checkPending(t, hosts);
     t.match(await crm(hosts, 'configure rollback'), 'was rolled back');
-    t.notMatch(await crm(hosts, 'status'), /tried|Unconfirmed|Failed rollbacks/);
+    await checkRolledBack(t, hosts);
   },
   async 'the upgrade has left nothing behind'(t, hosts) {
     t.same(await hosts.each((host) => hosts.run(host, SYSTEM_FILES)), original);
