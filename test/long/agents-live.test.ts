@@ -8,7 +8,7 @@ import { Random } from '../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
 import { ACCESS_SCRIPT, CREATE_USERS } from './agents/access.js';
 import { ALERT_AGENT, drawAlerts, EVENTS, numberWriters } from './agents/alerts.js';
-import { asDocumented } from './agents/deliberate.js';
+import { asDocumented, withoutRepeatedAlerts } from './agents/deliberate.js';
 import { type DeviceCase, drawDevice, FENCE_AGENTS, LEVELS_SCRIPT, MEMBER_SCRIPT } from './agents/devices.js';
 import { without } from './clients/facts.js';
 import { Cluster, type Layout } from './twin/cluster.js';
@@ -65,6 +65,8 @@ class Recorder {
   }
 }
 
+const leave = (cluster: Cluster): Promise<void> => cluster.stop('node2');
+
 if (inNamespace(['corosync', 'pacemakerd', 'pgrep', 'setpriv', 'useradd'])) {
   const both = [new Recorder('/usr/sbin'), new Recorder(BIN)];
   const compare = async (
@@ -74,7 +76,7 @@ if (inNamespace(['corosync', 'pacemakerd', 'pgrep', 'setpriv', 'useradd'])) {
     device?: DeviceCase,
   ) => {
     const [recorded = [], ours = []] = await Promise.all(both.map((each) => each.observe(step, waits)));
-    const theirs = asDocumented(recorded, device);
+    const theirs = asDocumented(step === leave ? withoutRepeatedAlerts(recorded) : recorded, device);
     const found = { isEmpty: ours.length === 0, onlyTheirs: without(theirs, ours), onlyOurs: without(ours, theirs) };
     t.strictSame(found, { isEmpty: false, onlyTheirs: [], onlyOurs: [] }, name);
   };
@@ -89,7 +91,7 @@ if (inNamespace(['corosync', 'pacemakerd', 'pgrep', 'setpriv', 'useradd'])) {
     }
     for (const each of both) await each.observe(drawAlerts(new Random(FIRST_SEED)), false);
     for (const [name, script] of Object.entries(EVENTS)) await compare(`alerts for ${name}`, script, true);
-    await compare('alerts for a node that leaves', (cluster) => cluster.stop('node2'), true);
+    await compare('alerts for a node that leaves', leave, true);
   } finally {
     for (const each of both) await each.end();
   }

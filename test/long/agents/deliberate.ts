@@ -12,3 +12,7 @@ export function asDocumented(facts: readonly string[], device: DeviceCase | unde
   const hasOnlyPlug = device?.agent === 'fence_both' && plug !== undefined && (port ?? argument) === undefined;
   return facts.map((fact) => (hasOnlyPlug ? fact.replace(/\|port=[^|]*/, '') : reworded(fact)));
 }
+
+/** Pacemaker repeats the alerts of unchanged attributes if the node that leaves was their writer. */
+export const withoutRepeatedAlerts = (facts: readonly string[]): readonly string[] =>
+  facts.filter((fact) => !/^alert \w+ \w+ attribute node1 /.test(fact));
