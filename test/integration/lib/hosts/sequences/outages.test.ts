@@ -312,3 +312,12 @@ t.test('a running sbd whose timeout is unknown gets no new header', async (t) =>
   for (const line of ['crm sbd device add /dev/b', 'crm cluster stop --all', `${SETUP} device=/dev/a`])
     t.ok(await cluster.run(line), line);
 });
+
+t.test('a node that was skipped gets its slot when a later change gives it the disk', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, 'crm sbd device add /dev/b', `${SETUP} device=/dev/c watchdog-timeout=35 msgwait-timeout=70`);
+  cluster.fail('down', 'gamma');
+  t.match(await run(cluster, `${ENABLE} device=/dev/a device=/dev/b device=/dev/c --skip-offline`), /^done/);
+  await cluster.repair();
+  t.match(await run(cluster, 'crm sbd device remove /dev/b'), /^done/);
+});
