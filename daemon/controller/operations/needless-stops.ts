@@ -1,5 +1,5 @@
 /**
- * A node that lacks a resource's secret may be unable to stop it. If there was nothing to stop, that stop counts as
+ * A node that lacks a resource's secret may be unable to stop it. If that stop was only a precaution, it counts as
  * done. As a failure, it would block every later recovery of the resource, and the node's shutdown.
  */
 import { PRECAUTION } from '../../../cib/cluster/history/missing-secret.js';

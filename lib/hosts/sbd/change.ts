@@ -213,9 +213,10 @@ function diskSteps(
     const wanted = (await read(local))?.filter(({ path }) => plans.some((plan) => plan.added.includes(path)));
     for (const plan of plans) checkSameDisks(plan.node, await read(plan), wanted);
   };
-  // A node that an earlier change has skipped may gain a disk that this one already has.
-  const gained = [...new Set(plans.flatMap((plan) => plan.added))];
-  if (gained.length > 0) fresh.push({ name: 'sbd', effect: 'none', run: checkShared }, ...gained.flatMap(allocate));
+  // A node that an earlier change has skipped may gain a disk that this one already has. Other paths are not valid here.
+  const gained = setupIn(local.text).disks.filter((disk) => plans.some((plan) => plan.added.includes(disk)));
+  if (plans.some((plan) => plan.added.length > 0))
+    fresh.push({ name: 'sbd', effect: 'none', run: checkShared }, ...gained.flatMap(allocate));
   return { fresh, used, isDeferred };
 }
 

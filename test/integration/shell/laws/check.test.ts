@@ -17,7 +17,11 @@ const OPTIONS = ['crm_config', 'rsc_defaults', 'op_defaults'];
 /** `check` reports an option's invalid value once, and `apply` for each resource that inherits or refers to it. */
 function isSameOption(message: string, reported: string, cib: Element): boolean {
   const options = [...cib.walk()].filter(({ name }) => OPTIONS.includes(name)).flatMap((each) => [...each.walk()]);
-  const isOption = options.some((pair) => message.includes(`because '${pair.get('value')}'`));
+  const isOption = options.some((pair) => {
+    const references = [...cib.walk()].filter((each) => pair.id !== undefined && each.get('id-ref') === pair.id);
+    const isNamed = [pair, ...references].some((each) => each.has('name') && message.includes(`${each.get('name')}`));
+    return isNamed && message.includes(`because '${pair.get('value')}'`);
+  });
   return isOption && message.replace(RESOURCE, '') === reported.replace(RESOURCE, '');
 }
 

@@ -321,3 +321,10 @@ t.test('a node that was skipped gets its slot when a later change gives it the d
   await cluster.repair();
   t.match(await run(cluster, 'crm sbd device remove /dev/b'), /^done/);
 });
+
+t.test("a node's own path of a disk is not used on another node", async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  cluster.storage.link('/dev/a', '/dev/x');
+  cluster.storage.unshared.add('host:/dev/x');
+  t.ok(await cluster.run(`${ENABLE} device=/dev/a device=/dev/x@beta`), cluster.transcript.join('\n'));
+});
