@@ -213,7 +213,8 @@ function diskSteps(
     const wanted = (await read(local))?.filter(({ path }) => plans.some((plan) => plan.added.includes(path)));
     for (const plan of plans) checkSameDisks(plan.node, await read(plan), wanted);
   };
-  // A node that an earlier change has skipped may gain a disk that this one already has. Other paths are not valid here.
+  // A node that an earlier change has skipped may gain a disk that this one already has.
+  // Slots are allocated on this host, where the paths of other nodes are not valid.
   const gained = setupIn(local.text).disks.filter((disk) => plans.some((plan) => plan.added.includes(disk)));
   if (plans.some((plan) => plan.added.length > 0))
     fresh.push({ name: 'sbd', effect: 'none', run: checkShared }, ...gained.flatMap(allocate));
