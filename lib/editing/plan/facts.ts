@@ -5,7 +5,7 @@ import { withoutEach } from '../../../cib/order/lists.js';
 import { BOOKKEEPING } from '../../../cib/patch/rebase.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 import { renamesBetween } from '../objects/changes.js';
-import { type ConfiguredObject, objectKey, objectsOf } from '../objects/configured.js';
+import { type ConfiguredObject, defaultAttributesOf, objectKey, objectsOf } from '../objects/configured.js';
 import { strayPairs } from '../secrets/stray.js';
 import type { Edits } from '../workspace/merge.js';
 
@@ -110,6 +110,9 @@ class ContentReader {
   private counts(element: Element, attribute: string): boolean {
     if (element === this.side.cib) return !BOOKKEEPING.has(attribute);
     if (attribute === 'id') return REFERENCES.has(element.name) || this.side.isReferenced(element);
+    // pcs writes some defaults that crm leaves out.
+    if (defaultAttributesOf(element)?.some(([name, value]) => name === attribute && element.get(name) === value))
+      return false;
     // The lifetime of a move or ban begins with its commit.
     return attribute !== 'end' || !/^cli-(?:prefer|ban)-/.test(element.id ?? '');
   }

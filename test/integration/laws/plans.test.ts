@@ -43,7 +43,9 @@ interface Seen {
 
 const inText = ({ stdout, stderr }: { stdout: string; stderr: string }): Seen => ({
   id: /^Plan id: (\w+)/m.exec(stderr)?.[1],
-  effects: [...stdout.matchAll(/^ {2}\* ([A-Z][\w-]+) +([\w:-]+)/gm)].map(([, what, subject]) => `${what} ${subject}`),
+  effects: [...stdout.matchAll(/^ {2}\* ([A-Z][\w-]+(?: \(\w+\))?) +([\w:-]+)/gm)].map(
+    ([, what, subject]) => `${what} ${subject}`,
+  ),
   exposed: [...stdout.matchAll(/single point of failure: if (\S+)/g)].map(([, node = '']) => node),
 });
 
@@ -112,7 +114,8 @@ t.test('all front ends give the same plan, and commit only that', async (t) => {
     if ((await run(`${line} --if-plan ${own.id}`)).code !== 0) t.not((await site().run(line)).code, 0, line);
     const cib = saved();
     // Front ends differ in whether they stop a removed resource first, and only commands edit the status.
-    const isComparable = idsIn(BASE).every((id) => idsIn(cib).includes(id)) && !/cleanup|refresh|failcount/.test(line);
+    const isComparable =
+      idsIn(BASE).every((id) => idsIn(cib).includes(id)) && !/cleanup|refresh|failcount|reboot/.test(line);
     if (!isComparable || configurationOf(cib) === configurationOf(BASE)) continue;
     for (const [name, seen] of Object.entries(await byFrontEnd(cib))) t.same(seen, own, `${line}: ${name}`);
     counts.edits++;
@@ -129,6 +132,10 @@ t.test('crm and pcs give one id to one change, although they name its elements d
     ['crm resource ban lone n2', 'pcs resource ban lone n2'],
     ['crm resource move lone n1', 'pcs resource move-with-constraint lone n1'],
     ['crm configure set lone.params.port 1', 'pcs resource update lone port=1'],
+    [
+      'crm configure location l lone rule 10: rack eq 1',
+      'pcs constraint location lone rule constraint-id=l score=10 "rack eq 1"',
+    ],
   ]) {
     const [crm, pcs] = await Promise.all(lines.map(async (line) => inText(await site().run(`${line} --dry-run`))));
     t.ok(crm?.id, lines.join());
