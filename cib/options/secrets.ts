@@ -7,6 +7,12 @@ export const HIDDEN = '******';
 /** The placeholder in the CIB for a value that `cibsecret` stores. */
 export const SECRET = 'lrm://';
 
+/**
+ * The result of an action whose secret cannot be read. Unlike "not configured", "invalid parameter" bans the resource
+ * only from this node. Others may have the secret.
+ */
+export const SECRETS_FAILURE = { status: 'done', exit: 2, reason: 'Unable to load CIB secrets' } as const;
+
 const SECRET_WORDS =
   /passw|passphrase|secret|(?:token|cookie|community|hexadecimal_kg)$|(?<![a-z])(?:pass|pwd)$|(?:api|access|auth)[_-]?key$/;
 /** Node attributes whose names contain the ID of a resource, and parameters that only locate a secret. */

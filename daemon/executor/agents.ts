@@ -2,6 +2,7 @@ import { Exit } from '../../cib/cluster/history/operation.js';
 import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import type { Secret } from '../../cib/options/secret-text.js';
+import { SECRET, SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import { agentName } from '../../cib/view/agent.js';
 import { actionSecrets } from '../../lib/agents/action-secrets.js';
@@ -15,7 +16,7 @@ import {
   startOperation,
 } from '../../lib/agents/execute.js';
 import { readMetadata } from '../../lib/agents/read.js';
-import { revealSecrets, SECRET, SECRETS_FAILURE } from '../../lib/agents/secrets.js';
+import { revealSecrets } from '../../lib/agents/secrets.js';
 import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { SECRET } from '../../cib/options/secrets.js';
+import { SECRET, SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import { CibError, fromSystemError, tryOrUndefined } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { MAX_INPUT_BYTES, readIfReadable } from '../os/fs/read.js';
@@ -128,9 +128,6 @@ export class SecretStore {
     return runLocally(packCommand(resolve(this.directory)), `Could not read ${this.directory}`);
   }
 }
-
-/** Unlike "not configured", "invalid parameter" bans the resource only from this node. Others may have the secret. */
-export const SECRETS_FAILURE: Execution = { status: 'done', exit: 2, reason: 'Unable to load CIB secrets' };
 
 /** The value that this process last verified, by file. */
 const lastVerified = new Map<string, string>();

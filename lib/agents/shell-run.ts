@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path';
+import { SECRET, SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import type { Environment } from '../os/environment.js';
 import { shellLine } from '../os/processes/shell-line.js';
 import { commandDirectory } from '../os/processes/subdaemon.js';
@@ -13,7 +14,7 @@ import { type Execution, initAction, lsbExit, ocfExit, ocfVariables, TIMED_OUT }
 import { FENCER_PARAMETERS, fenceProgram } from './fence.js';
 import { initScript, ocfDirectory, unitName } from './list.js';
 import type { AgentCall } from './run.js';
-import { CHECKSUM_WAIT_MS, READ_ATTEMPTS, SECRET, SECRETS_DIRECTORY, SECRETS_FAILURE } from './secrets.js';
+import { CHECKSUM_WAIT_MS, READ_ATTEMPTS, SECRETS_DIRECTORY } from './secrets.js';
 
 /** Runs a program on the agent's host. */
 type Run = (argv: readonly string[], input?: string) => Promise<{ status: number; stdout: string; stderr: string }>;

@@ -42,9 +42,6 @@ export function confineToNode(operation: HistoryOperation): boolean {
 export const lacksSecretOn = (resource: Resource, node: Node): boolean =>
   resource.cluster.safeguards && entriesOn(resource, node).some(isWithoutSecret);
 
-/** The meta attribute of a stop for which `isPrecaution` holds. */
-export const PRECAUTION = 'precautionary_stop';
-
 /**
  * Whether a stop only follows a probe that lacked a secret, while the other nodes run all that may not run twice. The
  * node's controller then ignores a failure of this stop. The scheduler cannot do that itself, because it forgets the

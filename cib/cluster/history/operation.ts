@@ -166,3 +166,6 @@ export const endedWith = (xml: Element, exit: number): boolean =>
 
 /** Set on a failed stop if the instance may be promoted, because the stop replaces the entries that showed its role. */
 export const MAY_BE_PROMOTED = 'may-be-promoted';
+
+/** The meta attribute of a stop for which `isPrecaution` holds. */
+export const PRECAUTION = 'precautionary_stop';

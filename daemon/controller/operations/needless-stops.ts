@@ -2,10 +2,9 @@
  * A node that lacks a resource's secret may be unable to stop it. If that stop was only a precaution, it counts as
  * done. As a failure, it would block every later recovery of the resource, and the node's shutdown.
  */
-import { PRECAUTION } from '../../../cib/cluster/history/missing-secret.js';
-import { Exit } from '../../../cib/cluster/history/operation.js';
+import { Exit, PRECAUTION } from '../../../cib/cluster/history/operation.js';
 import { isTrue } from '../../../cib/options/boolean.js';
-import { SECRETS_FAILURE } from '../../../lib/agents/secrets.js';
+import { SECRETS_FAILURE } from '../../../cib/options/secrets.js';
 import type { OperationResult } from './entry.js';
 import { findsActive } from './resource-history.js';
 import { activates } from './write-ahead.js';

@@ -68,7 +68,7 @@ export function sideEffects(
   const isMeant = (change: ObjectChange): boolean => change.kind.section !== 'resources' || trees.has(topOf(change));
   const edited = new Set(changes.filter(isMeant).map(({ element }) => element));
   const constraints = new ConstraintComparison(before, after, named);
-  const templateEdits = new Map<Element, ReadonlySet<string>>();
+  const templateEdits = new Map<string, ReadonlySet<string>>();
   const effects = affected.flatMap(([old, now]) => {
     const [oldIds = [], ids = []] = [old, now].map((each) => lineageOf(each).map(({ id }) => id));
     const isTarget = named.has(now.id) || edited.has(now.element);
@@ -126,13 +126,14 @@ const factsOf = (resource: ResourceView): Fact[] => [...settingFacts(resource), 
 
 /**
  * What a primitive inherits from an edit of its template.
- * @param edits a cache of the labels that differ, by template
+ * @param edits a cache of the labels that differ, by the ids of both templates
  */
-function templateChanges([old, now]: Versions, edits: Map<Element, ReadonlySet<string>>): Difference[] {
-  const { template } = old;
-  if (!template || !now.template) return [];
-  const edited = cached(edits, now.template, (later) => {
-    const found = differences(factsOf(resourceView(template)), factsOf(resourceView(later)));
+function templateChanges([old, now]: Versions, edits: Map<string, ReadonlySet<string>>): Difference[] {
+  const earlier = old.template;
+  const later = now.template;
+  if (!earlier || !later) return [];
+  const edited = cached(edits, `${earlier.id} ${later.id}`, () => {
+    const found = differences(factsOf(resourceView(earlier)), factsOf(resourceView(later)));
     return new Set(found.map(({ label }) => label));
   });
   return edited.size > 0 ? differences(factsOf(old), factsOf(now)).filter(({ label }) => edited.has(label)) : [];

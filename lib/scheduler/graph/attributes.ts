@@ -1,4 +1,5 @@
-import { isPrecaution, PRECAUTION } from '../../../cib/cluster/history/missing-secret.js';
+import { isPrecaution } from '../../../cib/cluster/history/missing-secret.js';
+import { PRECAUTION } from '../../../cib/cluster/history/operation.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Action } from '../../../cib/cluster/model/action.js';

@@ -1,15 +1,15 @@
 import t from 'tap';
+import { SECRETS_FAILURE } from '../../../../cib/options/secrets.js';
 import type { OperationEffect } from '../../../../daemon/controller/operations/effects.js';
 import type { NodeKind } from '../../../../daemon/controller/operations/node-history.js';
 import { NodeOperations } from '../../../../daemon/controller/operations/operations.js';
-import { SECRETS_FAILURE } from '../../../../lib/agents/secrets.js';
 import type { ActionResult } from '../../../../lib/clients/executor/executor.js';
 
 type Step = readonly [action: string, result: Partial<ActionResult>];
 
 const NO_SECRET = { status: 'noSecrets', exitStatus: 1 } as const;
 const BLIND_PROBE: Step = ['monitor', NO_SECRET];
-const REFUSED = { exitStatus: SECRETS_FAILURE.exit, exitReason: SECRETS_FAILURE.reason as string };
+const REFUSED = { exitStatus: SECRETS_FAILURE.exit, exitReason: SECRETS_FAILURE.reason };
 const PRECAUTION = { CRM_meta_precautionary_stop: 'true' };
 const CLONE = { CRM_meta_clone_max: '3', CRM_meta_globally_unique: 'false' };
 
