@@ -10,7 +10,7 @@ import {
   type Operation,
   operationStart,
 } from './evidence.js';
-import type { Restart } from './restarts.js';
+import { lastEntryOf, type Restart } from './restarts.js';
 
 type Role = 'Started' | 'Promoted';
 export type Onset = Operation | FactOf<'lost'> | FactOf<'fenced'> | FactOf<'started'>;
@@ -72,13 +72,13 @@ export function outagesIn({ facts, erased, hosts, present }: Evidence, restarts:
     else if (fact.kind === 'erased') tracker.erase(fact);
     else if (fact.kind === 'configuration') tracker.rename(parseRenames(fact.renames));
     else if (fact.kind === 'lost') tracker.markUnreachable(fact.target, fact as FactOf<'lost'>, fact.at);
-    else if (fact.kind === 'member') tracker.markReachable(fact.target);
+    else if (fact.kind === 'member') tracker.markReachable(fact.target, fact.at);
     else if (fact.kind === 'fencing' && fact.action !== 'on') tracker.confirmSurvival(fact.target);
     else if (fact.kind === 'fenced' && fact.succeeded && fact.action !== 'on') tracker.fenced(fact);
     else if (fact.kind === 'started') {
       const isClusterRestart = restarts.some(({ started }) => started === fact);
       for (const node of isClusterRestart ? tracker.clusterNodes() : [fact.node])
-        tracker.restarted(node, fact as FactOf<'started'>);
+        tracker.restarted(node, fact as FactOf<'started'>, lastEntryOf(facts, node, fact.at));
     }
   }
   return tracker.finish(present);
@@ -101,6 +101,8 @@ class Tracker {
   private readonly open = new Map<string, Outage[]>();
   /** By node, then resource. */
   private readonly tentatives = new Map<string, Map<string, TentativeOutage>>();
+  /** The time of each node's last return. */
+  private readonly returns = new Map<string, number>();
 
   constructor(private readonly hosts: Evidence['hosts']) {}
 
@@ -168,7 +170,8 @@ class Tracker {
     }
   }
 
-  markReachable(node: string): void {
+  markReachable(node: string, time: number): void {
+    this.returns.set(node, time);
     for (const tentative of this.tentativesOn(node).values()) if (tentative.state === 'away') tentative.state = 'back';
   }
 
@@ -177,7 +180,9 @@ class Tracker {
     for (const { outage, state } of this.tentativesOn(node).values()) if (state === 'back') this.withdraw(outage);
   }
 
-  restarted(node: string, started: FactOf<'started'>): void {
+  /** A node that boots is a member before its daemons start. If they have logged since, this is a later restart. */
+  restarted(node: string, started: FactOf<'started'>, lastEntry: Fact | undefined): void {
+    if (lastEntry && lastEntry.at > (this.returns.get(node) ?? started.at)) this.confirmSurvival(node);
     for (const tentative of this.tentativesOn(node).values()) tentative.state = 'restarted';
     this.markUnreachable(node, started, started.at);
     for (const tentative of this.tentativesOn(node).values()) tentative.state = 'restarted';
@@ -294,7 +299,7 @@ class Tracker {
       discovery: instance?.role === role ? instance.discovery : discovery,
     });
     if (instance?.role === role) return;
-    for (const [name, host] of this.hosts) if (host.resource === resource) this.markReachable(name);
+    for (const [name, host] of this.hosts) if (host.resource === resource) this.markReachable(name, operation.at);
     const open = this.open.get(resource) ?? [];
     const restored = open.filter((outage) => outage.role === 'Started' || role === 'Promoted');
     const ended = restored.filter(({ isPartial, node }) => !isPartial || node === target);

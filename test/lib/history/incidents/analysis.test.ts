@@ -157,6 +157,20 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
     { present: presentWith({ roles: new Map([['a', 'Started']]) }) },
   ],
   [
+    'an unmonitored service outlasts a partition, and later all nodes lose power',
+    [
+      ...[lost(10, 'b', 'a'), member(18, 'b', 'a'), operation(20, 'a', 'start', 'mail')],
+      ...[launcher(60, 'b', 'started'), launcher(61, 'a', 'started')],
+      ...[operation(64, 'a', 'start'), operation(64, 'a', 'start', 'mail')],
+    ],
+    'all nodes restarted without a shutdown; web down 4.0s to 44.0s restarted on a; mail down 4.0s to 44.0s restarted on a',
+  ],
+  [
+    'a lost node is a member again before its daemons start',
+    [lost(10, 'b', 'a'), member(18, 'b', 'a'), launcher(19, 'a', 'started'), operation(22, 'a', 'start')],
+    'a was lost; web down 3.0s to 15.0s restarted on a',
+  ],
+  [
     'a node stops its service during a partition',
     [
       lost(10, 'b', 'a'),

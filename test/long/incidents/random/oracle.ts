@@ -193,9 +193,10 @@ export function judge(steps: readonly PlayedStep[], log: string, reports: readon
           distance(a) - distance(b),
       );
     // The cluster cannot know that a service works although its agent reports a failure.
-    const failure = failures.findLast(
-      ({ name, time }) => name === resource && time >= earliest && time <= start + TOLERANCE_MS * 10,
-    );
+    // The recovery may fail too, so take the failure that is nearest to the report.
+    const [failure] = failures
+      .filter(({ name, time }) => name === resource && time >= earliest && time <= start + TOLERANCE_MS * 10)
+      .sort((a, b) => Math.abs(a.time - start) - Math.abs(b.time - start));
     if (gap) listed.add(gap);
     const began = Math.min(gap?.start ?? NEVER, failure?.time ?? NEVER);
     if (began === NEVER) {
