@@ -42,6 +42,6 @@ export const LSP = command({
     });
     const isShutDown = await serve(offline, process.stdin, output, { paths: words, variableFiles: options.vars });
     process.stdin.destroy();
-    return { failed: !isShutDown };
+    if (!isShutDown) throw new CibError('error', 'the editor ended the session without a shutdown request');
   },
 });

@@ -1,6 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import t from 'tap';
 import { CRM, MAIN } from '../../harness/crm.js';
 import { Client } from '../../shell/lsp/client.js';
@@ -29,10 +30,8 @@ for (const [name, [program, ...args]] of Object.entries({
 })) {
   for (const isOrderly of [true, false]) {
     t.test(`lsp as the ${name} ends ${isOrderly ? 'on request' : 'with its input'}`, async (t) => {
-      const server = spawn(program, [...args, 'lsp', '--stdio'], {
-        env: environment(t.testdir()),
-        stdio: ['pipe', 'pipe', 'inherit'],
-      });
+      const server = spawn(program, [...args, 'lsp', '--stdio'], { env: environment(t.testdir()) });
+      const errors = text(server.stderr);
       t.teardown(() => void server.kill());
       const client = new Client(server.stdin, server.stdout);
       await client.request('initialize', { processId: process.pid, rootUri: null, capabilities: {} });
@@ -42,6 +41,7 @@ for (const [name, [program, ...args]] of Object.entries({
         client.notify('exit');
       } else server.stdin.end('Content-Length: 99\r\n\r\n{');
       t.same(await once(server, 'exit'), [isOrderly ? 0 : 1, null]);
+      t.equal(await errors, isOrderly ? '' : 'ERROR: lsp: the editor ended the session without a shutdown request\n');
     });
   }
 }
