@@ -72,7 +72,7 @@ export function outagesIn({ facts, erased, hosts, present }: Evidence, restarts:
     else if (fact.kind === 'erased') tracker.erase(fact);
     else if (fact.kind === 'configuration') tracker.rename(parseRenames(fact.renames));
     else if (fact.kind === 'lost') tracker.markUnreachable(fact.target, fact as FactOf<'lost'>, fact.at);
-    else if (fact.kind === 'member') tracker.markReachable(fact.target, fact.at);
+    else if (fact.kind === 'member') tracker.rejoined(fact.target, fact.at);
     else if (fact.kind === 'fencing' && fact.action !== 'on') tracker.confirmSurvival(fact.target);
     else if (fact.kind === 'fenced' && fact.succeeded && fact.action !== 'on') tracker.fenced(fact);
     else if (fact.kind === 'started') {
@@ -170,8 +170,16 @@ class Tracker {
     }
   }
 
-  markReachable(node: string, time: number): void {
+  rejoined(node: string, time: number): void {
     this.returns.set(node, time);
+    this.markReachable(node);
+  }
+
+  private markHostedReachable(resource: string): void {
+    for (const [name, host] of this.hosts) if (host.resource === resource) this.markReachable(name);
+  }
+
+  private markReachable(node: string): void {
     for (const tentative of this.tentativesOn(node).values()) if (tentative.state === 'away') tentative.state = 'back';
   }
 
@@ -224,6 +232,7 @@ class Tracker {
     this.outages.delete(outage);
     this.open.set(resource, this.open.get(resource)?.filter((each) => each !== outage) ?? []);
     this.instancesOf(resource).set(node, { role, lastSeen });
+    this.markHostedReachable(resource);
   }
 
   private applyMonitor(monitor: Operation): void {
@@ -299,7 +308,7 @@ class Tracker {
       discovery: instance?.role === role ? instance.discovery : discovery,
     });
     if (instance?.role === role) return;
-    for (const [name, host] of this.hosts) if (host.resource === resource) this.markReachable(name, operation.at);
+    this.markHostedReachable(resource);
     const open = this.open.get(resource) ?? [];
     const restored = open.filter((outage) => outage.role === 'Started' || role === 'Promoted');
     const ended = restored.filter(({ isPartial, node }) => !isPartial || node === target);

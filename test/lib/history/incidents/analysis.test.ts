@@ -166,8 +166,25 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
     'all nodes restarted without a shutdown; web down 4.0s to 44.0s restarted on a; mail down 4.0s to 44.0s restarted on a',
   ],
   [
+    'so does a service on a guest node',
+    [
+      ...[operation(3, 'guest', 'start', 'mail'), lost(10, 'b', 'a'), member(18, 'b', 'a')],
+      ...[fact(20, 'a', { kind: 'quorum', quorate: true }), launcher(60, 'b', 'started'), launcher(61, 'a', 'started')],
+      ...[operation(64, 'a', 'start'), operation(66, 'guest', 'start', 'mail')],
+    ].map((each) => ({ ...each, node: each.node === 'guest' ? 'a' : each.node })),
+    'all nodes restarted without a shutdown; mail down 6.0s to 48.0s restarted on guest; web down 4.0s to 44.0s restarted on a',
+    { hosts: new Map([['guest', { resource: 'web', isGuest: true }]]) },
+  ],
+  [
     'a lost node is a member again before its daemons start',
-    [lost(10, 'b', 'a'), member(18, 'b', 'a'), launcher(19, 'a', 'started'), operation(22, 'a', 'start')],
+    [
+      ...[
+        lost(10, 'b', 'a'),
+        member(18, 'b', 'a'),
+        fact(18.5, 'a', { kind: 'problem', level: 'warning', text: 'pcsd' }),
+      ],
+      ...[launcher(19, 'a', 'started'), operation(22, 'a', 'start')],
+    ],
     'a was lost; web down 3.0s to 15.0s restarted on a',
   ],
   [
