@@ -98,8 +98,8 @@ export function defaultAttributesOf(element: Element): Defaults | undefined {
   // Without a type, `lt`, `gt`, `lte` and `gte` compare numbers.
   if (name === 'expression' && /^[lg]t/i.test(element.get('operation') ?? '')) return undefined;
   // With an explicit `sequential`, only the adjacent ends of two sets are ordered. This orders the other members too
-  // only in a mandatory constraint, so other constraints must keep the attribute.
-  if (name === 'resource_set' && parent?.name === 'rsc_order' && !isMandatory(parent)) {
+  // only if the constraint and the set are mandatory, so other sets must keep the attribute.
+  if (name === 'resource_set' && parent?.name === 'rsc_order' && ![parent, element].every(isMandatory)) {
     const hasOtherSet = parent.children.some((child) => child !== element && child.kind === 'element');
     if (hasOtherSet && element.children.length > 1) return [['require-all', 'true']];
   }

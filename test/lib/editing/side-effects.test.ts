@@ -36,6 +36,14 @@ const CASES: Readonly<Record<string, Case>> = {
     prints: /primitive a .*location l a .*acl_target z/,
     omits: /primitive z|acl_target a/,
   },
+  'an optional set in a mandatory ordering stays explicitly sequential': {
+    commands: 'load xml update FILE; show xml o',
+    file: `<cib><configuration><constraints><rsc_order id="o">
+      <resource_set id="o-0" kind="Optional" sequential="true"><resource_ref id="a"/><resource_ref id="b"/></resource_set>
+      <resource_set id="o-1"><resource_ref id="c"/></resource_set>
+    </rsc_order></constraints></configuration></cib>`,
+    prints: /kind="Optional" sequential="true"/,
+  },
   'the fencing topology has no id to rename': {
     commands: 'fencing_topology n1: a; rename fencing_topology z',
     prints: /cannot rename the fencing topology/,
