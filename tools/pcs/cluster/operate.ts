@@ -1,5 +1,4 @@
 import { hostname } from 'node:os';
-import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import type { Reply } from '../../../lib/clients/pcsd/request.js';
 import { COMPONENTS, type Component } from '../../../lib/corosync/stack.js';
 import { longestStallMs } from '../../../lib/hosts/corosync/timing.js';
@@ -24,6 +23,7 @@ import { requestHosts, requestOrReport } from '../pcsd/client.js';
 import { changeHosts, type PcsdEngine, pcsdEngine, type Targets } from '../pcsd/engine.js';
 import { checkKnown, isKnown } from '../pcsd/known.js';
 import { labOf } from '../pcsd/lab.js';
+import { findOwnName } from '../pcsd/own-name.js';
 import { reporting, requestStep } from '../pcsd/steps.js';
 import { localRunner } from '../system/services.js';
 import { runTool } from '../system/tool.js';
@@ -41,13 +41,6 @@ function parseTargets(words: readonly string[], context: PcsContext): Targets {
   if (context.has('all')) return { nodes: nodeNames(readCorosync(context)) };
   if (words.length > 0) return { nodes: [...new Set(words)] };
   return bypassesPcsd(context) ? { nodes: [hostname()], isDirect: true } : { nodes: [ownName(context)] };
-}
-
-/** The local node's name, which is also its name in known-hosts. */
-function findOwnName(context: PcsContext): string | undefined {
-  const { METRONOME_NODE: node } = context.env;
-  if (node !== undefined || labOf(context)) return node;
-  return ownNameIn(readCorosync(context));
 }
 
 function ownName(context: PcsContext): string {

@@ -19,6 +19,7 @@ import { distribute } from './files.js';
 import { checkKnown, isKnown } from './known.js';
 import { requestLocally } from './local.js';
 import { pcsdNodeFiles } from './node-files.js';
+import { nodeOrHostName } from './own-name.js';
 import { pcsdSbd } from './sbd.js';
 
 export type Fields = Readonly<Record<string, string>>;
@@ -61,7 +62,7 @@ export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
     request,
     context: {
       env: context.env,
-      host: context.env['METRONOME_NODE'] ?? hostname(),
+      host: isDirect ? (context.env['METRONOME_NODE'] ?? hostname()) : nodeOrHostName(context),
       now: () => context.world.now(),
       sleep,
     },

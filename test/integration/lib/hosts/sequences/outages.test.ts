@@ -1,7 +1,7 @@
 /** Sequences with an outage that are too rare for the random test. */
 
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { CibError } from '../../../../../cib/result/error.js';
 import { withCall } from '../../../../../lib/clients/cib/forced.js';
@@ -327,4 +327,17 @@ t.test("a node's own path of a disk is not used on another node", async (t) => {
   cluster.storage.link('/dev/a', '/dev/x');
   cluster.storage.unshared.add('host:/dev/x');
   t.ok(await cluster.run(`${ENABLE} device=/dev/a device=/dev/x@beta`), cluster.transcript.join('\n'));
+});
+
+t.test('pcs finds its own node if the host has another name', async (t) => {
+  const { site, storage } = clusterWith(['/dev/a']);
+  const text = readFileSync(site.shell.conf, 'utf8');
+  const [own = '', beta = ''] = text.match(/ *node \{[^}]*\}\n/g) ?? [];
+  const local = own.replace(/ring0_addr: .*/, 'ring0_addr: 127.0.0.1');
+  writeFileSync(site.shell.conf, text.replace(own + beta, beta + local));
+  storage.link('/dev/a', '/dev/x');
+  storage.unshared.add('host:/dev/x');
+  const line = `${ENABLE.replace('pcs ', '')} device=/dev/a device=/dev/x@beta`;
+  const { code, stderr } = await site.pcs(line, { env: { METRONOME_NODE: undefined } });
+  t.equal(code, 0, stderr);
 });
