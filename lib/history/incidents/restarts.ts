@@ -13,11 +13,11 @@ export interface Restart {
 const PRESENCE: readonly Fact['kind'][] = ['member', 'lost', 'left'];
 
 /**
- * Facts from the embedded engine or from a CIB do not prove that a node's daemons were running. Nor does a problem,
- * which pcsd may log before they start.
+ * Facts from the embedded engine or from a CIB do not prove that a node's daemons were running. Nor do the problems
+ * of other programs, such as pcsd, which may be logged before they start.
  */
 const provesNodeUp = ({ program, kind }: Fact): boolean =>
-  program !== 'corosync' && program !== 'cib' && kind !== 'problem';
+  kind === 'problem' ? program.startsWith('pacemaker-') : program !== 'corosync' && program !== 'cib';
 
 /** The last log entry of a node before a time. */
 export const lastEntryOf = (facts: readonly Fact[], node: string, time: number): Fact | undefined =>

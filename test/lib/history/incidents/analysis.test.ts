@@ -140,6 +140,10 @@ const monitor = (second: number, node: string, more = {}): Fact =>
   operation(second, node, 'monitor', 'web', { interval: 10_000, took: 0, ...more });
 const launcher = (second: number, node: string, kind: 'started' | 'stopping'): Fact => fact(second, node, { kind });
 const member = (second: number, node: string, target: string): Fact => fact(second, node, { kind: 'member', target });
+const warning = (second: number, node: string, program: string): Fact => ({
+  ...fact(second, node, { kind: 'problem', level: 'warning', text: 'a warning' }),
+  program,
+});
 const PROMOTED = [operation(2, 'b', 'start'), operation(3, 'c', 'start'), operation(4, 'b', 'promote')];
 
 /** The facts that follow the start of `web` on `a`, and the list of incidents without its times. */
@@ -169,7 +173,7 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
     'so does a service on a guest node',
     [
       ...[operation(3, 'guest', 'start', 'mail'), lost(10, 'b', 'a'), member(18, 'b', 'a')],
-      ...[fact(20, 'a', { kind: 'quorum', quorate: true }), launcher(60, 'b', 'started'), launcher(61, 'a', 'started')],
+      ...[warning(20, 'a', 'pacemaker-controld'), launcher(60, 'b', 'started'), launcher(61, 'a', 'started')],
       ...[operation(64, 'a', 'start'), operation(66, 'guest', 'start', 'mail')],
     ].map((each) => ({ ...each, node: each.node === 'guest' ? 'a' : each.node })),
     'all nodes restarted without a shutdown; mail down 6.0s to 48.0s restarted on guest; web down 4.0s to 44.0s restarted on a',
@@ -178,11 +182,7 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
   [
     'a lost node is a member again before its daemons start',
     [
-      ...[
-        lost(10, 'b', 'a'),
-        member(18, 'b', 'a'),
-        fact(18.5, 'a', { kind: 'problem', level: 'warning', text: 'pcsd' }),
-      ],
+      ...[lost(10, 'b', 'a'), member(18, 'b', 'a'), warning(18.5, 'a', 'pcsd')],
       ...[launcher(19, 'a', 'started'), operation(22, 'a', 'start')],
     ],
     'a was lost; web down 3.0s to 15.0s restarted on a',
