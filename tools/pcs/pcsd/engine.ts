@@ -50,8 +50,10 @@ type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
 
 export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
   const isDryRun = context.has('dry-run');
+  const own = nodeOrHostName(context);
   const send: Send = async (node, action, form = {}) => {
-    if (isDirect && node === hostname()) return requestLocally(context, action, form);
+    // A stale lock names this host by its node name.
+    if (isDirect && [hostname(), own].includes(node)) return requestLocally(context, action, form);
     if (!isKnown(context, node)) return { kind: 'unreachable', reason: 'the host is not known to pcs' };
     const seconds = STOPS_RESOURCES.has(action) ? STOP_TIMEOUT_SECONDS : undefined;
     return (await requestHosts(context, [node], action, form, seconds)).get(node) as Reply;
@@ -62,7 +64,7 @@ export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
     request,
     context: {
       env: context.env,
-      host: isDirect ? (context.env['METRONOME_NODE'] ?? hostname()) : nodeOrHostName(context),
+      host: isDirect ? (context.env['METRONOME_NODE'] ?? hostname()) : own,
       now: () => context.world.now(),
       sleep,
     },

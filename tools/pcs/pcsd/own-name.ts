@@ -16,12 +16,15 @@ export function findOwnName(context: PcsContext): string | undefined {
   return ownNameIn(readCorosync(context));
 }
 
+/** The names that pcsd accepts for the owner of the cluster lock. */
+const LOCK_OWNER = /^\w[\w.:-]*$/;
+
 /** The node name, or the host name on a host that is in no cluster. */
 export function nodeOrHostName(context: PcsContext): string {
   try {
     const name =
       context.env['METRONOME_NODE'] ?? (isSampleConfiguration(textOf(context)) ? undefined : findOwnName(context));
-    return name ?? hostname();
+    return name !== undefined && LOCK_OWNER.test(name) ? name : hostname();
   } catch (error) {
     if (error instanceof Refused) return hostname();
     throw error;
