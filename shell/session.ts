@@ -9,6 +9,7 @@ import { type Daemons, localDaemons, NO_DAEMONS, refuseOutside } from '../lib/co
 import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
+import { withoutDomain } from '../lib/os/net/host-name.js';
 import type { AnswerBuilder } from './answer/answer.js';
 import { connect } from './connection.js';
 import { type Console, maskedConsole, redirectedConsole } from './console.js';
@@ -79,7 +80,7 @@ export interface Outside {
 
 export type Environment = Record<string, string | undefined>;
 
-export const localHost = (env: Environment): string => env['METRONOME_NODE'] ?? (hostname().split('.')[0] as string);
+export const localHost = (env: Environment): string => env['METRONOME_NODE'] ?? withoutDomain(hostname());
 
 /** The state of one shell: its level, CIB connection, staged edits and console. */
 export class Session implements SetupContext {

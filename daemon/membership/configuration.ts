@@ -3,6 +3,7 @@ import type { CibError } from '../../cib/result/error.js';
 import { pathsOf, type Section, sectionsAt, valueIn, valuesAt } from '../../lib/corosync/document.js';
 import { invalid } from '../../lib/corosync/options.js';
 import { type GivenSettings, totemSettings } from '../../lib/corosync/totem-settings.js';
+import { withoutDomain } from '../../lib/os/net/host-name.js';
 import type { EngineSettings } from './core.js';
 import type { QuorumOptions } from './quorum.js';
 
@@ -107,7 +108,7 @@ function readNodes(document: Section, file: string): ConfiguredNode[] {
 
 function findSelf(nodes: readonly ConfiguredNode[], { node, name, addresses }: Host): ConfiguredNode | undefined {
   if (node !== undefined) return nodes.find((one) => one.name === node || String(one.id) === node);
-  const short = (text: string) => text.split('.')[0]?.toLowerCase();
+  const short = (text: string) => withoutDomain(text).toLowerCase();
   return (
     nodes.find((one) => one.name === name) ??
     nodes.find((one) => short(one.name) === short(name) && !/^[\d.]+$/.test(one.name)) ??

@@ -11,6 +11,7 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
 import { controllerNodeName } from '../../lib/command/daemons.js';
 import { changeCib } from '../../lib/editing/workspace.js';
+import { withoutDomain } from '../../lib/os/net/host-name.js';
 
 const PREFIX = 'cibsecret-outdated-';
 
@@ -45,7 +46,7 @@ export async function requireUpToDate(client: CibClient, context: Context): Prom
   const bans = bansIn((await client.call({ operation: 'query' })).output as Element);
   if (bans.length === 0) return;
   const name = await controllerNodeName(context);
-  const names = name === undefined ? [hostname(), hostname().replace(/\..*/, '')] : [name];
+  const names = name === undefined ? [hostname(), withoutDomain(hostname())] : [name];
   const ban = bans.find((each) => names.includes(each.get('node') ?? ''));
   if (!ban) return;
   throw new CibError('error', `Cannot sync: this node has missed a change of a secret of ${ban.get('rsc')}`, {}, [

@@ -1,7 +1,6 @@
 import { hostname, networkInterfaces } from 'node:os';
 import { type Section, sectionsAt, valueIn, valuesIn } from '../../corosync/document.js';
-
-const withoutDomain = (name = ''): string | undefined => name.split('.')[0];
+import { withoutDomain } from '../../os/net/host-name.js';
 
 export const isHostName = (name: string | undefined): boolean =>
   name === hostname() || name === withoutDomain(hostname());
@@ -10,7 +9,7 @@ export const isHostName = (name: string | undefined): boolean =>
 export function ownNameIn(root: Section): string | undefined {
   const nodes = sectionsAt(root, ['nodelist', 'node']);
   const own = new Set(Object.values(networkInterfaces()).flatMap((each) => (each ?? []).map(({ address }) => address)));
-  const namesakes = nodes.filter((node) => withoutDomain(valueIn(node, 'name')) === withoutDomain(hostname()));
+  const namesakes = nodes.filter((node) => withoutDomain(valueIn(node, 'name') ?? '') === withoutDomain(hostname()));
   const found =
     nodes.find((node) => isHostName(valueIn(node, 'name'))) ??
     nodes.find((node) => [...valuesIn(node)].some(([key, value]) => /^ring\d_addr$/.test(key) && own.has(value))) ??

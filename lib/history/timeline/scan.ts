@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { readText } from '../../os/fs/text.js';
+import { withoutDomain } from '../../os/net/host-name.js';
 import { EVENTS, type EventKind, expressions } from './patterns.js';
 import { containerPattern, type Report } from './report.js';
 import { stampOf } from './time.js';
@@ -92,7 +93,7 @@ function searchFor({ nodes, primitives, bundles }: Report, detail: number): [Eve
   return EVENTS.map((kind) => [kind, expressions(kind, names[kind], detail)]);
 }
 
-const isSameHost = (a: string, b: string): boolean => a.split('.')[0] === b.split('.')[0];
+const isSameHost = (a: string, b: string): boolean => withoutDomain(a) === withoutDomain(b);
 
 function begin(
   { directory, collected, nodes }: Report,

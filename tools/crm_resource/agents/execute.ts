@@ -7,6 +7,7 @@ import { hashOrder } from '../../../cib/order/hash.js';
 import { agentCall } from '../../../lib/agents/call.js';
 import { type AgentCall, runAgent } from '../../../lib/agents/run.js';
 import { controllerNodeName } from '../../../lib/command/daemons.js';
+import { withoutDomain } from '../../../lib/os/net/host-name.js';
 import type { Job, ResourceJob } from '../job.js';
 import { activeInstancesOf } from '../locations/locate.js';
 import { Fault } from '../report.js';
@@ -50,7 +51,7 @@ export async function executeResource(job: ResourceJob): Promise<number> {
 
 async function localNodeName({ cluster, client, context }: ResourceJob): Promise<string> {
   const host = context.env['METRONOME_NODE'] ?? hostname();
-  const node = findNode(cluster, host) ?? findNode(cluster, host.replace(/\..*/, ''));
+  const node = findNode(cluster, host) ?? findNode(cluster, withoutDomain(host));
   if (node || client.backend !== 'live') return node?.name ?? host;
   return (await controllerNodeName(context)) ?? host;
 }
