@@ -5,6 +5,12 @@ export const LOCK_FILE = '/run/cluster-upgrade';
 /** crmsh and release 0.4.0 create this directory for a join. It names no owner. */
 export const JOIN_LOCK = '/run/.crmsh_lock_directory';
 
+/** Whether pcsd accepts this name for the host of a lock's owner. */
+export const isOwnerHost = (name: string): boolean => /^\w[\w.:-]*$/.test(name);
+
+/** Whether this is the text of a lock: a host, a pid, an operation and a start time. */
+export const isOwner = (text: string): boolean => isOwnerHost(/^(\S+) \d+ \w+ \d+$/.exec(text)?.[1] ?? '');
+
 /**
  * Compare-and-swap of the lock file. METRONOME_DIR gives each lab node its own /run. The script also creates and
  * removes the join lock atomically; a `metronome` subdirectory marks that lock as ours.

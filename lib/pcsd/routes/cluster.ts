@@ -1,4 +1,4 @@
-import { mayBeRunning, processCommand, swapCommand } from '../../os/cluster-lock.js';
+import { isOwner, mayBeRunning, processCommand, swapCommand } from '../../os/cluster-lock.js';
 import {
   destroyCluster,
   disableCluster,
@@ -78,7 +78,7 @@ async function versions(host: PcsdHost): Promise<HttpResponse> {
 /** With `pid`, reports whether that lock owner runs on this host. Otherwise swaps the owner `from` for `to`. */
 async function clusterLock(form: Form, host: PcsdHost): Promise<HttpResponse> {
   const [from = '', to = '', pid = '', start = ''] = ['from', 'to', 'pid', 'start'].map((name) => form.get(name));
-  if (!/^(\w[\w.:-]* \d+ \w+ \d+)?$/.test(to) || !/^\d*$/.test(pid + start) || /[^ -~]/.test(from))
+  if ((to !== '' && !isOwner(to)) || !/^\d*$/.test(pid + start) || /[^ -~]/.test(from))
     throw new BadRequest('invalid lock owner');
   const [program = '', ...args] = pid ? processCommand(pid, start) : swapCommand(from, to);
   const { status, output, stdout } = await host.run(program, args);

@@ -96,7 +96,7 @@ export function accessing<T>(path: string, problem: string, access: () => T): T 
 export const readBytes = (path: string, role = 'file'): Buffer =>
   accessing(path, `Unable to read ${role} '${path}'`, () => readWhole(path));
 
-function parseCorosync(text: string, onError?: (problem: string) => void): Section {
+export function parseCorosync(text: string, onError?: (problem: string) => void): Section {
   try {
     return parseDocument(text);
   } catch (error) {

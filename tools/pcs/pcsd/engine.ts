@@ -9,6 +9,7 @@ import { type HostOperation, runOperation } from '../../../lib/hosts/driver.js';
 import { everywhere, ifReachable, nodeError } from '../../../lib/hosts/fanout.js';
 import type { HostEngine, Hosts } from '../../../lib/hosts/hosts.js';
 import { Interruption } from '../../../lib/hosts/interruption.js';
+import { isOwnerHost } from '../../../lib/os/cluster-lock.js';
 import { HostError } from '../../../lib/os/processes/host-error.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -99,8 +100,9 @@ export async function changeHosts(
     // With no lock to release, a signal need not wait for a slow request.
     ...(!takesLock && { interruption: new Interruption((task) => task()) }),
   };
+  const ownNode = isOwnerHost(engine.context.host) ? engine.context.host : hostname();
   try {
-    await runOperation(engine, { name, nodes: takesLock ? nodes : [], ...guard, plan: () => plan(engine) });
+    await runOperation(engine, { name, nodes: takesLock ? nodes : [], ownNode, ...guard, plan: () => plan(engine) });
   } catch (error) {
     throw error instanceof CibError ? new Refused([error.message, ...error.details].join('\n')) : error;
   }

@@ -3,7 +3,7 @@ import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import { isSampleConfiguration } from '../../../lib/clients/node/wipe.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
-import { readCorosync, textOf } from '../corosync/file.js';
+import { parseCorosync, readCorosync, textOf } from '../corosync/file.js';
 import { labOf } from './lab.js';
 
 /**
@@ -16,15 +16,13 @@ export function findOwnName(context: PcsContext): string | undefined {
   return ownNameIn(readCorosync(context));
 }
 
-/** The names that pcsd accepts for the owner of the cluster lock. */
-const LOCK_OWNER = /^\w[\w.:-]*$/;
-
 /** The node name, or the host name on a host that is in no cluster. */
 export function nodeOrHostName(context: PcsContext): string {
+  const { METRONOME_NODE: node } = context.env;
+  if (node !== undefined || labOf(context)) return node ?? hostname();
   try {
-    const name =
-      context.env['METRONOME_NODE'] ?? (isSampleConfiguration(textOf(context)) ? undefined : findOwnName(context));
-    return name !== undefined && LOCK_OWNER.test(name) ? name : hostname();
+    const text = textOf(context);
+    return (isSampleConfiguration(text) ? undefined : ownNameIn(parseCorosync(text))) ?? hostname();
   } catch (error) {
     if (error instanceof Refused) return hostname();
     throw error;
