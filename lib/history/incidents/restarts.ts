@@ -28,7 +28,8 @@ export const lastEntryOf = (facts: readonly Fact[], node: string, time: number):
  * starts, the next entry of every other node is its own start.
  */
 export function restartsIn({ facts, nodesWithoutLog }: Evidence): Restart[] {
-  const logged = facts.filter(provesNodeUp);
+  // A remote node keeps running while the cluster restarts.
+  const logged = facts.filter((fact) => provesNodeUp(fact) && fact.program !== 'pacemaker-remoted');
   const nodes = [...new Set([...logged.map(({ node }) => node), ...nodesWithoutLog])];
   return ofKind(logged, 'started').flatMap((started): Restart[] => {
     const index = logged.indexOf(started);

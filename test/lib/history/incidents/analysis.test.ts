@@ -180,6 +180,14 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
     { hosts: new Map([['guest', { resource: 'web', isGuest: true }]]) },
   ],
   [
+    'a remote node that keeps running does not hide a restart of all nodes',
+    [
+      ...[warning(30, 'remote', 'pacemaker-remoted'), launcher(60, 'b', 'started'), launcher(61, 'a', 'started')],
+      operation(64, 'a', 'start'),
+    ],
+    'all nodes restarted without a shutdown; web down 4.0s to 63.0s restarted on a',
+  ],
+  [
     'a lost node is a member again before its daemons start',
     [
       ...[lost(10, 'b', 'a'), member(18, 'b', 'a'), warning(18.5, 'a', 'pcsd')],
