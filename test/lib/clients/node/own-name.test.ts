@@ -1,20 +1,19 @@
-import { hostname } from 'node:os';
 import t from 'tap';
 import { ownNameIn } from '../../../../lib/clients/node/own-name.js';
 import { parseDocument } from '../../../../lib/corosync/document.js';
 
-const SHORT = hostname().split('.')[0] as string;
-
 /** Each node is a name, and may have an address after a space. */
-function ownNameAmong(...nodes: readonly string[]): string | undefined {
+function ownNameOf(host: string, ...nodes: readonly string[]): string | undefined {
   const sections = nodes.map((node) => {
     const [name, address = name] = node.split(' ');
     return `node {\nname: ${name}\nring0_addr: ${address}\n}\n`;
   });
-  return ownNameIn(parseDocument(`nodelist {\n${sections.join('')}}\n`));
+  return ownNameIn(parseDocument(`nodelist {\n${sections.join('')}}\n`), host);
 }
 
-t.equal(ownNameAmong(`${SHORT}.example.com`, SHORT), SHORT, 'by the host name');
-t.equal(ownNameAmong(`${SHORT}.example.com`, 'db 127.0.0.1'), 'db', 'by an address');
-t.equal(ownNameAmong('peer.example.com', `${SHORT}.example.com`), `${SHORT}.example.com`, 'with a domain');
-t.equal(ownNameAmong(`${SHORT}.east.example.com`, `${SHORT}.west.example.com`), undefined, 'not if that is ambiguous');
+t.equal(ownNameOf('db', 'db.example.com', 'db'), 'db', 'by the host name');
+t.equal(ownNameOf('db.example.com', 'peer', 'db'), 'db', 'without its domain');
+t.equal(ownNameOf('db', 'db.example.com', 'east 127.0.0.1'), 'east', 'by an address');
+t.equal(ownNameOf('db', 'peer.example.com', 'db.example.com'), 'db.example.com', 'with a domain');
+t.equal(ownNameOf('db', 'db.east.example.com', 'db.west.example.com'), undefined, 'not if that is ambiguous');
+t.equal(ownNameOf('db.east.example.com', 'db.west.example.com'), undefined, 'not in another domain');
