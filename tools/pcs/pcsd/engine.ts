@@ -27,6 +27,8 @@ export type Fields = Readonly<Record<string, string>>;
 
 export interface PcsdEngine extends HostEngine {
   readonly pcs: PcsContext;
+  /** The name by which other nodes know this host. Without pcsd, `context.host` is the host name. */
+  readonly ownNode: string;
   /**
    * @returns the body of the reply
    * @throws HostError unless the request succeeded
@@ -62,6 +64,7 @@ export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
   const request: PcsdEngine['request'] = async (node, action, form) => bodyOf(node, await send(node, action, form));
   return {
     pcs: context,
+    ownNode: own,
     request,
     context: {
       env: context.env,
@@ -100,7 +103,7 @@ export async function changeHosts(
     // With no lock to release, a signal need not wait for a slow request.
     ...(!takesLock && { interruption: new Interruption((task) => task()) }),
   };
-  const ownNode = isOwnerHost(engine.context.host) ? engine.context.host : hostname();
+  const ownNode = isOwnerHost(engine.ownNode) ? engine.ownNode : hostname();
   try {
     await runOperation(engine, { name, nodes: takesLock ? nodes : [], ownNode, ...guard, plan: () => plan(engine) });
   } catch (error) {

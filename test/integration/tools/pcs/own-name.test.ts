@@ -44,6 +44,10 @@ t.test('a stale lock that names the node is taken over', async (t) => {
   t.match(await lockAs('db', `db ${process.ppid} sync 1\n`), ` ${process.pid} destroy `);
 });
 
+t.test('the lock names the node, by which other nodes can ask whether its owner runs', async (t) => {
+  t.match(await lockAs('db', ''), /^db \d+ destroy /);
+});
+
 t.test('a node name that pcsd refuses as an owner gives way to the host name', async (t) => {
   const site = new PcsdSite(directory, { members: NAMES });
   const owners = new Set<string>();
