@@ -746,7 +746,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'a resource stays on the target of its migration until the fenced source has rebooted',
     file: `${CONTROLLER}/dc/records.js`,
-    from: 'migrationsInterrupted(id), ',
+    from: '...migrationsInterrupted(id), ',
     to: '',
     violation: /vm runs on \w+ and/,
   },
