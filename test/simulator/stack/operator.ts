@@ -5,7 +5,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import { meta, pairs } from '../../harness/cib.js';
-import { service, TICKET } from './configuration.js';
+import { CONTAINER, service, TICKET } from './configuration.js';
 import type { Features } from './features.js';
 import type { Settings } from './options.js';
 import type { Site } from './site.js';
@@ -84,10 +84,11 @@ export async function cleanUp(site: Site): Promise<void> {
   for (const resource of new Set(failed)) refresh(site, resource, undefined, true);
 }
 
-/** As `crm_resource --refresh`, on one node or on all. A cleanup keeps the history of a working connection. */
+/** As `crm_resource --refresh`, on one node or on all. A cleanup keeps the history of a working connection or guest. */
 export function refresh(site: Site, resource: string, only?: Member, isCleanup = false): void {
+  const served = resource === CONTAINER ? site.guest : site.remotes.get(resource);
   for (const { node, controller, processes } of site.machines.values()) {
-    const failureOnly = isCleanup && site.remotes.get(resource)?.isConnectedTo(node.name) === true;
+    const failureOnly = isCleanup && served?.isConnectedTo(node.name) === true;
     if (only && node !== only) continue;
     const remotes = [...site.remotes.values()].filter(({ host }) => host === node.name).map(({ name }) => name);
     for (const remote of [undefined, ...remotes])
