@@ -84,11 +84,14 @@ export async function cleanUp(site: Site): Promise<void> {
   for (const resource of new Set(failed)) refresh(site, resource, undefined, true);
 }
 
-/** As `crm_resource --refresh`, on one node or on all. A cleanup keeps the history of a working connection or guest. */
-export function refresh(site: Site, resource: string, only?: Member, isCleanup = false): void {
+/**
+ * Erases a resource's history, on one node or on all.
+ * @param keepsNodeOnline as `crm_resource` does, erase only the failures of a working connection or guest
+ */
+export function refresh(site: Site, resource: string, only?: Member, keepsNodeOnline = false): void {
   const served = resource === CONTAINER ? site.guest : site.remotes.get(resource);
   for (const { node, controller, processes } of site.machines.values()) {
-    const failureOnly = isCleanup && served?.isConnectedTo(node.name) === true;
+    const failureOnly = keepsNodeOnline && served?.isConnectedTo(node.name) === true;
     if (only && node !== only) continue;
     const remotes = [...site.remotes.values()].filter(({ host }) => host === node.name).map(({ name }) => name);
     for (const remote of [undefined, ...remotes])

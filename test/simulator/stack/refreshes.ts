@@ -110,7 +110,6 @@ export async function refreshEach(seed: number): Promise<number> {
 
     const { exclusive, cloned } = site.configuration;
     const ids = [...exclusive, ...cloned, ...site.remotes.keys(), 'p', 'h0', 'h1', 'k0', 'q'];
-    // `crm_resource` keeps the history of a working connection or guest.
     const reprobe = (id: string, node?: Member): void => refresh(site, id, node, true);
     for (const id of ids) {
       const node = random.pick(site.nodelist);
