@@ -6,7 +6,8 @@
  * - A command that failed or changed nothing on its own side is left out: a merge cannot know of it.
  * - A command that fails in the replay ends that order, unless its effect is there already, as when both sides
  *   create the same object.
- * - A deletion that the other side has made too is not repeated: it would then hit the setting's next definition.
+ * - A command is not repeated if the other side has reached exactly its result: a second deletion of a setting would
+ *   hit the next definition.
  * - Some sides cannot be replayed (`isReplayable`). Their merges are checked fact by fact instead.
  */
 import type { Command } from '../run/command.js';
@@ -50,13 +51,12 @@ export const isReplayable = (steps: readonly Step[]): boolean =>
 export async function replayStep(apply: Apply, state: State, step: Step): Promise<State | undefined> {
   const { command, before, after } = step;
   if (state === before) return after;
-  const effects = differences(before.facts, after.facts).filter((key) => after.facts.get(key)?.form !== 'order');
-  const isGone = (key: string): boolean => !after.facts.has(key) && !state.facts.has(key);
-  if (effects.length > 0 && effects.every(isGone)) return state;
+  if (edits(state.facts, after.facts).length === 0) return state;
   const names = namesIn(state.cib);
   const input = command.input === undefined ? {} : { input: translate(command.input, names) };
   const next = await apply(state, { ...command, line: translate(command.line, names), ...input });
   if (next) return next;
+  const effects = differences(before.facts, after.facts).filter((key) => after.facts.get(key)?.form !== 'order');
   const isThere = (key: string): boolean => {
     const found = state.facts.get(key);
     const wanted = after.facts.get(key)?.value;

@@ -90,14 +90,17 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
     features: SLOW_TO_RECOVER,
     async play(run) {
       await failPrimaryOnce(run);
-      assert.match(await demotePrimary(run), /Result of stop operation for db on node1: OK/);
+      assert.match(
+        await demotePrimary(run),
+        /stop operation for db on node1: OK.*start operation for db on node1: OK/s,
+      );
     },
   },
   'a cleanup before the demotion prevents that restart': {
     features: SLOW_TO_RECOVER,
     async play(run) {
       await failPrimaryOnce(run);
-      await cleanUp(run.site);
+      void cleanUp(run.site);
       const afterCleanup = await logOf(run, 60_000);
       assert.doesNotMatch(afterCleanup, /(demote|stop) operation for db/);
       assert.doesNotMatch(await demotePrimary(run), /stop operation for db/);
