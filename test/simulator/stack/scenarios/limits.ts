@@ -24,7 +24,7 @@ async function revokeUnreported(run: Run, victim: Member): Promise<void> {
   faults.repair();
 }
 
-/** The delay of transitions is longer than the monitor's interval, so that it passes again before a recovery. */
+/** `transition-delay` exceeds the monitor's interval, so the monitor succeeds again before the recovery starts. */
 const SLOW_TO_RECOVER: Partial<Features> = {
   promotionScores: [90, 50, 40],
   options: { 'transition-delay': '15s' },
@@ -86,7 +86,7 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
       await run.pass(10_000);
     },
   },
-  "a primary's failure that has passed restarts the instance after a demotion": {
+  "a primary's transient monitor failure restarts the instance after a demotion": {
     features: SLOW_TO_RECOVER,
     async play(run) {
       await failPrimaryOnce(run);
@@ -96,7 +96,7 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
       );
     },
   },
-  'a cleanup before the demotion prevents that restart': {
+  "a cleanup of a primary's transient failure prevents a restart after its demotion": {
     features: SLOW_TO_RECOVER,
     async play(run) {
       await failPrimaryOnce(run);
