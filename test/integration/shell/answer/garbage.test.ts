@@ -9,7 +9,9 @@ import { clusterBench, installAgent } from '../../../shell/levels/cluster.js';
 
 /** Commands that run programs, reach for other nodes, or write where they are told to. */
 const ELSEWHERE =
-  /\b(edit|graph|filter|save|report|cluster|push|pull|run|json|simulate|action|sbd|import|quit|corosync)\b/;
+  /\b(edit|graph|filter|save|snapshot|export|report|cluster|push|pull|run|json|simulate|action|sbd|import|quit|corosync)\b/;
+/** These start our own programs, which in a test means the test's file: each copy would start more. */
+const STARTS_ITSELF = /^(lab|web)\b/;
 
 async function linesOf(level: Level, path: string): Promise<string[]> {
   const names = level.entries.map(async (entry) =>
@@ -30,7 +32,11 @@ const word = fc.oneof(
 t.test('one document', async (t) => {
   const directory = t.testdir();
   installAgent(directory);
-  const commands = (await linesOf(ROOT, '')).filter((line) => !ELSEWHERE.test(line));
+  // Any word can be taken for the name of a file.
+  const back = process.cwd();
+  process.chdir(directory);
+  t.teardown(() => process.chdir(back));
+  const commands = (await linesOf(ROOT, '')).filter((line) => !ELSEWHERE.test(line) && !STARTS_ITSELF.test(line));
   const line = fc
     .tuple(fc.constantFrom(...commands), fc.array(word, { maxLength: 4 }))
     .map(([command, words]) => [command, ...words].join(' ').replaceAll('\n', ' '));
