@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { meta, primitive } from '../harness/cib.js';
 import { runCommandLine } from '../harness/command-line.js';
+import { workIn } from '../harness/directory.js';
 import { onlineCib } from '../harness/stepped-cluster.js';
 
 const HOME = t.testdir();
@@ -83,9 +84,7 @@ t.test('values and new ids stay as they are', async (t) => {
 });
 
 t.test('file names stay as they are', async (t) => {
-  const directory = process.cwd();
-  process.chdir(HOME);
-  t.teardown(() => process.chdir(directory));
+  workIn(t, HOME);
   for (const name of ['db-clone', 'db-clone.crm']) {
     await run(`crm configure save ${name}`, clone('db-master'));
     t.ok(existsSync(name), name);

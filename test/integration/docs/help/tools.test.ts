@@ -8,6 +8,7 @@ import { splitWords } from '../../../../shell/grammar/words.js';
 import { TOOLS } from '../../../../tools/registry.js';
 import { NEEDS_BZIP2 } from '../../../harness/bzip2.js';
 import { runCommandLine } from '../../../harness/command-line.js';
+import { workIn } from '../../../harness/directory.js';
 import { installAgents, openSite, put } from './site.js';
 import { FILES, linesFor, NOT_SIMULATED } from './tools-setup.js';
 
@@ -20,15 +21,13 @@ const argumentsOf = (line: string): string[] =>
   splitWords(line)
     .slice(1)
     .map(({ text }) => text);
-const start = process.cwd();
 
 const tools = await Promise.all(Object.values(TOOLS).map((load) => load()));
 for (const tool of tools) {
   if (!tool.examples) continue;
   t.test(tool.name, async (t) => {
     const HOME = t.testdir();
-    process.chdir(HOME);
-    t.teardown(() => process.chdir(start));
+    workIn(t, HOME);
     put(HOME, FILES);
     const base = { ...installAgents(HOME), HOME, CIB_file: 'cib.xml', CIB_shadow_dir: HOME, METRONOME_DIR: HOME };
     for (const { command } of tool.examples ?? []) {
@@ -47,8 +46,7 @@ for (const tool of tools) {
 
 t.test('crm_report', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
-  process.chdir(directory);
-  t.teardown(() => process.chdir(start));
+  workIn(t, directory);
   const { run, output } = openSite(directory, {});
   for (const { command } of crmReport.examples ?? []) {
     const words = reportWords(parseArgs(crmReport.options, argumentsOf(command)), false);

@@ -3,6 +3,7 @@ import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { isLevel, type Level } from '../../../../shell/level.js';
 import { ROOT } from '../../../../shell/levels/root/root.js';
+import { workIn } from '../../../harness/directory.js';
 import { fc } from '../../../harness/property.js';
 import { commandOf, type Document, problemsOf } from '../../../shell/answer/validate.js';
 import { clusterBench, installAgent } from '../../../shell/levels/cluster.js';
@@ -33,9 +34,7 @@ t.test('one document', async (t) => {
   const directory = t.testdir();
   installAgent(directory);
   // Any word can be taken for the name of a file.
-  const back = process.cwd();
-  process.chdir(directory);
-  t.teardown(() => process.chdir(back));
+  workIn(t, directory);
   const commands = (await linesOf(ROOT, '')).filter((line) => !ELSEWHERE.test(line) && !STARTS_ITSELF.test(line));
   const line = fc
     .tuple(fc.constantFrom(...commands), fc.array(word, { maxLength: 4 }))

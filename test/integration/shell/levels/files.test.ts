@@ -4,6 +4,7 @@ import { mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { CRM } from '../../../harness/crm.js';
+import { workIn } from '../../../harness/directory.js';
 import { CLUSTER, clusterBench } from '../../../shell/levels/cluster.js';
 
 const LAUGHS = `<!DOCTYPE a [<!ENTITY b "haha"><!ENTITY c "&b;&b;&b;&b;&b;&b;&b;&b;">]><cib><configuration/>&c;</cib>`;
@@ -63,9 +64,7 @@ const READ: [line: string, told: RegExp][] = [
 t.test('files that cannot be used', async (t) => {
   const directory = t.testdir();
   for (const [name, content] of Object.entries(CONTENTS)) writeFileSync(join(directory, name), content);
-  const back = process.cwd();
-  process.chdir(directory);
-  t.teardown(() => process.chdir(back));
+  workIn(t, directory);
   for (const [line, told] of READ) {
     const { run, output, saved, session } = clusterBench(directory, { env: { PATH: process.env['PATH'] ?? '' } });
     t.equal(await run(line), false, line);

@@ -3,6 +3,7 @@ import { complete } from '../../../../shell/complete/complete.js';
 import { CLUSTER } from '../../../../shell/levels/cluster/cluster.js';
 import { COROSYNC } from '../../../../shell/levels/corosync/corosync.js';
 import { SBD } from '../../../../shell/levels/sbd/sbd.js';
+import { workIn } from '../../../harness/directory.js';
 import { fc } from '../../../harness/property.js';
 import { nodes } from './nodes.js';
 
@@ -37,9 +38,7 @@ const line = fc
 t.test('no input crashes the levels that run external commands', async (t) => {
   const directory = t.testdir();
   // Reports without a path are put where one is.
-  const before = process.cwd();
-  process.chdir(directory);
-  t.teardown(() => process.chdir(before));
+  workIn(t, directory);
   await fc.assert(
     fc.asyncProperty(line, async (text) => {
       const { step, session } = nodes(directory);

@@ -4,6 +4,7 @@ import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { Workspace } from '../../../../lib/editing/workspace.js';
 import { pathsAndSelectors } from '../../../../shell/levels/configure/apply-words.js';
+import { workIn } from '../../../harness/directory.js';
 import { bench, SMALL } from '../../harness.js';
 
 const FILES = {
@@ -166,14 +167,12 @@ t.test('--keep-operations keeps a start against an unchanged default', async (t)
 });
 
 t.test('a word means the same in every run', async (t) => {
-  const start = process.cwd();
   const directory = t.testdir({
     base: { 'a.crm': WANTED },
     more: { 'b.crm': 'primitive more Dummy\n' },
     'empty.crm': '',
   });
-  process.chdir(directory);
-  t.teardown(() => process.chdir(start));
+  workIn(t, directory);
   const { run, output, saved } = bench(directory);
   t.ok(await run('configure apply base more/', 'configure apply base more/', 'configure apply more more'), output());
   for (const [words, error] of [
@@ -192,10 +191,8 @@ t.test('a word means the same in every run', async (t) => {
 t.test('an apply that has deleted an object can be repeated, whatever its id resembles', async (t) => {
   const more = 'primitive more Dummy\n';
   const files = { base: { 'a.crm': WANTED }, old: { 'b.crm': more }, 'database-server.crm': more };
-  const start = process.cwd();
   const directory = t.testdir(files);
-  process.chdir(directory);
-  t.teardown(() => process.chdir(start));
+  workIn(t, directory);
   const { run, output, saved } = bench(directory);
   for (const [id, near] of [
     ['old1', 'old/'],

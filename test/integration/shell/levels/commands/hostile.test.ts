@@ -2,6 +2,7 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { workIn } from '../../../../harness/directory.js';
 import { fc } from '../../../../harness/property.js';
 import type { Bench } from '../../../../shell/harness.js';
 import { clusterBench, installAgent } from '../../../../shell/levels/cluster.js';
@@ -140,9 +141,7 @@ const TIMES = 1;
 
 t.test('hostile words are refused with a word, and nothing is changed', async (t) => {
   const top = t.testdir();
-  const back = process.cwd();
-  process.chdir(top);
-  t.teardown(() => process.chdir(back));
+  workIn(t, top);
   const harms = fc.sample(damage, ROWS.length * TIMES);
   for (const [at, harm] of harms.entries()) {
     const directory = join(top, String(at));
