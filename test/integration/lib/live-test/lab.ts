@@ -13,7 +13,9 @@ start)
   [ ! -e ${directory}/broken-$node ] || { echo "ocf-exit-reason:<b>bad</b> login $OCF_RESKEY_password" >&2; exit 1; }
   while [ -e ${directory}/slow ]; do touch ${directory}/starting; sleep 0.1; done
   touch "$state"; log start ;;
-stop) log stop; rm -f "$state" ;;
+stop)
+  [ ! -e ${directory}/slow-after-stop ] || touch ${directory}/slow
+  log stop; rm -f "$state" ;;
 monitor) [ -e "$state" ] || exit 7 ;;
 esac
 `;
@@ -26,7 +28,8 @@ location next web 50: node3
 location never web -inf: node1
 `;
 
-export const PROBE = `--probe "ls $T/lab/*/run/service-web"`;
+/** With the file `slow-after-stop`, an outage lasts until this probe has seen it, so none fits between two runs. */
+export const PROBE = `--probe "ls $T/lab/*/run/service-web || { rm -f $T/slow; false; }"`;
 
 export async function liveLab(t: Test) {
   const { directory, sh, lab } = await startLab(t, 3);

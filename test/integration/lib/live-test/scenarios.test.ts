@@ -1,4 +1,5 @@
 /** `crm test --live` and `crash_test` do what the file says, and report what the agents did. */
+import { rmSync } from 'node:fs';
 import t from 'tap';
 import { Parser } from 'tap-parser';
 import { MAIN } from '../../../harness/crm.js';
@@ -30,11 +31,13 @@ scenario commands
 `;
 
 t.test('a live test', async (t) => {
-  const { sh, write, read, actions, configuration } = await liveLab(t);
+  const { sh, path, write, read, actions, configuration } = await liveLab(t);
   const before = await configuration();
 
   await t.test('that passes', async (t) => {
     write('f.test', FILE);
+    write('slow-after-stop');
+    t.teardown(() => rmSync(path('slow-after-stop')));
     // A cluster is usually quiet before a test.
     await sh('truncate --size 0 lab/node*/log/*');
     // On Node.js, so that the command is recorded.
