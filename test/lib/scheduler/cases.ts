@@ -9,7 +9,7 @@ import { statusText } from '../../../lib/status/text/status.js';
 import { prepare } from '../../../tools/crm_simulate/input.js';
 import { type SimulationOptions, simulate } from '../../../tools/crm_simulate/simulate.js';
 import { simulationText } from '../../../tools/crm_simulate/text.js';
-import { CONFORMANCE, repository } from '../../harness/repository.js';
+import { CONFORMANCE } from '../../harness/repository.js';
 
 /** Pacemaker's own scheduler cases: inputs and what it prints for them. */
 export interface Suite {
@@ -29,14 +29,16 @@ const DATES: Suite['dates'] = {
   origin: '2014-05-07 00:28:00',
 };
 
+/** Pacemaker has files of these names, but its `cts-scheduler` does not run them. */
+const UNUSED = ['bundle-interleave-down', 'bundle-order-partial'];
+
 /** The suite, if it is there. */
 export function findSuite(): Suite | undefined {
   const results = join(CONFORMANCE, 'summary');
   if (!existsSync(results)) return undefined;
   // The directory also contains a build file.
   const files = readdirSync(results).filter((file) => file.endsWith('.summary'));
-  const listed = readFileSync(join(repository(process.cwd()), 'test/lib/scheduler/cases.txt'), 'utf8').split('\n');
-  const names = files.map((file) => basename(file, '.summary')).filter((name) => listed.includes(name));
+  const names = files.map((file) => basename(file, '.summary')).filter((name) => !UNUSED.includes(name));
   return { folder: CONFORMANCE, names: names.sort(), dates: DATES };
 }
 
