@@ -53,7 +53,7 @@ export class Faults {
     site.onReset = (name) => this.reset(name);
     site.power.onSwitchedOn = (name) => {
       if (site.configuration.fencing === 'disk') site.reality.unfence(name);
-      else if (this.rebootsFencedNodes) this.bootSoon(name);
+      else if (this.rebootsFencedNodes && !site.powered.has(name)) this.bootSoon(name);
     };
     site.power.onLateSwitch = (name) => this.reset(name);
     if (site.qdevice)

@@ -85,7 +85,7 @@ export class Site {
   private cancelGuestBoot = (): void => {};
   private readonly boots = new Map<string, number>();
   /** Hosts that have power, with or without a cluster running. */
-  private readonly powered = new Set<string>();
+  readonly powered = new Set<string>();
   /** By node, the boot that was last fenced from the shared disk. */
   private readonly revokedBoots = new Map<string, number>();
   readonly disks = new Map<number, Disk>();

@@ -5,7 +5,7 @@ import { type Features, PLAIN } from '../features.js';
 import type { Machine } from '../machine.js';
 import { move, remove } from '../operator.js';
 import type { Run } from '../run.js';
-import { after, rolesOf, type Scenario } from './steps.js';
+import { after, logOf, rolesOf, type Scenario } from './steps.js';
 
 const ORDER = /Requesting that (\w+) perform 'reboot'/;
 
@@ -91,6 +91,17 @@ export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
   'a host that is paused while its fence agent runs fences a target that has rejoined': {
     ...pauseDuringFencing({}, untilAgentRuns),
     violation: /healthy node\d was fenced/,
+  },
+  'a late `on` for a host that has booted does not undo its next loss of power': {
+    features: { timings: { ...PLAIN.timings, boot: 180_000 } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, , victim] = rolesOf(site);
+      site.power.onSwitchedOn(victim.name);
+      faults.rebootsFencedNodes = false;
+      faults.crash(victim.name);
+      assert.doesNotMatch(await logOf(run, 200_000), new RegExp(`${victim.name} boots`));
+    },
   },
   'a fence agent that outlives the node that ordered it keeps its target from joining': {
     features: { nodes: 5 },
