@@ -298,7 +298,7 @@ export class Dc {
       return;
     }
     if (calculation.isIdle) {
-      if (isReady) host.enter('S_IDLE', 'I_TE_SUCCESS');
+      if (isReady && !this.fencing.isBlockingConnection) host.enter('S_IDLE', 'I_TE_SUCCESS');
     } else if (isReady || host.state === 'S_IDLE')
       host.enter('S_POLICY_ENGINE', host.state === 'S_FINALIZE_JOIN' ? 'I_FINALIZED' : 'I_PE_CALC');
     invariant(host.state !== 'S_IDLE' || (calculation.isIdle && !this.running), 'an idle DC has nothing outstanding');

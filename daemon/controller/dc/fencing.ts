@@ -115,6 +115,11 @@ export class FencingRequests {
     return true;
   }
 
+  /** A connection waits for the end of its remote node's fencing, so another transition will follow. */
+  get isBlockingConnection(): boolean {
+    return this.blockedRemotes.size > 0;
+  }
+
   /** Request a new transition when awaited fencing is no longer pending, for example because it failed. */
   checkAwaitedFencing(): void {
     for (const name of this.blockedRemotes)

@@ -286,6 +286,20 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       await run.until('r is back', () => site.reality.of(REMOTE).has('r'), OUTAGE_DEADLINE_MS);
     },
   },
+  'the DC is not idle while a connection waits for the fencing of its remote node': {
+    features: { remote: 'movable', device: { pcmk_delay_base: '20s' } },
+    async play(run) {
+      const { site, faults } = run;
+      void site.change(site.dc, targetRole(REMOTE, 'Stopped'));
+      await run.pass(5000);
+      faults.fence({ id: 0, name: REMOTE });
+      await run.pass(1000);
+      void site.change(site.dc, targetRole(REMOTE, 'Started'));
+      assert.match(await logOf(run, 5000), /Not connecting to far until its fencing has ended/);
+      await run.oracle.checkIdle();
+      await run.recover();
+    },
+  },
   "a failure on a remote node is noticed although its host's controller was down": {
     features: { remote: 'pinned' },
     async play(run) {
