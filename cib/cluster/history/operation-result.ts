@@ -20,6 +20,7 @@ import { addArriving, afterMigrateTo } from './migration.js';
 import { confineToNode, lacksSecret } from './missing-secret.js';
 import type { HistoryProgress } from './node.js';
 import { Execution, Exit, type HistoryOperation, historyKey, intervalOf, readOperation } from './operation.js';
+import { hasPassed } from './passed-failure.js';
 import { remapResult } from './remap.js';
 import { changeTime, exitText, resultText } from './text.js';
 
@@ -37,6 +38,10 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   else if (operation.execution === Execution.pending) applyPending(operation, progress.lastFailure);
   else if (operation.execution === Execution.done) updateState(operation, operation.exit, progress);
   else if (!(lacksSecret(operation) && confineToNode(operation))) applyError(operation, progress);
+  if (!hasPassed(xml)) return;
+  const success = { ...operation, exit: operation.expected, execution: Execution.done };
+  remapResult(success, progress, false);
+  updateState(success, success.exit, progress);
 }
 
 /** Whether to ignore an expired result. */

@@ -30,6 +30,7 @@ import {
   keepRunningDigests,
   outdatesFailure,
   type ResourceHistory,
+  recordRecurringSuccess,
   recordSuccess,
   resourceElement,
   trackRole,
@@ -133,8 +134,10 @@ export class NodeHistory {
     if (status !== 'pending') {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
-      if (!hasFailed(result, expected) && interval === 0) recordSuccess(history, action, parameters);
+      const hasSucceeded = !hasFailed(result, expected);
+      if (hasSucceeded && interval === 0) recordSuccess(history, action, parameters);
       else adoptParameters(history, result);
+      if (hasSucceeded && interval > 0) recordRecurringSuccess(history, request);
       if (interval > 0) for (const entry of entries) dateAfterEarlierResults(entry, history);
       if (!keepsLock(result)) history.lockedAt &&= 0;
     }

@@ -2,6 +2,7 @@
 import { keepDigests, leaveDigests } from '../../../cib/cluster/history/kept-digests.js';
 import { Exit, effectiveExit, MAY_BE_PROMOTED } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
+import { failureIdentity, PASSED_FAILURE } from '../../../cib/cluster/history/passed-failure.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { AgentReference, ResourceAction } from '../../../lib/clients/executor/executor.js';
@@ -29,6 +30,8 @@ export interface ResourceHistory {
   obsoleteMigration?: Element;
   /** Id of the node that is migrating the resource here; empty once a later operation has begun on this node. */
   migrationSource?: string;
+  /** The failure whose monitor has succeeded again before any recovery. */
+  passedFailure?: string;
   container: string | undefined;
   /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which must be written to the CIB too. */
   lockedAt: number | undefined;
@@ -44,13 +47,14 @@ export function isStopped({ entries }: ResourceHistory, resource: string): boole
 }
 
 export function resourceElement(id: string, history: ResourceHistory, entries: readonly Element[]): Element {
-  const { agent, container, lockedAt, migrationSource } = history;
+  const { agent, container, lockedAt, migrationSource, passedFailure } = history;
   const element = new Element('lrm_resource', { id, class: agent.standard });
   if (agent.provider !== undefined) element.set('provider', agent.provider);
   element.set('type', agent.type);
   if (lockedAt !== undefined) element.set('shutdown-lock', String(lockedAt));
   if (container !== undefined) element.set('container', container);
   if (migrationSource !== undefined) element.set(MIGRATION_SOURCE, migrationSource);
+  if (passedFailure !== undefined) element.set(PASSED_FAILURE, passedFailure);
   for (const entry of entries) element.append(entry.clone());
   return element;
 }
@@ -70,6 +74,14 @@ export function recordSuccess(
     if (effectiveExit(int(entry.get('rc-code'), Exit.ok)) === Exit.runningPromoted)
       history.endedPromotedMonitors = new Set(history.endedPromotedMonitors).add(id);
   }
+}
+
+/** Update a history for a recurring operation that has succeeded. */
+export function recordRecurringSuccess(history: ResourceHistory, { resource, action, interval }: ResourceAction): void {
+  const failure = history.entries.get(`${resource}_last_failure_0`);
+  if (failure?.get('operation_key') !== `${resource}_${action}_${interval}`) return;
+  const isRecovered = callOf(history.entries.get(`${resource}_last_0`)) > callOf(failure);
+  if (!isRecovered) history.passedFailure = failureIdentity(failure);
 }
 
 /**

@@ -15,6 +15,7 @@ import { LOOP_LIMIT } from './scenarios/loop-limit.js';
 import { NOTIFICATIONS } from './scenarios/notifications.js';
 import { OFFLINE_EDITS } from './scenarios/offline-edits.js';
 import { OPERATIONS } from './scenarios/operations.js';
+import { PASSED_FAILURES } from './scenarios/passed-failures.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
 import { RESPAWN } from './scenarios/respawn.js';
 import { SLOW_ACTIONS } from './scenarios/slow-actions.js';
@@ -31,6 +32,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...LATE_FENCING,
   ...LATE_MIGRATIONS,
   ...OPERATIONS,
+  ...PASSED_FAILURES,
   ...AVAILABILITY,
   ...RESPAWN,
   ...LAUNCHER,

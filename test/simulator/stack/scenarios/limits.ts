@@ -2,11 +2,10 @@
 
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
-import type { Features } from '../features.js';
 import { KNOWN_LIMITS } from '../known-limits.js';
-import { cleanUp, merge, move, remove, standby, targetRole } from '../operator.js';
+import { move, remove, standby, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
-import { after, logOf, place, rolesOf, type Scenario } from './steps.js';
+import { after, place, rolesOf, type Scenario } from './steps.js';
 
 /** The device takes the victim's disk, but reports a failure. */
 async function revokeUnreported(run: Run, victim: Member): Promise<void> {
@@ -22,37 +21,6 @@ async function revokeUnreported(run: Run, victim: Member): Promise<void> {
   await run.pass(20_000);
   site.power.run = runAgent;
   faults.repair();
-}
-
-/** `transition-delay` exceeds the monitor's interval, so the monitor succeeds again before the recovery starts. */
-const SLOW_TO_RECOVER: Partial<Features> = {
-  promotionScores: [90, 50, 40],
-  options: { 'transition-delay': '15s' },
-  resourceDefaults: {},
-};
-
-async function failPrimaryOnce(run: Run): Promise<void> {
-  const { site } = run;
-  const { fault } = site;
-  site.fault = (node, { resource, action }) => {
-    if (node !== 'node1' || resource !== 'db' || action !== 'monitor') return false;
-    site.fault = fault;
-    return true;
-  };
-  const log = await logOf(run, 60_000);
-  assert.match(log, /Result of monitor operation for db on node1: Error/);
-  assert.doesNotMatch(log, /(demote|stop) operation for db/);
-}
-
-/** @returns the log until the end of a further transition */
-async function demotePrimary(run: Run): Promise<string> {
-  const { site } = run;
-  const preference = '<rsc_location id="promote-db" rsc="db-clone" role="Promoted" node="node2" score="5000"/>';
-  void site.change(site.dc, merge('constraints', preference));
-  const log = await logOf(run, 60_000);
-  assert.equal(site.reality.of('node2').get('db'), 'promoted');
-  void site.change(site.dc, targetRole('a', 'Started'));
-  return `${log}\n${await logOf(run, 60_000)}`;
 }
 
 export const LIMITS: Readonly<Record<string, Scenario>> = {
@@ -84,26 +52,6 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
       assert.deepEqual(site.power.switched, []);
       void site.change(site.dc, remove('primitive', 'x'));
       await run.pass(10_000);
-    },
-  },
-  "a primary's transient monitor failure restarts the instance after a demotion": {
-    features: SLOW_TO_RECOVER,
-    async play(run) {
-      await failPrimaryOnce(run);
-      assert.match(
-        await demotePrimary(run),
-        /stop operation for db on node1: OK.*start operation for db on node1: OK/s,
-      );
-    },
-  },
-  "a cleanup of a primary's transient failure prevents a restart after its demotion": {
-    features: SLOW_TO_RECOVER,
-    async play(run) {
-      await failPrimaryOnce(run);
-      void cleanUp(run.site);
-      const afterCleanup = await logOf(run, 60_000);
-      assert.doesNotMatch(afterCleanup, /(demote|stop) operation for db/);
-      assert.doesNotMatch(await demotePrimary(run), /stop operation for db/);
     },
   },
   'a ticket must be granted again after both nodes were fenced from the disk and rebooted': {
