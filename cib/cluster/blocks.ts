@@ -2,6 +2,7 @@
 import { describeRefusal, describeWait, type PeerWait, readRefusals, readWaits } from '../document/blocks.js';
 import { withoutInstance } from './find.js';
 import { holdOf, releaseText } from './held-nodes.js';
+import { awaitedOperations, describeOperation } from './history/in-flight.js';
 import { currentRole } from './kinds/status.js';
 import { lateMigrations } from './late-migrations.js';
 import type { Cluster } from './model/cluster.js';
@@ -101,12 +102,15 @@ function* blockedPromotions({ resources }: Cluster): IterableIterator<Block> {
       }
 }
 
-function* operationsInFlight({ inFlight }: Cluster): IterableIterator<Block> {
-  for (const { resource, task, node } of inFlight.filter(({ node }) => node.online && !node.unclean))
+function* operationsInFlight(cluster: Cluster): IterableIterator<Block> {
+  for (const operation of awaitedOperations(cluster)) {
+    const { resource, node } = operation;
+    if (!resource) continue;
     yield {
       kind: 'in-flight',
       resource: withoutInstance(resource.id),
-      text: `Actions that depend on the ${task} of ${resource.id} on ${node.name} are waiting for its result`,
+      text: `Actions that depend on the ${describeOperation(operation)} are waiting for its result`,
       release: `The wait ends with that operation or its timeout, or with: stonith_admin --reboot ${node.name}`,
     };
+  }
 }

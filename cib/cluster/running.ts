@@ -26,7 +26,8 @@ export function addRunning(resource: Resource, node: Node, failed: boolean): voi
     for (let up = resource.parent; up; up = up.parent) up.activeNodes.push(node);
     return;
   }
-  if (isMultiplyActive(resource)) applyMultipleActive(resource);
+  const isMigrating = resource.migrationTarget && resource.activeNodes.length === 2 && resource.cluster.safeguards;
+  if (isMultiplyActive(resource) && !isMigrating) applyMultipleActive(resource);
   if (resource.parent) addRunning(resource.parent, node, false);
 }
 

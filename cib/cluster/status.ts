@@ -4,6 +4,7 @@ import type { Element } from '../xml/element.js';
 import { addNodeAttributes } from './attributes.js';
 import { requireFencing } from './fence.js';
 import { checkFencedBoot } from './fenced-boot.js';
+import { noteSentActions } from './history/in-flight.js';
 import { addMigrated, stopArrivalsFromLostNodes } from './history/migration.js';
 import { unpackNodeHistory } from './history/node.js';
 import { whereActive } from './kinds/status.js';
@@ -46,6 +47,7 @@ export function unpackStatus(cluster: Cluster, status: Element | undefined): voi
     addMigrated(node);
   }
   for (const node of cluster.nodes) stopArrivalsFromLostNodes(node);
+  noteSentActions(cluster, status);
 }
 
 function unpackNodeState(cluster: Cluster, state: Element): void {

@@ -19,10 +19,11 @@ import { applyNodeCriteria } from './assignment/criteria.js';
 import { applyNodeHealth } from './assignment/health.js';
 import { unpackConstraints } from './constraints/constraints.js';
 import { listChanges } from './graph/changes.js';
+import { passOverFencedRemotes } from './graph/deferred-moves.js';
 import { makeGraph } from './graph/graph.js';
+import { withoutWaiting } from './graph/in-flight.js';
 import { attachKinds } from './kinds/kinds.js';
 import { applyOrderings } from './orderings/apply.js';
-import { awaitOperationsInFlight } from './orderings/in-flight.js';
 import { orderParts } from './orderings/order.js';
 import { orderRemoteActions } from './orderings/remote.js';
 import { awaitOrphans } from './orderings/renamed.js';
@@ -45,6 +46,7 @@ export function decide(cluster: Cluster): Cluster {
   applyNodeHealth(cluster);
   unpackConstraints(cluster);
   if (run.validateOnly) return cluster;
+  passOverFencedRemotes(cluster);
   applyNodeCriteria(cluster);
   if (run.locationOnly) return cluster;
   colocateParts(cluster);
@@ -57,9 +59,8 @@ export function decide(cluster: Cluster): Cluster {
   scheduleNodeActions(cluster);
   applyOrderings(cluster);
   awaitOrphans(cluster);
-  awaitOperationsInFlight(cluster);
   cluster.changes = listChanges(cluster);
-  cluster.graph = makeGraph(cluster);
+  cluster.graph = withoutWaiting(cluster, makeGraph(cluster));
   recheckFencedBoots(cluster, cluster.graph);
   return cluster;
 }

@@ -1,8 +1,9 @@
-import type { Cluster } from '../model/cluster.js';
+/** The operations that are known to be running: those of a former DC, and those that the DC lists itself. */
+import type { Element } from '../../xml/element.js';
+import { findResource, withoutInstance } from '../find.js';
+import type { Cluster, OperationInFlight } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
-import { Role } from '../model/role.js';
 import { findNode } from '../nodes.js';
-import { setActive } from './failure.js';
 import { Execution, type HistoryOperation } from './operation.js';
 
 /**
@@ -11,24 +12,73 @@ import { Execution, type HistoryOperation } from './operation.js';
  */
 export const IN_FLIGHT = 'in-flight';
 
-function hostOf(cluster: Cluster, key: string | undefined): Node | undefined {
-  const states = cluster.cib.child('status')?.elements('node_state') ?? [];
-  const host = states.find((state) => key && state.child('lrm')?.get(IN_FLIGHT)?.split(' ').includes(key));
-  return findNode(cluster, host?.get('uname'));
+/** Element of the status section, only in the scheduler's input: an action that the DC has sent. */
+export const SENT_ACTION = 'in_flight';
+
+/** The attributes of a `SENT_ACTION`. Nodes are named. */
+export interface SentAction {
+  /** The transition key. */
+  readonly id: string;
+  /** The task, or `probe`. */
+  readonly operation: string;
+  readonly node: string;
+  readonly host: string;
+  readonly resource?: string;
+  /** For a post-notification, the task that it reports. */
+  readonly reports?: string;
 }
 
+/** @returns the cluster node whose controller awaits the result of a pending entry; undefined if none does */
+export function hostOfPending(cluster: Cluster, entry: Element): Node | undefined {
+  const status = cluster.cib.child('status');
+  const key = entry.get('transition-key');
+  if (!status || !key || entry.get('op-status') !== String(Execution.pending)) return undefined;
+  const lists = (state: Element): boolean => state.child('lrm')?.get(IN_FLIGHT)?.split(' ').includes(key) === true;
+  const sent = status.child(SENT_ACTION, key);
+  return findNode(cluster, sent ? sent.get('host') : status.elements('node_state').find(lists)?.get('uname'));
+}
+
+const KEEPS_STATE = new Set(['probe', 'monitor']);
+
 /**
- * Records an entry as in flight if its operation is known to be running.
- * @returns whether it is running
+ * Records an entry as in flight if it is of a running operation that changes the resource's state.
+ * @returns whether it is
  */
-export function noteInFlight({ resource, node, xml, task, execution }: HistoryOperation): boolean {
+export function noteInFlight({ resource, node, xml, task }: HistoryOperation): boolean {
   const { cluster } = resource;
-  const host = execution === Execution.pending && hostOf(cluster, xml.get('transition-key'));
-  if (!host) return false;
-  // The entry has replaced the result that showed the resource's role.
-  if (task === 'demote') resource.role = Role.promoted;
-  else if (resource.role < Role.started) setActive(resource);
+  const host = hostOfPending(cluster, xml);
+  const key = xml.get('transition-key') ?? '';
+  // The entry of a reload says `monitor` too.
+  if (!host || KEEPS_STATE.has(cluster.cib.child('status')?.child(SENT_ACTION, key)?.get('operation') ?? ''))
+    return false;
   const target = task === 'migrate_to' ? findNode(cluster, xml.get('migrate_target')) : undefined;
-  cluster.inFlight.push({ resource, task, node, host, target });
+  cluster.inFlight.push({ key, resource, task, node, host, target, changesState: true });
   return true;
+}
+
+/** Adds the DC's other actions, such as probes, notifications and fencing. Called after the histories are unpacked. */
+export function noteSentActions(cluster: Cluster, status: Element | undefined): void {
+  const noted = new Set(cluster.inFlight.map(({ key }) => key));
+  for (const sent of status?.elements(SENT_ACTION) ?? []) {
+    const key = sent.id ?? '';
+    const node = findNode(cluster, sent.get('node'));
+    const host = findNode(cluster, sent.get('host'));
+    if (!node || !host || noted.has(key)) continue;
+    const name = withoutInstance(sent.get('resource') ?? '');
+    const resource = findResource(cluster, name) ?? findResource(cluster, `${name}:0`);
+    const task = sent.get('operation') ?? '';
+    cluster.inFlight.push({ key, resource, task, node, host, reports: sent.get('reports'), changesState: false });
+  }
+}
+
+const isUp = ({ online, unclean }: Node): boolean => online && !unclean;
+
+/** The operations whose results the cluster waits for. A fencing ends those of a lost node. */
+export const awaitedOperations = ({ inFlight }: Cluster): OperationInFlight[] =>
+  inFlight.filter(({ task, node, host }) => task === 'stonith' || (isUp(node) && isUp(host)));
+
+/** E.g. `start of web on n1`. */
+export function describeOperation({ task, resource, node }: OperationInFlight): string {
+  if (task === 'stonith') return `fencing of ${node.name}`;
+  return `${task} of ${resource?.id ?? 'a deleted resource'} on ${node.name}`;
 }

@@ -10,6 +10,7 @@ import { Role } from '../model/role.js';
 import { findNode, findNodeBy } from '../nodes.js';
 import { requireStop } from '../required-actions.js';
 import { addRunning } from '../running.js';
+import { hostOfPending } from './in-flight.js';
 import { Execution, Exit, endedWith, type HistoryOperation, intervalOf } from './operation.js';
 import { followsMigration, MIGRATION_SOURCE } from './order.js';
 
@@ -69,6 +70,8 @@ const CHANGES_STATE = new Set(['start', 'stop', 'migrate_to', 'migrate_from']);
 function changedAfter({ cluster, id }: Resource, node: string, entry: Element): boolean {
   for (const other of operationsOn(cluster, id, node)) {
     if (other === entry || !CHANGES_STATE.has(other.get('operation') ?? '')) continue;
+    // Until its stop has ended, the resource is where the migration has left it.
+    if (other.get('operation') === 'stop' && hostOfPending(cluster, other)) continue;
     if (followsMigration(other, entry, cluster)) return true;
   }
   return false;

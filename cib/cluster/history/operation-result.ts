@@ -28,8 +28,10 @@ import { changeTime, exitText, resultText } from './text.js';
 export function applyOperation(resource: Resource, node: Node, xml: Element, progress: HistoryProgress): void {
   const operation = readOperation(resource, node, xml);
   if (!operation) return;
+  const isInFlight = noteInFlight(operation);
+  if (isInFlight) applyInFlight(operation, progress);
   // An operation can run for longer than `failure-timeout`.
-  const expired = !noteInFlight(operation) && checkExpiry(operation);
+  const expired = !isInFlight && checkExpiry(operation);
   const reported = operation.exit;
   remapResult(operation, progress, expired);
   if (expired && ignoreExpired(operation, reported)) return;
@@ -42,6 +44,24 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   const success = { ...operation, exit: operation.expected, execution: Execution.done };
   remapResult(success, progress, false);
   updateState(success, success.exit, progress);
+}
+
+/** The entry has replaced the result that showed the resource's role, or that ended its last recovery. */
+function applyInFlight(operation: HistoryOperation, progress: HistoryProgress): void {
+  const { resource, node, task } = operation;
+  const endsMigration = task === 'stop' && resource.danglingMigrationSources.includes(node);
+  if (task === 'demote' || task === 'promote') resource.role = Role.promoted;
+  else if (resource.role < Role.started && !endsMigration) setActive(resource);
+  if (followsRecovery(operation, progress)) clearFailure(resource, progress);
+}
+
+/** During a recovery, only a stop or demotion is sent, and no monitor is started. */
+function followsRecovery({ task, xml }: HistoryOperation, { lastFailure }: HistoryProgress): boolean {
+  if (!lastFailure) return false;
+  if (task !== 'stop' && task !== 'demote') return true;
+  const callOf = (entry: Element): number => int(entry.get('call-id'), -1);
+  const later = xml.parent?.elements('lrm_rsc_op').filter((entry) => callOf(entry) > callOf(lastFailure)) ?? [];
+  return callOf(lastFailure) >= 0 && later.some((entry) => intervalOf(entry) > 0);
 }
 
 /** Whether to ignore an expired result. */

@@ -45,7 +45,8 @@ export function followsMigration(entry: Element, migrationStep: Element, cluster
   )
     return compareAge(entry, migrationStep, cluster) > 0;
   if (entry.parent?.get(MIGRATION_SOURCE)) return false;
-  // A DC's transitions do not overlap. Only `MIGRATION_SOURCE` can order entries from two former terms.
+  // No action of a resource overlaps its migration, so the DC has sent them in the order of their transitions. Only
+  // `MIGRATION_SOURCE` can order entries from two former terms.
   return ours.graph === theirs.graph ? ours.number > theirs.number : theirs.graph !== currentTerm(cluster.cib);
 }
 

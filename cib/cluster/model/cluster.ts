@@ -80,15 +80,22 @@ export interface RunOptions {
   readonly configurationCache?: ConfigurationCache;
 }
 
-/** An operation that is running, and changes its resource's state. */
+/** An action that has been sent, and has no result yet. */
 export interface OperationInFlight {
-  readonly resource: Resource;
+  /** Its transition key. */
+  readonly key: string;
+  /** Undefined for a fencing. Unless its state changes, any instance stands for those of a clone. */
+  readonly resource: Resource | undefined;
+  /** The action's task, or `probe`. */
   readonly task: string;
+  readonly changesState: boolean;
+  /** For a post-notification, the task that it reports. */
+  readonly reports?: string | undefined;
   readonly node: Node;
   /** The cluster node whose controller awaits the result. */
   readonly host: Node;
   /** The migration target. */
-  readonly target: Node | undefined;
+  readonly target?: Node | undefined;
 }
 
 /** The working state of one run, which the passes fill in order. */

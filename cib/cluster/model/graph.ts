@@ -1,9 +1,12 @@
 import type { Action } from './action.js';
+import type { OperationInFlight } from './cluster.js';
 import type { Role } from './role.js';
 
 /** A transition graph. */
 export interface Graph {
   readonly synapses: Synapse[];
+  /** The actions that are left out until an operation in flight has ended. */
+  readonly waiting?: ReadonlyMap<Action, OperationInFlight>;
 }
 
 /** An action that can be done when all its inputs are done. */

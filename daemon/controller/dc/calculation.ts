@@ -82,8 +82,11 @@ export class Calculation {
     return [{ kind: 'transition-delay', nodes, startedAt: this.delayedSince }];
   }
 
-  /** @param isReady the CIB is up to date, and no transition is running */
-  requestIfDue(isReady: boolean): void {
+  /**
+   * @param isReady the CIB is up to date, and no transition begins actions
+   * @param quietAt when no quick action is running any more
+   */
+  requestIfDue(isReady: boolean, quietAt: () => number): void {
     const { now, emit } = this.host;
     if (this.request && now >= this.request.timeoutAt) {
       this.host.resign('the scheduler does not answer');
@@ -91,7 +94,7 @@ export class Calculation {
     }
     this.deadline = this.request?.timeoutAt;
     if (this.request || !this.isDue || !isReady) return;
-    this.deadline = this.heldUntil;
+    this.deadline = Math.max(this.heldUntil, quietAt());
     if (now < this.deadline) return;
     this.isDue = false;
     this.delayedSince = undefined;

@@ -1,3 +1,4 @@
+import type { Request } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type FencingAction, isManual } from '../../../lib/clients/fencer/fencer.js';
 import type { NodeIdentity } from '../../../lib/clients/membership/registry.js';
@@ -10,13 +11,14 @@ import { awaitRespawn, type NodeRecord } from '../nodes/nodes.js';
 import type { UnrecordedResult } from '../operations/effects.js';
 import { recordLost } from '../operations/lost.js';
 import type { Synced } from '../protocol/messages.js';
-import { type CompletionAction, TransitionExecution } from '../transition/execution.js';
+import type { CompletionAction, TransitionExecution } from '../transition/execution.js';
 import type { GraphAction, TransitionGraph } from '../transition/graph.js';
 import { readKey, writeKey } from '../transition/key.js';
 import { TransitionLog } from '../transition/log.js';
 import { DeliveredNotifications } from '../transition/notifications.js';
 import { observe } from '../transition/observation.js';
 import { describeOverdue } from '../transition/result.js';
+import { QUICK_ACTION_MS, Transitions } from '../transition/transitions.js';
 import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import type { Delay } from './delays.js';
@@ -24,21 +26,24 @@ import { Dispatcher } from './dispatch.js';
 import { FencingRequests } from './fencing.js';
 import { Heartbeat } from './heartbeat.js';
 import type { DcHost } from './host.js';
+import { inFlight } from './in-flight.js';
 import { Integration } from './integration.js';
 import { migrationsEnded } from './migration-records.js';
-import { CibObserver } from './observer.js';
+import { CibObserver, connects } from './observer.js';
 import { Outbox } from './outbox.js';
 import { Rechecks } from './rechecks.js';
 import { fencingCause, unfenced } from './records.js';
 import { Refusals } from './refusals.js';
+
+/** For how long a transition that is outdated, but not aborted, goes on to begin actions. */
+const MAX_OUTDATED_MS = 5000;
 
 /**
  * The DC role, for one term. Events only record what has changed. `reconcile` runs after each event and derives the
  * next step from that state, so no change can be missed: the DC is idle only if nothing is outstanding.
  */
 export class Dc {
-  /** The running transition, or else the last one. */
-  execution: TransitionExecution | undefined;
+  readonly transitions = new Transitions();
   readonly integration: Integration;
   readonly refusals: Refusals;
   readonly heartbeat: Heartbeat;
@@ -56,6 +61,8 @@ export class Dc {
    */
   private isContested = false;
   private hasOfferedHandover = false;
+  /** Since when a calculation has waited for the current transition, and when to check that again. */
+  private outdated: { readonly since: number; readonly checkAt: number } | undefined;
 
   /** @param continuing nodes whose resource history is in the CIB from the previous term */
   constructor(
@@ -75,7 +82,7 @@ export class Dc {
     const isBeingFenced = ({ name }: { readonly name: string }) =>
       this.fencing.targets(name) || host.ledger.pendingFor(name).length > 0;
     this.integration = new Integration(host, this.outbox, isBeingFenced, continuing);
-    this.calculation = new Calculation(host, term, () => this.integration.startStates);
+    this.calculation = new Calculation(host, term, () => [...this.integration.startStates, ...this.listInFlight()]);
     this.dispatcher = new Dispatcher(host, this.outbox);
     this.observer = new CibObserver(this, host);
     this.refusals = new Refusals(host);
@@ -85,11 +92,12 @@ export class Dc {
   }
 
   get deadline(): number | undefined {
-    const { rechecks, execution, integration, calculation, heartbeat } = this;
+    const { rechecks, transitions, integration, calculation, heartbeat } = this;
     return earliest(
       rechecks.deadline,
       heartbeat.deadline,
-      execution?.deadline,
+      transitions.latest?.deadline,
+      this.outdated?.checkAt,
       integration.deadline,
       calculation.deadline,
     );
@@ -102,7 +110,7 @@ export class Dc {
   }
 
   private get running(): TransitionExecution | undefined {
-    return this.execution?.isComplete ? undefined : this.execution;
+    return this.transitions.current;
   }
 
   reelected(candidates: readonly Candidate[]): void {
@@ -124,7 +132,9 @@ export class Dc {
     if (nodes.length === 0) return;
     this.integration.nodesChanged();
     this.rechecks.awaitControllers(nodes, this.host.options.nodePendingTimeout, this.host.now);
-    this.recalculate('Node state change');
+    // A node that appears, or that the transition takes down, is no reason to interrupt a recovery.
+    const isLost = nodes.some(({ id, member }) => member === 0 && !this.running?.takesDown(String(id)));
+    this.recalculate('Node state change', '', isLost ? 'restart' : 'recheck');
   }
 
   controllersChanged(joined: readonly NodeRecord[], left: readonly NodeRecord[]): void {
@@ -138,7 +148,6 @@ export class Dc {
   }
 
   private handleControllerLoss(node: NodeRecord): void {
-    const { running } = this;
     const { log } = this.host;
     this.integration.desync(node.id);
     if (node.expected === 'down') log('notice', `do_shutdown of peer ${node.name} is complete`);
@@ -150,15 +159,15 @@ export class Dc {
       const mayReturn = node.controller === 'silent' || !this.mayBeBusy(node.name);
       if (mayReturn) awaitRespawn(node, this.host.now);
     }
-    const lost = running?.loseNode({ id: String(node.id), name: node.name }) ?? [];
+    const lost = this.transitions.open.flatMap((each) => each.loseNode({ id: String(node.id), name: node.name }));
     for (const { id, key } of lost) log('notice', `Action ${id} (${key}) was pending on ${node.name} (offline)`);
     if (lost.length > 0) this.abort('Node failure');
   }
 
   /** Until its first transition, the DC does not know which actions of its predecessor are still running. */
   private mayBeBusy(name: string): boolean {
-    const { execution, running } = this;
-    return !execution || execution.graph.busyNodes.includes(name) || running?.isBusy(name) === true;
+    const { latest, running } = this.transitions;
+    return !latest || latest.graph.busyNodes.includes(name) || running.loadOn(name).jobs > 0;
   }
 
   /** @param at monotonic milliseconds */
@@ -183,14 +192,16 @@ export class Dc {
     this.host.emit({ kind: 'send', message: { kind: 'fenced', term: this.term, action } });
     if (isManual(action)) this.outbox.write(migrationsEnded(node.id), 'optional');
     this.recordFencing(node.id);
-    if (this.fencing.targets(node.name)) this.recalculate('Node fenced');
+    if (this.fencing.targets(node.name)) this.recalculate('Node fenced', '', 'recheck');
     else this.abort('External Fencing Operation');
     this.fencing.nodeFenced(node.name);
   }
 
   private recordFencing(id: string): void {
     this.integration.nodeFenced(id);
-    this.execution?.interlock.release(id);
+    this.transitions.latest?.interlock.release(id);
+    // As operations in flight, they would put resources back on the node.
+    if (this.transitions.open.flatMap((execution) => execution.endActionsOn(id)).length > 0) this.abort('Node fenced');
   }
 
   /** Called for any client's unfencing: an operator's confirms that the fenced boot runs nothing. */
@@ -200,11 +211,12 @@ export class Dc {
     const id = String(node?.id ?? name);
     this.outbox.write([unfenced(id), ...migrationsEnded(id)], 'optional');
     if (!node) return;
-    this.recalculate('Node unfenced');
+    this.recalculate('Node unfenced', '', this.fencing.unfences(name) ? 'recheck' : 'restart');
   }
 
-  private fencingEnded({ id }: GraphAction, completion: CompletionAction): void {
-    this.execution?.confirm(id, completion === 'done');
+  private fencingEnded(action: GraphAction, completion: CompletionAction): void {
+    const execution = this.transitions.open.find((each) => each.action(action.id) === action);
+    execution?.confirm(action.id, completion === 'done');
     if (completion !== 'done') this.abort('Stonith failed', '', completion);
   }
 
@@ -232,18 +244,18 @@ export class Dc {
 
   answer({ key, exitStatus, refused, queued }: UnrecordedResult): void {
     const parts = readKey(queued?.key ?? key);
-    const { running } = this;
-    if (!parts || parts.term !== this.term || parts.transition !== running?.graph.id) return;
+    const execution = parts?.term === this.term ? this.transitions.find(parts.transition) : undefined;
+    if (!parts || !execution) return;
     const succeeded = refused === undefined && exitStatus === parts.expected;
-    if (queued) running.postpone(parts.action, queued.waitMs);
-    else if (running.confirm(parts.action, succeeded)) {
-      if (succeeded) this.notifications.ended(running.action(parts.action) as GraphAction);
+    if (queued) execution.postpone(parts.action, queued.waitMs);
+    else if (execution.confirm(parts.action, succeeded)) {
+      if (succeeded) this.notifications.ended(execution.action(parts.action) as GraphAction);
       else this.abort('Event failed');
     }
   }
 
   /**
-   * Calculate another transition once the running one has finished.
+   * Calculate another transition. The current one may go on for a while.
    * @param path XPath of the CIB change
    */
   recalculate(reason: string, path = '', completion: CompletionAction = 'restart'): void {
@@ -252,10 +264,14 @@ export class Dc {
     else this.calculation.markDue();
   }
 
-  /** Like `recalculate`, but the running transition begins no further action. */
+  /** Like `recalculate`, but the current transition begins no further action. */
   abort(reason: string, path = '', completion: CompletionAction = 'restart'): void {
-    const { running } = this;
     this.recalculate(reason, path, completion);
+    this.abortCurrent(reason, path);
+  }
+
+  private abortCurrent(reason: string, path = ''): void {
+    const { running } = this;
     if (!running?.abort(reason)) return;
     const where = path === '' ? '' : ` | path=${path}`;
     this.host.log('notice', `Transition ${running.graph.id} aborted: ${reason}${where}`);
@@ -263,11 +279,12 @@ export class Dc {
 
   tick(): void {
     const { now, log } = this.host;
-    const { running, integration } = this;
-    for (const action of running?.overdue(now) ?? []) {
-      log('error', describeOverdue(action, running?.graph.networkDelay ?? 0));
-      running?.confirm(action.id, false);
-      this.outbox.write(recordLost(action, this.keyOf(action), this.host.time()));
+    const { transitions, integration } = this;
+    for (const { action, transition } of transitions.running.overdue(now)) {
+      const execution = transitions.find(transition) as TransitionExecution;
+      log('error', describeOverdue(action, execution.graph.networkDelay));
+      execution.confirm(action.id, false);
+      this.outbox.write(recordLost(action, this.keyOf(action, transition), this.host.time()));
       this.abort('Action lost');
     }
     if (this.rechecks.removeDue(now)) this.recalculate('Recheck timer');
@@ -278,7 +295,7 @@ export class Dc {
   }
 
   reconcile(): void {
-    const { host, integration, calculation } = this;
+    const { host, integration, calculation, transitions } = this;
     this.handOverIfFenced();
     this.fencing.checkAwaitedFencing();
     const isJoining = this.isContested || integration.isJoining;
@@ -287,23 +304,62 @@ export class Dc {
       host.enter('S_INTEGRATION', 'I_NODE_JOIN');
     }
     if (!isJoining && host.state === 'S_INTEGRATION') host.enter('S_FINALIZE_JOIN', 'I_INTEGRATED');
-    if (!isJoining && this.activity.isKnownBusy) this.advance();
+    const mayAct = !isJoining && this.activity.isKnownBusy;
+    if (mayAct) this.advance();
+    // A transition that is being calculated leaves out what waits for these results, so it is still safe.
+    if (transitions.hasNewResults && (this.running || calculation.isIdle)) this.recalculate('End of a slow action');
+    this.carryOverIfOutdated(mayAct);
     // The process group reports a lost node a moment after the cluster layer does.
     const isLosing = host.nodes.all().some(({ member, online }) => member === 0 && online > 0);
     const isRecorded = !this.isContested && !isLosing && integration.reconcile();
     if (!isRecorded) calculation.supersede();
     const isReady = isRecorded && !this.running;
-    if (isReady && this.execution?.completion === 'shutdown') {
+    if (isReady && transitions.latest?.completion === 'shutdown') {
       host.stop(true);
       return;
     }
     if (calculation.isIdle) {
-      if (isReady && !this.fencing.isBlockingConnection) host.enter('S_IDLE', 'I_TE_SUCCESS');
+      if (isReady && transitions.open.length === 0 && !this.fencing.isBlockingConnection) this.becomeIdle();
     } else if (isReady || host.state === 'S_IDLE')
       host.enter('S_POLICY_ENGINE', host.state === 'S_FINALIZE_JOIN' ? 'I_FINALIZED' : 'I_PE_CALC');
-    invariant(host.state !== 'S_IDLE' || (calculation.isIdle && !this.running), 'an idle DC has nothing outstanding');
+    invariant(
+      host.state !== 'S_IDLE' || (calculation.isIdle && transitions.open.length === 0 && !transitions.hasNewResults),
+      'an idle DC has nothing outstanding',
+    );
     this.activity.announce(host.state === 'S_IDLE' && !this.mayBeBusy(host.self.name));
-    calculation.requestIfDue(isReady);
+    calculation.requestIfDue(isReady, () => transitions.quietAt);
+  }
+
+  private becomeIdle(): void {
+    this.notifications.clear();
+    this.host.enter('S_IDLE', 'I_TE_SUCCESS');
+  }
+
+  /** A calculation does not wait for the slow actions of the current transition. */
+  private carryOverIfOutdated(mayAct: boolean): void {
+    const { running, transitions } = this;
+    const { now } = this.host;
+    const since = this.outdated?.since ?? now;
+    this.outdated = undefined;
+    if (!running?.isOutdated || !mayAct) return;
+    // The result of a slow action may be about to arrive, as after the notification of a fencing.
+    const dueAt = Math.max(transitions.quietAt, running.abortReason === undefined ? since + QUICK_ACTION_MS : 0);
+    const abortAt = Math.min(dueAt, since + MAX_OUTDATED_MS);
+    if (now >= abortAt) this.abortCurrent('Slow action');
+    if (now < dueAt) this.outdated = { since, checkAt: now < abortAt ? abortAt : dueAt };
+    else {
+      // Without its queued actions, it may be complete.
+      this.advance();
+      if (!this.running) return;
+      transitions.carryOver(running);
+      this.endTransition(running);
+    }
+  }
+
+  private listInFlight(): Request[] {
+    const now = this.host.time();
+    const actions = this.transitions.takeInFlight();
+    return actions.flatMap(({ action, transition }) => inFlight(action, this.keyOf(action, transition), now));
   }
 
   /**
@@ -322,25 +378,22 @@ export class Dc {
 
   private beginTransition(graph: TransitionGraph, inputFile: string | undefined): void {
     const { host } = this;
-    invariant(!this.running, 'one transition runs at a time');
     // Logged here and not at the election, because a booting node briefly elects itself, which would clutter the
     // timeline.
-    if (!this.execution)
+    if (!this.transitions.latest)
       host.log('info', 'Running the first transition as DC', { kind: 'coordinator', target: host.self.name });
     this.rechecks.cancel('time');
     this.fencing.transitionBegan(graph);
-    this.execution = new TransitionExecution(graph, host.options.limits);
-    host.emit(this.transitionLog.begin(this.execution, inputFile));
+    host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
   }
 
   private advance(): void {
     const { running } = this;
-    const { now } = this.host;
-    if (!running) return;
-    for (let begun = running.advance(now); begun.length > 0; begun = running.advance(now))
-      for (const action of begun) this.begin(action, running);
-    if (running.isComplete) this.endTransition(running);
+    this.transitions.advance(this.host.now, (action, execution) => this.begin(action, execution));
+    if (!running?.isComplete) return;
+    this.endTransition(running);
+    running.release();
   }
 
   private endTransition(execution: TransitionExecution): void {
@@ -349,9 +402,7 @@ export class Dc {
     // The completed actions may have removed the cause of an interlock refusal or an ordering loop, so recalculate.
     const isUnfinished = this.refusals.transitionEnded() || execution.isStuck;
     if (execution.completion === 'done' && isUnfinished && execution.hasProgressed) this.abort('Transition terminated');
-    this.notifications.transitionEnded(execution.abortReason !== undefined);
-    execution.release();
-    if (execution.completion === 'restart') this.calculation.markDue();
+    if (execution.completion === 'restart' || execution.completion === 'recheck') this.calculation.markDue();
     const { recheckBy } = execution.graph;
     const untilRecheck = recheckBy > 0 ? Math.max(1, recheckBy - host.time()) * 1000 : 0;
     for (const wait of [host.options.recheckInterval, untilRecheck])
@@ -376,14 +427,16 @@ export class Dc {
     else if (this.refusals.refuses(action, execution.interlock)) execution.confirm(action.id, false);
     else if (this.notifications.has(action)) {
       this.host.log('info', `Not repeating ${action.key} on ${node?.name}: an aborted transition has delivered it`);
-      this.notifications.ended(action);
       execution.confirm(action.id, true);
     } else {
       this.notifications.began(action);
       const outcome = this.fencing.blocksConnection(action)
         ? 'failed'
-        : this.dispatcher.begin(action, this.keyOf(action));
+        : this.dispatcher.begin(action, this.keyOf(action, execution.graph.id));
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
+      // A remote node may be off. The recoveries that wait for it are then planned again.
+      if (connects(action) && outcome === 'sent' && !action.parameters['CRM_meta_container'])
+        execution.requestCompletion('restart');
       // Wait for the node to join or be lost. An immediate transition would only repeat the action.
       if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
     }
@@ -398,7 +451,7 @@ export class Dc {
     this.fencing.begin(action, timeout);
   }
 
-  private keyOf({ id, expected }: GraphAction): string {
-    return writeKey({ action: id, transition: this.execution?.graph.id ?? -1, expected, term: this.term });
+  private keyOf({ id, expected }: GraphAction, transition: number): string {
+    return writeKey({ action: id, transition, expected, term: this.term });
   }
 }

@@ -16,7 +16,7 @@ interface Attempt {
   isSent: boolean;
 }
 
-/** The fencing actions of the current transition. */
+/** The DC's running fencing actions. */
 export class FencingRequests {
   /** By request id, which is unique within the term. */
   private readonly attempts = new Map<number, Attempt>();
@@ -100,6 +100,12 @@ export class FencingRequests {
   targets(name: string): boolean {
     return [...this.attempts.values()].some(
       ({ request }) => request.action !== 'on' && isSameName(request.target, name),
+    );
+  }
+
+  unfences(name: string): boolean {
+    return [...this.attempts.values()].some(
+      ({ request }) => request.action === 'on' && isSameName(request.target, name),
     );
   }
 

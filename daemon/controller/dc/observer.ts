@@ -1,20 +1,20 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { isRemoteNode } from '../../../lib/clients/executor/executor.js';
-import type { TransitionExecution } from '../transition/execution.js';
+import type { CompletionAction } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { Observation } from '../transition/observation.js';
-import { countFailure, describeResult, judgeResult } from '../transition/result.js';
+import { cancellationOf, countFailure, describeResult, judgeResult } from '../transition/result.js';
+import { isOfConnection } from '../transition/running.js';
+import type { Transitions } from '../transition/transitions.js';
 import type { DcHost } from './host.js';
 
 interface TransitionControl {
   readonly term: string;
-  readonly execution: TransitionExecution | undefined;
+  readonly transitions: Transitions;
   abort(reason: string, path?: string): void;
-  recalculate(reason: string, path?: string): void;
+  recalculate(reason: string, path?: string, completion?: CompletionAction): void;
 }
 
-const connects = ({ task, resource }: GraphAction): boolean =>
-  task === 'start' && resource !== undefined && isRemoteNode(resource.agent);
+export const connects = (action: GraphAction): boolean => action.task === 'start' && isOfConnection(action);
 
 /** Reacts to changes of the CIB: confirms actions, counts failures and aborts transitions. */
 export class CibObserver {
@@ -44,30 +44,31 @@ export class CibObserver {
 
   private handleErasure({ entry, node, path }: Extract<Observation, { kind: 'forgotten' }>): void {
     const { dc } = this;
-    const cancellation = dc.execution?.cancellation(entry, node);
+    const cancellation = cancellationOf(dc.transitions, entry, node);
     const failed = /^(.*)_last_failure_0$/.exec(entry)?.[1];
-    if (cancellation) dc.execution?.confirm(cancellation.id, true);
+    if (cancellation) cancellation.execution.confirm(cancellation.action.id, true);
     // A node erases an outdated failure as it begins an action. An abort would change the order of the remaining ones.
-    else if (failed && dc.execution?.isOperating(node, failed)) dc.recalculate('Resource operation removal', path);
+    else if (failed && dc.transitions.running.of(failed, node).length > 0)
+      dc.recalculate('Resource operation removal', path, 'recheck');
     else dc.abort('Resource operation removal', path);
   }
 
   private handleRemoval({ node, reason, path }: Extract<Observation, { kind: 'removed' }>): void {
     const { dc } = this;
     // An expected removal does not abort the transition, but the removed state may have blocked a start.
-    if (dc.execution?.takesDown(node)) dc.recalculate(reason, path);
+    if (dc.transitions.recent.some((execution) => execution.takesDown(node))) dc.recalculate(reason, path, 'recheck');
     else dc.abort(reason, path);
   }
 
   private handleResult(entry: Element, node: string): void {
-    const verdict = judgeResult(entry, node, this.dc.execution, this.dc.term);
+    const verdict = judgeResult(entry, node, this.dc.transitions, this.dc.term);
     if (!verdict) return;
     const { ends, abort, failure } = verdict;
-    if (ends && this.dc.execution?.confirm(ends.action.id, ends.succeeded))
-      this.dc.execution.interlock.ended(ends.action, ends.succeeded, verdict.exit);
+    if (ends?.execution.confirm(ends.action.id, ends.succeeded))
+      ends.execution.interlock.ended(ends.action, ends.succeeded, verdict.exit);
     const name = this.host.nodes.get(Number(node))?.name ?? node;
     if (failure) {
-      const updates = countFailure(failure, name, this.host.time(), this.dc.execution?.graph);
+      const updates = countFailure(failure, name, this.host.time(), this.dc.transitions.latest?.graph);
       this.host.emit({ kind: 'attributes', updates });
     }
     // A resync repeats every entry of a node's history.

@@ -1,12 +1,15 @@
-import { isRemoteNode } from '../../../lib/clients/executor/executor.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import { earliest } from '../../../lib/os/machine.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
 import { Interlock } from './interlock.js';
 import { ReadyQueue } from './ready-queue.js';
+import { isMigration, isOfConnection, nodesOf, type RunningAction, RunningActions } from './running.js';
 
-/** A transition's completion action; of several requests, the last in this list wins. */
-const COMPLETION_ACTIONS = ['done', 'wait', 'restart', 'shutdown'] as const;
+/**
+ * A transition's completion action; of several requests, the last in this list wins. Both `recheck` and `restart` ask
+ * for another transition, but only `restart` ends a valid one early.
+ */
+const COMPLETION_ACTIONS = ['done', 'wait', 'recheck', 'restart', 'shutdown'] as const;
 export type CompletionAction = (typeof COMPLETION_ACTIONS)[number];
 
 /** Limits on concurrent actions. */
@@ -41,26 +44,10 @@ interface Job {
   hasFailed: boolean;
   /** The number of unconfirmed inputs. */
   missing: number;
-  /** On the monotonic clock; only while it runs. */
-  deadline: number | undefined;
+  running: RunningAction | undefined;
 }
 
-const isMigration = ({ task }: GraphAction): boolean => task === 'migrate_to' || task === 'migrate_from';
-
-const disconnects = ({ task, resource }: GraphAction): boolean =>
-  task === 'stop' && resource !== undefined && isRemoteNode(resource.agent);
-
-/** The nodes against whose limits an action counts: both ends of a migration, or the host of a remote connection. */
-function nodesOf(action: GraphAction): string[] {
-  const { kind, router, parameters, node } = action;
-  if (kind !== 'resource') return [];
-  if (router === undefined && isMigration(action)) {
-    const ends = [parameters['CRM_meta_migrate_source'], parameters['CRM_meta_migrate_target']];
-    return ends.filter((end) => end !== undefined);
-  }
-  const name = router ?? node?.name;
-  return name === undefined ? [] : [name];
-}
+const disconnects = (action: GraphAction): boolean => action.task === 'stop' && isOfConnection(action);
 
 /** Milliseconds; 0 unless the action starts a recurring monitor. */
 const recurrenceOf = ({ task, interval }: GraphAction): number => (task === 'monitor' ? interval : 0);
@@ -76,10 +63,12 @@ function laneOf({ synapse: { action, isUnconditional, inputs }, nodes }: Job): s
  * finish, and only pseudo-actions and unconditional notifications still begin.
  */
 export class TransitionExecution {
-  completion: CompletionAction = 'done';
   abortReason: string | undefined;
   isComplete = false;
+  /** The number of its actions that have ended. */
+  ended = 0;
   interlock: Interlock;
+  private readonly completions = new Set<CompletionAction>();
   private readonly jobs: Job[];
   private readonly byId: Map<number, Job>;
   private readonly dependents = new Map<number, Job[]>();
@@ -88,18 +77,17 @@ export class TransitionExecution {
   private readonly downing: readonly Job[];
   /** By node id and operation key. */
   private readonly cancellations = new Map<string, GraphAction>();
-  private running = 0;
+  private pending = 0;
+  private batchLimit = 0;
   /** When a recurring monitor first yielded to other actions, on the monotonic clock. */
   private yieldingSince: number | undefined;
   /** Set while monitors wait although their nodes have free slots. */
   private holdsMonitorsUntil: number | undefined;
-  /** The running jobs that have a deadline. */
-  private readonly timed = new Set<Job>();
-  private readonly load = new Map<string, { jobs: number; migrations: number }>();
 
   constructor(
     public graph: TransitionGraph,
     private readonly limits: LoadLimits = NO_LIMITS,
+    readonly running = new RunningActions(),
   ) {
     this.interlock = new Interlock(graph.holdings);
     this.jobs = graph.synapses.map((synapse, index) => {
@@ -110,7 +98,7 @@ export class TransitionExecution {
         state: 'waiting',
         hasFailed: false,
         missing: synapse.inputs.length,
-        deadline: undefined,
+        running: undefined,
       };
     });
     this.byId = new Map(this.jobs.map((job) => [job.synapse.action.id, job]));
@@ -128,30 +116,36 @@ export class TransitionExecution {
   }
 
   /**
-   * Begins all actions that can begin now, including pseudo-actions, and returns them in order. If there are none and
-   * none is running, the transition is complete.
+   * Begins all actions that can begin now, including pseudo-actions, and returns them in order. If there are none, and
+   * none is running or waits for a slot, the transition is complete.
    */
   advance(now: number): GraphAction[] {
     const begun: GraphAction[] = [];
     if (this.isComplete) return begun;
     this.holdsMonitorsUntil = undefined;
-    const batch = this.limits.total(this.graph.batchLimit);
-    while (batch <= 0 || this.running < batch) {
+    this.batchLimit = this.limits.total(this.graph.batchLimit);
+    for (;;) {
       const job = this.ready.take((next) => this.mayBegin(next) && !this.yields(next, now)) ?? this.takeMonitor(now);
       if (!job) break;
       if (job.state !== 'waiting') continue;
       this.begin(job, now);
       begun.push(job.synapse.action);
     }
-    this.isComplete = begun.length === 0 && this.running === 0;
+    this.isComplete = begun.length === 0 && this.pending === 0 && !this.ready.hasNext(this.isWanted);
     return begun;
   }
 
-  private readonly mayBegin = ({ synapse: { action, isUnconditional }, nodes }: Job): boolean => {
-    if (action.kind === 'pseudo') return true;
-    if (this.abortReason !== undefined && !isUnconditional) return false;
-    if (disconnects(action) && this.carriesActions(action)) return false;
-    return nodes.every((node) => this.hasCapacity(node, action));
+  private readonly isWanted = ({ synapse: { action, isUnconditional } }: Job): boolean =>
+    action.kind === 'pseudo' || this.abortReason === undefined || isUnconditional;
+
+  private readonly mayBegin = (job: Job): boolean => {
+    const { action } = job.synapse;
+    if (!this.isWanted(job)) return false;
+    if (action.kind === 'pseudo' || action.kind === 'fencing') return true;
+    if (this.batchLimit > 0 && this.running.size >= this.batchLimit) return false;
+    // The scheduler does not order notifications before the stop of their connection.
+    if (disconnects(action) && this.running.useConnection(action)) return false;
+    return job.nodes.every((node) => this.hasCapacity(node, action));
   };
 
   /**
@@ -171,7 +165,7 @@ export class TransitionExecution {
    * over from an aborted transition has no inputs, and does not wait again.
    */
   private takeMonitor(now: number): Job | undefined {
-    const areOthersQueued = this.running > 0 && this.ready.hasNext(({ synapse }) => recurrenceOf(synapse.action) === 0);
+    const areOthersQueued = this.pending > 0 && this.ready.hasNext(({ synapse }) => recurrenceOf(synapse.action) === 0);
     return this.ready.take((job) => {
       const { action, inputs } = job.synapse;
       if (!this.mayBegin(job)) return false;
@@ -182,18 +176,8 @@ export class TransitionExecution {
     });
   }
 
-  /**
-   * Whether actions are still running over a remote connection. Its stop must wait for them, because the scheduler does
-   * not order notifications before that stop.
-   */
-  private carriesActions({ resource, node }: GraphAction): boolean {
-    return [...this.timed].some(
-      ({ synapse: { action } }) => action.node?.name === resource?.id && action.router === node?.name,
-    );
-  }
-
   private hasCapacity(node: string, action: GraphAction): boolean {
-    const { jobs, migrations } = this.load.get(node) ?? { jobs: 0, migrations: 0 };
+    const { jobs, migrations } = this.running.loadOn(node);
     const { migrationLimit } = this.graph;
     if (jobs >= this.limits.perNode(node)) return false;
     return !(isMigration(action) && migrationLimit > 0 && migrations >= migrationLimit);
@@ -202,39 +186,34 @@ export class TransitionExecution {
   private begin(job: Job, now: number): void {
     const { action } = job.synapse;
     invariant(job.state === 'waiting' && job.missing === 0, 'an action begins once, after all its inputs');
-    job.state = 'running';
-    this.running++;
     if (action.kind === 'pseudo' || action.noWait) {
       this.end(job, true);
       return;
     }
-    this.count(job, 1);
-    // The fencer enforces its own timeouts, and always replies.
-    const timeout = action.kind === 'fencing' ? undefined : action.timeout || this.graph.networkDelay;
-    if (timeout === undefined) return;
-    job.deadline = now + timeout + this.graph.networkDelay;
-    this.timed.add(job);
+    job.state = 'running';
+    job.running = { action, transition: this.graph.id, beganAt: now, deadline: this.deadlineOf(action, now) };
+    this.pending++;
+    this.running.add(job.running);
   }
 
-  private count({ synapse: { action }, nodes }: Job, by: number): void {
-    for (const node of nodes) {
-      const load = this.load.get(node) ?? { jobs: 0, migrations: 0 };
-      load.jobs += by;
-      if (isMigration(action)) load.migrations += by;
-      this.load.set(node, load);
-    }
+  private deadlineOf({ kind, task, timeout, resource, node }: GraphAction, now: number): number | undefined {
+    if (kind === 'fencing') return undefined;
+    const { networkDelay } = this.graph;
+    // The notification of a fencing does not wait for an operation in flight, so the executor queues it.
+    const ahead = task === 'notify' ? this.running.of(resource?.id, node?.id) : [];
+    return Math.max(now, ...ahead.map(({ deadline = now }) => deadline)) + (timeout || networkDelay) + networkDelay;
   }
 
   private end(job: Job, succeeded: boolean): void {
     const { action } = job.synapse;
-    if (job.state === 'running') {
-      this.running--;
-      if (job.deadline !== undefined) this.count(job, -1);
+    if (job.running) {
+      this.pending--;
+      this.running.delete(job.running);
     }
     job.state = 'confirmed';
     job.hasFailed = !succeeded;
-    job.deadline = undefined;
-    this.timed.delete(job);
+    job.running = undefined;
+    this.ended++;
     for (const next of this.dependents.get(action.id) ?? []) {
       if (next.state !== 'waiting' || (!succeeded && !next.synapse.isUnconditional)) continue;
       next.missing--;
@@ -252,17 +231,16 @@ export class TransitionExecution {
     return this.ready.hasNext(({ nodes }) => node === undefined || nodes.includes(node));
   }
 
-  /** Whether a node is executing an action, for itself or for a remote node. */
-  isBusy(name: string): boolean {
-    return (this.load.get(name)?.jobs ?? 0) > 0;
+  /** The post-notifications that have all their inputs, but no free slot. */
+  get queued(): GraphAction[] {
+    const ready = this.jobs.filter(({ state, missing }) => state === 'waiting' && missing === 0);
+    return ready.flatMap(({ synapse: { action, isUnconditional } }) =>
+      isUnconditional && action.kind !== 'pseudo' ? action : [],
+    );
   }
 
-  /** Whether an action of that resource is running on the node with this id. */
-  isOperating(node: string, resource: string): boolean {
-    return [...this.timed].some(
-      ({ synapse: { action } }) =>
-        action.node?.id === node && (action.resource?.id === resource || action.resource?.longId === resource),
-    );
+  isRunning(id: number): boolean {
+    return this.byId.get(id)?.state === 'running';
   }
 
   isConfirmed(id: number): boolean {
@@ -292,8 +270,21 @@ export class TransitionExecution {
   }
 
   requestCompletion(completion: CompletionAction): void {
-    if (!this.isComplete && COMPLETION_ACTIONS.indexOf(completion) > COMPLETION_ACTIONS.indexOf(this.completion))
-      this.completion = completion;
+    if (!this.isComplete) this.completions.add(completion);
+  }
+
+  /** The next transition decides again whether the DC can shut down. */
+  cancelShutdown(): void {
+    this.completions.delete('shutdown');
+  }
+
+  get completion(): CompletionAction {
+    return COMPLETION_ACTIONS.findLast((each) => this.completions.has(each)) ?? 'done';
+  }
+
+  /** Whether the next transition must not wait for the slow actions of this one. */
+  get isOutdated(): boolean {
+    return this.completions.has('restart') || (this.completions.has('recheck') && this.abortReason !== undefined);
   }
 
   /**
@@ -304,6 +295,14 @@ export class TransitionExecution {
     const isOnNode = ({ kind, node, router }: GraphAction): boolean =>
       (kind === 'resource' || kind === 'cluster') && (node?.id === id || router === name);
     return this.drop(({ synapse }) => isOnNode(synapse.action));
+  }
+
+  /**
+   * The node with this id was fenced, so its running actions are over. The transition may go on to start it again.
+   * @returns those actions
+   */
+  endActionsOn(node: string): GraphAction[] {
+    return this.drop(({ running }) => running?.action.kind === 'resource' && running.action.node?.id === node);
   }
 
   private drop(isLost: (job: Job) => boolean): GraphAction[] {
@@ -317,21 +316,12 @@ export class TransitionExecution {
 
   /** Extend the deadline of an action that is queued on its node. */
   postpone(id: number, waitMs: number): void {
-    const job = this.byId.get(id);
-    if (job?.deadline !== undefined) job.deadline += waitMs;
-  }
-
-  /** Actions whose results should have come by now. */
-  overdue(now: number): GraphAction[] {
-    const late = [...this.timed].filter(({ deadline }) => deadline !== undefined && deadline <= now);
-    return late.map(({ synapse }) => synapse.action);
+    const running = this.byId.get(id)?.running;
+    if (running?.deadline !== undefined) running.deadline += waitMs;
   }
 
   get deadline(): number | undefined {
-    let next = this.holdsMonitorsUntil;
-    for (const { deadline } of this.timed)
-      if (deadline !== undefined && (next === undefined || deadline < next)) next = deadline;
-    return next;
+    return earliest(this.holdsMonitorsUntil, this.running.deadline);
   }
 
   /**
@@ -396,7 +386,7 @@ export class TransitionExecution {
   describe(source: string): string {
     const { complete, pending, skipped, incomplete } = this.counts;
     const counts = `Complete=${complete}, Pending=${pending}, Fired=0, Skipped=${skipped}, Incomplete=${incomplete}`;
-    const outcome = this.isStuck ? 'Terminated' : skipped > 0 ? 'Stopped' : 'Complete';
+    const outcome = this.isStuck ? 'Terminated' : skipped + pending > 0 ? 'Stopped' : 'Complete';
     return `Transition ${this.graph.id} (${counts}, Source=${source}): ${outcome}`;
   }
 }

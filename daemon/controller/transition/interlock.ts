@@ -4,6 +4,7 @@ import { invariant } from '../../../lib/os/invariant.js';
 import type { GraphAction, GraphResource, Holding } from './graph.js';
 
 const ACTIVATING = new Set(['start', 'migrate_from', 'promote']);
+const HOLDING = new Set([...ACTIVATING, 'stop', 'migrate_to', 'demote']);
 
 const isNamed = ({ id, longId }: GraphResource, { resource }: Holding): boolean =>
   resource === id || resource === longId;
@@ -52,6 +53,12 @@ export class Interlock {
     if (conflicts.length >= limit) return [...new Set(conflicts.map((holding) => holding.node))];
     this.set(action, isPromotion);
     return [];
+  }
+
+  /** Enters an action of an earlier transition. Until it has ended, its resource may have the role before or after it. */
+  carry(action: GraphAction): void {
+    const { kind, task } = action;
+    if (kind === 'resource' && HOLDING.has(task)) this.set(action, task === 'promote' || task === 'demote');
   }
 
   /** @param hasSucceeded also true for a failure with `on-fail=ignore` */

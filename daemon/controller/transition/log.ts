@@ -43,7 +43,11 @@ export class TransitionLog {
 
   end(execution: TransitionExecution): LogEffect {
     const { isStuck, counts, abortReason: reason } = execution;
-    const outcome = isStuck ? 'terminated' : counts.skipped + counts.incomplete > 0 ? 'stopped' : 'complete';
+    const outcome = isStuck
+      ? 'terminated'
+      : counts.pending + counts.skipped + counts.incomplete > 0
+        ? 'stopped'
+        : 'complete';
     const event = { kind: 'transition-end', ...this.eventFields(execution), outcome, reason } as const;
     return { kind: 'log', level: isStuck ? 'warning' : 'notice', text: execution.describe(this.input), event };
   }

@@ -6,11 +6,27 @@ import type { AttributeUpdate } from '../../../lib/clients/attributes/attributes
 import type { TransitionExecution } from './execution.js';
 import type { GraphAction } from './graph.js';
 import { readKey } from './key.js';
+import type { Transitions } from './transitions.js';
+
+export interface ActionOf {
+  readonly action: GraphAction;
+  readonly execution: TransitionExecution;
+}
+
+/** The cancellation of a recurring operation: one that is running, or that the latest transition has planned. */
+export function cancellationOf({ recent, latest }: Transitions, key: string, node: string): ActionOf | undefined {
+  const all = recent.flatMap((execution) => {
+    const action = execution.cancellation(key, node);
+    return action ? [{ action, execution }] : [];
+  });
+  const running = all.find(({ action, execution }) => execution.isRunning(action.id));
+  return running ?? all.find(({ execution }) => execution === latest);
+}
 
 /** The DC's interpretation of a history entry. */
 export interface ResultVerdict {
-  /** The action of the current transition that this result completes. */
-  readonly ends?: { readonly action: GraphAction; readonly succeeded: boolean } | undefined;
+  /** The action that this result completes. */
+  readonly ends?: (ActionOf & { readonly succeeded: boolean }) | undefined;
   /** Why the transition is aborted. */
   readonly abort?: string | undefined;
   /** The failure to add to the fail count. */
@@ -38,7 +54,7 @@ export interface Failure {
 export function judgeResult(
   entry: Element,
   node: string,
-  execution: TransitionExecution | undefined,
+  transitions: Transitions,
   term: string,
 ): ResultVerdict | undefined {
   const text = entry.get('transition-key');
@@ -54,14 +70,18 @@ export function judgeResult(
   };
   if (key.transition === -1) return foreign('Unexpected event', 'initiated outside of the cluster', true);
   if (key.term !== term) return foreign('Foreign event', 'initiated by a different DC');
-  if (!execution || execution.graph.id !== key.transition || execution.isComplete) {
-    if (intervalOf(entry) > 0) {
-      const cancelled = int32(entry.get('op-status'), 0) === Execution.cancelled;
-      const action = cancelled ? execution?.cancellation(historyKey(entry), node) : undefined;
-      if (cancelled) return { ends: action && { action, succeeded: true }, exit, expected };
-      return foreign('Change in recurring result', 'arrived after initial scheduling');
+  const execution = transitions.find(key.transition);
+  const isRecurring = intervalOf(entry) > 0;
+  // Only the current transition ignores a monitor that passes again: the abort for its failure is still to take effect.
+  const isLaterResult = isRecurring && execution !== transitions.current && !execution?.isRunning(key.action);
+  if (!execution || isLaterResult) {
+    if (isRecurring) {
+      if (int32(entry.get('op-status'), 0) !== Execution.cancelled)
+        return foreign('Change in recurring result', 'arrived after initial scheduling');
+      const cancellation = cancellationOf(transitions, historyKey(entry), node);
+      return { ends: cancellation && { ...cancellation, succeeded: true }, exit, expected };
     }
-    return execution?.graph.id === key.transition
+    return transitions.latest?.graph.id === key.transition
       ? foreign('Inactive graph', 'arrived late')
       : foreign('Old event', 'arrived really late');
   }
@@ -69,7 +89,7 @@ export function judgeResult(
   if (!action) return foreign('Unknown event', 'unknown');
   if (execution.isConfirmed(key.action)) {
     // Later results of a recurring operation carry its original transition key.
-    const isNewFailure = intervalOf(entry) > 0 && exit !== expected && entry.id?.endsWith('_last_failure_0') === true;
+    const isNewFailure = isRecurring && exit !== expected && entry.id?.endsWith('_last_failure_0') === true;
     return isNewFailure ? foreign('Change in recurring result', 'arrived after initial scheduling') : undefined;
   }
   // `on-fail=ignore` does not apply to probes: the rest of the transition relies on their expected results.
@@ -77,7 +97,7 @@ export function judgeResult(
   const isIgnored = !isProbe && action.parameters['CRM_meta_on_fail']?.toLowerCase() === 'ignore';
   const succeeded = exit === expected || isIgnored;
   const failure = failureOf(entry, exit, expected, false);
-  return { ends: { action, succeeded }, failure: failure && { ...failure, isIgnored }, exit, expected };
+  return { ends: { action, execution, succeeded }, failure: failure && { ...failure, isIgnored }, exit, expected };
 }
 
 /** The failure to count, if any. A probe that finds a resource running does not count. */

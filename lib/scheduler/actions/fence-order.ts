@@ -57,7 +57,7 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
  * The fencing of a guest is unrunnable if its container cannot be stopped. Pacemaker then starts resources not probed
  * there.
  */
-function mayRunOnGuest(resource: Resource, node: Node): boolean {
+export function mayRunOnGuest(resource: Resource, node: Node): boolean {
   if (!isGuest(node) || isKnownOn(resource, node) || !canProbeOn(resource, node)) return false;
   const candidate = resource.candidates.get(node);
   return candidate !== undefined && candidate.probe !== 'never' && resource.cluster.safeguards;

@@ -82,12 +82,19 @@ export const asCandidate = (node: Node): Candidate => ({ node, score: node.score
 /** Assign a primitive to its best node, if it has one. */
 export function assignBest(primitive: Primitive, preferred: Node | undefined, stopIfFail: boolean): void {
   const mostCapable = forbidFullNodes(primitive);
-  const wanted = preferred ?? mostCapable;
+  const wanted = preferred ?? migrationTargetOf(primitive) ?? mostCapable;
   if (!primitive.unassigned) return;
   const active = whereActive(primitive).node;
   const best = bestCandidate(primitive.cluster, primitive.candidates, active);
   const chosen = best && (usable(primitive, wanted, best) ?? preferCurrent(primitive, best, active));
   assign(primitive, chosen, false, stopIfFail);
+}
+
+/** If another node won a tie, a migration that is under way would end in a restart. */
+function migrationTargetOf(primitive: Primitive): Node | undefined {
+  const { cluster, migrationTarget } = primitive;
+  if (!cluster.safeguards) return undefined;
+  return migrationTarget ?? cluster.inFlight.find(({ resource }) => resource === primitive)?.target;
 }
 
 /** The preferred node's candidate, if it is available and has the best score. */

@@ -1,4 +1,4 @@
-/** What deferred stops and deferred starts share: the probes that count, the actions that must not wait, and the wait. */
+/** What the deferred stops, starts and moves share: the probes that count, the actions that must not wait, and the wait. */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
@@ -13,6 +13,9 @@ const INTERRUPTIONS: ReadonlySet<string> = new Set(['stop', 'demote', 'migrate_t
 
 export const interrupts = ({ task, resource }: Action): boolean => INTERRUPTIONS.has(task) && isPrimitive(resource);
 
+export const activates = ({ task, resource, pseudo }: Action): boolean =>
+  (task === 'start' || task === 'promote') && isPrimitive(resource) && !pseudo;
+
 export const ownerOf = ({ resource }: Action): Resource => outermost(resource as Resource);
 
 /** A probe with inputs does not count: it may never run, or wait for a deferred action. */
@@ -22,12 +25,12 @@ export function mayChangePlan({ action, inputs }: Synapse): boolean {
   return resource.activeNodes.length === 0 || cloneOf(resource) !== undefined;
 }
 
-/** Lets actions wait for probes. One pseudo-action between them keeps the number of inputs linear. */
-export function awaitProbes(
+/** Lets actions wait for others. One pseudo-action between them keeps the number of inputs linear. */
+export function awaitActions(
   cluster: Cluster,
   synapses: Synapse[],
   name: string,
-  probes: readonly Action[],
+  awaited: readonly Action[],
   waiting: readonly Synapse[],
 ): void {
   const barrier = pseudoAction(cluster, name);
@@ -35,7 +38,7 @@ export function awaitProbes(
   barrier.inGraph = true;
   const own = { id: synapses.length, priority: 0, action: barrier, inputs: [] };
   synapses.push(own);
-  addInputs(synapses, own, new Set(probes));
+  addInputs(synapses, own, new Set(awaited));
   for (const synapse of waiting) addInputs(synapses, synapse, new Set([barrier]));
 }
 
@@ -60,6 +63,10 @@ export function urgentActions(
   for (const action of urgent) for (const input of inputs.get(action) ?? []) urgent.add(input);
   return urgent;
 }
+
+/** The urgent interruptions, and the starts and promotions of the same services. */
+export const recoveryActions = (cluster: Cluster, synapses: readonly Synapse[]): Set<Action> =>
+  urgentActions(cluster, synapses, (action) => activates(action) || interrupts(action));
 
 function hasOwnCause({ resource, node }: Action): boolean {
   if (!resource || !node) return false;

@@ -6,21 +6,18 @@
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
-import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import {
-  awaitProbes,
-  interrupts,
+  activates,
+  awaitActions,
   mayChangePlan,
   ownerOf,
-  urgentActions,
+  recoveryActions,
   withAnnouncement,
   withColocated,
 } from './deferral.js';
-
-const activates = ({ task, resource, pseudo }: Action): boolean =>
-  (task === 'start' || task === 'promote') && isPrimitive(resource) && !pseudo;
 
 export function deferStarts(cluster: Cluster, { synapses }: Graph): void {
   if (!cluster.safeguards || !synapses.some(({ action }) => activates(action))) return;
@@ -28,7 +25,7 @@ export function deferStarts(cluster: Cluster, { synapses }: Graph): void {
   if (probes.length === 0) return;
   const leaders = leadersOf(cluster);
   const leaderOf = (action: Action): Resource => leaders.get(ownerOf(action)) as Resource;
-  const urgent = urgentActions(cluster, synapses, (action) => activates(action) || interrupts(action));
+  const urgent = recoveryActions(cluster, synapses);
   const actions = synapses.map(({ action }) => action);
   const starts = groupBy(
     actions.filter((action) => activates(action) && !urgent.has(action)),
@@ -41,12 +38,12 @@ export function deferStarts(cluster: Cluster, { synapses }: Graph): void {
     const own = (starts.get(leader) ?? []).filter((start) => probed.size > 1 || !probed.has(ownerOf(start)));
     const deferred = [...new Set(own.flatMap(withAnnouncement))].filter((action) => !urgent.has(action));
     const waiting = deferred.flatMap((action) => synapses[ids.get(action) ?? -1] ?? []);
-    if (waiting.length > 0) awaitProbes(cluster, synapses, `probes_complete_${leader.id}`, linked, waiting);
+    if (waiting.length > 0) awaitActions(cluster, synapses, `probes_complete_${leader.id}`, linked, waiting);
   }
 }
 
 /** Resources that colocations or capacity link, directly or not, map to the same one of them. */
-function leadersOf({ resources, options }: Cluster): Map<Resource, Resource> {
+export function leadersOf({ resources, options }: Cluster): Map<Resource, Resource> {
   const leaders = new Map<Resource, Resource>();
   const link = (first: readonly Resource[]): void => {
     for (const resource of withColocated(first, Number.NEGATIVE_INFINITY)) leaders.set(resource, first[0] as Resource);

@@ -3,18 +3,22 @@
  * move others. Those stops wait for its probes: one that finds the resource aborts the transition. Pacemaker lets only
  * some of them wait. Stops that have a cause of their own do not wait.
  */
+import { awaitedOperations } from '../../../cib/cluster/history/in-flight.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
-import { awaitProbes, interrupts, mayChangePlan, urgentActions, withAnnouncement } from './deferral.js';
+import { outermost } from '../../../cib/cluster/model/relations.js';
+import { awaitActions, interrupts, mayChangePlan, ownerOf, urgentActions, withAnnouncement } from './deferral.js';
 
 export function deferStops(cluster: Cluster, { synapses }: Graph): void {
   if (!cluster.safeguards || !synapses.some(({ action }) => interrupts(action))) return;
-  const probes = synapses.filter(mayChangePlan).map(({ action }) => action);
+  // The probes of a busy service may be left out of the graph. `ties.ts` holds only the stops that they can affect.
+  const busy = new Set(awaitedOperations(cluster).map(({ resource }) => resource && outermost(resource)));
+  const probes = synapses.filter(mayChangePlan).flatMap(({ action }) => (busy.has(ownerOf(action)) ? [] : action));
   if (probes.length === 0) return;
   const urgent = urgentActions(cluster, synapses, interrupts);
   const stops = synapses.filter(({ action }) => interrupts(action) && !action.pseudo && !urgent.has(action));
   if (stops.length === 0) return;
   const deferred = new Set(stops.flatMap(({ action }) => withAnnouncement(action)));
   const waiting = synapses.filter(({ action }) => deferred.has(action) && !urgent.has(action));
-  awaitProbes(cluster, synapses, 'probes_complete', probes, waiting);
+  awaitActions(cluster, synapses, 'probes_complete', probes, waiting);
 }

@@ -27,7 +27,7 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   root.set('transition_id', String(transitionId));
   if (Number.parseInt(option('migration-limit'), 10) > 0) root.set('migration-limit', option('migration-limit'));
   if (cluster.recheckBy > 0) root.set('recheck-by', String(cluster.recheckBy));
-  const busyNodes = new Set(cluster.inFlight.map(({ host }) => host.name));
+  const busyNodes = new Set(cluster.inFlight.flatMap(({ host, changesState }) => (changesState ? host.name : [])));
   if (busyNodes.size > 0) root.set('busy-nodes', [...busyNodes].join(' '));
   const limitOf = interlockLimits(cluster);
   const limits = synapses.map(({ action }) => limitOf(action));

@@ -10,6 +10,7 @@ import type { Graph } from '../../../cib/cluster/model/graph.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import { pseudoAction } from '../actions/cluster-action.js';
 import { kindOf } from '../kinds/kind.js';
+import { deferMoves } from './deferred-moves.js';
 import { deferStarts } from './deferred-starts.js';
 import { deferStops } from './deferred-stops.js';
 import { belongsInGraph, inputBelongs, mergeInputs } from './inclusion.js';
@@ -35,6 +36,7 @@ export function makeGraph(cluster: Cluster): Graph {
   if (cluster.haveRemoteNodes || cluster.enableUnfencing) breakLoops(graph);
   if (cluster.haveRemoteNodes && cluster.safeguards) breakGuestFencingLoops(graph);
   if (cluster.haveRemoteNodes && cluster.safeguards) probeBeforeFencingTargets(cluster, graph);
+  if (cluster.haveRemoteNodes && cluster.safeguards) deferMoves(cluster, graph);
   deferStops(cluster, graph);
   deferStarts(cluster, graph);
   addProbeGuards(cluster, graph);

@@ -248,12 +248,12 @@ export class Oracle {
     const isKeptOut = ({ name }: Member) =>
       dc?.controller?.controller.ledger.pendingFor(name).length && !this.site.isServing(name);
     if (!dc || !isIdle() || this.site.nodelist.some(isKeptOut)) return;
-    const before = dc.controller?.controller.dc?.execution;
+    const before = dc.controller?.controller.dc?.transitions.latest;
     const now = dc.system.clock.now();
     let cib: string | undefined;
     void this.site.query(dc).then((text) => (cib = text));
     await timeline.play(NOTICE_TIMEOUT_MS);
-    if (cib === undefined || dc.controller?.controller.dc?.execution !== before || !isIdle()) return;
+    if (cib === undefined || dc.controller?.controller.dc?.transitions.latest !== before || !isIdle()) return;
     const violation = this.startStates.checkCib(cib);
     if (violation) this.fail(violation);
     const hasJoined = (name: string) => dc.controller?.controller.nodes.byName(name)?.controller === 'joined';

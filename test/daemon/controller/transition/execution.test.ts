@@ -86,8 +86,8 @@ t.test('a result is awaited for the action timeout plus cluster-delay', async (t
   const run = transition([{ meta: 'CRM_meta_start_delay="500"' }, { kind: 'crm_event', task: 'stonith' }]);
   run.advance(100);
   t.equal(run.deadline, 61_600);
-  t.equal(ids(run.overdue(61_599)), '');
-  t.equal(ids(run.overdue(61_600)), '1', 'the fencer keeps its own time');
+  t.equal(ids(run.running.overdue(61_599).map(({ action }) => action)), '');
+  t.equal(ids(run.running.overdue(61_600).map(({ action }) => action)), '1', 'the fencer keeps its own time');
 });
 
 t.test('the actions of a lost node are dropped, but not its fencing', async (t) => {

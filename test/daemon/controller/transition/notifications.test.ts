@@ -21,22 +21,22 @@ const actionOf = (task: string, id: string, parameters: Record<string, string> =
 
 const PRE_PROMOTE = actionOf('notify', 'db:0', { CRM_meta_notify_promote_uname: 'node1' });
 
-function afterDelivery(wasAborted = true, meanwhile?: GraphAction): DeliveredNotifications {
+function afterDelivery(): DeliveredNotifications {
   const notifications = new DeliveredNotifications();
   notifications.ended(PRE_PROMOTE);
-  if (meanwhile) notifications.began(meanwhile);
-  notifications.transitionEnded(wasAborted);
   return notifications;
 }
 
-t.test('only an equal notification of the last transition counts, if that was aborted', async (t) => {
+t.test('a notification counts until the instance gets a different one, or the DC is idle', async (t) => {
   const notifications = afterDelivery();
+  const other = { ...PRE_PROMOTE, parameters: { CRM_meta_notify_promote_uname: 'node2' } };
   t.ok(notifications.has({ ...PRE_PROMOTE, id: 2 }));
   t.notOk(notifications.has({ ...PRE_PROMOTE, node: { id: '2', name: 'node2' } }));
-  t.notOk(notifications.has({ ...PRE_PROMOTE, parameters: { CRM_meta_notify_promote_uname: 'node2' } }));
-  notifications.transitionEnded(true);
+  t.notOk(notifications.has(other));
+  notifications.ended(other);
   t.notOk(notifications.has(PRE_PROMOTE));
-  t.notOk(afterDelivery(false).has(PRE_PROMOTE));
+  notifications.clear();
+  t.notOk(notifications.has(other));
 });
 
 const ACTIONS: readonly (readonly [string, GraphAction, boolean])[] = [
@@ -52,8 +52,7 @@ const ACTIONS: readonly (readonly [string, GraphAction, boolean])[] = [
 
 for (const [name, action, isKept] of ACTIONS)
   t.test(`a notification is ${isKept ? 'not ' : ''}repeated after ${name}`, async (t) => {
-    t.equal(afterDelivery(true, action).has(PRE_PROMOTE), isKept, 'in the aborted transition');
     const notifications = afterDelivery();
     notifications.began(action);
-    t.equal(notifications.has(PRE_PROMOTE), isKept, 'in the next');
+    t.equal(notifications.has(PRE_PROMOTE), isKept);
   });

@@ -1,0 +1,34 @@
+/** What the DC adds to the scheduler's input, so that it plans around the actions that have been sent. */
+import { SENT_ACTION, type SentAction } from '../../../cib/cluster/history/in-flight.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { Element } from '../../../cib/xml/element.js';
+import { recordPending } from '../operations/lost.js';
+import type { GraphAction } from '../transition/graph.js';
+
+const CHANGES_STATE = /^(?:start|stop|promote|demote|migrate_to|migrate_from|reload|reload-agent)$/;
+
+/** The action's task, or `probe`. */
+export const operationOf = ({ task, interval }: GraphAction): string =>
+  task === 'monitor' && interval === 0 ? 'probe' : task;
+
+/**
+ * @param key the action's transition key
+ * @param now seconds since 1970-01-01 UTC
+ */
+export function inFlight(action: GraphAction, key: string, now: number): Request[] {
+  const { task, node, router, resource, parameters } = action;
+  const isReport = task === 'notify' && parameters['CRM_meta_notify_type'] === 'post';
+  const sent: SentAction = {
+    id: key,
+    operation: operationOf(action),
+    node: node?.name ?? '',
+    host: router ?? node?.name ?? '',
+    ...(resource && { resource: resource.id }),
+    ...(isReport && { reports: parameters['CRM_meta_notify_operation'] ?? '' }),
+  };
+  return [
+    { operation: 'create', section: 'status', input: new Element(SENT_ACTION, { ...sent }) },
+    // The node's own entry may be late, or erased.
+    ...(CHANGES_STATE.test(task) ? recordPending(action, key, now) : []),
+  ];
+}

@@ -1,0 +1,54 @@
+/** Walks in a finished graph. */
+import type { Action } from '../../../cib/cluster/model/action.js';
+import type { Synapse } from '../../../cib/cluster/model/graph.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { interrupts, withAnnouncement } from './deferral.js';
+
+const CHANGES: ReadonlySet<string> = new Set(['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from']);
+
+export const changesPrimitive = ({ task, resource }: Action): boolean => CHANGES.has(task) && isPrimitive(resource);
+
+export class Flow {
+  readonly actions: readonly Action[];
+  private readonly inputs: ReadonlyMap<Action, readonly Action[]>;
+  private readonly outputs = new Map<Action, Action[]>();
+  private readonly prepared = new Set<Action>();
+
+  constructor(synapses: readonly Synapse[]) {
+    this.actions = synapses.map(({ action }) => action);
+    this.inputs = new Map(synapses.map(({ action, inputs }) => [action, inputs]));
+    for (const { action, inputs } of synapses)
+      for (const input of inputs) if (!this.outputs.get(input)?.push(action)) this.outputs.set(input, [action]);
+  }
+
+  has(action: Action): boolean {
+    return this.inputs.has(action);
+  }
+
+  before(action: Action): readonly Action[] {
+    return this.inputs.get(action) ?? [];
+  }
+
+  after(action: Action): readonly Action[] {
+    return this.outputs.get(action) ?? [];
+  }
+
+  /**
+   * What has no purpose without a change of a resource: its announcement, the cancellation of a monitor, and the
+   * interruptions that make way for it. What an earlier call has returned may be left out.
+   * @param urgent the interruptions that have a cause of their own
+   */
+  preparationsOf(change: Action, urgent: ReadonlySet<Action>): Action[] {
+    if (!changesPrimitive(change)) return [];
+    const found = withAnnouncement(change).slice(1);
+    const unvisited = [change];
+    for (const action of unvisited)
+      for (const input of this.before(action)) {
+        if (this.prepared.has(input)) continue;
+        this.prepared.add(input);
+        if (input.task === 'cancel' || (interrupts(input) && !urgent.has(input))) found.push(input);
+        else if (input.pseudo || input.task === 'notify' || input.task === 'migrate_from') unvisited.push(input);
+      }
+    return found.filter((action) => this.has(action));
+  }
+}

@@ -1,0 +1,187 @@
+/** The actions that must wait for an operation in flight, although no input in the graph says so. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
+import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { cloneOf, outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { isInside } from '../orderings/order.js';
+import { activates, interrupts } from './deferral.js';
+import { leadersOf } from './deferred-starts.js';
+import { changesPrimitive } from './flow.js';
+
+interface WholeGraph {
+  readonly cluster: Cluster;
+  /** The actions of the graph. */
+  readonly actions: readonly Action[];
+  /** Those that a recovery, or another cause of their own, needs. */
+  readonly urgent: ReadonlySet<Action>;
+}
+
+/** It may return actions that are not in the graph. */
+type Tie = (operation: OperationInFlight, graph: WholeGraph) => Action[];
+
+const actionsWithin = (resource: Resource | undefined): Action[] =>
+  resource ? [...within(resource)].flatMap(({ actions }) => actions) : [];
+
+const arrives = (action: Action): boolean =>
+  changesPrimitive(action) && action.task !== 'stop' && action.task !== 'demote';
+
+const byResource: Tie = ({ resource, task, node, changesState }) => {
+  if (!resource) return [];
+  // The instances of an anonymous clone have other numbers in each transition.
+  const name = withoutInstance(resource.id);
+  const namesakes = actionsWithin(outermost(resource)).filter(
+    (action) => withoutInstance(action.resource?.id ?? '') === name,
+  );
+  return namesakes.filter(
+    (action) =>
+      action.node === node || (changesState && action.resource === resource) || (task === 'probe' && arrives(action)),
+  );
+};
+
+/** The actions of the plan that stand for an operation, if not all do. */
+const STAND_INS: Readonly<Record<string, readonly string[]>> = {
+  start: ['start'],
+  promote: ['promote'],
+  demote: ['demote', 'promote'],
+};
+
+/** Capacity and anti-colocations order only what really stops. */
+function isOrdered(first: Action, then: Action, flags: number): boolean {
+  if (flags & (OrderingFlag.ifOnSameNodeOrTarget | OrderingFlag.ifRequiredOnSameNode)) return false;
+  return (flags & OrderingFlag.ifOnSameNode) === 0 || first.node === then.node;
+}
+
+/** Whether `then` marks the end of an action, for its group, clone or bundle. */
+function completes(then: Action, { resource }: Action): boolean {
+  if (!then.pseudo || !then.resource || !resource) return false;
+  return isInside(resource, then.resource) || then.meta.get('notify_type') === 'post';
+}
+
+/** The plan takes the operation for done, so its stand-in is optional, and is no input of what follows it. */
+function followers(standIns: readonly Action[]): Action[] {
+  const passed = new Set(standIns);
+  const found: Action[] = [];
+  for (const first of passed)
+    for (const { action: then, flags } of first.after) {
+      if (!isOrdered(first, then, flags)) continue;
+      found.push(then);
+      if (completes(then, first)) passed.add(then);
+    }
+  return found;
+}
+
+const byOrder: Tie = ({ resource, task, changesState }) => {
+  if (!resource || !changesState) return [];
+  return followers(resource.actions.filter((action) => STAND_INS[task]?.includes(action.task) ?? true));
+};
+
+const bySerialization: Tie = ({ resource, changesState }, { cluster }) => {
+  if (!resource || !changesState) return [];
+  const family = new Set<Resource | undefined>(withAncestors(resource));
+  return cluster.orderings
+    .filter(({ flags, thenResource }) => (flags & OrderingFlag.serialize) !== 0 && family.has(thenResource))
+    .flatMap(({ firstResource }) => actionsWithin(firstResource).filter(changesPrimitive));
+};
+
+const byClone: Tie = ({ resource, task, changesState, reports = '' }) => {
+  const clone = resource && cloneOf(resource);
+  if (!clone || !(changesState || task === 'notify') || !(clone.notify || clone.ordered)) return [];
+  const reported = clone.notifications.get(reports)?.postDone;
+  const changes = actionsWithin(clone).filter((action) => changesPrimitive(action) || action.task === 'notify');
+  return [...changes, ...(reported ? [reported, ...followers([reported])] : [])];
+};
+
+/** The history of the target does not show the resource yet. */
+const byCapacity: Tie = ({ resource, target }, { cluster }) => {
+  if (!target || !resource?.utilization.size || resource.assigned === target) return [];
+  const freed = cluster.actionsByKey.get(`load_stopped_${target.name}`);
+  return freed ? [freed] : [];
+};
+
+const byShutdown: Tie = ({ resource, node, host, target }, { cluster, actions }) => {
+  // The next DC would send no post-notification.
+  const needed = [node, host, target, resource?.notify ? cluster.dc : undefined];
+  return actions.filter((action) => action.task === 'do_shutdown' && needed.includes(action.node));
+};
+
+const byConnection: Tie = ({ task, node, target }) => {
+  const connections = task === 'stonith' ? [] : [node.remote, target?.remote];
+  return connections.flatMap((each) => [each, each?.container].flatMap(actionsWithin)).filter(interrupts);
+};
+
+const byCarrier: Tie = ({ resource, changesState }, { actions }) => {
+  const isCarried = ({ node }: Action): boolean => [node?.remote, node?.remote?.container].includes(resource);
+  return resource && changesState ? actions.filter((action) => action.resource && isCarried(action)) : [];
+};
+
+const byFencing: Tie = ({ task, node }, { cluster, actions }) => {
+  if (task !== 'stonith') return [];
+  const isSerial = (action: Action): boolean =>
+    !cluster.options.concurrentFencing && action.task === 'stonith' && !action.pseudo;
+  return actions.filter((action) => action.node === node || isSerial(action));
+};
+
+/** Whether a resource moves only to balance the load. */
+const rebalances = ({ resource, node }: Action): boolean =>
+  resource?.assigned !== undefined &&
+  resource.assigned !== node &&
+  resource.candidates.get(node as Node)?.score === resource.assignedScore;
+
+/** A resource counts as stopped until its probe finds it, and that can displace others. */
+const byProbe: Tie = ({ resource, task }, { cluster, actions, urgent }) => {
+  if (!resource || task !== 'probe') return [];
+  const leaders = leadersOf(cluster);
+  const isLinked = (action: Action): boolean =>
+    leaders.get(outermost(action.resource as Resource)) === leaders.get(outermost(resource));
+  return actions.filter(
+    (action) => interrupts(action) && !urgent.has(action) && (isLinked(action) || rebalances(action)),
+  );
+};
+
+const byColocation: Tie = ({ resource, task, node, target, changesState }) =>
+  resource && (changesState || task === 'probe') ? [node, target].flatMap((each) => colocatedOn(resource, each)) : [];
+
+/** The starts, promotions and migrations to a node, of the resources that follow or avoid this one. */
+export function colocatedOn(resource: Resource, node: Node | undefined): Action[] {
+  if (!node) return [];
+  const partners = [...withAncestors(resource)].flatMap(({ withThisColocations, thisWithColocations }) => [
+    ...withThisColocations.map(({ dependent }) => dependent),
+    ...thisWithColocations.filter(({ score }) => score < 0).map(({ primary }) => primary),
+  ]);
+  return partners.flatMap(actionsWithin).filter((action) => arrives(action) && action.resource?.assigned === node);
+}
+
+/**
+ * The starts and promotions that make an active resource restart. Only the graph records that, so the restart would be
+ * forgotten if they went ahead of its stop.
+ */
+export function causesOfRestart(resource: Resource): Action[] {
+  const implying = [...withAncestors(resource)]
+    .flatMap(({ actions }) =>
+      actions.filter(({ task, optional }) => !optional && (task === 'start' || task === 'promote')),
+    )
+    .flatMap(({ before }) => before.filter(({ flags }) => (flags & OrderingFlag.firstImpliesThen) !== 0))
+    .map(({ action }) => action);
+  return implying.flatMap((first) => {
+    if (!first.resource || first.resource === resource || isInside(resource, first.resource)) return [];
+    return first.pseudo ? actionsWithin(first.resource).filter(activates) : [first].filter(activates);
+  });
+}
+
+const TIES: readonly Tie[] = [
+  byResource,
+  byOrder,
+  bySerialization,
+  byClone,
+  byColocation,
+  byCapacity,
+  byShutdown,
+  byConnection,
+  byCarrier,
+  byFencing,
+  byProbe,
+];
+
+export const tiedTo: Tie = (operation, graph) => TIES.flatMap((tie) => tie(operation, graph));
