@@ -18,7 +18,7 @@ import { TransitionLog } from '../transition/log.js';
 import { DeliveredNotifications } from '../transition/notifications.js';
 import { observe } from '../transition/observation.js';
 import { describeOverdue } from '../transition/result.js';
-import { QUICK_ACTION_MS, Transitions } from '../transition/transitions.js';
+import { Transitions } from '../transition/transitions.js';
 import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import type { Delay } from './delays.js';
@@ -34,9 +34,6 @@ import { Outbox } from './outbox.js';
 import { Rechecks } from './rechecks.js';
 import { fencingCause, unfenced } from './records.js';
 import { Refusals } from './refusals.js';
-
-/** For how long a transition that is outdated, but not aborted, goes on to begin actions. */
-const MAX_OUTDATED_MS = 5000;
 
 /**
  * The DC role, for one term. Events only record what has changed. `reconcile` runs after each event and derives the
@@ -61,8 +58,6 @@ export class Dc {
    */
   private isContested = false;
   private hasOfferedHandover = false;
-  /** Since when a calculation has waited for the current transition, and when to check that again. */
-  private outdated: { readonly since: number; readonly checkAt: number } | undefined;
 
   /** @param continuing nodes whose resource history is in the CIB from the previous term */
   constructor(
@@ -97,7 +92,7 @@ export class Dc {
       rechecks.deadline,
       heartbeat.deadline,
       transitions.latest?.deadline,
-      this.outdated?.checkAt,
+      transitions.checkAfter(this.host.now),
       integration.deadline,
       calculation.deadline,
     );
@@ -308,7 +303,7 @@ export class Dc {
     if (mayAct) this.advance();
     // A transition that is being calculated leaves out what waits for these results, so it is still safe.
     if (transitions.hasNewResults && (this.running || calculation.isIdle)) this.recalculate('End of a slow action');
-    this.carryOverIfOutdated(mayAct);
+    if (mayAct) this.carryOverIfOutdated();
     // The process group reports a lost node a moment after the cluster layer does.
     const isLosing = host.nodes.all().some(({ member, online }) => member === 0 && online > 0);
     const isRecorded = !this.isContested && !isLosing && integration.reconcile();
@@ -336,24 +331,16 @@ export class Dc {
   }
 
   /** A calculation does not wait for the slow actions of the current transition. */
-  private carryOverIfOutdated(mayAct: boolean): void {
+  private carryOverIfOutdated(): void {
     const { running, transitions } = this;
     const { now } = this.host;
-    const since = this.outdated?.since ?? now;
-    this.outdated = undefined;
-    if (!running?.isOutdated || !mayAct) return;
-    // The result of a slow action may be about to arrive, as after the notification of a fencing.
-    const dueAt = Math.max(transitions.quietAt, running.abortReason === undefined ? since + QUICK_ACTION_MS : 0);
-    const abortAt = Math.min(dueAt, since + MAX_OUTDATED_MS);
-    if (now >= abortAt) this.abortCurrent('Slow action');
-    if (now < dueAt) this.outdated = { since, checkAt: now < abortAt ? abortAt : dueAt };
-    else {
-      // Without its queued actions, it may be complete.
-      this.advance();
-      if (!this.running) return;
-      transitions.carryOver(running);
-      this.endTransition(running);
-    }
+    if (transitions.mustAbort(now)) this.abortCurrent('Slow action');
+    if (!running || !transitions.mustCarryOver(now)) return;
+    // Without its queued actions, it may be complete.
+    this.advance();
+    if (running.isComplete) return;
+    transitions.carryOver(running);
+    this.endTransition(running);
   }
 
   private listInFlight(): Request[] {
@@ -383,6 +370,7 @@ export class Dc {
     if (!this.transitions.latest)
       host.log('info', 'Running the first transition as DC', { kind: 'coordinator', target: host.self.name });
     this.rechecks.cancel('time');
+    if (graph.recheckBy > 0) this.rechecks.plan('time', host.now + Math.max(1, graph.recheckBy - host.time()) * 1000);
     this.fencing.transitionBegan(graph);
     host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
@@ -403,10 +391,7 @@ export class Dc {
     const isUnfinished = this.refusals.transitionEnded() || execution.isStuck;
     if (execution.completion === 'done' && isUnfinished && execution.hasProgressed) this.abort('Transition terminated');
     if (execution.completion === 'restart' || execution.completion === 'recheck') this.calculation.markDue();
-    const { recheckBy } = execution.graph;
-    const untilRecheck = recheckBy > 0 ? Math.max(1, recheckBy - host.time()) * 1000 : 0;
-    for (const wait of [host.options.recheckInterval, untilRecheck])
-      if (wait > 0) this.rechecks.plan('time', host.now + wait);
+    if (host.options.recheckInterval > 0) this.rechecks.plan('time', host.now + host.options.recheckInterval);
   }
 
   private begin(action: GraphAction, execution: TransitionExecution): void {

@@ -4,7 +4,9 @@ import type { GraphAction, TransitionGraph } from './graph.js';
 import { type RunningAction, RunningActions } from './running.js';
 
 /** A calculation waits for the actions that have run for less than this. Most end sooner. */
-export const QUICK_ACTION_MS = 1000;
+const QUICK_ACTION_MS = 1000;
+/** For how long a transition that is outdated, but not aborted, goes on to begin actions. */
+const MAX_OUTDATED_MS = 5000;
 
 export type ActionInFlight = Pick<RunningAction, 'action' | 'transition'>;
 
@@ -19,6 +21,8 @@ export class Transitions {
   /** Each with the number of its actions that had ended at the last `takeInFlight`. */
   private readonly carried = new Map<TransitionExecution, number>();
   private isCarriedComplete = false;
+  /** Since when a calculation has waited for the current transition. */
+  private outdatedSince: number | undefined;
 
   get current(): TransitionExecution | undefined {
     const { latest } = this;
@@ -45,6 +49,30 @@ export class Transitions {
     return this.running.all.reduce((at, { beganAt }) => Math.max(at, beganAt + QUICK_ACTION_MS), 0);
   }
 
+  /** When the current transition must be aborted, and carried over. Infinite unless it is outdated. */
+  private get limits(): readonly [abortAt: number, carryAt: number] {
+    const { current, outdatedSince: since } = this;
+    if (!current || since === undefined) return [Infinity, Infinity];
+    // A valid transition gets a second too, because the result of its slow action may be about to arrive.
+    const carryAt = Math.max(this.quietAt, current.abortReason === undefined ? since + QUICK_ACTION_MS : 0);
+    return [Math.min(carryAt, since + MAX_OUTDATED_MS), carryAt];
+  }
+
+  /** Called after every event. */
+  mustAbort(now: number): boolean {
+    if (this.current?.isOutdated) this.outdatedSince ??= now;
+    return now >= this.limits[0];
+  }
+
+  mustCarryOver(now: number): boolean {
+    return now >= this.limits[1];
+  }
+
+  /** When to ask those again. */
+  checkAfter(now: number): number | undefined {
+    return this.limits.find((at) => at > now && at < Infinity);
+  }
+
   /** Whether a carried action has ended that the latest calculation takes for running. */
   get hasNewResults(): boolean {
     return this.isCarriedComplete || [...this.carried].some(([execution, ended]) => execution.ended !== ended);
@@ -61,6 +89,7 @@ export class Transitions {
 
   begin(graph: TransitionGraph, limits: LoadLimits): TransitionExecution {
     invariant(!this.current, 'one transition begins actions at a time');
+    this.outdatedSince = undefined;
     this.latest = new TransitionExecution(graph, limits, this.running);
     for (const { action } of this.running.all) this.latest.interlock.carry(action);
     return this.latest;
