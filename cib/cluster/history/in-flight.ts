@@ -19,7 +19,7 @@ export const SENT_ACTION = 'in_flight';
 export interface SentAction {
   /** The transition key. */
   readonly id: string;
-  /** The task, or `probe`. */
+  /** The task, or else `probe`, `fencing` or `unfencing`. */
   readonly operation: string;
   readonly node: string;
   readonly host: string;
@@ -71,14 +71,17 @@ export function noteSentActions(cluster: Cluster, status: Element | undefined): 
   }
 }
 
+export const isFencing = ({ task }: OperationInFlight): boolean => task === 'fencing' || task === 'unfencing';
+
 const isUp = ({ online, unclean }: Node): boolean => online && !unclean;
 
 /** The operations whose results the cluster waits for. A fencing ends those of a lost node. */
 export const awaitedOperations = ({ inFlight }: Cluster): OperationInFlight[] =>
-  inFlight.filter(({ task, node, host }) => task === 'stonith' || (isUp(node) && isUp(host)));
+  inFlight.filter((operation) => isFencing(operation) || (isUp(operation.node) && isUp(operation.host)));
 
 /** E.g. `start of web on n1`. */
-export function describeOperation({ task, resource, node }: OperationInFlight): string {
-  if (task === 'stonith') return `fencing of ${node.name}`;
+export function describeOperation(operation: OperationInFlight): string {
+  const { task, resource, node } = operation;
+  if (isFencing(operation)) return `${task} of ${node.name}`;
   return `${task} of ${resource?.id ?? 'a deleted resource'} on ${node.name}`;
 }

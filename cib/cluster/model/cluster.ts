@@ -86,7 +86,7 @@ export interface OperationInFlight {
   readonly key: string;
   /** Undefined for a fencing. Unless its state changes, any instance stands for those of a clone. */
   readonly resource: Resource | undefined;
-  /** The action's task, or `probe`. */
+  /** The action's task, or else `probe`, `fencing` or `unfencing`. */
   readonly task: string;
   readonly changesState: boolean;
   /** For a post-notification, the task that it reports. */

@@ -7,9 +7,11 @@ import type { GraphAction } from '../transition/graph.js';
 
 const CHANGES_STATE = /^(?:start|stop|promote|demote|migrate_to|migrate_from|reload|reload-agent)$/;
 
-/** The action's task, or `probe`. */
-export const operationOf = ({ task, interval }: GraphAction): string =>
-  task === 'monitor' && interval === 0 ? 'probe' : task;
+/** The action's task, or else `probe`, `fencing` or `unfencing`. */
+export function operationOf({ kind, task, interval, parameters }: GraphAction): string {
+  if (kind === 'fencing') return parameters['CRM_meta_stonith_action'] === 'on' ? 'unfencing' : 'fencing';
+  return task === 'monitor' && interval === 0 ? 'probe' : task;
+}
 
 /**
  * @param key the action's transition key

@@ -47,6 +47,8 @@ interface Job {
   running: RunningAction | undefined;
 }
 
+const isReached = (limit: number, count: number): boolean => limit > 0 && count >= limit;
+
 const disconnects = (action: GraphAction): boolean => action.task === 'stop' && isOfConnection(action);
 
 /** Milliseconds; 0 unless the action starts a recurring monitor. */
@@ -78,7 +80,7 @@ export class TransitionExecution {
   /** By node id and operation key. */
   private readonly cancellations = new Map<string, GraphAction>();
   private pending = 0;
-  private batchLimit = 0;
+  private loadLimit = 0;
   /** When a recurring monitor first yielded to other actions, on the monotonic clock. */
   private yieldingSince: number | undefined;
   /** Set while monitors wait although their nodes have free slots. */
@@ -123,7 +125,7 @@ export class TransitionExecution {
     const begun: GraphAction[] = [];
     if (this.isComplete) return begun;
     this.holdsMonitorsUntil = undefined;
-    this.batchLimit = this.limits.total(this.graph.batchLimit);
+    this.loadLimit = this.limits.total(this.graph.batchLimit);
     for (;;) {
       const job = this.ready.take((next) => this.mayBegin(next) && !this.yields(next, now)) ?? this.takeMonitor(now);
       if (!job) break;
@@ -142,7 +144,8 @@ export class TransitionExecution {
     const { action } = job.synapse;
     if (!this.isWanted(job)) return false;
     if (action.kind === 'pseudo' || action.kind === 'fencing') return true;
-    if (this.batchLimit > 0 && this.running.size >= this.batchLimit) return false;
+    // One slow action would use up the limit that a high load sets, so carried actions count only against the option.
+    if (isReached(this.graph.batchLimit, this.running.size) || isReached(this.loadLimit, this.pending)) return false;
     // The scheduler does not order notifications before the stop of their connection.
     if (disconnects(action) && this.running.useConnection(action)) return false;
     return job.nodes.every((node) => this.hasCapacity(node, action));
@@ -180,7 +183,7 @@ export class TransitionExecution {
     const { jobs, migrations } = this.running.loadOn(node);
     const { migrationLimit } = this.graph;
     if (jobs >= this.limits.perNode(node)) return false;
-    return !(isMigration(action) && migrationLimit > 0 && migrations >= migrationLimit);
+    return !(isMigration(action) && isReached(migrationLimit, migrations));
   }
 
   private begin(job: Job, now: number): void {

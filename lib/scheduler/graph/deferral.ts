@@ -1,6 +1,8 @@
 /** What the deferred stops, starts and moves share: the probes that count, the actions that must not wait, and the wait. */
+
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import { cloneOf, isPrimitive, outermost, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
@@ -15,6 +17,15 @@ export const interrupts = ({ task, resource }: Action): boolean => INTERRUPTIONS
 
 export const activates = ({ task, resource, pseudo }: Action): boolean =>
   (task === 'start' || task === 'promote') && isPrimitive(resource) && !pseudo;
+
+/** The instances of an anonymous clone have other numbers in each transition. */
+export const isNamesake = ({ resource }: OperationInFlight, action: Action): boolean =>
+  resource !== undefined && withoutInstance(action.resource?.id ?? '') === withoutInstance(resource.id);
+
+/** Whether an action would repeat an operation in flight, or act on what that is changing. */
+export const overlaps = (operation: OperationInFlight, action: Action): boolean =>
+  isNamesake(operation, action) &&
+  (action.node === operation.node || (operation.changesState && action.resource === operation.resource));
 
 export const ownerOf = ({ resource }: Action): Resource => outermost(resource as Resource);
 

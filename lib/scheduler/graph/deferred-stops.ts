@@ -6,14 +6,16 @@
 import { awaitedOperations } from '../../../cib/cluster/history/in-flight.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
-import { outermost } from '../../../cib/cluster/model/relations.js';
-import { awaitActions, interrupts, mayChangePlan, ownerOf, urgentActions, withAnnouncement } from './deferral.js';
+import { awaitActions, interrupts, mayChangePlan, overlaps, urgentActions, withAnnouncement } from './deferral.js';
 
 export function deferStops(cluster: Cluster, { synapses }: Graph): void {
   if (!cluster.safeguards || !synapses.some(({ action }) => interrupts(action))) return;
-  // The probes of a busy service may be left out of the graph. `ties.ts` holds only the stops that they can affect.
-  const busy = new Set(awaitedOperations(cluster).map(({ resource }) => resource && outermost(resource)));
-  const probes = synapses.filter(mayChangePlan).flatMap(({ action }) => (busy.has(ownerOf(action)) ? [] : action));
+  // For a probe in flight, `ties.ts` holds only the stops that it can affect.
+  const operations = awaitedOperations(cluster);
+  const probes = synapses
+    .filter(mayChangePlan)
+    .map(({ action }) => action)
+    .filter((probe) => !operations.some((operation) => overlaps(operation, probe)));
   if (probes.length === 0) return;
   const urgent = urgentActions(cluster, synapses, interrupts);
   const stops = synapses.filter(({ action }) => interrupts(action) && !action.pseudo && !urgent.has(action));

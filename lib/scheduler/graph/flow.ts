@@ -1,7 +1,8 @@
 /** Walks in a finished graph. */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
-import { isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, isPrimitive } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { interrupts, withAnnouncement } from './deferral.js';
 
 const CHANGES: ReadonlySet<string> = new Set(['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from']);
@@ -41,6 +42,9 @@ export class Flow {
   preparationsOf(change: Action, urgent: ReadonlySet<Action>): Action[] {
     if (!changesPrimitive(change)) return [];
     const found = withAnnouncement(change).slice(1);
+    // An order follows the beginning of a bundle's promotion, and would restart its dependants in every transition.
+    if (change.task === 'promote')
+      found.push(...(bundleOf(change.resource as Resource)?.actionsByTask.get('promote') ?? []));
     const unvisited = [change];
     for (const action of unvisited)
       for (const input of this.before(action)) {

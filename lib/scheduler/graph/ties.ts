@@ -1,12 +1,12 @@
 /** The actions that must wait for an operation in flight, although no input in the graph says so. */
-import { withoutInstance } from '../../../cib/cluster/find.js';
+import { isFencing } from '../../../cib/cluster/history/in-flight.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isInside } from '../orderings/order.js';
-import { activates, interrupts } from './deferral.js';
+import { activates, interrupts, isNamesake, overlaps } from './deferral.js';
 import { leadersOf } from './deferred-starts.js';
 import { changesPrimitive } from './flow.js';
 
@@ -27,18 +27,11 @@ const actionsWithin = (resource: Resource | undefined): Action[] =>
 const arrives = (action: Action): boolean =>
   changesPrimitive(action) && action.task !== 'stop' && action.task !== 'demote';
 
-const byResource: Tie = ({ resource, task, node, changesState }) => {
-  if (!resource) return [];
-  // The instances of an anonymous clone have other numbers in each transition.
-  const name = withoutInstance(resource.id);
-  const namesakes = actionsWithin(outermost(resource)).filter(
-    (action) => withoutInstance(action.resource?.id ?? '') === name,
-  );
-  return namesakes.filter(
+const byResource: Tie = (operation) =>
+  actionsWithin(operation.resource && outermost(operation.resource)).filter(
     (action) =>
-      action.node === node || (changesState && action.resource === resource) || (task === 'probe' && arrives(action)),
+      overlaps(operation, action) || (operation.task === 'probe' && isNamesake(operation, action) && arrives(action)),
   );
-};
 
 /** The actions of the plan that stand for an operation, if not all do. */
 const STAND_INS: Readonly<Record<string, readonly string[]>> = {
@@ -93,11 +86,11 @@ const byClone: Tie = ({ resource, task, changesState, reports = '' }) => {
   return [...changes, ...(reported ? [reported, ...followers([reported])] : [])];
 };
 
-/** The history of the target does not show the resource yet. */
-const byCapacity: Tie = ({ resource, target }, { cluster }) => {
-  if (!target || !resource?.utilization.size || resource.assigned === target) return [];
-  const freed = cluster.actionsByKey.get(`load_stopped_${target.name}`);
-  return freed ? [freed] : [];
+/** A migrating resource counts only for one of its nodes. */
+const byCapacity: Tie = ({ resource, node, target, changesState }, { cluster }) => {
+  if (!changesState || !resource?.utilization.size) return [];
+  const occupied = [node, target].filter((each) => each && each !== resource.assigned);
+  return occupied.flatMap((each) => cluster.actionsByKey.get(`load_stopped_${each?.name}`) ?? []);
 };
 
 const byShutdown: Tie = ({ resource, node, host, target }, { cluster, actions }) => {
@@ -106,8 +99,9 @@ const byShutdown: Tie = ({ resource, node, host, target }, { cluster, actions })
   return actions.filter((action) => action.task === 'do_shutdown' && needed.includes(action.node));
 };
 
-const byConnection: Tie = ({ task, node, target }) => {
-  const connections = task === 'stonith' ? [] : [node.remote, target?.remote];
+const byConnection: Tie = (operation) => {
+  const { node, target } = operation;
+  const connections = isFencing(operation) ? [] : [node.remote, target?.remote];
   return connections.flatMap((each) => [each, each?.container].flatMap(actionsWithin)).filter(interrupts);
 };
 
@@ -116,11 +110,15 @@ const byCarrier: Tie = ({ resource, changesState }, { actions }) => {
   return resource && changesState ? actions.filter((action) => action.resource && isCarried(action)) : [];
 };
 
-const byFencing: Tie = ({ task, node }, { cluster, actions }) => {
-  if (task !== 'stonith') return [];
-  const isSerial = (action: Action): boolean =>
-    !cluster.options.concurrentFencing && action.task === 'stonith' && !action.pseudo;
-  return actions.filter((action) => action.node === node || isSerial(action));
+/** The plan may have lost its reason for the fencing, and with it the orderings. */
+const byFencing: Tie = (operation, { cluster, actions }) => {
+  const { task, node } = operation;
+  if (!isFencing(operation)) return [];
+  const follows = (action: Action): boolean =>
+    activates(action)
+      ? action.needs === 'fencing' || action.resource === node.remote
+      : action.task === 'stonith' && !action.pseudo && !cluster.options.concurrentFencing;
+  return actions.filter((action) => action.node === node || (task === 'fencing' && follows(action)));
 };
 
 /** Whether a resource moves only to balance the load. */
