@@ -14,6 +14,11 @@ export class Random {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
+  /** Another sequence, whose draws leave this one as it is. */
+  fork(): Random {
+    return new Random(Math.imul(this.state, 0x9e3779b1));
+  }
+
   chance(probability: number): boolean {
     return this.next() < probability;
   }

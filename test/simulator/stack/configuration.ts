@@ -35,20 +35,27 @@ function operation(id: string, name: string, seconds: number, attributes: Settin
 const monitor = (id: string, seconds: number, attributes?: Settings): string =>
   operation(id, 'monitor', seconds, { timeout: '20s', ...attributes });
 
-export function service({ operations, instances, timings }: Features, id: string, inside = ''): string {
-  const { monitor: recurring, promote, ...once } = operations;
-  const slow = id === SLOW_RESOURCE && timings.slowOperation;
-  const timeout: Settings = slow ? { timeout: `${slow + OPERATION_TIMEOUT_MS}ms` } : {};
-  const promoted = [
-    monitor(id, 9, { ...recurring, ...promote, role: 'Promoted' }),
-    operation(id, 'promote', 0, promote),
-  ];
+const PROLONGABLE = ['start', 'stop', 'monitor', 'promote', 'demote', 'notify', 'migrate_to', 'migrate_from'];
+
+/** The operations without an interval. Their timeouts allow for the time that they may take. */
+function singleOperations({ timings }: Features, id: string, settings: Features['operations']): string[] {
+  const { longAction = 0, slowOperation = 0 } = timings;
+  const slow = id === SLOW_RESOURCE ? slowOperation : 0;
+  const timeout: Settings =
+    longAction || slow ? { timeout: `${Math.max(longAction, slow) + OPERATION_TIMEOUT_MS}ms` } : {};
+  const names = longAction ? PROLONGABLE : slow ? ['start', 'stop'] : [];
+  return [...new Set([...names, ...Object.keys(settings)])].map((name) =>
+    operation(id, name, 0, { ...settings[name], ...timeout }),
+  );
+}
+
+export function service(features: Features, id: string, inside = ''): string {
+  const { monitor: recurring, promote = {}, ...once } = features.operations;
+  const isPromotable = id === 'db' || (id === 'u' && features.instances?.['promotable'] === 'true');
   const all = [
     monitor(id, 10, recurring),
-    ...Object.entries({ ...(slow && { start: {}, stop: {} }), ...once }).map(([name, attributes]) =>
-      operation(id, name, 0, { ...attributes, ...timeout }),
-    ),
-    ...(id === 'db' || (id === 'u' && instances?.['promotable'] === 'true') ? promoted : []),
+    ...(isPromotable ? [monitor(id, 9, { ...recurring, ...promote, role: 'Promoted' })] : []),
+    ...singleOperations(features, id, isPromotable ? { ...once, promote } : once),
   ];
   return primitive(id, `${inside}<operations>${all.join('')}</operations>`);
 }
@@ -62,7 +69,8 @@ function devicesOf(features: Features): string[] {
   return ids.map((id) => {
     const parameters = pairs('instance_attributes', `${id}-parameters`, { ...targets, ...(id === 'fence' && device) });
     const provides = fencing === 'disk' ? meta(id, { provides: 'unfencing' }) : '';
-    return `<primitive id="${id}" class="stonith" type="fence_simulated">${parameters}${provides}</primitive>`;
+    const operations = `<operations>${singleOperations(features, id, {}).join('')}</operations>`;
+    return `<primitive id="${id}" class="stonith" type="fence_simulated">${parameters}${provides}${operations}</primitive>`;
   });
 }
 

@@ -402,6 +402,7 @@ export class Faults {
     this.onSlowOperation = undefined;
     this.awaitedOperations.clear();
     this.awaitedBoots.clear();
+    this.site.longActions.cancel();
     this.failingStops.clear();
     this.site.reality.onMigrated = undefined;
     Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });

@@ -9,6 +9,7 @@ import { AlertRules } from './alert-rules.js';
 import { REMOTE } from './configuration.js';
 import { FencingRules } from './fencing-rules.js';
 import { overlookedWork } from './idle.js';
+import { IndependenceRules } from './independence-rules.js';
 import { InstanceRules } from './instances.js';
 import { KnownLimits } from './known-limits.js';
 import type { Machine } from './machine.js';
@@ -33,6 +34,7 @@ export class Oracle {
   readonly limitsMet = new Set<string>();
   private readonly limits: KnownLimits;
   readonly fencing: FencingRules;
+  readonly independence: IndependenceRules;
   readonly instances: InstanceRules;
   readonly restarts: RestartRules;
   readonly ticket: TicketRules;
@@ -48,6 +50,7 @@ export class Oracle {
   constructor(private readonly site: Site) {
     this.fencing = new FencingRules(site);
     this.limits = new KnownLimits(site);
+    this.independence = new IndependenceRules(site, (violation) => this.fail(violation));
     this.instances = new InstanceRules(site);
     this.restarts = new RestartRules(site, this.instances);
     this.ticket = new TicketRules(site, this.fencing);

@@ -6,10 +6,8 @@ import { DAEMONS } from './machine.js';
 import { ticket } from './operator.js';
 import type { Oracle } from './oracle.js';
 import type { Site } from './site.js';
-import { recoveryDelayOf } from './timings.js';
+import { OUTAGE_DEADLINE_MS, recoveryDelayOf } from './timings.js';
 
-/** Detection, an election, a delayed or watchdog fencing, a monitor interval and the recovery itself. */
-export const OUTAGE_DEADLINE_MS = 60_000;
 const RETRY_INTERVAL_MS = 5000;
 /** For the others to notice that the DC is silent. */
 const SILENCE_MS = 40_000;

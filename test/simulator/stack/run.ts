@@ -6,6 +6,7 @@ import { Random } from '../random.js';
 import { choresOf } from './chores.js';
 import { Faults } from './faults.js';
 import { drawFeatures, type Features } from './features.js';
+import { failDuringLongAction, injectLongAction } from './long-faults.js';
 import type { Machine } from './machine.js';
 import { cleanUp, clearFailCounts, clusterOption, metaAttributes, replaceExtra, standby, ticket } from './operator.js';
 import { Oracle } from './oracle.js';
@@ -78,7 +79,7 @@ export class Run {
 
   private get recoveryTimeout(): number {
     const { timings } = this.site.configuration;
-    return RECOVERY_TIMEOUT_MS + MAX_RECOVERIES * (recoveryDelayOf(timings) + timings.boot);
+    return RECOVERY_TIMEOUT_MS + MAX_RECOVERIES * (recoveryDelayOf(timings) + timings.boot + (timings.longAction ?? 0));
   }
 
   async until(what: string, holds: () => boolean, timeout = this.recoveryTimeout): Promise<void> {
@@ -125,16 +126,19 @@ export class Run {
   private async injectFaults(): Promise<void> {
     const { site, oracle, faults } = this;
     const { random } = site;
+    const hasLongActions = site.configuration.timings.longAction !== undefined;
     faults.resetsRevokedNodes = random.chance(0.5) ? 'soon' : 'never';
     // Protocol 1 names no boot, so such a cluster cannot keep a boot fenced from the disk.
     if (site.configuration.oldNodes.length > 0) faults.resetsRevokedNodes = 'at once';
     for (let burst = 0; burst < 2; burst++) {
       if (site.nodelist.length > 2 && !site.qdevice && random.chance(0.15)) await this.changeNodelist();
       if (choresOf(this).length > 0 && random.chance(0.3)) await this.doChore(random.pick(choresOf(this)));
+      if (hasLongActions) await this.doChore(failDuringLongAction);
       if (site.configuration.agentsSurvive && random.chance(0.15)) await this.loseExecutors();
       // Without a pause, each fault follows some step of the reaction to the last one.
       const pause = random.pick([0, 0, 0, 1000, 5000, 25_000]);
       for (let count = 1 + random.below(7); count > 0; count--) {
+        if (hasLongActions && random.chance(0.4)) await this.beginLongAction();
         faults.inject();
         if (random.chance(0.5)) await this.passStall();
         if (pause === 0) await this.passSteps(1 + random.below(random.pick([4, 12, 40])));
@@ -148,6 +152,11 @@ export class Run {
       await this.recover();
     }
     await this.sufferOutage();
+  }
+
+  private async beginLongAction(): Promise<void> {
+    injectLongAction(this.site);
+    await this.pass(this.site.random.between(0, STEP_TIMEOUT_MS));
   }
 
   /** Amid other faults, the busy node is nearly always fenced before it can rejoin. */
@@ -236,8 +245,8 @@ export class Run {
         void site.change(site.dc, { operation: 'transaction', requests }).then((isMade) => (isReleased ||= isMade));
       const ledger = site.dc?.controller?.controller.ledger;
       const isFencing = site.nodelist.some(({ name }) => ledger?.pendingFor(name).length);
-      if (!isReleased || isFencing || site.membership.isStalled || !oracle.isAsConfigured)
-        unsettledAt = site.timeline.now;
+      const isBusy = isFencing || site.membership.isStalled || !site.longActions.areOver;
+      if (!isReleased || isBusy || !oracle.isAsConfigured) unsettledAt = site.timeline.now;
       if (site.timeline.now > cleanupAt && unsettledAt === site.timeline.now) {
         cleanupAt = site.timeline.now + CLEANUP_INTERVAL_MS;
         void this.remedies.apply();

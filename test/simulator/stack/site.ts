@@ -14,6 +14,7 @@ import { CONTAINER, type Configuration, configure, GUEST, REMOTE } from './confi
 import { DampenedAttribute } from './dampening.js';
 import { DiskFaults } from './disk-faults.js';
 import type { Features } from './features.js';
+import { LongActions } from './long-actions.js';
 import { Machine } from './machine.js';
 import type { NodeSettings } from './node-settings.js';
 import { Outlets } from './outlets.js';
@@ -47,6 +48,7 @@ export class Site {
   );
   readonly qdevice: Qdevice | undefined;
   readonly dampened = new DampenedAttribute(this);
+  readonly longActions = new LongActions(this);
   readonly scores: AgentScores;
   /** The nodes that speak only protocol 1 from their next boot on. */
   readonly oldNodes: Set<string>;
@@ -123,7 +125,8 @@ export class Site {
     this.reality.agentsSurvive = features.agentsSurvive;
     this.reality.alertDuration = () => this.random.between(0, features.alertMs ?? 0);
     this.reality.hidesStarts = features.hidesStarts;
-    this.reality.durationOf = (node, action) => this.durationOf(node, action);
+    this.reality.durationOf = (node, action) =>
+      this.longActions.durationOf(node, action) ?? this.durationOf(node, action);
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
   }
 

@@ -9,8 +9,8 @@ import { makeAnonymous, moveByHand, rebootRemoteInMaintenance, removeRemoteNode 
 import { CONTAINER, GUEST, REMOTE } from '../configuration.js';
 import type { Daemon, Machine } from '../machine.js';
 import { metaAttributes, refresh, standby, ticket } from '../operator.js';
-import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import type { Run } from '../run.js';
+import { OUTAGE_DEADLINE_MS } from '../timings.js';
 import { after, logOf, nodeOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 const TIMEOUTS = { 'election-timeout': '20s', 'join-integration-timeout': '20s' };

@@ -8,10 +8,9 @@ import { readConfiguration } from '../../../../lib/fencing/configuration.js';
 import { SBD_WATCHDOG_TIMEOUT_MS } from '../configuration.js';
 import { PLAIN } from '../features.js';
 import type { Machine } from '../machine.js';
-import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
-import { LAB_TIMINGS } from '../timings.js';
+import { LAB_TIMINGS, OUTAGE_DEADLINE_MS } from '../timings.js';
 import { keepFencerDown, place, rolesOf, type Scenario } from './steps.js';
 
 const fencerOf = ({ site }: Run, { id }: Member) => site.machines.get(id)?.processes.get('fencer');

@@ -4,9 +4,10 @@ import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { pairs } from '../../../harness/cib.js';
 import { REMOTE } from '../configuration.js';
 import { merge, refresh, targetRole } from '../operator.js';
-import { OUTAGE_DEADLINE_MS, Outage } from '../outage.js';
+import { Outage } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
+import { OUTAGE_DEADLINE_MS } from '../timings.js';
 import { after, keepFencerDown, logOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 export const FENCING: Readonly<Record<string, Scenario>> = {

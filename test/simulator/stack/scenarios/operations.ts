@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { meta, pairs } from '../../../harness/cib.js';
 import { clearFailCounts, merge, move, parameter, refresh, remove, standby, targetRole, ticket } from '../operator.js';
-import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import type { Run } from '../run.js';
+import { OUTAGE_DEADLINE_MS } from '../timings.js';
 import { after, logOf, nodeOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 export const OPERATIONS: Readonly<Record<string, Scenario>> = {

@@ -3,9 +3,9 @@ import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { cloneMeta } from '../chores.js';
 import { CONTAINER, GUEST, REMOTE } from '../configuration.js';
 import { cleanUp, move, parameter, refresh, remove, standby, targetRole } from '../operator.js';
-import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { Process } from '../process.js';
 import type { Run } from '../run.js';
+import { OUTAGE_DEADLINE_MS } from '../timings.js';
 import { after, connectionHost, logOf, nodeOf, place, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 /** The remote node gets the requests of a refresh in another partition, which is then fenced. */

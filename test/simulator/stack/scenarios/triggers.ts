@@ -1,7 +1,7 @@
 /** Changes in the status section that must start a transition. */
 import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { ticket } from '../operator.js';
-import { OUTAGE_DEADLINE_MS } from '../outage.js';
+import { OUTAGE_DEADLINE_MS } from '../timings.js';
 import type { Scenario } from './steps.js';
 
 export const TRIGGERS: Readonly<Record<string, Scenario>> = {
