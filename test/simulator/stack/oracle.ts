@@ -29,6 +29,8 @@ export class Oracle {
   checksDependencies = true;
   /** The interlock is a second line of defence, so its action shows a fault in the first. */
   allowsRefusals = false;
+  /** Only a scenario keeps an executor hanging beyond the deadline of an action. */
+  allowsLostResults = false;
   /** The run goes on after a violation that is a documented limit. */
   toleratesLimits = false;
   readonly limitsMet = new Set<string>();
@@ -73,7 +75,8 @@ export class Oracle {
   private read(line: string): void {
     this.hasGivenUp ||= line.includes('Too many failures');
     if (this.site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
-    if (/Invariant violated|internal error:|did not send .* result/.test(line)) this.fail(line);
+    if (/Invariant violated|internal error:/.test(line)) this.fail(line);
+    if (/did not send .* result/.test(line) && !this.allowsLostResults) this.fail(line);
     if (line.includes('Interlock refused') && !this.allowsRefusals) this.fail(line);
   }
 

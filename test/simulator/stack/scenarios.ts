@@ -5,6 +5,7 @@ import { PLAIN } from './features.js';
 import { Run } from './run.js';
 import { AVAILABILITY } from './scenarios/availability.js';
 import { BUILT_IN } from './scenarios/built-in.js';
+import { CARRIED_ACTIONS } from './scenarios/carried-actions.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
 import { LATE_FENCING } from './scenarios/late-fencing.js';
@@ -23,6 +24,7 @@ import { STALLS } from './scenarios/stalls.js';
 import { START_STATE } from './scenarios/start-state.js';
 import type { Scenario } from './scenarios/steps.js';
 import { SURVIVORS } from './scenarios/survivors.js';
+import { TIES } from './scenarios/ties.js';
 import { TRIGGERS } from './scenarios/triggers.js';
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
@@ -45,6 +47,8 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...NOTIFICATIONS,
   ...STALLS,
   ...SLOW_ACTIONS,
+  ...TIES,
+  ...CARRIED_ACTIONS,
   ...LIMITS,
 };
 

@@ -1,9 +1,15 @@
+import assert from 'node:assert/strict';
+import type { Request } from '../../../../cib/operations/request.js';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
 import type { Features } from '../features.js';
+import type { LongAction, Selection } from '../long-actions.js';
 import type { Machine } from '../machine.js';
 import { move } from '../operator.js';
 import type { Run } from '../run.js';
 import type { Site } from '../site.js';
+import { LAB_TIMINGS } from '../timings.js';
+
+export const LONG_TIMINGS = { ...LAB_TIMINGS, longAction: 180_000 };
 
 export interface Scenario {
   readonly features?: Partial<Features>;
@@ -40,6 +46,28 @@ export const connectionHost = (site: Site): Member => nodeOf(site, site.remote.h
 export function rolesOf(site: Site): [Member, Member, Member] {
   const { node: dc } = site.dc as Machine;
   return [dc, ...site.nodelist.filter((node) => node !== dc)] as [Member, Member, Member];
+}
+
+/** Changes the CIB, and waits until the cluster has reacted. */
+export async function apply(run: Run, request: Request): Promise<void> {
+  void run.site.change(run.site.dc, request);
+  await run.pass(2000);
+  await run.until('the DC is idle', () => run.site.isIdle);
+}
+
+/** Returns when the action has begun. It needs `LONG_TIMINGS`. */
+export async function beginLongAction(
+  run: Run,
+  selection: Selection,
+  cause: () => void,
+  onBegin?: (action: LongAction) => void,
+): Promise<LongAction> {
+  const { longActions } = run.site;
+  longActions.prolong(selection, onBegin);
+  cause();
+  await run.pass(60_000, () => !longActions.areOver);
+  assert(!longActions.areOver, 'the long action has not begun');
+  return longActions.begun.at(-1) as LongAction;
 }
 
 export async function place(run: Run, resource: string, node: Member): Promise<void> {

@@ -1,0 +1,183 @@
+/** The DC calculates while actions run. `ties.ts` has the actions that must wait for them. */
+import assert from 'node:assert/strict';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
+import { CONTAINER, OPERATION_TIMEOUT_MS, REMOTE, service } from '../configuration.js';
+import { PLAIN } from '../features.js';
+import type { Selection } from '../long-actions.js';
+import { failService } from '../long-faults.js';
+import { merge, move, parameter, targetRole } from '../operator.js';
+import type { Run } from '../run.js';
+import { OUTAGE_DEADLINE_MS } from '../timings.js';
+import { apply, beginLongAction, LONG_TIMINGS, logOf, place, rolesOf, type Scenario } from './steps.js';
+
+const LONG = { timings: LONG_TIMINGS, hasExtra: true };
+const ONE_SLOT = { ...LONG, options: { ...PLAIN.options, 'batch-limit': 1 } };
+/** Less than `fencing-timeout`. */
+const SLOW_DEVICE_MS = 45_000;
+const CLUSTER_DELAY_MS = 60_000;
+
+const restartSlowly = (run: Run, selection: Selection & { readonly resource: string }) =>
+  beginLongAction(run, selection, () => void run.site.change(run.site.dc, parameter(selection.resource, 1)));
+
+const count = (log: readonly string[], line: RegExp): number => log.filter((text) => line.test(text)).length;
+
+/** `x` loses its node during the long start of another resource. */
+const losesNodeDuringStartOf = (resource: string, isDcLost = false): Scenario => ({
+  features: LONG,
+  async play(run) {
+    const [dc, busy, other] = rolesOf(run.site);
+    await place(run, resource, busy);
+    await place(run, 'x', isDcLost ? dc : other);
+    await restartSlowly(run, { resource, task: 'start' });
+    failService(run, 'x', true);
+    await run.recover();
+  },
+});
+
+export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
+  'a service recovers from the loss of its node during a long start': losesNodeDuringStartOf('a'),
+  'a service recovers from the loss of the DC during a long start': losesNodeDuringStartOf('a', true),
+  'a service recovers from the loss of its node during the long start of the fence device':
+    losesNodeDuringStartOf('fence'),
+  'a fencing and its retry need no free slot': {
+    features: ONE_SLOT,
+    async play(run) {
+      const { site, faults } = run;
+      const [, busy, victim] = rolesOf(site);
+      await place(run, 'fence', busy);
+      await restartSlowly(run, { resource: 'fence', task: 'start' });
+      site.switchFaults.failing = 1;
+      faults.crash(victim.name);
+      const hasFailed = () => count(site.log, /Stonith failed/) > 0;
+      await run.until('the fencing has failed', hasFailed, OUTAGE_DEADLINE_MS);
+      site.switchFaults.failing = 0;
+      await run.until('the retry has succeeded', () => site.power.switched.length > 0, OUTAGE_DEADLINE_MS);
+      await run.recover();
+    },
+  },
+  'a slow fencing is carried over, and not repeated': {
+    features: LONG,
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      await place(run, 'x', dc);
+      faults.rebootsFencedNodes = false;
+      site.power.answerDelay = SLOW_DEVICE_MS;
+      faults.crash(victim.name);
+      await run.until('the device has switched', () => site.power.switched.length > 0);
+      void site.change(site.dc, targetRole('x', 'Stopped'));
+      const during = await logOf(run, SLOW_DEVICE_MS - 5000);
+      assert.match(during, /Result of stop operation for x/);
+      assert.deepEqual(site.reality.places('a'), []);
+      await run.until('a has recovered', () => site.reality.places('a').length > 0, OUTAGE_DEADLINE_MS);
+      assert.equal(count(site.log, /Requesting fencing/), 1, 'the fencing is requested once');
+    },
+  },
+  'a slow unfencing is carried over, and the starts on its node wait': {
+    features: { ...LONG, fencing: 'disk', clone: {} },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'x', dc);
+      faults.rebootsFencedNodes = false;
+      faults.crash(victim.name);
+      await run.pass(OUTAGE_DEADLINE_MS);
+      const begin = site.log.length;
+      site.power.answerDelay = SLOW_DEVICE_MS;
+      site.boot(victim);
+      await run.until('the device has switched', () => !site.reality.revoked.has(victim.name));
+      void site.change(site.dc, targetRole('x', 'Stopped'));
+      await run.pass(SLOW_DEVICE_MS - 5000);
+      assert(!site.reality.of(victim.name).has('c'), 'c has not waited');
+      await run.until('c has started', () => site.reality.of(victim.name).has('c'));
+      assert.equal(count(site.log.slice(begin), /Requesting fencing/), 1, 'the unfencing is requested once');
+    },
+  },
+  'a carried action keeps its deadline': {
+    features: LONG,
+    async play(run) {
+      const { site, faults, oracle } = run;
+      const [dc, busy] = rolesOf(site);
+      await place(run, 'a', busy);
+      await place(run, 'x', dc);
+      await restartSlowly(run, { resource: 'a', task: 'start' });
+      const dueAt = site.timeline.now + LONG_TIMINGS.longAction + OPERATION_TIMEOUT_MS + CLUSTER_DELAY_MS;
+      oracle.allowsLostResults = true;
+      faults.hang(busy, ['executor']);
+      await run.pass(100_000);
+      failService(run, 'x', false);
+      assert.doesNotMatch(await logOf(run, dueAt - site.timeline.now - 2000), /did not send start result/);
+      assert(/did not send start result/.test(await logOf(run, 4000)), 'the start is overdue');
+    },
+  },
+  'a primary without stickiness that loses its remote node keeps its successor': {
+    features: { remote: 'movable', promotionScores: [30, 20, 10, 10] },
+    async play(run) {
+      const { site, faults } = run;
+      const lead = `<rsc_location id="lead" rsc="db-clone" role="Promoted" node="${REMOTE}" score="500"/>`;
+      await apply(run, merge('constraints', lead));
+      assert.equal(site.reality.of(REMOTE).get('db'), 'promoted');
+      faults.rebootsFencedNodes = false;
+      faults.crash(REMOTE);
+      const log = (await logOf(run, 600_000)).split('\n');
+      assert.equal(count(log, /execution of demote operation for db on node/), 0, 'the successor is not demoted');
+      assert.equal(count(log, /execution of promote operation for db/), 1, 'the successor is promoted once');
+    },
+  },
+  'a service recovers while the connection to a fenced remote node is tried': {
+    features: { remote: 'movable', hasExtra: true },
+    async play(run) {
+      const { site, faults } = run;
+      faults.rebootsFencedNodes = false;
+      faults.crash(REMOTE);
+      await run.until('the remote node is fenced', () => site.power.switched.length > 0);
+      await run.until('r has recovered', () => site.reality.places('r').length > 0, 15_000);
+    },
+  },
+  'the slow start of a connection does not revive its old failure': {
+    features: { remote: 'pinned', resourceDefaults: { 'failure-timeout': '0' } },
+    async play(run) {
+      const { site, faults } = run;
+      faults.rebootsFencedNodes = false;
+      faults.crash(REMOTE);
+      await run.until('the remote node is fenced', () => site.power.switched.length > 0);
+      site.remote.boot();
+      await run.until('r is back', () => site.isIdle && site.reality.of(REMOTE).has('r'));
+      await apply(run, targetRole(REMOTE, 'Stopped'));
+      site.remote.daemon?.freeze();
+      void site.change(site.dc, targetRole(REMOTE, 'Started'));
+      await run.pass(8000);
+      site.remote.daemon?.thaw();
+      await run.until('r is back', () => site.isIdle && site.reality.of(REMOTE).has('r'));
+      assert.equal(site.power.switched.length, 1);
+    },
+  },
+  'a parameter change restarts a resource in a guest that has migrated': {
+    features: { guest: { 'allow-migrate': 'true' } },
+    async play(run) {
+      const { site } = run;
+      await place(run, CONTAINER, site.nodelist.find(({ name }) => !site.reality.of(name).has(CONTAINER)) as Member);
+      void site.change(site.dc, parameter('w', 1));
+      assert(/Result of start operation for w/.test(await logOf(run, 10_000)), 'w has restarted');
+    },
+  },
+  "dependants restart after the loss of their prerequisite's node, although one stops slowly": {
+    features: LONG,
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, other, victim] = rolesOf(site);
+      const chain = ['p', 'q', 'z'].map((id) => service(site.configuration, id));
+      const orders = '<rsc_order id="p-q" first="p" then="q"/><rsc_order id="q-z" first="q" then="z"/>';
+      await apply(run, merge('resources', `<resources>${chain.join('')}</resources>`));
+      await apply(run, merge('constraints', `<constraints>${orders}</constraints>`));
+      for (const request of [move('p', victim), move('q', other), move('z', dc)]) await apply(run, request);
+      faults.rebootsFencedNodes = false;
+      const { endsAt } = await beginLongAction(run, { resource: 'z', task: 'stop' }, () => faults.crash(victim.name));
+      const log = await logOf(run, endsAt - site.timeline.now + OUTAGE_DEADLINE_MS);
+      const actions = [...log.matchAll(/execution of (start|stop) operation for ([pqz]) /g)];
+      const sequence = actions.map(([, task, id]) => `${task} ${id}`).join(', ');
+      assert.equal(sequence, 'stop q, start p, start q, start z', `the sequence is: ${sequence}`);
+    },
+  },
+};
