@@ -1,3 +1,5 @@
+import { IN_FLIGHT_BREAKS } from './in-flight-breaks.js';
+
 /** A replacement in a compiled file. */
 export interface Edit {
   readonly file: string;
@@ -165,7 +167,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'the DC waits for a probe behind a surviving start of minutes',
     file: `${CONTROLLER}/transition/execution.js`,
-    from: 'job.deadline += waitMs',
+    from: 'running.deadline += waitMs',
     to: 'return',
     violation: /did not send monitor result/,
   },
@@ -257,7 +259,7 @@ export const BREAKS: readonly Break[] = [
     isQuick: true,
     story: 'stack',
     file: `${CONTROLLER}/dc/dc.js`,
-    from: "this.recalculate('Node state change');",
+    from: "this.recalculate('Node state change', '', isLost ? 'restart' : 'recheck');",
     to: '',
     violation: /timed out waiting until a runs again/,
   },
@@ -533,7 +535,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: "a node is fenced if its executor dies during a former DC's start",
     file: `${CONTROLLER}/dc/dc.js`,
-    from: 'execution.graph.busyNodes.includes(name)',
+    from: 'latest.graph.busyNodes.includes(name)',
     to: 'false',
     violation: /did not match .*\w+ is fenced/,
   },
@@ -1055,6 +1057,9 @@ export const BREAKS: readonly Break[] = [
     file: 'lib/scheduler/graph/in-flight.js',
     from: '...flow.preparationsOf(action, urgent)',
     to: '',
+    also: [
+      { file: 'cib/cluster/history/migration.js', from: "=== 'stop' && hostOfPending(cluster, other)", to: '&& false' },
+    ],
     violation: /to not match .*execution of/,
   },
   {
@@ -1345,4 +1350,5 @@ export const BREAKS: readonly Break[] = [
     violation: /all answer/,
     seed: 208,
   },
+  ...IN_FLIGHT_BREAKS,
 ];

@@ -8,14 +8,15 @@ import { PLAIN } from '../../simulator/stack/features.js';
 register('../../simulator/broken-modules.js', import.meta.url);
 
 /**
- * Mutants that run a resource twice in their scenarios, although the resource history shows the first copy. The
- * interlock cannot stop those that lose a history, or that erase it after a false fencing result.
+ * Mutants that run a resource twice in their scenarios, although the resource history, or a carried action, shows the
+ * first copy. The interlock cannot stop those that lose a history, or that erase it after a false fencing result.
  */
 const MUTANTS = [
   'recovery does not wait for fencing',
   "a resource's priority defeats an abort",
   'on-fail=ignore applies to probes',
   'results of two nodes are ordered by their clocks',
+  'in flight: a late pending entry is not added to the input',
 ];
 const RECOVERY_MS = 60_000;
 

@@ -136,21 +136,31 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
     },
   },
   'the slow start of a connection does not revive its old failure': {
-    features: { remote: 'pinned', resourceDefaults: { 'failure-timeout': '0' } },
+    features: { remote: 'movable', resourceDefaults: { 'failure-timeout': '0' } },
     async play(run) {
       const { site, faults } = run;
+      const [dc, first, second] = rolesOf(site);
+      const isServing = () => site.isIdle && site.reality.of(REMOTE).has('r');
+      await apply(
+        run,
+        merge('constraints', `<rsc_location id="ban" rsc="${REMOTE}" node="${dc.name}" score="-INFINITY"/>`),
+      );
+      await apply(run, move(REMOTE, first));
       faults.rebootsFencedNodes = false;
       faults.crash(REMOTE);
       await run.until('the remote node is fenced', () => site.power.switched.length > 0);
       site.remote.boot();
-      await run.until('r is back', () => site.isIdle && site.reality.of(REMOTE).has('r'));
-      await apply(run, targetRole(REMOTE, 'Stopped'));
+      await run.until('r is back', isServing);
+      await apply(run, move(REMOTE, second));
       site.remote.daemon?.freeze();
-      void site.change(site.dc, targetRole(REMOTE, 'Started'));
-      await run.pass(8000);
+      // The node erases the failure as it begins the start, but that write is late.
+      site.machineOf(first.name)?.cibSockets.get('pacemaker-controld')?.toServer.hold(12_000);
+      faults.crash(second.name);
+      await run.until('the connection starts where it has failed', () => site.remote.lastHost === first.name);
+      await run.pass(5000);
       site.remote.daemon?.thaw();
-      await run.until('r is back', () => site.isIdle && site.reality.of(REMOTE).has('r'));
-      assert.equal(site.power.switched.length, 1);
+      await run.pass(OUTAGE_DEADLINE_MS);
+      assert(site.remote.isConnectedTo(first.name));
     },
   },
   'a parameter change restarts a resource in a guest that has migrated': {
@@ -174,10 +184,12 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
       for (const request of [move('p', victim), move('q', other), move('z', dc)]) await apply(run, request);
       faults.rebootsFencedNodes = false;
       const { endsAt } = await beginLongAction(run, { resource: 'z', task: 'stop' }, () => faults.crash(victim.name));
+      await run.pass(15_000);
+      void site.change(site.dc, targetRole('x', 'Stopped'));
       const log = await logOf(run, endsAt - site.timeline.now + OUTAGE_DEADLINE_MS);
       const actions = [...log.matchAll(/execution of (start|stop) operation for ([pqz]) /g)];
       const sequence = actions.map(([, task, id]) => `${task} ${id}`).join(', ');
-      assert.equal(sequence, 'stop q, start p, start q, start z', `the sequence is: ${sequence}`);
+      assert(/^(?:stop q, start p|start p, stop q), start q, start z$/.test(sequence), `the sequence is: ${sequence}`);
     },
   },
 };

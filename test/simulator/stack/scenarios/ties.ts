@@ -56,6 +56,8 @@ const unban =
   (id: string, node: string): Step =>
   ({ named }) =>
     remove('rsc_location', named(`ban-${id}-${node}`));
+const lead = (node: string): Step =>
+  constraint(`<rsc_location id="lead" rsc="db-clone" role="Promoted" node="${node}" score="500"/>`);
 const order = (first: string, then: string, kind: string): Step =>
   constraint(`<rsc_order id="${first}-${then}" first="${first}" then="${then}" kind="${kind}"/>`);
 const start = (id: string) => () => targetRole(id, 'Started');
@@ -98,6 +100,7 @@ const filling = (...ids: string[]): Step[] => [
 
 const withOptions = (options: Settings) => ({ options: { ...PLAIN.options, ...options } });
 const MIGRATING_GUEST = { guest: { 'allow-migrate': 'true', 'remote-allow-migrate': 'true' } };
+const PROMOTABLE = { promotionScores: [10, 10, 10, 10] };
 const UTILIZATION = withOptions({ 'placement-strategy': 'utilization' });
 
 /** `q` is told to start during the start of `p`. */
@@ -107,6 +110,16 @@ const startsAfter = (node: string, ...ties: Step[]): Case => ({
   cause: start('p'),
   meanwhile: [start('q')],
   waits: [`start q ${node}`],
+});
+
+/** `q` is told to start during the promotion of `db`. */
+const startsAfterPromotion = (...ties: Step[]): Case => ({
+  features: PROMOTABLE,
+  setUp: [add('q'), lead('one'), ...ties],
+  long: 'promote db two',
+  cause: lead('two'),
+  meanwhile: [start('q')],
+  waits: ['start q two'],
 });
 
 const MOVES_ON: Case = {
@@ -130,11 +143,23 @@ const CASES: Readonly<Record<string, Case>> = {
   'a move waits for a long start whose pending entry is erased': { ...MOVES_ON, entry: 'erased' },
   'a mandatory order waits for a long start': startsAfter('two', order('p', 'q', 'Mandatory')),
   'an optional order waits for a long start': startsAfter('two', order('p', 'q', 'Optional')),
+  'a healthy resource does not stop for a start that waits': {
+    ...startsAfter('dc', order('p', 'q', 'Optional'), start('q')),
+    meanwhile: [on('q', 'two')],
+    waits: ['stop q dc', 'start q two'],
+  },
   'a serialized start waits for a long start that it follows': startsAfter('two', order('p', 'q', 'Serialize')),
   'a serialized start waits for a long start that it would precede': startsAfter('two', order('q', 'p', 'Serialize')),
   'a colocated start waits for a long start': startsAfter(
     'one',
     constraint('<rsc_colocation id="q-p" rsc="q" with-rsc="p" score="INFINITY"/>'),
+  ),
+  'an order waits for a long promotion': startsAfterPromotion(
+    on('q', 'two'),
+    constraint('<rsc_order id="db-q" first="db-clone" first-action="promote" then="q" then-action="start"/>'),
+  ),
+  'a colocation waits for a long promotion': startsAfterPromotion(
+    constraint('<rsc_colocation id="q-db" rsc="q" with-rsc="db-clone" with-rsc-role="Promoted" score="INFINITY"/>'),
   ),
   'a member of a group waits for the long start of the one before': {
     ...startsAfter('one'),
@@ -151,10 +176,10 @@ const CASES: Readonly<Record<string, Case>> = {
     waits: ['start p two'],
   },
   'a promotion beyond promoted-max waits for a long demotion': {
-    features: { promotionScores: [10, 10, 10, 10] },
-    setUp: [constraint('<rsc_location id="lead" rsc="db-clone" role="Promoted" node="one" score="500"/>')],
+    features: PROMOTABLE,
+    setUp: [lead('one')],
     long: 'demote db one',
-    cause: constraint('<rsc_location id="lead" rsc="db-clone" role="Promoted" node="two" score="500"/>'),
+    cause: lead('two'),
     waits: ['promote db two'],
   },
   'a clone with notifications waits for the long start of an instance': {
@@ -163,6 +188,26 @@ const CASES: Readonly<Record<string, Case>> = {
     cause: unban('p-clone', 'one'),
     meanwhile: [ban('p-clone', 'two')],
     waits: ['notify p dc', 'stop p two'],
+  },
+  'a clone waits for a long post-notification': {
+    setUp: [addClone({ notify: 'true' }), ban('p-clone', 'one')],
+    long: 'notify p one',
+    cause: unban('p-clone', 'one'),
+    meanwhile: [ban('p-clone', 'two')],
+    waits: ['notify p dc', 'stop p two'],
+  },
+  'an order after a clone waits for a long post-notification': {
+    setUp: [
+      addClone({ notify: 'true' }),
+      ban('p-clone', 'one'),
+      add('q'),
+      on('q', 'two'),
+      order('p-clone', 'q', 'Optional'),
+    ],
+    long: 'notify p one',
+    cause: unban('p-clone', 'one'),
+    meanwhile: [start('q')],
+    waits: ['start q two'],
   },
   'the post-notifications of a long start are sent': {
     setUp: [addClone({ notify: 'true' }), ban('p-clone', 'one')],
@@ -229,6 +274,30 @@ const CASES: Readonly<Record<string, Case>> = {
     meanwhile: [on(REMOTE, 'two')],
     waits: [`migrate_to ${REMOTE} one`],
   },
+  'the move of a remote connection waits for a long probe behind it': {
+    features: { remote: 'movable' },
+    setUp: [on(REMOTE, 'one'), add('p')],
+    long: `probe p ${REMOTE}`,
+    cause: reprobe('p'),
+    meanwhile: [on(REMOTE, 'two')],
+    waits: [`migrate_to ${REMOTE} one`],
+  },
+  'the move of a remote connection waits for a long notification behind it': {
+    features: { remote: 'movable' },
+    setUp: [on(REMOTE, 'one'), addClone({ notify: 'true' }), ban('p-clone', REMOTE)],
+    long: `notify p ${REMOTE}`,
+    cause: unban('p-clone', REMOTE),
+    meanwhile: [on(REMOTE, 'two')],
+    waits: [`migrate_to ${REMOTE} one`],
+  },
+  'the migration of a guest waits for a long notification in it': {
+    features: MIGRATING_GUEST,
+    setUp: [on(CONTAINER, 'one'), ban('x', GUEST), addClone({ notify: 'true' }), ban('p-clone', GUEST)],
+    long: `notify p ${GUEST}`,
+    cause: unban('p-clone', GUEST),
+    meanwhile: [on(CONTAINER, 'two')],
+    waits: [`migrate_to ${CONTAINER} one`],
+  },
   'the migration of a guest waits for a long start in it': {
     features: MIGRATING_GUEST,
     setUp: [on(CONTAINER, 'one'), ban('x', GUEST)],
@@ -237,12 +306,12 @@ const CASES: Readonly<Record<string, Case>> = {
     meanwhile: [on(CONTAINER, 'two')],
     waits: [`migrate_to ${CONTAINER} one`],
   },
-  'a restart in a guest waits for the long migration of that guest': {
+  'a stop in a guest waits for the long migration of that guest': {
     features: MIGRATING_GUEST,
     setUp: [on(CONTAINER, 'one')],
     long: `migrate_to ${CONTAINER} one`,
     cause: on(CONTAINER, 'two'),
-    meanwhile: [restart('w')],
+    meanwhile: [stop('w')],
     waits: [`stop w ${GUEST}`],
     bystander: false,
   },
