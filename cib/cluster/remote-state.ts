@@ -5,7 +5,7 @@ import { addNodeAttributes } from './attributes.js';
 import { configWarning, note, warnOnce } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
-import { isRemoteNode } from './model/relations.js';
+import { isGuest, isRemoteNode } from './model/relations.js';
 import { Role } from './model/role.js';
 import { shutdownRequested } from './node-state.js';
 
@@ -34,6 +34,17 @@ export function determineRemoteStatus(node: Node): void {
     node.online = false;
     node.remoteReset = true;
   }
+}
+
+/**
+ * The connection to a guest stops for the guest's live migration, while its resources keep running. Pacemaker restarts
+ * the guest if it calculates a transition before the next connection.
+ */
+export function awaitsReconnection(node: Node): boolean {
+  if (!isGuest(node) || node.remoteReset || !node.remote.cluster.safeguards) return false;
+  const { container, failed, activeNodes } = node.remote;
+  if (failed || activeNodes.length > 0 || !container.migratable || container.failed) return false;
+  return container.activeNodes.length > 0 && container.activeNodes.every(({ online, unclean }) => online && !unclean);
 }
 
 /** Unpacks the node_state and attributes of a remote or guest node. */

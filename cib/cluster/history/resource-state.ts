@@ -9,6 +9,7 @@ import { bundleOf, isGuest, isRemoteNode } from '../model/relations.js';
 import type { Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
 import { findNode } from '../nodes.js';
+import { awaitsReconnection } from '../remote-state.js';
 import { requireDemote, requireStop, withdrawStop } from '../required-actions.js';
 import { addRunning, block } from '../running.js';
 import type { HistoryProgress } from './node.js';
@@ -51,6 +52,7 @@ function noteProbed(resource: Resource, node: Node): void {
 function fenceForActive(resource: Resource, node: Node): void {
   const { cluster } = resource;
   let reason = `${resource.id} is thought to be active there`;
+  if (awaitsReconnection(node)) return;
   if (isGuest(node)) markFailed(resource);
   else if (!cluster.options.fencingEnabled) return;
   else if (isRemoteNode(node) && node.remote && !node.remote.failed) {

@@ -421,7 +421,7 @@ export class Dc {
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
       // A remote node may be off. The recoveries that wait for it are then planned again.
       if (connects(action) && outcome === 'sent' && !action.parameters['CRM_meta_container'])
-        execution.requestCompletion('restart');
+        this.recalculate('Remote connection attempt');
       // Wait for the node to join or be lost. An immediate transition would only repeat the action.
       if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
     }

@@ -5,6 +5,7 @@ import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import { isRemoteNode } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import { awaitsReconnection } from '../../../cib/cluster/remote-state.js';
 import { fenceUnreachable, scheduleFencing } from '../actions/fence.js';
 import { addOrdering } from './order.js';
 
@@ -146,6 +147,8 @@ function orderNonRecurring(action: Action, node: Node, connection: Resource, sta
 
 function orderOnGuest(action: Action, node: Node, connection: Resource, container: Resource): void {
   if (container.failed) scheduleFencing(node, connection.cluster, 'container failed');
+  else if (awaitsReconnection(node) && !connection.assigned)
+    scheduleFencing(node, connection.cluster, 'it is not reconnected');
   // No node can route the action. Pacemaker leaves it in the graph, where it fails.
   if (connection.cluster.safeguards && !connection.assigned && connection.activeNodes.length === 0)
     action.runnable = false;
@@ -161,8 +164,11 @@ function orderOnGuest(action: Action, node: Node, connection: Resource, containe
     case 'demote':
       // Stopping a failed container implies this action.
       if (container.failed) break;
-      // A resource may have migrated to a guest that is not connected now.
-      if (connection.activeNodes.length === 0 && node.arriving.has(action.resource as Resource))
+      // The guest, or a resource on its way there, may have migrated while it was not connected.
+      if (
+        awaitsReconnection(node) ||
+        (connection.activeNodes.length === 0 && node.arriving.has(action.resource as Resource))
+      )
         afterStart(connection, action, OrderingFlag.none);
       else beforeStop(action, connection, OrderingFlag.none);
       break;
