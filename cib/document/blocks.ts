@@ -11,7 +11,20 @@ export interface PeerWait {
   readonly nodes: readonly string[];
 }
 
-const DELAY_KINDS = ['dc-deadtime', 'transition-delay', 'fencing', 'unfencing', 'load'] as const;
+const DELAY_KINDS = ['dc-deadtime', 'transition-delay', 'fencing', 'unfencing', 'load', 'action'] as const;
+
+/** A resource action that the DC has sent. */
+export interface ActionNotice {
+  /** The transition key. */
+  readonly key: string;
+  /** The task, or `probe`. */
+  readonly task: string;
+  readonly resource: string;
+  /** Including a start-delay. */
+  readonly timeoutMs: number;
+  /** For a post-notification, the task that it reports. */
+  readonly reports?: string | undefined;
+}
 
 /** A wait of the DC that the rest of the CIB does not show. */
 export interface DelayNotice {
@@ -22,6 +35,8 @@ export interface DelayNotice {
   readonly failures: number;
   readonly maxFailures: number;
   readonly nodes: readonly string[];
+  /** Only for the kind `action`, which has one node. */
+  readonly action?: ActionNotice | undefined;
 }
 
 export interface Refusal {
@@ -42,9 +57,16 @@ export interface RefusalNotice extends Refusal {
 
 export const waitValue = ({ phase, nodes }: PeerWait): string => [phase, ...nodes].join(' ');
 
+const actionWords = ({ key, task, resource, timeoutMs, reports }: ActionNotice): string[] => [
+  ...[key, task, resource, String(timeoutMs)],
+  ...(reports ? [reports] : []),
+];
+
 export const delaysValue = (notices: readonly DelayNotice[]): string =>
   notices
-    .map(({ kind, since, failures, maxFailures, nodes }) => [kind, since, failures, maxFailures, ...nodes].join(' '))
+    .map(({ kind, since, failures, maxFailures, nodes, action }) =>
+      [kind, since, failures, maxFailures, ...nodes, ...(action ? actionWords(action) : [])].join(' '),
+    )
     .join(',');
 
 export const refusalsValue = (notices: readonly RefusalNotice[]): string =>
@@ -69,11 +91,14 @@ export function readWaits(states: readonly Element[]): PeerWait[] {
 export function readDelays(states: readonly Element[]): DelayNotice[] {
   return valuesOf(states, WAIT_ATTRIBUTE)
     .flatMap((value) => value.split(','))
-    .flatMap((text) => {
+    .flatMap((text): DelayNotice[] => {
       const [name, ...words] = text.split(' ');
       const kind = DELAY_KINDS.find((each) => each === name);
       const [since = 0, failures = 0, maxFailures = 0] = words.map((word) => Number(word) || 0);
-      return kind ? [{ kind, since, failures, maxFailures, nodes: words.slice(3) }] : [];
+      if (kind !== 'action') return kind ? [{ kind, since, failures, maxFailures, nodes: words.slice(3) }] : [];
+      const [node = '', key = '', task = '', resource = '', timeout, reports] = words.slice(3);
+      const action: ActionNotice = { key, task, resource, timeoutMs: Number(timeout) || 0, reports };
+      return [{ kind, since, failures, maxFailures, nodes: [node], action }];
     });
 }
 

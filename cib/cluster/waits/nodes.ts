@@ -31,21 +31,25 @@ export function* nodeWaits(cluster: Cluster, delays: readonly DelayNotice[], pro
   }
 }
 
+/** The DC reports a request only after a few seconds, and Pacemaker's never does. */
+const UNREPORTED = 'The DC has not reported a fencing request.';
+
 function fencingWait(cluster: Cluster, node: Node, notice: DelayNotice | undefined): Wait {
   const { name } = node;
   const { haveFencing, quorate, options, run } = cluster;
   const lacksQuorum = !quorate && options.noQuorumPolicy !== 'ignore' && !node.online;
-  const [state, step] = !haveFencing
-    ? ['No fence device is configured.', 'Configure one']
+  const history = `See \`stonith_admin --history ${name} --verbose\``;
+  const [missing, state, step] = !haveFencing
+    ? [`a device to fence ${name}`, 'No fence device is configured.', 'Configure one']
     : lacksQuorum
-      ? ['Fencing needs quorum.', 'Restore quorum']
-      : [attemptsText(cluster, notice), `See \`stonith_admin --history ${name} --verbose\``];
+      ? [`quorum to fence ${name}`, 'Fencing needs quorum.', 'Restore quorum']
+      : [`${name}, which needs fencing`, notice ? attemptsText(cluster, notice) : UNREPORTED, history];
   return {
     kind: 'fencing',
-    subject: `fencing of ${name}`,
+    subject: notice ? `fencing of ${name}` : missing,
     node: name,
     ...timing(run.now, notice?.since),
-    detail: `${node.pending ? 'It cannot join' : 'Its resources are not recovered'} until then. ${state}`,
+    detail: `${node.pending ? 'It cannot join' : 'Its resources are not recovered'} until it is fenced. ${state}`,
     remedy: `${step}, or power ${name} off and only then run: stonith_admin --confirm ${name}`,
   };
 }
@@ -60,8 +64,8 @@ const unfencingWait = (cluster: Cluster, { name }: Node, notice: DelayNotice): W
 });
 
 /** There is no deadline: the fencer adds up the timeouts and delays of the devices that it finds. */
-function attemptsText({ options }: Cluster, notice: DelayNotice | undefined): string {
-  if (!notice?.failures) return `The default timeout for each device is ${formatInterval(options.fencingTimeoutMs)}.`;
+function attemptsText({ options }: Cluster, notice: DelayNotice): string {
+  if (!notice.failures) return `The default timeout for each device is ${formatInterval(options.fencingTimeoutMs)}.`;
   const { failures, maxFailures } = notice;
   return failures < maxFailures
     ? `${failures} of ${maxFailures} attempts failed.`

@@ -1,6 +1,8 @@
+import { type ActionNotice, type DelayNotice, readDelays } from '../../document/blocks.js';
 import { int } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
+import type { SentAction } from '../history/in-flight.js';
 import { intervalOf } from '../history/operation.js';
 import { isNewerFailure } from '../history/operation-result.js';
 import { isEndedMonitor, timeOf } from '../history/running.js';
@@ -18,17 +20,51 @@ import { timing, type Wait } from './wait.js';
 /** A transition does not wait for a recurring monitor with a longer start-delay. */
 export const MAX_AWAITED_START_DELAY_MS = 5 * 60 * 1000;
 
-/** The operations that are running, the oldest first. */
-export function operationWaits(cluster: Cluster): Wait[] {
-  const primitives = new Map(primitivesOf(cluster).map((each) => [withoutInstance(each.id), each]));
-  const waits: Wait[] = [];
-  for (const node of cluster.nodes.filter(isReachable))
-    for (const [id, history] of cluster.history.get(node.name) ?? []) {
-      const primitive = primitives.get(withoutInstance(id));
-      if (primitive) waits.push(...runningIn(history).flatMap((entry) => waitFor(primitive, node, entry) ?? []));
-    }
-  return waits.sort((a, b) => (b.elapsedSeconds ?? 0) - (a.elapsedSeconds ?? 0));
+/** What a pending entry or the DC's notice says of an operation. */
+interface Begun extends Omit<ActionNotice, 'task' | 'timeoutMs'>, Partial<Pick<ActionNotice, 'timeoutMs'>> {
+  task: string;
+  readonly interval: number;
+  /** Seconds since 1970-01-01 UTC. */
+  readonly since: number;
 }
+
+export interface RunningOperation {
+  /** As the DC lists it for the scheduler. */
+  readonly sent: SentAction;
+  readonly wait: Wait;
+}
+
+export const delaysOf = ({ cib, dc }: Cluster): DelayNotice[] =>
+  readDelays((cib.child('status')?.elements('node_state') ?? []).filter(({ id }) => id === dc?.id));
+
+/** The DC's slow actions. Pacemaker, and releases up to 0.7.0, publish none. */
+export const publishedActions = (cluster: Cluster): ActionNotice[] =>
+  delaysOf(cluster).flatMap(({ action }) => action ?? []);
+
+/** The operations that have a pending entry, or that the DC has published; the oldest first. */
+export function runningOperations(cluster: Cluster): RunningOperation[] {
+  const primitives = new Map(primitivesOf(cluster).map((each) => [withoutInstance(each.id), each]));
+  const delays = delaysOf(cluster);
+  const found: RunningOperation[] = [];
+  for (const node of cluster.nodes.filter(isReachable)) {
+    const running = [...(cluster.history.get(node.name)?.values() ?? [])].flatMap(runningIn).map(begunBy);
+    for (const { action, nodes, since } of delays) {
+      if (!action || nodes[0] !== node.name) continue;
+      const recorded = running.find(({ key }) => key === action.key);
+      // The entry of a reload looks like that of a probe.
+      if (recorded) recorded.task = action.task;
+      else running.push({ ...action, since, interval: 0 });
+    }
+    for (const begun of running) {
+      const primitive = primitives.get(withoutInstance(begun.resource));
+      const wait = primitive && waitFor(primitive, node, begun);
+      if (wait) found.push({ sent: sentAction(begun, node), wait });
+    }
+  }
+  return found.sort((a, b) => (b.wait.elapsedSeconds ?? 0) - (a.wait.elapsedSeconds ?? 0));
+}
+
+export const operationWaits = (cluster: Cluster): Wait[] => runningOperations(cluster).map(({ wait }) => wait);
 
 /** An operation that has failed can stay pending in the history. */
 function runningIn(history: Element): Element[] {
@@ -39,30 +75,51 @@ function runningIn(history: Element): Element[] {
   );
 }
 
+function begunBy(entry: Element): Begun {
+  const name = entry.get('operation') ?? '';
+  const interval = intervalOf(entry);
+  return {
+    key: entry.get('transition-key') ?? '',
+    task: isProbe(name, interval) ? 'probe' : name,
+    resource: entry.parent?.id ?? '',
+    interval,
+    since: timeOf(entry),
+  };
+}
+
+const sentAction = ({ key, task, resource, reports }: Begun, { name }: Node): SentAction => ({
+  id: key,
+  operation: task,
+  node: name,
+  host: name,
+  resource,
+  ...(reports !== undefined && { reports }),
+});
+
 const ON_FAILURE: Readonly<Record<string, string>> = {
   fence: ', and the node is fenced',
   block: ', and the resource is blocked',
   standby: ', and the node goes into standby',
 };
 
-function waitFor(primitive: Primitive, node: Node, entry: Element): Wait | undefined {
-  const name = entry.get('operation') ?? '';
-  const interval = intervalOf(entry);
+function waitFor(primitive: Primitive, node: Node, begun: Begun): Wait | undefined {
+  const { task, interval } = begun;
+  const name = task === 'probe' ? 'monitor' : task;
   const meta = operationMeta(primitive, node, name, interval, findConfig(primitive, name, interval));
   const delayMs = int(meta.get('start-delay'), 0);
   if (interval > 0 && delayMs > MAX_AWAITED_START_DELAY_MS) return undefined;
-  const task = isProbe(name, interval) ? 'probe' : name;
   const consequence = ON_FAILURE[onFailOf(primitive, name, interval, meta.get('on-fail'))] ?? '';
+  const end = task === 'notify' ? 'the cluster goes on without it' : `it fails${consequence}`;
   const delay = delayMs > 0 ? ' The times include its start-delay.' : '';
   return {
     kind: 'operation',
-    subject: `${task} of ${entry.parent?.id} on ${node.name}`,
+    subject: `${task} of ${begun.resource} on ${node.name}`,
     node: node.name,
     resource: withoutInstance(primitive.id),
     task,
-    ...timing(primitive.cluster.run.now, timeOf(entry), int(meta.get('timeout'), 0) + delayMs),
-    detail: `Dependent actions and the next transition wait for its result.${delay}`,
-    remedy: `If it hangs, ${inspection(primitive, node)}. At the timeout it fails${consequence}.`,
+    ...timing(primitive.cluster.run.now, begun.since, begun.timeoutMs ?? int(meta.get('timeout'), 0) + delayMs),
+    detail: `Actions that depend on it wait for its result.${delay}`,
+    remedy: `If it hangs, ${inspection(primitive, node)}. At the timeout ${end}.`,
   };
 }
 

@@ -1,10 +1,10 @@
 /** What the cluster is waiting for. */
-import { type DelayNotice, readDelays, readWaits } from '../../document/blocks.js';
+import { type DelayNotice, readWaits } from '../../document/blocks.js';
 import { tryInterval } from '../../time/interval.js';
 import { peerBlock } from '../blocks.js';
 import type { Cluster } from '../model/cluster.js';
 import { nodeWaits } from './nodes.js';
-import { operationWaits } from './operations.js';
+import { delaysOf, operationWaits } from './operations.js';
 import { timing, type Wait } from './wait.js';
 
 export interface WaitOptions {
@@ -29,7 +29,7 @@ export function waitsOf(cluster: Cluster, { isLive = false, program = 'crm' }: W
   // Only a DC records quorum and the states of nodes.
   if (isLive && !cluster.dc) return [...(peers.length > 0 ? peers : [ELECTION]), ...operationWaits(cluster)];
   if (states.length === 0) return [];
-  const delays = readDelays(states.filter(({ id }) => id === cluster.dc?.id));
+  const delays = delaysOf(cluster);
   return [
     ...peers,
     ...quorumWaits(cluster, program),

@@ -21,7 +21,7 @@ import { describeOverdue } from '../transition/result.js';
 import { Transitions } from '../transition/transitions.js';
 import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
-import type { Delay } from './delays.js';
+import { actionDelay, type Delay } from './delays.js';
 import { Dispatcher } from './dispatch.js';
 import { FencingRequests } from './fencing.js';
 import { Heartbeat } from './heartbeat.js';
@@ -101,7 +101,12 @@ export class Dc {
   get delays(): Delay[] {
     const { running, calculation, fencing, host } = this;
     const nodes = running ? host.options.loads.throttling((node) => running.hasQueued(node)) : [];
-    return [...calculation.delays, ...fencing.delays, ...(nodes.length > 0 ? [{ kind: 'load', nodes } as const] : [])];
+    return [
+      ...calculation.delays,
+      ...fencing.delays,
+      ...(nodes.length > 0 ? [{ kind: 'load', nodes } as const] : []),
+      ...this.transitions.running.all.flatMap((each) => actionDelay(each, this.keyOf(each.action, each.transition))),
+    ];
   }
 
   private get running(): TransitionExecution | undefined {

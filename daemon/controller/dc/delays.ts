@@ -1,11 +1,23 @@
 import type { DelayNotice } from '../../../cib/document/blocks.js';
+import type { RunningAction } from '../transition/running.js';
+import { operationOf } from './in-flight.js';
 
 /** A current wait of the DC. */
 export interface Delay
   extends Pick<DelayNotice, 'kind' | 'nodes'>,
-    Partial<Pick<DelayNotice, 'failures' | 'maxFailures'>> {
+    Partial<Pick<DelayNotice, 'failures' | 'maxFailures' | 'action'>> {
   /** On the controller's clock. By default, when it was first reported. */
   readonly startedAt?: number;
+}
+
+/** @param key the action's transition key */
+export function actionDelay({ action, beganAt }: RunningAction, key: string): Delay[] {
+  const { node, resource, timeout, parameters } = action;
+  if (!node || !resource) return [];
+  const isReport = parameters['CRM_meta_notify_type'] === 'post';
+  const reports = isReport ? parameters['CRM_meta_notify_operation'] : undefined;
+  const notice = { key, task: operationOf(action), resource: resource.id, timeoutMs: timeout, reports };
+  return [{ kind: 'action', nodes: [node.name], startedAt: beganAt, action: notice }];
 }
 
 /** Tracks for how long each of the DC's delays has lasted. */
@@ -28,7 +40,7 @@ export class DelayTimes {
     if (known.size + delays.length === 0) return [];
     this.known = new Map();
     this.deadline = undefined;
-    return delays.flatMap(({ kind, nodes, startedAt, failures = 0, maxFailures = 0 }) => {
+    return delays.flatMap(({ kind, nodes, startedAt, failures = 0, maxFailures = 0, action }) => {
       const key = `${kind} ${startedAt ?? (kind === 'load' ? '' : nodes)}`;
       const start = startedAt ?? now;
       const times = known.get(key) ?? {
@@ -36,7 +48,7 @@ export class DelayTimes {
         since: time() - Math.round((now - start) / 1000),
       };
       this.known.set(key, times);
-      if (now >= times.dueAt) return [{ kind, since: times.since, failures, maxFailures, nodes }];
+      if (now >= times.dueAt) return [{ kind, since: times.since, failures, maxFailures, nodes, action }];
       this.deadline = Math.min(this.deadline ?? Infinity, times.dueAt);
       return [];
     });

@@ -22,7 +22,7 @@ export function waitsFor({ resource, primitives }: Subject, options: WaitOptions
     inputs.some(
       (action) => action.node?.name === node && (id === undefined || id === withoutInstance(action.resource?.id ?? '')),
     );
-  // Without an ordering, an action still waits for a free slot or for the end of the running transition.
+  // Without an ordering, an action still waits for a free slot or a tied operation, and on Pacemaker for any.
   const waitsForAny = isQueued && !all.some((wait) => wait.node !== undefined && isInput(wait));
   return all.filter((wait) => {
     switch (wait.kind) {

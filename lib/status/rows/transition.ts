@@ -1,8 +1,8 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isPendingEntry } from '../../../cib/cluster/placement/instances.js';
+import { delaysOf } from '../../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
-import { readDelays } from '../../../cib/document/blocks.js';
 import { holdsIn, isHeld, isRemovalHold, withoutHolds } from '../../../cib/merge/holds.js';
 import { int } from '../../../cib/number/int.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -30,13 +30,12 @@ export async function pendingTransition(
   });
 }
 
-function hasFencingFailed({ cib, dc, nodes }: Cluster): boolean {
-  const state = dc && cib.child('status')?.child('node_state', dc.id);
-  return readDelays(state ? [state] : []).some(
+function hasFencingFailed(cluster: Cluster): boolean {
+  return delaysOf(cluster).some(
     (delay) =>
       delay.kind === 'fencing' &&
       delay.failures > 0 &&
-      nodes.some(({ name, unclean }) => unclean && delay.nodes.includes(name)),
+      cluster.nodes.some(({ name, unclean }) => unclean && delay.nodes.includes(name)),
   );
 }
 

@@ -409,6 +409,21 @@ t.test('the DC publishes throttling only while it holds up an action', async (t)
   t.equal(awaiting(node), '');
 });
 
+t.test('the DC publishes an action once it is slow', async (t) => {
+  const node = new Bench();
+  node.group([1, 4, 5]);
+  const graph = readGraph(
+    parseXml(`<transition_graph transition_id="1" cluster-delay="60s"><synapse><action_set>
+      <rsc_op id="1" operation="notify" on_node="node5" on_node_uuid="5"><primitive id="db" class="lsb" type="db"/>
+      <attributes CRM_meta_timeout="90000" CRM_meta_notify_type="post" CRM_meta_notify_operation="start"/></rsc_op>
+      </action_set></synapse></transition_graph>`),
+  );
+  node.step({ kind: 'scheduled', ...node.ticket('schedule'), graph, inputFile: undefined });
+  t.equal(awaiting(node), '');
+  node.wait();
+  t.match(awaiting(node), /^action 1000 0 0 node5 1:1:0:\S+ notify db 90000 start$/);
+});
+
 t.test('the DC publishes transition-delay', async (t) => {
   const node = new Bench({ 'transition-delay': '15s' });
   node.group([1, 4, 5]);

@@ -36,6 +36,14 @@ const CASES: Readonly<Record<string, readonly [Incident, RegExp]>> = {
     /stop of x on n1 \(6m40s so far, timeout 20s exceeded\).*the node is fenced/s,
   ],
   'a probe': [{ resources, operations: [['x', 'monitor', 'n3', PENDING]] }, /probe of x on n3/],
+  'a notification': [
+    { resources, states: notice('action', '0 0 n2 1:2:0:x notify x 100000 start') },
+    /^Waiting for notify of x on n2 \(12s so far, timeout 1m40s\).*goes on without it/s,
+  ],
+  'a start whose entry was erased': [
+    { resources, states: notice('action', '0 0 n2 1:2:0:x start x 20000') },
+    /^Waiting for start of x on n2 \(12s so far, timeout 20s\)/,
+  ],
   'only Corosync': [
     { ...FENCED, states: COROSYNC_ONLY },
     /n3, which runs only Corosync \(1m30s so far\).*no timeout.*crm cluster start n3.*crm cluster stop n3/s,
@@ -45,14 +53,18 @@ const CASES: Readonly<Record<string, readonly [Incident, RegExp]>> = {
     /1m30s so far, timeout 2m.*It is fenced/s,
   ],
   'a join': [{ ...FENCED, nodes: ['n1', '~n2'] }, /^Waiting for n2 to join\n/],
-  'fencing under an older DC': [LOST, /fencing of n3\n.*each device is 1m.*--confirm n3/s],
+  'unreported fencing': [LOST, /for n3, which needs fencing\n.*not reported a fencing request.*--confirm n3/s],
+  fencing: [{ ...LOST, states: notice('fencing', '0 10 n3') }, /for fencing of n3 .*each device is 1m/s],
   'failing fencing': [{ ...LOST, states: notice('fencing', '3 10 n3') }, /n3 \(12s so far\).*3 of 10 attempts/s],
   'abandoned fencing': [{ ...LOST, states: notice('fencing', '10 10 n3') }, /gave up after attempt 10/],
   'fencing of a node that has returned': [
     { ...FENCED, nodes: ['n1', '~n2'], states: notice('fencing', '0 10 n2') },
     /fencing of n2.*cannot join/s,
   ],
-  'no quorum': [{ ...LOST, quorum: false }, /for quorum.*cluster start n3.*Fencing needs quorum/s],
+  'no quorum': [
+    { ...LOST, quorum: false },
+    /for quorum.*cluster start n3.*for quorum to fence n3.*Fencing needs quorum/s,
+  ],
   'no DC': [{ resources, nodes: [] }, /election of a DC/],
   'dc-deadtime': [{ ...LOST, states: notice('dc-deadtime', '0 0 n3') }, /n3 to start \(12s so far, timeout 20s\)/],
   'transition-delay': [
@@ -78,6 +90,19 @@ t.test('the status, why and the web UI name the same waits', async (t) => {
       `${name}: web UI`,
     );
   }
+});
+
+t.test("a pending entry and the DC's notice are one wait", async (t) => {
+  const states = notice('action', '0 0 n3 2:2:0:x reload x 20000');
+  const waits = waitsOf(scheduled({ resources, operations: [['x', 'monitor', 'n3', PENDING]], states }));
+  t.same(
+    waits.map(({ subject }) => subject),
+    ['reload of x on n3'],
+  );
+});
+
+t.test('without a fence device, no fencing is awaited', async (t) => {
+  t.match(waitsOf(scheduled({ ...LOST, resources })), [{ kind: 'fencing', subject: 'a device to fence n3' }]);
 });
 
 t.test('stale records are not waits', async (t) => {
@@ -122,5 +147,5 @@ t.test('why names only the waits that concern the resource', async (t) => {
 
 t.test('the progress line names the running operation, not a queued one', async (t) => {
   t.equal(progressText(scheduled(STARTING), 2000), 'Waiting (2 s): start of y on n2 (6m40s so far, timeout 10m)');
-  t.equal(progressText(scheduled(LOST), 2000), 'Waiting (2 s): fencing of n3');
+  t.equal(progressText(scheduled(LOST), 2000), 'Waiting (2 s): n3, which needs fencing');
 });
