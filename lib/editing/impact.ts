@@ -1,4 +1,5 @@
 /** The actions that a change would cause. */
+export { rebalancedStarts } from './impact/awaited.js';
 export { impactOfEdits, predictEdits, withStatus } from './impact/edits.js';
 export { foldedImpactText, isLongPlan } from './impact/fold.js';
 export * from './impact/impact.js';

@@ -1132,6 +1132,14 @@ export interface Results {
       interrupts: boolean;
       /** Why the transition cannot complete */
       stalled?: string;
+      /** Running actions that the change must wait for */
+      awaited?: Array<{
+        /** start, probe, notify, fencing … */
+        action: string;
+        resource?: string;
+        node: string;
+        timeoutSeconds?: number;
+      }>;
       /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
       byPacemaker?: boolean;
       /** Effects that wait for the end of maintenance mode, or for a resource to be managed */
@@ -1731,6 +1739,14 @@ export interface Results {
       interrupts: boolean;
       /** Why the transition cannot complete */
       stalled?: string;
+      /** Running actions that the change must wait for */
+      awaited?: Array<{
+        /** start, probe, notify, fencing … */
+        action: string;
+        resource?: string;
+        node: string;
+        timeoutSeconds?: number;
+      }>;
       /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
       byPacemaker?: boolean;
       /** Effects that wait for the end of maintenance mode, or for a resource to be managed */
@@ -1762,6 +1778,14 @@ export interface Results {
     interrupts: boolean;
     /** Why the transition cannot complete */
     stalled?: string;
+    /** Running actions that the change must wait for */
+    awaited?: Array<{
+      /** start, probe, notify, fencing … */
+      action: string;
+      resource?: string;
+      node: string;
+      timeoutSeconds?: number;
+    }>;
     /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
     byPacemaker?: boolean;
     /** Effects that wait for the end of maintenance mode, or for a resource to be managed */
@@ -1792,6 +1816,14 @@ export interface Results {
       interrupts: boolean;
       /** Why the transition cannot complete */
       stalled?: string;
+      /** Running actions that the change must wait for */
+      awaited?: Array<{
+        /** start, probe, notify, fencing … */
+        action: string;
+        resource?: string;
+        node: string;
+        timeoutSeconds?: number;
+      }>;
       /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
       byPacemaker?: boolean;
       /** Effects that wait for the end of maintenance mode, or for a resource to be managed */

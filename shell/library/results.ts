@@ -172,6 +172,14 @@ export interface Plan {
     interrupts: boolean;
     /** Why the transition cannot complete */
     stalled?: string;
+    /** Running actions that the change must wait for */
+    awaited?: Array<{
+      /** start, probe, notify, fencing … */
+      action: string;
+      resource?: string;
+      node: string;
+      timeoutSeconds?: number;
+    }>;
     /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
     byPacemaker?: boolean;
     /** Effects that wait for the end of maintenance mode, or for a resource to be managed */

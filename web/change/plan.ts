@@ -3,7 +3,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { quoteWords } from '../../lib/command/quote.js';
-import { exposureSummary, sectionsOf } from '../../lib/editing/impact.js';
+import { impactWarnings, sectionsOf } from '../../lib/editing/impact.js';
 import { readJournal, revisionOf, undoEdits } from '../../lib/editing/journal.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
@@ -140,7 +140,7 @@ async function planOperation(client: LiveClient, request: OperationRequest, requ
     sections: impact ? sectionsOf(impact) : [],
     isOperation: true,
     remarks,
-    warnings: [...notes, ...(impact?.exposures ?? []).map(exposureSummary)],
+    warnings: [...notes, ...(impact ? impactWarnings(impact) : [])],
     plan_id: id,
     digest: id ?? digestOf(impact?.effects),
   };

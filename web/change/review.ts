@@ -6,7 +6,7 @@ import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { defaultChecks, type Verification } from '../../lib/editing/checks.js';
-import { exposureSummary, type Impact, sectionsOf } from '../../lib/editing/impact.js';
+import { type Impact, impactWarnings, sectionsOf } from '../../lib/editing/impact.js';
 import { errorOf, PlanRefused, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
@@ -67,7 +67,7 @@ export async function review(client: CibClient, draft: PreviewedEdits, requester
     // pcs has printed some of the findings already.
     remarks: draft.remarks.filter((remark) => !verdict.findings.some(({ text }) => text === remark)),
     errors: [...objections, ...textsOf(true)],
-    warnings: [...textsOf(false), ...warnings, ...(impact.exposures ?? []).map(exposureSummary)],
+    warnings: [...textsOf(false), ...warnings, ...impactWarnings(impact)],
     needsForce: !verdict.accepted || objections.length > 0,
     changes: diff ? diffLinesOf(await changesIn(diff)) : [],
     ...impact,

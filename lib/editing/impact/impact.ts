@@ -1,5 +1,6 @@
 import { firstOf } from '../../../cib/order/lists.js';
 import { formatDate } from '../../../cib/time/format.js';
+import { formatInterval } from '../../../cib/time/interval.js';
 import { localTime } from '../../../cib/time/local.js';
 import type { GroupIndex } from '../../../cib/view/view.js';
 import type { Exposure, ScheduledChange } from '../../prediction/exposure.js';
@@ -28,6 +29,8 @@ export interface Impact {
   readonly [DOUBTS]?: readonly Doubt[];
   /** Why the transition cannot complete, if it could before the change. The effects that wait for ever are `blocked`. */
   readonly stalled?: string;
+  /** The running actions that some of the effects must wait for. */
+  readonly awaited?: readonly AwaitedAction[] | undefined;
   /** The effects come from the installed Pacemaker's scheduler, because it disagrees with ours. */
   readonly byPacemaker?: true;
   /** The effects that follow when maintenance mode ends, or when unmanaged resources are managed again. */
@@ -37,6 +40,30 @@ export interface Impact {
   /** To fold its text. */
   readonly [GROUPS]?: GroupIndex;
 }
+
+export interface AwaitedAction {
+  /** `start`, `probe`, `notify`, `fencing` … */
+  readonly action: string;
+  readonly resource?: string;
+  readonly node: string;
+  readonly timeoutSeconds?: number;
+}
+
+const MAX_NAMED_ACTIONS = 3;
+
+function awaitedActionText({ action, resource, node, timeoutSeconds }: AwaitedAction): string {
+  const timeout = timeoutSeconds === undefined ? '' : ` (timeout ${formatInterval(timeoutSeconds * 1000)})`;
+  return `${action} of ${resource === undefined ? node : `${resource} on ${node}`}${timeout}`;
+}
+
+const awaitedLines = ({ awaited }: Impact): string[] =>
+  awaited ? [`The change waits for the running ${firstOf(awaited.map(awaitedActionText), MAX_NAMED_ACTIONS)}`] : [];
+
+/** What a page shows beside the sections. */
+export const impactWarnings = (impact: Impact): string[] => [
+  ...awaitedLines(impact),
+  ...(impact.exposures ?? []).map(exposureSummary),
+];
 
 /** The interruptions that time rules and other timers will cause within a day, as a result of the change. */
 export interface TimedImpact {
@@ -108,6 +135,7 @@ export function impactText(impact: Impact, isShadow = false, fold: Fold = (effec
     .join('');
   return [
     plannedText(impact, isShadow, fold),
+    ...awaitedLines(impact).map((line) => `${line}\n`),
     later && `${DEFERRED_HEADING}:\n${later}`,
     ...timed.map((each) => timedText({ ...each, effects: fold(each.effects) })),
     ...exposures.map((each) => `WARNING: ${exposureSummary(each)}\n`),
@@ -137,7 +165,7 @@ function timedText(timed: TimedImpact): string {
   return `${timedHeading(timed)}:\n${timed.effects.map((effect) => `  * ${effectText(effect)}\n`).join('')}`;
 }
 
-export function exposureSummary({ node, resources, reason }: Exposure): string {
+function exposureSummary({ node, resources, reason }: Exposure): string {
   const outage = resources.length > 0 ? `${resources.join(', ')} would not be recovered` : undefined;
   return `new single point of failure: if ${node} fails, ${[outage, reason].filter(Boolean).join('; ')}`;
 }

@@ -15,6 +15,7 @@ import { stallOf } from '../../scheduler/graph/stall.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Edits } from '../workspace/merge.js';
 import { doubtsAbout, otherCourses, withAlternatives } from './alternatives.js';
+import { awaitedBy } from './awaited.js';
 import { Causes, type Evidence } from './causes.js';
 import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
 import { withGroups } from './fold.js';
@@ -93,9 +94,11 @@ async function predictActions(
   if (erased.length > 0) impact = withInterruptions(impact, interruptionsUntilProbed(after, erased));
   const deferred = await deferredEffects(base, after, runs.summary);
   const renamed = await runs.causes.renamed();
+  const awaited = awaitedBy(impact.effects, { before, hold: hold?.cluster, after }, installed !== undefined);
   const whole: Impact = {
     ...impact,
     effects: byService(impact.effects, after, scheduled, renamed),
+    ...(awaited.length > 0 && { awaited }),
     ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled, renamed) }),
     ...(timed.length > 0 && { timed }),
   };

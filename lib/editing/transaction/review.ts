@@ -85,7 +85,8 @@ export class Review {
     await settings.test?.(edits.cib, client);
     const impact = reviewer.planned || this.isGuarded ? await forecaster.impact(edits, this.status) : undefined;
     if (this.isGuarded) await this.guard(edits, verdict, impact);
-    if (impact && this.isNew([impactText(impact)])) await reviewer.planned?.(impact, edits);
+    // The end of a running action does not change the plan.
+    if (impact && this.isNew([impactText({ ...impact, awaited: undefined })])) await reviewer.planned?.(impact, edits);
     await reviewer.approved?.(edits, impact);
   }
 

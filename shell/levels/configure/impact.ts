@@ -1,7 +1,7 @@
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { findElements } from '../../../lib/clients/cib/find.js';
 import type { Plan } from '../../../lib/editing/transaction.js';
-import { flag, list, maybe, object, oneOf, type Shape, text } from '../../answer/shape.js';
+import { flag, list, maybe, number, object, oneOf, type Shape, text } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { impactTextFor } from '../../plan/impact-text.js';
@@ -30,6 +30,18 @@ export const IMPACT_OUTPUT: Shape = object({
   effects: list('effect', EFFECT_OUTPUT),
   interrupts: flag('A running resource is interrupted, or a node is fenced'),
   stalled: maybe(text('Why the transition cannot complete')),
+  awaited: maybe(
+    list(
+      'action',
+      object({
+        action: text('start, probe, notify, fencing …'),
+        resource: maybe(text()),
+        node: text(),
+        timeoutSeconds: maybe(number()),
+      }),
+      'Running actions that the change must wait for',
+    ),
+  ),
   byPacemaker: maybe(
     flag("The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's"),
   ),

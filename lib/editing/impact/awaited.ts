@@ -1,0 +1,78 @@
+/** The running actions that a change must wait for, by the scheduler's rule. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { SENT_ACTION } from '../../../cib/cluster/history/in-flight.js';
+import type { Action } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { delaysOf, type RunningOperation, runningOperations } from '../../../cib/cluster/waits/operations.js';
+import { Element } from '../../../cib/xml/element.js';
+import { rescheduled } from './course.js';
+import type { AwaitedAction, Effect } from './impact.js';
+
+interface Running extends Pick<RunningOperation, 'sent'> {
+  readonly action: AwaitedAction;
+}
+
+function runningIn(cluster: Cluster): Running[] {
+  const operations = runningOperations(cluster).map(({ sent, wait: { resource = '', timeoutSeconds } }): Running => {
+    const timeout = timeoutSeconds !== undefined && { timeoutSeconds };
+    return { sent, action: { action: sent.operation, resource, node: sent.node, ...timeout } };
+  });
+  const fencing = delaysOf(cluster)
+    .filter(({ kind, failures, maxFailures }) => (kind === 'fencing' || kind === 'unfencing') && failures < maxFailures)
+    .map(
+      ({ kind, nodes: [node = ''] }): Running => ({
+        sent: { id: `${kind} ${node}`, operation: 'stonith', node, host: node },
+        action: { action: kind, node },
+      }),
+    );
+  return [...operations, ...fencing];
+}
+
+/** The keys of the running actions that hold up one of the subjects, if they are in flight as in the DC's input. */
+function keysAwaited(cluster: Cluster, running: readonly Running[], subjects: ReadonlySet<string>): string[] {
+  const status = cluster.cib.child('status')?.clone();
+  for (const { sent } of running) status?.append(new Element(SENT_ACTION, { ...sent }));
+  const waiting = [...(rescheduled(cluster, status).graph?.waiting ?? [])];
+  return waiting
+    .filter(([{ task, intervalMs }]) => !intervalMs && task !== 'notify')
+    .filter(([{ resource, node }]) => subjects.has(resource ? withoutInstance(resource.id) : (node?.name ?? '')))
+    .map(([, { key }]) => key);
+}
+
+const startsIn = ({ actions }: Cluster): Action[] =>
+  actions.filter(({ task, optional, pseudo }) => task === 'start' && !optional && !pseudo);
+
+/**
+ * The primitives that were about to start anyway, and only get another node to balance the load, or to follow such a
+ * one. Almost any change can do that, so it does not wait for them.
+ */
+export function rebalancedStarts(before: Cluster, after: Cluster): Set<string> {
+  const due = new Map(startsIn(before).map(({ key, node }) => [key, node?.name]));
+  const shifted = startsIn(after).filter(({ key, node }) => due.has(key) && due.get(key) !== node?.name);
+  const isTie = ({ key, resource }: Action): boolean =>
+    [...(resource?.candidates.values() ?? [])].some(
+      ({ node, score }) => node.name === due.get(key) && score === resource?.assignedScore,
+    );
+  return new Set(shifted.some(isTie) ? shifted.map(({ resource }) => withoutInstance(resource?.id ?? '')) : []);
+}
+
+interface Runs {
+  readonly before: () => Cluster;
+  /** The scheduler's result for the stop that precedes the change. */
+  readonly hold: Cluster | undefined;
+  readonly after: Cluster;
+}
+
+/** @param isPacemaker its DC waits for every running action */
+export function awaitedBy(
+  effects: readonly Effect[],
+  { before, hold, after }: Runs,
+  isPacemaker: boolean,
+): AwaitedAction[] {
+  const running = effects.length > 0 ? runningIn(hold ?? after) : [];
+  if (running.length === 0) return [];
+  const subjects = new Set(effects.map(({ subject }) => withoutInstance(subject)));
+  for (const name of rebalancedStarts(before(), after)) subjects.delete(name);
+  const keys = new Set((hold ? [hold, after] : [after]).flatMap((cluster) => keysAwaited(cluster, running, subjects)));
+  return running.filter(({ sent }) => isPacemaker || keys.has(sent.id)).map(({ action }) => action);
+}
