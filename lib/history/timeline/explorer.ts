@@ -132,7 +132,13 @@ export class Explorer {
     const end = events.findIndex(
       ({ kind, nodes }, at) => at > begin && nodes[0] === node && kind.startsWith('transition'),
     );
-    return events.slice(begin, end < 0 ? undefined : events[end]?.kind === 'transition' ? end : end + 1);
+    const limit = end < 0 ? events.length : events[end]?.kind === 'transition' ? end : end + 1;
+    // A slow action outlasts its transition.
+    const isOwn = ({ kind, event }: DescribedEvent): boolean =>
+      kind === 'action' &&
+      event?.['interval'] === 0 &&
+      ['transition', 'coordinator'].every((field) => event[field] === events[begin]?.event?.[field]);
+    return [...events.slice(begin, limit), ...events.slice(limit).filter(isOwn)];
   }
 
   /** All lines of all nodes, or of some, in the order of time. */
