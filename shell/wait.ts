@@ -27,10 +27,13 @@ export async function waiterOf(session: Session): Promise<Waiter> {
   };
 }
 
-/** @throws WaitTimeout, NoDc */
-export async function idleCluster(session: Session): Promise<Cluster> {
+/**
+ * @param orUntil ends the wait before the cluster is idle
+ * @throws WaitTimeout, NoDc
+ */
+export async function idleCluster(session: Session, orUntil = (_: Cluster): boolean => false): Promise<Cluster> {
   const { waitForIdle } = await import('../lib/editing/live.js');
-  const wait = async (client: CibClient) => waitForIdle(client, await waiterOf(session), { needsDc: true });
+  const wait = async (client: CibClient) => waitForIdle(client, await waiterOf(session), { needsDc: true, orUntil });
   if (!session.env['CIB_shadow']) return wait(await session.cib());
   return (await import('./levels/cib/shadow.js')).withCluster(session, wait);
 }

@@ -8,8 +8,8 @@ export {
   awaitedLines,
   busyAmong,
   isSettled,
-  operationsInFlight,
   pendingActions,
+  resourcesInFlight,
   transitionOf,
 } from './live/pending.js';
 export { resourcesToStop } from './live/removed.js';

@@ -1,6 +1,5 @@
 /** Rolls back a trial that another process has made, from what the cluster has kept of it. */
 
-import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Trial } from '../../cib/document/trial.js';
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { parseRenames } from '../../cib/merge/recorded.js';
@@ -12,7 +11,7 @@ import { versionsOfTrial } from '../clients/cib/other-trial.js';
 import { ownerName, pendingTrial, pendingTrialContent, type TrialContent } from '../clients/cib/trial.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { changesSince, entryOf } from '../editing/journal.js';
-import { operationsInFlight, Stopwatch, waitUntil } from '../editing/live.js';
+import { resourcesInFlight, Stopwatch, waitUntil } from '../editing/live.js';
 import { Follower, type FollowerContext } from './follower.js';
 import type { TrialEnd } from './outcome.js';
 import { followRecovery } from './recovery.js';
@@ -79,8 +78,7 @@ export async function rollBackOverdue(client: CibClient, context: FollowerContex
       // The trial itself may have broken the fencing.
       const waitedMs = fencing.since(awaitsFencing ? 'unclean' : undefined);
       if (awaitsFencing) return waitedMs >= cluster.options.fencingTimeoutMs || 'poll';
-      const busy = operationsInFlight(cluster).map(({ parent }) => withoutInstance(parent?.id ?? ''));
-      return canAct(cluster) && !busy.some((name) => follower?.expected.scope.has(name));
+      return canAct(cluster) && !resourcesInFlight(cluster).some((name) => follower?.expected.scope.has(name));
     });
     if (!(await isDue())) return undefined;
     const stopTimeoutMs = canAct(last) ? undefined : last.options.fencingTimeoutMs;

@@ -9,9 +9,9 @@ import { repeated } from '../../cib/order/lists.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Impact } from '../editing/impact.js';
-import { predictEdits, scheduleConfigured, withStatus } from '../editing/impact.js';
+import { predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Goal } from '../editing/live.js';
-import { instancesNamed, operationsInFlight, pendingActions } from '../editing/live.js';
+import { instancesNamed, pendingActions, resourcesInFlight } from '../editing/live.js';
 import type { Edits } from '../editing/workspace.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
@@ -65,10 +65,7 @@ const nameOf = ({ resource }: Action): string => withoutInstance(resource?.id ??
 
 /** The primitives that have a scheduled or running action. */
 export const busyIn = (cluster: Cluster): Set<string> =>
-  new Set([
-    ...pendingActions(cluster).map(nameOf),
-    ...operationsInFlight(cluster).map(({ parent }) => withoutInstance(parent?.id ?? '')),
-  ]);
+  new Set([...pendingActions(cluster).map(nameOf), ...resourcesInFlight(cluster)]);
 
 /** @param judged those of the command's goals that the verdict covers */
 export async function expectationOf(
@@ -102,9 +99,9 @@ export async function expectationOf(
     ({ resource, interval }) => interval > 0 && busy.has(resource) && !changed.has(resource),
   );
   const failing = new Set(relapses.map(operationOf));
+  const rebalanced = rebalancedStarts(before, after);
   const scope = new Set([
-    ...planned,
-    ...withNewActions(before, after),
+    ...[...planned, ...withNewActions(before, after)].filter((name) => !rebalanced.has(name)),
     ...named.flatMap((resource) => [...within(resource)].map(({ id }) => withoutInstance(id))),
     ...changed,
   ]);

@@ -1,6 +1,7 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { runningOperations } from '../../cib/cluster/waits/operations.js';
 import { repeated } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
@@ -79,6 +80,7 @@ export class Follower {
   async follow(timeoutMs = this.context.timeoutMs, isHasty = false): Promise<Outcome> {
     const { expected, log, context } = this;
     const declared = new Set(this.written.declared);
+    const earlier = new Set(runningOperations(expected.before).map(({ sent }) => sent.id));
     const ending: Ending = {
       givesUp(cluster) {
         if (context.isInterrupted?.()) return true;
@@ -87,7 +89,10 @@ export class Follower {
         return isHasty ? failures.length > 0 : repeats(failures);
       },
       awaits(cluster) {
-        if (!expected.impact) return () => true;
+        if (!expected.impact) {
+          const isStillBusy = runningOperations(cluster).some(({ sent }) => earlier.has(sent.id));
+          return (name) => !(isStillBusy && expected.busy.has(name));
+        }
         const { isOwn } = attribute(expected, log.results, cluster);
         const places = placesIn(cluster);
         const isUp = (name: string): boolean => places.get(name)?.some(({ state }) => state === 'active') === true;

@@ -4,6 +4,8 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isRemote } from '../../cib/cluster/model/node.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { operationWaits } from '../../cib/cluster/waits/operations.js';
+import { isLasting } from '../../cib/cluster/waits/wait.js';
 import { equal } from '../../cib/xml/element.js';
 import { type Goal, missedGoal, placementOf, servingNodes, startDeferredBy } from '../editing/live.js';
 import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
@@ -53,6 +55,12 @@ function disturbancesOf({ before, cib, epoch }: Expectation, cluster: Cluster): 
   ];
 }
 
+/** A slow probe outside the scope is that of a refresh, and a slow notification can be older than the change. */
+const hasForeignAction = ({ scope }: Expectation, cluster: Cluster): boolean =>
+  operationWaits(cluster)
+    .filter(isLasting)
+    .some(({ task, resource = '' }) => (task === 'probe' || task === 'notify') && !scope.has(resource));
+
 /**
  * A change is responsible for its scope. If nothing else can have caused an action, it is responsible for that too,
  * because agents can set attributes that no plan foresees.
@@ -62,7 +70,8 @@ export function attribute(expected: Expectation, results: readonly OperationReco
   const disturbances = disturbancesOf(expected, cluster);
   const failed = results.filter((each) => each.failed && !each.isMasked);
   const isEarlier = (result: OperationRecord): boolean => isSpontaneous(expected, result);
-  const isOnlyCause = !failed.some(isEarlier) && busy.size === 0 && (disturbances.length === 0 || !impact);
+  const isDisturbed = impact !== undefined && (disturbances.length > 0 || hasForeignAction(expected, cluster));
+  const isOnlyCause = !failed.some(isEarlier) && busy.size === 0 && !isDisturbed;
   // A cleanup or a failure-timeout can start these at any time.
   const broken = new Set(impact ? recordedFailures(before).map(({ resource }) => resource) : []);
   const isCaused = (name: string): boolean => scope.has(name) || (isOnlyCause && !broken.has(name));

@@ -6,7 +6,7 @@ import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { MAX_AWAITED_START_DELAY_MS } from '../../../cib/cluster/waits/operations.js';
+import { MAX_AWAITED_START_DELAY_MS, publishedActions } from '../../../cib/cluster/waits/operations.js';
 import { waitLines, waitSummary } from '../../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -14,12 +14,16 @@ import { waitingText } from '../../os/progress.js';
 import { instancesNamed } from './state.js';
 
 /** Whether a scheduled cluster has nothing more to do, and nothing is under way. */
-export const isSettled = (cluster: Cluster): boolean => !cluster.actions.some(isPending) && !hasActionInFlight(cluster);
+export const isSettled = (cluster: Cluster): boolean =>
+  pendingActions(cluster).length === 0 && !hasActionInFlight(cluster);
 
-function isPending(action: Action): boolean {
-  const { optional, pseudo, runnable, task } = action;
-  return !optional && !pseudo && runnable && task.toLowerCase() !== 'notify' && !isPostponed(action);
-}
+/** The actions that are due, also those that wait for an operation in flight. */
+export const pendingActions = ({ actions, graph }: Cluster): Action[] =>
+  actions.filter((action) => {
+    const { optional, pseudo, runnable, task } = action;
+    const canRun = runnable || graph?.waiting?.has(action);
+    return !optional && !pseudo && canRun && task.toLowerCase() !== 'notify' && !isPostponed(action);
+  });
 
 /** Whether an action is a recurring monitor with a long start-delay. Transitions do not wait for those either. */
 const isPostponed = ({ meta }: Action): boolean =>
@@ -27,9 +31,13 @@ const isPostponed = ({ meta }: Action): boolean =>
 
 const actionText = ({ id, key, node }: Action): string => `\tAction ${id}: ${key}${node ? `\ton ${node.name}` : ''}`;
 
-export const pendingActions = ({ actions }: Cluster): Action[] => actions.filter(isPending);
+export const hasActionInFlight = (cluster: Cluster): boolean => resourcesInFlight(cluster).length > 0;
 
-export const hasActionInFlight = (cluster: Cluster): boolean => operationsInFlight(cluster).length > 0;
+/** The primitives that have a running action. */
+export const resourcesInFlight = (cluster: Cluster): string[] => [
+  ...operationsInFlight(cluster).map(resourceOf),
+  ...publishedActions(cluster).map(({ resource }) => withoutInstance(resource)),
+];
 
 export function operationsInFlight({ cib, actions }: Cluster): Element[] {
   // History names the instances of anonymous clones without their numbers.
@@ -51,15 +59,22 @@ export function transitionOf(entry: Element): string {
   return `${number}:${dc}`;
 }
 
+/** By then the DC has seen a change, and has published the actions that it began before. */
+const PUBLICATION_MS = 8000;
+
 /**
- * For a cluster that never becomes idle, such as one with a resource that keeps failing. Transitions run one at a time,
- * and only the first one that the status does not show yet can be older than the first call.
- * @returns a function that tells whether the transition that was running at its first call has ended
+ * For a cluster that does not become idle, because a resource keeps failing or an action is slow. Only the first
+ * transition that the status does not show yet can be older than the first call.
+ * @returns a function that tells whether the CIB shows the actions that were running at its first call
  */
-export function transitionWatch(): (cluster: Cluster) => boolean {
+export function sentActionsWatch(): (cluster: Cluster) => boolean {
   const seen = new Set<string>();
   let known: number | undefined;
-  return ({ cib }) => {
+  let start: number | undefined;
+  return (cluster) => {
+    const { cib, run } = cluster;
+    start ??= run.now;
+    if (run.now - start >= PUBLICATION_MS && publishedActions(cluster).length > 0) return true;
     // A result that no transition asked for has the number -1.
     for (const transition of operationsIn(cib).map(transitionOf)) if (!transition.startsWith('-')) seen.add(transition);
     known ??= seen.size;
@@ -82,15 +97,15 @@ export function historyOf(cluster: Cluster, id: string): Element[] {
  * A pending stop replaces the record of the start, so such a resource can look stopped before it is.
  */
 export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
-  const scheduled = cluster.actions.filter(
-    (action) => isPending(action) && !['monitor', 'delete'].includes(action.task),
-  );
+  const scheduled = pendingActions(cluster).filter(({ task }) => !['monitor', 'delete'].includes(task));
   const running = operationsIn(cluster.cib).filter(
     (entry) => entry.get('rc-code') === '193' && entry.get('operation') !== 'monitor',
   );
+  const published = publishedActions(cluster).filter(({ task }) => !['probe', 'monitor', 'delete'].includes(task));
   const names = new Set([
     ...scheduled.map(({ resource }) => withoutInstance(resource?.id ?? '')),
     ...running.map(resourceOf),
+    ...published.map(({ resource }) => withoutInstance(resource)),
   ]);
   const all = cluster.resources.flatMap((top) => [...within(top)]);
   const busy = new Set(all.filter((each) => partNames(each).some((name) => names.has(name))).map(({ xml }) => xml.id));
@@ -100,9 +115,9 @@ export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
 const keyOf = (entry: Element): string | undefined => entry.get('operation_key');
 
 /** Lists the pending actions in reverse order, as Pacemaker does. */
-export const pendingLines = ({ actions }: Cluster): string[] => [
+export const pendingLines = (cluster: Cluster): string[] => [
   'Pending actions:',
-  ...actions.filter(isPending).reverse().map(actionText),
+  ...pendingActions(cluster).reverse().map(actionText),
 ];
 
 export const progressText = (cluster: Cluster, elapsedMs: number, given?: string): string =>
@@ -119,14 +134,14 @@ function awaitedText(cluster: Cluster): string | undefined {
   const waits = waitsOf(cluster);
   const operations = waits.filter(({ kind }) => kind === 'operation');
   // Actions that are runnable need neither quorum nor a pending node.
-  const ignored = cluster.actions.some(isPending) ? ['quorum', 'corosync-only'] : [];
+  const ignored = pendingActions(cluster).length > 0 ? ['quorum', 'corosync-only'] : [];
   const wait = operations[0] ?? waits.find(({ kind }) => !ignored.includes(kind));
   const more = operations.length > 1 ? ` and ${operations.length - 1} more` : '';
   return wait && `${waitSummary(wait)}${more}${waits.some(({ kind }) => kind === 'load') ? ', throttled' : ''}`;
 }
 
-function scheduledText({ actions }: Cluster): string {
-  const pending = actions.filter(isPending);
+function scheduledText(cluster: Cluster): string {
+  const pending = pendingActions(cluster);
   const action = pending.find(({ task }) => task !== 'monitor') ?? pending[0];
   const example = action && [action.task, action.resource?.id, action.node && `on ${action.node.name}`].filter(Boolean);
   const more = pending.length > 1 ? ` and ${pending.length - 1} more` : '';

@@ -112,7 +112,7 @@ export class OrderedRemoval {
     this.checkHold(found.cib);
     const ids = found.ids.filter((id) => !this.abandoned.has(id));
     if (ids.length === 0) return false;
-    const [{ busyAmong, transitionWatch }, { foresee }, { waitForIdle }, { activeResources }] = await Promise.all([
+    const [{ busyAmong, sentActionsWatch }, { foresee }, { waitForIdle }, { activeResources }] = await Promise.all([
       import('../live/pending.js'),
       import('../live/foresee.js'),
       import('../live/wait.js'),
@@ -134,11 +134,11 @@ export class OrderedRemoval {
     policy.stopping?.(ids);
     // If the cluster was busy or the epoch changed, a start that only the DC knows of may be in flight.
     const wasSteady = (await hold.apply(ids, policy.confirmWithin)) === found.epoch && !found.isBusy;
-    const hasTransitionEnded = transitionWatch();
+    const showsSentActions = sentActionsWatch();
     const orUntil = (now: Cluster): boolean =>
       hold.isReleased ||
       !hold.isInForce(now.cib) ||
-      ((wasSteady || hasTransitionEnded(now)) && notStoppedIn(now).length === 0);
+      ((wasSteady || showsSentActions(now)) && notStoppedIn(now).length === 0);
     const cluster = await waitForIdle(client, policy.waiter, { needsDc: true, orUntil }).catch((error: unknown) => {
       if (!(error instanceof CibError)) throw error;
       this.throwUnlessForced(ids, `did not stop (${error.message})`);

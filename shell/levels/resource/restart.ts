@@ -1,5 +1,5 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Presence } from '../../../lib/editing/live.js';
 import { command } from '../../level.js';
 import { asksFirst, reportingOf } from '../../outcome/change.js';
 import { failure, rejection, succeeded } from '../../result.js';
@@ -58,13 +58,6 @@ async function confirmStop(session: Session, ids: readonly string[]): Promise<vo
   await confirmRehearsed(session, async (other) => succeeded(await setMeta(other, ids, 'target-role', 'Stopped')));
 }
 
-type Active = ReadonlyMap<string, Presence>;
-
-async function activeWhenIdle(session: Session): Promise<Active> {
-  const { activeResources } = await import('../../../lib/editing/live.js');
-  return activeResources(await idleCluster(session));
-}
-
 /** @returns the problems, a line each */
 async function restart(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
@@ -78,10 +71,13 @@ async function restart(session: Session, ids: readonly string[]): Promise<string
 async function start(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   session.say('info', `ordering ${ids.join(', ')} to start`);
-  const active = (await setMeta(session, ids, 'target-role', 'Started')) ? await activeWhenIdle(session) : undefined;
-  const isHealthy = (presence?: Presence): boolean =>
-    presence !== undefined && presence.nodes.size > presence.failedOn.size;
-  return ids
-    .filter((id) => !isHealthy(active?.get(id)))
-    .map((id) => `${id} did not start: see \`crm resource why ${id}\``);
+  const { activeResources, busyAmong } = await import('../../../lib/editing/live.js');
+  const downIn = (cluster: Cluster): string[] => {
+    const active = activeResources(cluster);
+    return ids.filter((id) => (active.get(id)?.nodes.size ?? 0) <= (active.get(id)?.failedOn.size ?? 0));
+  };
+  const isDone = (cluster: Cluster): boolean => downIn(cluster).length + busyAmong(cluster, ids).length === 0;
+  const isSet = await setMeta(session, ids, 'target-role', 'Started');
+  const down = isSet ? downIn(await idleCluster(session, isDone)) : ids;
+  return down.map((id) => `${id} did not start: see \`crm resource why ${id}\``);
 }
