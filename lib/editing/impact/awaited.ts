@@ -21,7 +21,7 @@ function runningIn(cluster: Cluster): Running[] {
     .filter(({ kind, failures, maxFailures }) => (kind === 'fencing' || kind === 'unfencing') && failures < maxFailures)
     .map(
       ({ kind, nodes: [node = ''] }): Running => ({
-        sent: { id: `${kind} ${node}`, operation: 'stonith', node, host: node },
+        sent: { id: `${kind} ${node}`, operation: kind, node, host: node },
         action: { action: kind, node },
       }),
     );
