@@ -23,6 +23,7 @@ export interface HistoryProgress {
   onFail: OnFail;
   lastFailure: Element | undefined;
   readonly stopNeeded: Resource[];
+  readonly needsProbe: boolean;
 }
 
 /** Derives the state of a node's resources from its history. */
@@ -53,7 +54,9 @@ function unpackHistory(cluster: Cluster, node: Node, entry: Element, stopNeeded:
 
   const roleElsewhere = resource.role;
   resource.role = Role.unknown;
-  const progress: HistoryProgress = { onFail: 'ignore', lastFailure: undefined, stopNeeded };
+  // A new connection erases a guest's history, and its monitors start again. No entry then shows the parameters in use.
+  const needsProbe = cluster.safeguards && node.kind !== 'cluster' && operations.every((each) => intervalOf(each) > 0);
+  const progress: HistoryProgress = { onFail: 'ignore', lastFailure: undefined, stopNeeded, needsProbe };
   const sorted = byAge(operations, cluster);
   for (const operation of sorted) applyOperation(resource, node, operation, progress);
   noteRecurring(resource, node, sorted);

@@ -17,7 +17,7 @@ import type { HistoryProgress } from './node.js';
 /** Applies the state and recovery that result from a resource's history on a node. */
 export function applyHistoryState(resource: Resource, node: Node, progress: HistoryProgress): void {
   const knownActive = resource.role > Role.stopped;
-  if (resource.role !== Role.unknown) noteProbed(resource, node);
+  if (resource.role !== Role.unknown && !progress.needsProbe) noteProbed(resource, node);
   if (knownActive && !node.online && !node.maintenance && resource.managed) fenceForActive(resource, node);
   const onFail = node.unclean ? 'ignore' : progress.onFail;
   handleFailure(resource, node, onFail, knownActive, progress.stopNeeded);
