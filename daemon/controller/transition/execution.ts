@@ -47,8 +47,6 @@ interface Job {
   running: RunningAction | undefined;
 }
 
-const isReached = (limit: number, count: number): boolean => limit > 0 && count >= limit;
-
 const disconnects = (action: GraphAction): boolean => action.task === 'stop' && isOfConnection(action);
 
 /** Milliseconds; 0 unless the action starts a recurring monitor. */
@@ -144,12 +142,18 @@ export class TransitionExecution {
     const { action } = job.synapse;
     if (!this.isWanted(job)) return false;
     if (action.kind === 'pseudo' || action.kind === 'fencing') return true;
-    // One slow action would use up the limit that a high load sets, so carried actions count only against the option.
-    if (isReached(this.graph.batchLimit, this.running.size) || isReached(this.loadLimit, this.pending)) return false;
+    if (this.isFull) return false;
     // The scheduler does not order notifications before the stop of their connection.
     if (disconnects(action) && this.running.useConnection(action)) return false;
     return job.nodes.every((node) => this.hasCapacity(node, action));
   };
+
+  /** One slow action would use up the limit that a high load sets, so carried actions count only against the option. */
+  private get isFull(): boolean {
+    const { graph, loadLimit, running } = this;
+    if (graph.batchLimit > 0 && running.slotsUsed() >= graph.batchLimit) return true;
+    return loadLimit > 0 && running.slotsUsed(graph.id) >= loadLimit;
+  }
 
   /**
    * A recurring monitor restores no service, so other actions get the free slots first. A monitor yields for at most
@@ -183,7 +187,7 @@ export class TransitionExecution {
     const { jobs, migrations } = this.running.loadOn(node);
     const { migrationLimit } = this.graph;
     if (jobs >= this.limits.perNode(node)) return false;
-    return !(isMigration(action) && isReached(migrationLimit, migrations));
+    return !(isMigration(action) && migrationLimit > 0 && migrations >= migrationLimit);
   }
 
   private begin(job: Job, now: number): void {

@@ -41,8 +41,11 @@ export class RunningActions {
     return [...this.actions];
   }
 
-  get size(): number {
-    return this.actions.size;
+  /** The number of actions that count against a cluster-wide limit, as a fencing does not: of one transition, or of all. */
+  slotsUsed(transition?: number): number {
+    const counts = (each: RunningAction): boolean =>
+      each.action.kind !== 'fencing' && (transition ?? each.transition) === each.transition;
+    return this.all.filter(counts).length;
   }
 
   add(running: RunningAction): void {
