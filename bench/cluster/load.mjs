@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { inNamespace } from '../../dist/js/test/harness/namespace.js';
 import { median, options, printRow, until } from './common.mjs';
-import { NEEDED, OURS, PACEMAKER, withStack } from './stack.mjs';
+import { NEEDED, OURS, REFERENCE, withStack } from './stack.mjs';
 
 const COUNT = Number(options.resources);
 /** Pacemaker applies a new load-threshold only every 30 s. */
@@ -36,21 +36,16 @@ async function cut(stack, figures) {
 
 async function measure(stack) {
   const figures = {};
-  // The nodes have their own /tmp. For a build there, they would run the host's Pacemaker instead.
-  stack.run(`ls '${stack.bin}/pacemakerd'`);
   await pause(SETTLING_MS);
   figures['memory per node, empty, MB'] = stack.total('memory') / 3;
   figures["  daemons' CPU for that, s"] = await cpuOf(stack, async () => {
-    stack.configure(COUNT, '10s');
-    figures['probe and start all, s'] = await until('all resources run', () => stack.active() === COUNT);
-    stack.idle();
+    figures['probe and start all, s'] = await stack.startAll(COUNT);
   });
   await pause(10_000);
   figures['CPU for 30 s of monitors, s'] = await cpuOf(stack, () => pause(30_000));
   figures['memory per node, at work, MB'] = stack.total('memory') / 3;
   figures['crm_mon -1, ms'] = commandTime(stack, 'crm_mon -1');
-  stack.run('crm_attribute -N node2 -n standby -v on');
-  figures['evacuate a node, s'] = await until('node2 is empty', () => stack.active(['node1', 'node3']) === COUNT);
+  figures['evacuate a node, s'] = await stack.evacuate(COUNT);
   stack.run('crm_attribute -N node2 -n standby -v off');
   stack.idle();
   await cut(stack, figures);
@@ -59,7 +54,7 @@ async function measure(stack) {
 
 if (inNamespace(NEEDED)) {
   const ours = await withStack(OURS, 3, measure);
-  const theirs = await withStack(options.ref || PACEMAKER, 3, measure);
-  printRow(`${COUNT} resources on Corosync`, ['ours', options.ref ? 'reference' : 'Pacemaker', 'ratio']);
+  const theirs = await withStack(REFERENCE.bin, 3, measure);
+  printRow(`${COUNT} resources on Corosync`, ['ours', REFERENCE.title, 'ratio']);
   for (const [name, figure] of Object.entries(ours)) printRow(name, [figure, theirs[name], figure / theirs[name]]);
 }

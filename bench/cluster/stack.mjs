@@ -10,7 +10,9 @@ import { options, until } from './common.mjs';
 export const OURS = at('dist', 'bin');
 /** The bin directories of this build and of those that --ref names. */
 export const BUILDS = [OURS, ...options.ref.split(',').filter(Boolean)].map((bin) => resolve(bin));
-export const PACEMAKER = '/usr/sbin';
+const PACEMAKER = '/usr/sbin';
+/** What this build is compared with. */
+export const REFERENCE = options.ref ? { bin: BUILDS[1], title: 'reference' } : { bin: PACEMAKER, title: 'Pacemaker' };
 export const NEEDED = ['corosync', 'pacemakerd', 'nsenter', 'setpriv'];
 const TICKS_PER_SECOND = 100;
 
@@ -54,6 +56,8 @@ class Stack {
       await this.machines.boot(node, { commands: new Map() });
       this.run(SET_UP.replaceAll('$0', join(this.directory, node)), node);
     }
+    // The nodes have their own /tmp. For a build there, they would run the host's Pacemaker instead.
+    this.run(`ls '${this.bin}/pacemakerd'`);
     for (const node of this.nodes) this.machines.start(node, this.shell('exec pacemakerd'));
     await this.online();
     this.run(`crm_attribute -n stonith-enabled -v false
@@ -86,6 +90,20 @@ class Stack {
     const file = join(this.directory, 'resources.xml');
     writeFileSync(file, `<resources>${Array.from({ length: count }, primitive).join('')}</resources>`);
     this.run(`cibadmin --replace --scope resources --xml-file ${file}`);
+  }
+
+  /** @returns the seconds until all new resources run */
+  async startAll(count) {
+    this.configure(count, '10s');
+    const seconds = await until('all resources run', () => this.active() === count);
+    this.idle();
+    return seconds;
+  }
+
+  /** @returns the seconds until all resources run without node2, which stays in standby */
+  evacuate(count) {
+    this.run('crm_attribute -N node2 -n standby -v on');
+    return until('node2 is empty', () => this.active(['node1', 'node3']) === count);
   }
 
   /** How many resources run on these nodes, by the agent's files: the cluster is not polled while it is timed. */
