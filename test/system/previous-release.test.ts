@@ -3,6 +3,7 @@
 import t, { type Test } from 'tap';
 import { buildPackage, formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { disableThrottling } from '../harness/debian/outages.js';
 import { hasReleasedCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 import { acknowledged, whileWriting } from '../harness/debian/writer.js';
@@ -18,6 +19,23 @@ location app-next app 50: node2
 primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
 clone dbs db meta promotable=true
 ${Array.from({ length: 30 }, (_, index) => `primitive r${index} ocf:pacemaker:Dummy op monitor interval=5s`).join('\n')}
+commit`;
+
+/** Logs its starts and stops. They wait while the resource's gate exists. */
+const GATED_AGENT = `#!/bin/sh
+case $1 in start | stop)
+  echo "$1 $OCF_RESOURCE_INSTANCE" >> /run/actions
+  while [ -e /run/gate-$OCF_RESOURCE_INSTANCE ]; do sleep 0.1; done
+esac
+exec /usr/lib/ocf/resource.d/pacemaker/Dummy "$@"`;
+
+const GATED_RESOURCES = `primitive slow ocf:site:Gated op start timeout=600s op monitor interval=1s meta target-role=Stopped
+primitive dependant ocf:site:Gated
+primitive unrelated ocf:site:Gated op monitor interval=1s
+order slow-first Mandatory: slow dependant
+location slow-place slow inf: node1
+location dependant-place dependant inf: node3
+location unrelated-place unrelated inf: node3
 commit`;
 
 /** Its deadline is beyond the test's timeout. */
@@ -72,6 +90,34 @@ async function failOver(t: Test, hosts: DebianHosts, from: string, to: string): 
   await hosts.boot(from);
   await waitForNodes(hosts);
   await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /Promoted: \[/);
+}
+
+async function assertNoProtocolErrors(t: Test, hosts: DebianHosts): Promise<void> {
+  const findErrors = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
+  t.same(await hosts.each((host) => hosts.run(host, findErrors)), ['', '', '']);
+}
+
+async function recoverDuringStart(t: Test, hosts: DebianHosts): Promise<void> {
+  const actions = async (host: string) => (await hosts.run(host, 'cat /run/actions')).trim().split('\n');
+  await disableThrottling(hosts);
+  t.match(await hosts.run('node2', 'crmadmin -Dq'), 'node2', 'the DC runs this release');
+  await hosts.each((host) => hosts.write(host, '/usr/lib/ocf/resource.d/site/Gated', GATED_AGENT, '755'));
+  await hosts.run('node2', 'crm -w configure', GATED_RESOURCES);
+  await hosts.run('node1', 'touch /run/gate-slow');
+  await hosts.run('node2', 'crm resource start slow');
+  await hosts.until('node1', 'grep "start slow" /run/actions');
+
+  await hosts.run('node3', 'rm /run/Dummy-unrelated.state');
+  await hosts.until('node3', 'test -e /run/Dummy-unrelated.state');
+  const recovery = ['start unrelated', 'stop unrelated', 'start unrelated'];
+  t.match(await hosts.until('node2', 'crm_mon -1', /unrelated\s.*Started node3/), /slow\s.*Starting node1/);
+  t.same(await actions('node3'), recovery, 'the unrelated service is recovered, and the dependant waits');
+
+  await hosts.run('node1', 'rm /run/gate-slow; crm_resource --wait');
+  t.same(await actions('node1'), ['start slow'], 'the slow start is neither interrupted nor repeated');
+  t.same(await actions('node3'), [...recovery, 'start dependant'], 'the dependant starts afterwards');
+  t.match(await hosts.run('node2', 'crmadmin -Dq'), 'node2', 'the DC has not changed');
+  await assertNoProtocolErrors(t, hosts);
 }
 
 /** In a login shell, the commands are those of the release that the node runs. */
@@ -145,9 +191,11 @@ const STAGES: Record<string, Stage> = {
   },
   async 'the upgrade has left nothing behind'(t, hosts) {
     t.same(await hosts.each((host) => hosts.run(host, SYSTEM_FILES)), original);
-    const findErrors = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
-    t.same(await hosts.each((host) => hosts.run(host, findErrors)), ['', '', '']);
+    await assertNoProtocolErrors(t, hosts);
   },
+  // The remaining node has the longest uptime, so it becomes the DC.
+  'two nodes go back': (t, hosts) => upgrade(t, hosts, '--back node1 node3', ['node1', 'node3']),
+  'a DC of this release recovers a service during a slow start on the previous one': recoverDuringStart,
 };
 
 if (!hasReleasedCommit(PREVIOUS_COMMIT)) t.plan(0, `commit ${PREVIOUS_COMMIT} is not in this clone`);
