@@ -22,9 +22,17 @@ const SERVICES: Readonly<Record<string, Service>> = {
 };
 
 const HOSTS = ['node1', 'node2', 'node3'];
-/** Like the devices of docs/first-cluster.md, it has a monitor and a list of hosts. */
-const CONFIGURE_DEVICE = `crm resource param power set pcmk_host_list ${HOSTS.join(',')}
-crm configure show power | grep -q monitor || crm configure monitor power 20s`;
+/**
+ * Replaces the set-up's device with one for each host, as in docs/first-cluster.md. Their timeouts are far longer than
+ * the guide's, so that a recovery cannot succeed by waiting for them.
+ */
+const CONFIGURE_DEVICES = `for host in ${HOSTS.join(' ')}; do
+  crm configure primitive fence-$host stonith:fence_power params plug=$host pcmk_host_list=$host \\
+    op start timeout=600s op monitor interval=20s timeout=600s
+  crm configure location fence-$host-elsewhere fence-$host -inf: $host
+done
+crm -w resource stop power
+crm -w configure delete power`;
 const SELECTED = new RegExp(process.env['CELLS'] ?? '');
 
 type NamedCell = readonly [string, Cell];
@@ -47,7 +55,7 @@ async function runOnFreshHosts(t: Test, service: Service, cells: NamedCell[]): P
   t.teardown(() => hosts.end());
   const client = await service.setUp(hosts);
   t.teardown(() => client.stop());
-  await hosts.run('node1', CONFIGURE_DEVICE);
+  await hosts.run('node1', CONFIGURE_DEVICES);
   await service.complete(hosts);
   await client.start();
   await client.served();

@@ -73,11 +73,20 @@ export async function assertHealthy(t: Test, hosts: DebianHosts): Promise<void> 
   t.notMatch(output, /\[(?:mount-point-missing|\w+-differs)\]/, 'no false alarm');
 }
 
-/** Asserts that a new resource starts. A node that returns with only Corosync running blocks every start. */
-export async function assertStartsResource(t: Test, hosts: DebianHosts, host: string): Promise<void> {
+/**
+ * Asserts that a new resource starts. A node that returns with only Corosync running blocks every start.
+ * @param beforeRemoval runs before the resource is removed again, which waits for an idle cluster
+ */
+export async function assertStartsResource(
+  t: Test,
+  hosts: DebianHosts,
+  host: string,
+  beforeRemoval?: () => unknown,
+): Promise<void> {
   await hosts.run(host, 'crm configure primitive later ocf:pacemaker:Dummy');
   const status = await hosts.until(host, 'crm_mon -1r', /\* later\s.*Started/);
   t.notMatch(status, /: pending|UNCLEAN/, 'a resource starts after the fenced host has booted');
+  await beforeRemoval?.();
   await hosts.run(host, 'crm -w resource stop later; crm -w configure delete later');
 }
 

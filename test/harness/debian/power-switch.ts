@@ -47,14 +47,14 @@ async function operate(outlets: Outlets, action: string, host: string): Promise<
 export class PowerSwitch {
   /** While it hangs, it accepts requests, and never performs or answers them. */
   hangs = false;
-  /** The actions of those requests. */
+  /** Those requests: `reboot node2`. */
   readonly unanswered: string[] = [];
   private readonly server: Server;
 
   constructor(outlets: Outlets, address: string) {
     this.server = createServer(({ url = '' }, response) => {
       const [, action = '', host = ''] = url.split('/');
-      if (this.hangs) return void this.unanswered.push(action);
+      if (this.hangs) return void this.unanswered.push(`${action} ${host}`);
       operate(outlets, action, host).then(
         (text) => response.end(text),
         (error) => response.writeHead(400).end(String(error)),

@@ -68,7 +68,7 @@ export async function runCell(t: Test, hosts: DebianHosts, service: Service, cli
   t.comment(await hosts.run(survivor, 'crm_mon -1rf'));
   await hosts.boot(victim);
   // The victim must not block the cluster, whether it has rejoined or stays out.
-  await assertStartsResource(t, hosts, survivor);
+  await assertStartsResource(t, hosts, survivor, () => cell.fault.release?.(t, site));
 
   await cell.fault.repair?.(site);
   await service.rejoin?.(t, site);

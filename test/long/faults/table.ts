@@ -1,4 +1,5 @@
 /** The faults that every recipe meets. Each strikes the host that has the service's address. */
+import type { Test } from 'tap';
 import { type Client, RECOVERY_TIMEOUT_MS } from '../../harness/debian/client.js';
 import type { DebianHosts } from '../../harness/debian/hosts.js';
 import { DatabaseWriter } from '../../harness/debian/mariadb.js';
@@ -21,6 +22,8 @@ export interface Site {
 export interface Fault {
   /** Resolves once a request can succeed only if the service has survived the fault, or has been restored. */
   inject(site: Site): Promise<unknown>;
+  /** Ends an action that the fault keeps running. Until then, the cluster cannot become idle. */
+  release?(t: Test, site: Site): Promise<unknown>;
   /** Removes what is left of the fault. */
   repair?(site: Site): Promise<unknown>;
 }
@@ -72,23 +75,35 @@ export const FAULTS = {
     repair: async ({ disk }) => freeDisk(disk),
   },
 
-  /** A power cut while the device hangs. It recovers, but never answers the monitor and the fencing that hung. */
+  /**
+   * A power cut while all devices hang. The victim monitors another host's device, which must then start elsewhere.
+   * The devices recover, but never answer the monitor, the start and the fencing that hung.
+   */
   'hung-fence-device': {
     async inject(site) {
       const { hosts, victim, survivor } = site;
       const { powerSwitch } = hosts;
-      await hosts.run(survivor, `crm -w resource ban power ${victim}`);
+      const hung = (request: string, from = 0) => powerSwitch.unanswered.includes(request, from);
+      await hosts.run(survivor, `crm -w resource move fence-${survivor} ${victim} force`);
+      await hosts.until(survivor, `crm_resource --locate -r fence-${survivor}`, new RegExp(`running on: ${victim}`));
       powerSwitch.hangs = true;
-      await eventually('a monitor of the device hangs', () => powerSwitch.unanswered.includes('monitor'));
+      await eventually("a monitor of the victim's device hangs", () => hung(`monitor ${victim}`));
       await hosts.crash(victim);
-      await eventually('a fencing hangs', () => powerSwitch.unanswered.includes('reboot'), RECOVERY_TIMEOUT_MS);
+      const before = powerSwitch.unanswered.length;
+      await eventually('a fencing hangs', () => hung(`reboot ${victim}`), RECOVERY_TIMEOUT_MS);
+      // A device's start calls the agent's monitor.
+      await eventually("the other device's start hangs", () => hung(`monitor ${survivor}`, before));
       powerSwitch.hangs = false;
       await rebooted(site);
     },
-    async repair({ hosts, survivor }) {
+    async release(t, { hosts, survivor }) {
+      const status = await hosts.run(survivor, 'crm_mon -1rf');
+      t.match(status, new RegExp(`fence-${survivor}\\s.*Starting`), "the other device's start still hangs");
+      t.notMatch(status, new RegExp(`fence-${survivor}: .*fail-count`), 'it has not timed out');
       hosts.powerSwitch.disconnect();
-      await hosts.run(survivor, "crm resource clear power; stonith_admin --cleanup --history '*'");
     },
+    repair: ({ hosts, survivor }) =>
+      hosts.run(survivor, `crm resource clear fence-${survivor}; stonith_admin --cleanup --history '*'`),
   },
 } satisfies Record<string, Fault>;
 
