@@ -293,7 +293,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
   mutant(
     'a pending start revives an old failure',
     'the slow start of a connection does not revive its old failure',
-    /healthy far was fenced/,
+    /the remote node is not fenced again/,
     edit(RESULT, 'if (followsRecovery(operation, progress))', 'if (false)'),
   ),
   mutant(

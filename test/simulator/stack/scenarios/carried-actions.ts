@@ -147,19 +147,20 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
       );
       await apply(run, move(REMOTE, first));
       faults.rebootsFencedNodes = false;
+      site.power.answerDelay = 3000;
       faults.crash(REMOTE);
       await run.until('the remote node is fenced', () => site.power.switched.length > 0);
+      // It recovers elsewhere, so only the stop follows the failure in the first host's history.
+      void site.change(site.dc, move(REMOTE, second));
       site.remote.boot();
       await run.until('r is back', isServing);
-      await apply(run, move(REMOTE, second));
       site.remote.daemon?.freeze();
-      // The node erases the failure as it begins the start, but that write is late.
-      site.machineOf(first.name)?.cibSockets.get('pacemaker-controld')?.toServer.hold(12_000);
       faults.crash(second.name);
       await run.until('the connection starts where it has failed', () => site.remote.lastHost === first.name);
       await run.pass(5000);
       site.remote.daemon?.thaw();
       await run.pass(OUTAGE_DEADLINE_MS);
+      assert(site.remote.isUp, 'the remote node is not fenced again');
       assert(site.remote.isConnectedTo(first.name));
     },
   },

@@ -14,8 +14,6 @@ import { apply, beginLongAction, LONG_TIMINGS, logOf, nodeOf, type Scenario } fr
 
 /** Cases name the nodes `dc`, `one` and `two`, by their roles when the cluster has started. */
 const ROLES = ['dc', 'one', 'two'];
-/** Less than the DC needs to react to the end of the long action. */
-const MARGIN_MS = 1;
 const AFTERMATH_MS = 30_000;
 
 interface Stage {
@@ -388,7 +386,7 @@ async function play(run: Run, { setUp = [], long, cause, entry, meanwhile = [], 
   for (const step of meanwhile) take(step);
   await run.pass(15_000);
   if (bystander) failService(run, bystander, false);
-  await run.pass(endsAt - site.timeline.now - MARGIN_MS);
+  await run.pass(endsAt - site.timeline.now - 1);
   const during = site.log.slice(begin).join('\n');
   const isIdle = site.dc?.controller?.controller.state === 'S_IDLE';
   const after = await logOf(run, AFTERMATH_MS);
