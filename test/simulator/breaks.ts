@@ -474,6 +474,7 @@ export const BREAKS: readonly Break[] = [
     from: 'a === b',
     to: 'true',
     violation: /a runs on \w+ and/,
+    seed: 14,
   },
   {
     name: 'the fencing of an unseen node counts for any boot',

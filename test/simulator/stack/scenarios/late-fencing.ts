@@ -53,11 +53,7 @@ const pauseDuringFencing = (device: Features['device'], untilPause: (run: Run) =
 export const LATE_FENCING: Readonly<Record<string, Scenario>> = {
   // docs/limits-reference.md lists this limit.
   'a remote node that has reconnected is not fenced when the node that saw it fail rejoins': {
-    features: {
-      remote: 'movable',
-      device: { pcmk_delay_base: '10s' },
-      options: { ...PLAIN.options, 'batch-limit': 1 },
-    },
+    features: { remote: 'movable', device: { pcmk_delay_base: '10s' } },
     async play(run) {
       const { site, faults } = run;
       const [dc] = rolesOf(site);

@@ -88,6 +88,8 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       await run.pass(2000);
       slowDown(site, 'vm', 'migrate_to');
       void site.change(site.dc, move('vm', target));
+      // The target returns before it is fenced.
+      site.switchFaults.failing = 1;
       // The DC has yet to notice the loss when it orders the migration.
       after(site, /-> S_TRANSITION_ENGINE/, () => faults.cutOff([target]));
       await run.pass(8000);
