@@ -131,7 +131,7 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       await run.pass(20_000);
       void site.change(site.dc, parameter('b', 1));
       site.remote.boot();
-      assert.doesNotMatch(await logOf(run, 50_000), /no connection to remote node/);
+      assert.doesNotMatch(await logOf(run, 50_000), /no connection to remote node|error: .*Lost connection/);
       assert(run.oracle.isAsConfigured);
     },
   },
