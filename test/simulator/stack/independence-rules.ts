@@ -23,8 +23,10 @@ export class IndependenceRules {
 
   /** Whether a service may wait for one of these actions. */
   isTied(service: string, actions: readonly LongAction[]): boolean {
-    const { options, fencing } = this.site.configuration;
-    const slots = Math.min(...['batch-limit', 'node-action-limit'].map((name) => Number(options[name] ?? Infinity)));
+    const { options, fencing, nodeSettings } = this.site.configuration;
+    const ownLimits = nodeSettings.map((settings) => settings['PCMK_node_action_limit']);
+    const limits = [options['batch-limit'], options['node-action-limit'], ...ownLimits];
+    const slots = Math.min(...limits.map((limit) => Number(limit) || Infinity));
     const linked = LINKED.find((ids) => ids.includes(service)) ?? [service];
     // Any service can be placed on the guest node, and any can need an unfencing.
     const isNeeded = ({ resource, node }: LongAction): boolean =>
