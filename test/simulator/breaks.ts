@@ -761,7 +761,6 @@ export const BREAKS: readonly Break[] = [
     from: 'this.announcements.controllersArrived(joined);',
     to: '',
     violation: /vm runs on \w+ and/,
-    seed: 8,
   },
   {
     name: 'a merged request keeps its own boot',

@@ -93,7 +93,8 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       // The DC has yet to notice the loss when it orders the migration.
       after(site, /-> S_TRANSITION_ENGINE/, () => faults.cutOff([target]));
       await run.pass(8000);
-      faults.repair();
+      faults.cutOff([]);
+      site.timeline.after(15_000, () => (site.switchFaults.failing = 0));
       void site.change(site.dc, move('vm', source));
       site.reality.onMigrated = () =>
         site.timeline.after(0, () => {
