@@ -245,7 +245,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'a carried action is outside batch-limit',
     'a long start counts against batch-limit',
     TOO_EARLY,
-    edit(EXECUTION, 'batchLimit, this.running.size)', 'batchLimit, this.pending)'),
+    edit(EXECUTION, 'running.slotsUsed() >= graph.batchLimit', 'this.pending >= graph.batchLimit'),
   ),
   mutant(
     'a carried action gets no post-notifications',
