@@ -84,7 +84,7 @@ export const FAULTS = {
       const { hosts, victim, survivor } = site;
       const { powerSwitch } = hosts;
       const hung = (request: string, from = 0) => powerSwitch.unanswered.includes(request, from);
-      await hosts.run(survivor, `crm -w resource move fence-${survivor} ${victim} force`);
+      await hosts.run(survivor, `crm -w configure location on-victim fence-${survivor} inf: ${victim}`);
       await hosts.until(survivor, `crm_resource --locate -r fence-${survivor}`, new RegExp(`running on: ${victim}`));
       powerSwitch.hangs = true;
       await eventually("a monitor of the victim's device hangs", () => hung(`monitor ${victim}`));
@@ -103,7 +103,7 @@ export const FAULTS = {
       hosts.powerSwitch.disconnect();
     },
     repair: ({ hosts, survivor }) =>
-      hosts.run(survivor, `crm resource clear fence-${survivor}; stonith_admin --cleanup --history '*'`),
+      hosts.run(survivor, "crm configure delete on-victim; stonith_admin --cleanup --history '*'"),
   },
 } satisfies Record<string, Fault>;
 
