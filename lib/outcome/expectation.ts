@@ -136,3 +136,13 @@ function newlyWanted(
   const wanted = new Set(enabledAmong(before, down.map(formerId)));
   return down.filter((id) => !wanted.has(formerId(id)));
 }
+
+/** The primitives that have lost the record of an action or of a failure. */
+export const erasedSince = (before: Cluster, now: Cluster): string[] =>
+  [...before.history].flatMap(([node, histories]) =>
+    [...histories].flatMap(([name, history]) => {
+      const isErased = ({ id = '' }: Element): boolean =>
+        id.includes('_last_') && !now.history.get(node)?.get(name)?.child('lrm_rsc_op', id);
+      return history.elements('lrm_rsc_op').some(isErased) ? withoutInstance(name) : [];
+    }),
+  );

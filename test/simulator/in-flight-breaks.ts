@@ -152,7 +152,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'a migration loses its target',
     'a long migration ends on its target, although no constraint prefers that any more',
     /is forgotten|is needless/,
-    edit('lib/scheduler/assignment/assign.js', '?? migrationTargetOf(primitive) ', ''),
+    edit('lib/scheduler/assignment/assign.js', 'halfwayTo(primitive, best) ?? ', ''),
   ),
   mutant(
     'a shutdown is no tie',
@@ -196,6 +196,30 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'a healthy resource does not stop for a start that waits',
     TOO_EARLY,
     edit(WAITING, '...flow.preparationsOf(action, urgent)', ''),
+  ),
+  mutant(
+    'a ban is a reason to stop at once',
+    'a ban does not stop a healthy resource whose start waits',
+    TOO_EARLY,
+    edit('lib/scheduler/graph/deferral.js', '|| mustStop(action)', '|| hasOwnCause(action)'),
+  ),
+  mutant(
+    'a full node is no tie',
+    'a healthy resource does not stop for a move to a node without a free slot',
+    TOO_EARLY,
+    without('bySlots'),
+  ),
+  mutant(
+    'a probe holds no stop',
+    'a long probe keeps what is colocated with its resource from stopping',
+    /is needless/,
+    without('byProbe'),
+  ),
+  mutant(
+    'a valid transition ends between the starts of a clone',
+    'the end of a carried action costs an ordered clone no post-notification',
+    /every start is reported/,
+    edit(TRANSITIONS, 'current.owesNotification', 'false'),
   ),
   mutant(
     'a fencing is repeated',

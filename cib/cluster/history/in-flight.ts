@@ -26,6 +26,8 @@ export interface SentAction {
   readonly resource?: string;
   /** For a post-notification, the task that it reports. */
   readonly reports?: string;
+  /** Present if the host has no free slot. */
+  readonly full?: 'true';
 }
 
 /** @returns the cluster node whose controller awaits the result of a pending entry; undefined if none does */
@@ -48,11 +50,20 @@ export function noteInFlight({ resource, node, xml, task }: HistoryOperation): b
   const { cluster } = resource;
   const host = hostOfPending(cluster, xml);
   const key = xml.get('transition-key') ?? '';
+  const sent = host && cluster.cib.child('status')?.child(SENT_ACTION, key);
   // The entry of a reload says `monitor` too.
-  if (!host || KEEPS_STATE.has(cluster.cib.child('status')?.child(SENT_ACTION, key)?.get('operation') ?? ''))
-    return false;
+  if (!host || KEEPS_STATE.has(sent?.get('operation') ?? '')) return false;
   const target = task === 'migrate_to' ? findNode(cluster, xml.get('migrate_target')) : undefined;
-  cluster.inFlight.push({ key, resource, task, node, host, target, changesState: true });
+  cluster.inFlight.push({
+    key,
+    resource,
+    task,
+    node,
+    host,
+    target,
+    changesState: true,
+    fillsHost: sent?.has('full') === true,
+  });
   return true;
 }
 
@@ -67,7 +78,16 @@ export function noteSentActions(cluster: Cluster, status: Element | undefined): 
     const name = withoutInstance(sent.get('resource') ?? '');
     const resource = findResource(cluster, name) ?? findResource(cluster, `${name}:0`);
     const task = sent.get('operation') ?? '';
-    cluster.inFlight.push({ key, resource, task, node, host, reports: sent.get('reports'), changesState: false });
+    cluster.inFlight.push({
+      key,
+      resource,
+      task,
+      node,
+      host,
+      reports: sent.get('reports'),
+      changesState: false,
+      fillsHost: sent.has('full'),
+    });
   }
 }
 

@@ -94,6 +94,8 @@ export interface OperationInFlight {
   readonly node: Node;
   /** The cluster node whose controller awaits the result. */
   readonly host: Node;
+  /** The DC's running actions leave the host no free slot. */
+  readonly fillsHost: boolean;
   /** The migration target. */
   readonly target?: Node | undefined;
 }

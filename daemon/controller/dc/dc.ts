@@ -350,8 +350,10 @@ export class Dc {
 
   private listInFlight(): Request[] {
     const now = this.host.time();
+    const { running } = this.transitions;
+    const isFull = (node: string): boolean => running.loadOn(node).jobs >= this.host.options.limits.perNode(node);
     const actions = this.transitions.takeInFlight();
-    return actions.flatMap(({ action, transition }) => inFlight(action, this.keyOf(action, transition), now));
+    return actions.flatMap(({ action, transition }) => inFlight(action, this.keyOf(action, transition), now, isFull));
   }
 
   /**

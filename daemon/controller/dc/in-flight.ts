@@ -16,15 +16,18 @@ export function operationOf({ kind, task, interval, parameters }: GraphAction): 
 /**
  * @param key the action's transition key
  * @param now seconds since 1970-01-01 UTC
+ * @param isFull whether a node has no free slot
  */
-export function inFlight(action: GraphAction, key: string, now: number): Request[] {
+export function inFlight(action: GraphAction, key: string, now: number, isFull: (node: string) => boolean): Request[] {
   const { task, node, router, resource, parameters } = action;
+  const host = router ?? node?.name ?? '';
   const isReport = task === 'notify' && parameters['CRM_meta_notify_type'] === 'post';
   const sent: SentAction = {
     id: key,
     operation: operationOf(action),
     node: node?.name ?? '',
-    host: router ?? node?.name ?? '',
+    host,
+    ...(isFull(host) && { full: 'true' }),
     ...(resource && { resource: resource.id }),
     ...(isReport && { reports: parameters['CRM_meta_notify_operation'] ?? '' }),
   };

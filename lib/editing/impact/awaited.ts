@@ -3,6 +3,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { SENT_ACTION } from '../../../cib/cluster/history/in-flight.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
 import { delaysOf, type RunningOperation, runningOperations } from '../../../cib/cluster/waits/operations.js';
 import { Element } from '../../../cib/xml/element.js';
 import { rescheduled } from './course.js';
@@ -18,7 +19,11 @@ function runningIn(cluster: Cluster): Running[] {
     return { sent, action: { action: sent.operation, resource, node: sent.node, ...timeout } };
   });
   const fencing = delaysOf(cluster)
-    .filter(({ kind, failures, maxFailures }) => (kind === 'fencing' || kind === 'unfencing') && failures < maxFailures)
+    .filter(({ failures, maxFailures }) => failures < maxFailures)
+    // The DC waits for no fencing that an operator has requested for a healthy node.
+    .filter(
+      ({ kind, nodes: [node] }) => kind === 'unfencing' || (kind === 'fencing' && findNode(cluster, node)?.unclean),
+    )
     .map(
       ({ kind, nodes: [node = ''] }): Running => ({
         sent: { id: `${kind} ${node}`, operation: kind, node, host: node },
@@ -29,14 +34,33 @@ function runningIn(cluster: Cluster): Running[] {
 }
 
 /** The keys of the running actions that hold up one of the subjects, if they are in flight as in the DC's input. */
-function keysAwaited(cluster: Cluster, running: readonly Running[], subjects: ReadonlySet<string>): string[] {
-  const status = cluster.cib.child('status')?.clone();
+function keysAwaited(
+  cluster: Cluster,
+  running: readonly Running[],
+  subjects: ReadonlySet<string>,
+  status = cluster.cib.child('status')?.clone(),
+): string[] {
   for (const { sent } of running) status?.append(new Element(SENT_ACTION, { ...sent }));
   const waiting = [...(rescheduled(cluster, status).graph?.waiting ?? [])];
   return waiting
     .filter(([{ task, intervalMs }]) => !intervalMs && task !== 'notify')
     .filter(([{ resource, node }]) => subjects.has(resource ? withoutInstance(resource.id) : (node?.name ?? '')))
     .map(([, { key }]) => key);
+}
+
+/**
+ * Whether a running action of another resource would hold up a restart.
+ * @param names the primitives that restart
+ */
+export function delaysRestart(cluster: Cluster, names: ReadonlySet<string>): boolean {
+  const running = runningIn(cluster).filter(({ action }) => !names.has(action.resource ?? ''));
+  if (running.length === 0) return false;
+  const status = cluster.cib.child('status')?.clone();
+  // The scheduler restarts a resource whose parameters have changed.
+  for (const entry of status?.walk() ?? [])
+    if (entry.name === 'lrm_rsc_op' && names.has(withoutInstance(entry.parent?.id ?? '')))
+      entry.set('op-digest', '0').set('op-restart-digest', '0');
+  return keysAwaited(cluster, running, names, status).length > 0;
 }
 
 const startsIn = ({ actions }: Cluster): Action[] =>

@@ -1,10 +1,13 @@
 /** Restarts resources for crm, pcs, crm_resource and the web UI: hold, await the stop, release, await the start. */
+
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isClone, isPrimitive, topResource, within } from '../../../cib/cluster/model/relations.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { delaysRestart } from '../impact/awaited.js';
 import { foresee } from './foresee.js';
 import { placementOf } from './goals.js';
 import { holdersIn } from './held.js';
@@ -56,7 +59,14 @@ export async function restartResources(
   waiter: Waiter,
   request: RestartRequest,
 ): Promise<RestartResult> {
-  const plan = await planRestart(client, waiter.now(), request);
+  let plan = await planRestart(client, waiter.now(), request);
+  const parts = plan.affected.flatMap((id) => instancesNamed(plan.before, id)).flatMap((each) => [...within(each)]);
+  const names = new Set(parts.map(({ id }) => withoutInstance(id)));
+  // The hold would stop the resources at once, and leave them down until their starts can run.
+  if (delaysRestart(plan.before, names)) {
+    await waitUntil(client, waiter, async (read) => !delaysRestart(await read(), names));
+    plan = await planRestart(client, waiter.now(), request);
+  }
   const hold = new Hold(client, 'restart', request.on?.method);
   return hold.during(waiter, () => stopAndStart(client, waiter, plan, hold));
 }

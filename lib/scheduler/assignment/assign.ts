@@ -1,3 +1,4 @@
+import { epoch, recheckBy } from '../../../cib/cluster/context.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { note } from '../../../cib/cluster/log.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -86,15 +87,25 @@ export function assignBest(primitive: Primitive, preferred: Node | undefined, st
   if (!primitive.unassigned) return;
   const active = whereActive(primitive).node;
   const best = bestCandidate(primitive.cluster, primitive.candidates, active);
-  const chosen = best && (usable(primitive, wanted, best) ?? preferCurrent(primitive, best, active));
+  const chosen =
+    best && (halfwayTo(primitive, best) ?? usable(primitive, wanted, best) ?? preferCurrent(primitive, best, active));
   assign(primitive, chosen, false, stopIfFail);
 }
 
-/** If another node won a tie, a migration that is under way would end in a restart. */
+/** A migration that is half done ends on its target if that is allowed, and the resource moves on from there. */
+function halfwayTo(primitive: Primitive, best: Candidate): Candidate | undefined {
+  const { cluster, candidates, migrationTarget } = primitive;
+  const target = cluster.safeguards && migrationTarget ? candidates.get(migrationTarget) : undefined;
+  if (!target || !isAvailable(target)) return undefined;
+  // The end of an operation in flight starts a calculation anyway.
+  const isInFlight = cluster.inFlight.some(({ resource }) => resource === primitive);
+  if (target.score < best.score && !isInFlight) recheckBy(cluster, epoch(cluster) + 1);
+  return target;
+}
+
+/** The target of a migration in flight wins a tie, so that the rest of the plan stays as it was. */
 function migrationTargetOf(primitive: Primitive): Node | undefined {
-  const { cluster, migrationTarget } = primitive;
-  if (!cluster.safeguards) return undefined;
-  return migrationTarget ?? cluster.inFlight.find(({ resource }) => resource === primitive)?.target;
+  return primitive.cluster.inFlight.find(({ resource }) => resource === primitive)?.target;
 }
 
 /** The preferred node's candidate, if it is available and has the best score. */

@@ -4,7 +4,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
-import { cloneOf, isPrimitive, outermost, within } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isPrimitive, outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { pseudoAction } from '../actions/cluster-action.js';
@@ -66,25 +66,48 @@ export function urgentActions(
   isKind: (action: Action) => boolean,
 ): Set<Action> {
   const actions = synapses.map(({ action }) => action);
-  if (!cluster.quorate && cluster.options.noQuorumPolicy !== 'ignore') return new Set(actions.filter(isKind));
+  if (lacksQuorum(cluster)) return new Set(actions.filter(isKind));
   const causes = actions.filter(interrupts).filter(hasOwnCause);
   const services = withColocated(causes.map(ownerOf), INFINITY_SCORE);
-  const urgent = new Set(actions.filter(isKind).filter((action) => services.has(ownerOf(action))));
+  return withInputs(
+    synapses,
+    actions.filter((action) => isKind(action) && services.has(ownerOf(action))),
+  );
+}
+
+/**
+ * The interruptions that must not wait, even if the start that follows does, and the starts of the same resources; with
+ * all that they wait for. A standby or a ban is no such cause: the service is better off running until it can move.
+ */
+export function recoveryActions(cluster: Cluster, synapses: readonly Synapse[]): Set<Action> {
+  const actions = synapses.map(({ action }) => action);
+  const causes = actions.filter((action) => interrupts(action) && (lacksQuorum(cluster) || mustStop(action)));
+  const resources = new Set(causes.map(({ resource }) => resource));
+  return withInputs(synapses, [
+    ...causes,
+    ...actions.filter((each) => activates(each) && resources.has(each.resource)),
+  ]);
+}
+
+const lacksQuorum = ({ quorate, options }: Cluster): boolean => !quorate && options.noQuorumPolicy !== 'ignore';
+
+function withInputs(synapses: readonly Synapse[], actions: readonly Action[]): Set<Action> {
+  const found = new Set(actions);
   const inputs = new Map(synapses.map(({ action, inputs }) => [action, inputs]));
-  for (const action of urgent) for (const input of inputs.get(action) ?? []) urgent.add(input);
-  return urgent;
+  for (const action of found) for (const input of inputs.get(action) ?? []) found.add(input);
+  return found;
 }
 
-/** The urgent interruptions, and the starts and promotions of the same services. */
-export const recoveryActions = (cluster: Cluster, synapses: readonly Synapse[]): Set<Action> =>
-  urgentActions(cluster, synapses, (action) => activates(action) || interrupts(action));
-
-function hasOwnCause({ resource, node }: Action): boolean {
+function mustStop({ resource, node }: Action): boolean {
   if (!resource || !node) return false;
-  if (node.unclean || node.shutdown || node.standby) return true;
+  if (node.unclean || node.standbyOnFail || node.staysFenced) return true;
   if (resource.failed || resource.removed || resource.activeNodes.length > 1) return true;
-  return resource.banned || resource.meta.get('target-role')?.toLowerCase() === 'stopped';
+  if (resource.banned && [...withAncestors(resource)].some(({ tickets }) => tickets.length > 0)) return true;
+  return resource.meta.get('target-role')?.toLowerCase() === 'stopped';
 }
+
+const hasOwnCause = (action: Action): boolean =>
+  mustStop(action) || Boolean(action.node?.shutdown || action.node?.standby || action.resource?.banned);
 
 /** Adds the resources that colocations of at least this score link to these, directly or not. */
 export function withColocated(resources: readonly Resource[], minScore: number): Set<Resource> {

@@ -12,9 +12,10 @@ import { groupBy } from '../../../cib/order/lists.js';
 import {
   activates,
   awaitActions,
+  interrupts,
   mayChangePlan,
   ownerOf,
-  recoveryActions,
+  urgentActions,
   withAnnouncement,
   withColocated,
 } from './deferral.js';
@@ -25,7 +26,7 @@ export function deferStarts(cluster: Cluster, { synapses }: Graph): void {
   if (probes.length === 0) return;
   const leaders = leadersOf(cluster);
   const leaderOf = (action: Action): Resource => leaders.get(ownerOf(action)) as Resource;
-  const urgent = recoveryActions(cluster, synapses);
+  const urgent = urgentActions(cluster, synapses, (action) => activates(action) || interrupts(action));
   const actions = synapses.map(({ action }) => action);
   const starts = groupBy(
     actions.filter((action) => activates(action) && !urgent.has(action)),

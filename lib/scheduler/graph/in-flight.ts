@@ -12,7 +12,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { mayRunOnGuest } from '../actions/fence-order.js';
 import { activates, interrupts, recoveryActions } from './deferral.js';
 import { changesPrimitive, Flow } from './flow.js';
-import { causesOfRestart, colocatedOn, tiedTo } from './ties.js';
+import { causesOfRestart, colocatedOn, displacedBy, tiedTo } from './ties.js';
 
 export function withoutWaiting(cluster: Cluster, graph: Graph): Graph {
   const operations = awaitedOperations(cluster);
@@ -32,7 +32,7 @@ export function withoutWaiting(cluster: Cluster, graph: Graph): Graph {
 }
 
 /** The actions of a whole graph that wait, each with one operation that it waits for. */
-export function waitingActions(
+function waitingActions(
   cluster: Cluster,
   { synapses }: Graph,
   operations: readonly OperationInFlight[],
@@ -48,8 +48,9 @@ export function waitingActions(
   const hold = (actions: readonly Action[], operation: OperationInFlight): void => {
     for (const action of actions) if (flow.has(action) && !waiting.has(action)) waiting.set(action, operation);
   };
+  const whole = { cluster, actions: flow.actions, urgent, displaced: displacedBy(cluster, synapses) };
   for (const operation of operations) {
-    const tied = tiedTo(operation, { cluster, actions: flow.actions, urgent });
+    const tied = tiedTo(operation, whole);
     const held = tied.filter((action) => !reportsFencing(action, flow));
     hold(held, operation);
   }

@@ -2,20 +2,23 @@
 import { isFencing } from '../../../cib/cluster/history/in-flight.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
+import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isInside } from '../orderings/order.js';
-import { activates, interrupts, isNamesake, overlaps } from './deferral.js';
+import { activates, interrupts, isNamesake, overlaps, ownerOf, urgentActions } from './deferral.js';
 import { leadersOf } from './deferred-starts.js';
 import { changesPrimitive } from './flow.js';
+import { routerOf } from './graph-xml.js';
 
 interface WholeGraph {
   readonly cluster: Cluster;
   /** The actions of the graph. */
   readonly actions: readonly Action[];
-  /** Those that a recovery, or another cause of their own, needs. */
+  /** Those that a recovery needs. */
   readonly urgent: ReadonlySet<Action>;
+  displaced(unprobed: Resource): Action[];
 }
 
 /** It may return actions that are not in the graph. */
@@ -115,9 +118,9 @@ const byFencing: Tie = (operation, { cluster, actions }) => {
   const { task, node } = operation;
   if (!isFencing(operation)) return [];
   const follows = (action: Action): boolean =>
-    activates(action)
-      ? action.needs === 'fencing' || action.resource === node.remote
-      : action.task === 'stonith' && !action.pseudo && !cluster.options.concurrentFencing;
+    (action.resource !== undefined && action.resource === node.remote) ||
+    (activates(action) && action.needs === 'fencing') ||
+    (action.task === 'stonith' && !action.pseudo && !cluster.options.concurrentFencing);
   return actions.filter((action) => action.node === node || (task === 'fencing' && follows(action)));
 };
 
@@ -127,16 +130,24 @@ const rebalances = ({ resource, node }: Action): boolean =>
   resource.assigned !== node &&
   resource.candidates.get(node as Node)?.score === resource.assignedScore;
 
-/** A resource counts as stopped until its probe finds it, and that can displace others. */
-const byProbe: Tie = ({ resource, task }, { cluster, actions, urgent }) => {
-  if (!resource || task !== 'probe') return [];
-  const leaders = leadersOf(cluster);
-  const isLinked = (action: Action): boolean =>
-    leaders.get(outermost(action.resource as Resource)) === leaders.get(outermost(resource));
-  return actions.filter(
-    (action) => interrupts(action) && !urgent.has(action) && (isLinked(action) || rebalances(action)),
-  );
-};
+/** A resource counts as stopped until its probe finds it. That can interrupt others, which have no cause of their own. */
+export function displacedBy(cluster: Cluster, synapses: readonly Synapse[]): WholeGraph['displaced'] {
+  const urgent = urgentActions(cluster, synapses, interrupts);
+  const needless = synapses.map(({ action }) => action).filter((action) => interrupts(action) && !urgent.has(action));
+  const leaders = needless.length > 0 ? leadersOf(cluster) : undefined;
+  return (unprobed) =>
+    needless.filter(
+      (action) => leaders?.get(ownerOf(action)) === leaders?.get(outermost(unprobed)) || rebalances(action),
+    );
+}
+
+const byProbe: Tie = ({ resource, task }, { displaced }) => (resource && task === 'probe' ? displaced(resource) : []);
+
+/** A recovery waits for a slot in its transition. Any other start waits here, so that its stop does too. */
+const bySlots: Tie = ({ host, fillsHost }, { actions, urgent }) =>
+  fillsHost
+    ? actions.filter((each) => activates(each) && !urgent.has(each) && (routerOf(each) ?? each.node) === host)
+    : [];
 
 const byColocation: Tie = ({ resource, task, node, target, changesState }) =>
   resource && (changesState || task === 'probe') ? [node, target].flatMap((each) => colocatedOn(resource, each)) : [];
@@ -180,6 +191,7 @@ const TIES: readonly Tie[] = [
   byCarrier,
   byFencing,
   byProbe,
+  bySlots,
 ];
 
 export const tiedTo: Tie = (operation, graph) => TIES.flatMap((tie) => tie(operation, graph));

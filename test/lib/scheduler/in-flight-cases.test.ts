@@ -29,7 +29,6 @@ const CHANGES = /^(?:start|stop|promote|demote|migrate_to|migrate_from|stonith|d
 const INTERRUPTS = /^(?:stop|demote|migrate_to|stonith)$/;
 
 const EXCEPTIONS: Readonly<Record<string, string>> = {
-  'a-promote-then-b-migrate': 'its history has the instance numbers of Pacemaker 1.0',
   'container-2': 'as after an abort, the stop of the failed resource ends the reason to restart its container',
   'group-dependents': 'the groups between the slow start and its last dependant have migrated, and are active',
   'remote-partial-migrate2': 'without stickiness, an unrelated resource is balanced differently',
@@ -75,7 +74,7 @@ async function faultsOf(cluster: Cluster, synapses: Synapse[]): Promise<string[]
     const unfinished = withFollowers(synapses, slow);
     const ended = synapses.filter(({ action }) => !unfinished.has(action));
     const cib = new Cib(after(cluster, ended));
-    for (const request of inFlight(order, `${slow.id}:9999:${order.expected}:term`, now / 1000))
+    for (const request of inFlight(order, `${slow.id}:9999:${order.expected}:term`, now / 1000, () => false))
       await perform(cib, request, { now });
     const during = calculate(cib.root, now);
     const following = changesIn(synapses.filter(({ action }) => unfinished.has(action))).map(nameOf);

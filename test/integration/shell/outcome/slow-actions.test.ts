@@ -30,6 +30,7 @@ op_defaults timeout=300s
 rsc_defaults resource-stickiness=100
 primitive power stonith:fence_lab
 primitive web ocf:own:Gated
+primitive mail ocf:own:Gated
 primitive old ocf:own:Gated
 primitive erp ocf:own:Gated meta target-role=Stopped
 primitive report ocf:own:Gated meta target-role=Stopped
@@ -38,6 +39,7 @@ primitive export ocf:own:Gated
 primitive db ocf:own:Gated
 clone dbs db meta notify=true target-role=Stopped
 order report-after-erp Mandatory: erp report
+order mail-after-erp Optional: erp mail
 order export-after-erp Mandatory: erp export
 END`),
   { status: 0 },
@@ -69,6 +71,16 @@ t.test('during a slow start', async (t) => {
     await sh('crm -o core.idle_timeout=5 --follow resource start report'),
     { status: 3, output: /time ran out.*Waiting for start of erp/s },
     'a tied change gets no verdict',
+  );
+  t.match(
+    await sh(`crm -o core.idle_timeout=2 resource restart mail || ls $T/mail.*`),
+    { status: 0, output: /ERROR/ },
+    'a restart does not stop a resource whose start would wait',
+  );
+  t.match(
+    await sh('crm -o core.idle_timeout=3 --follow resource refresh erp'),
+    { status: 3, output: /time ran out/ },
+    'the refresh of the slow resource gets no verdict before its probes',
   );
 });
 

@@ -1,6 +1,7 @@
 /** The DC calculates while actions run. `ties.ts` has the actions that must wait for them. */
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
+import { meta } from '../../../harness/cib.js';
 import { CONTAINER, OPERATION_TIMEOUT_MS, REMOTE, service } from '../configuration.js';
 import { PLAIN } from '../features.js';
 import type { Selection } from '../long-actions.js';
@@ -53,6 +54,26 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
       site.switchFaults.failing = 0;
       await run.until('the retry has succeeded', () => site.power.switched.length > 0, OUTAGE_DEADLINE_MS);
       await run.recover();
+    },
+  },
+  'the end of a carried action costs an ordered clone no post-notification': {
+    features: LONG,
+    async play(run) {
+      const { site } = run;
+      const { reality, configuration } = site;
+      const { durationOf } = reality;
+      const reported = new Set<string>();
+      reality.durationOf = (node, request) => {
+        const { resource, action, parameters } = request;
+        if (parameters['CRM_meta_notify_type'] === 'post')
+          for (const name of parameters['CRM_meta_notify_start_uname']?.split(' ') ?? []) reported.add(name);
+        return resource === 'p' && action === 'start' ? 10_000 : durationOf(node, request);
+      };
+      const { endsAt } = await restartSlowly(run, { resource: 'x', task: 'start' });
+      await run.pass(endsAt - site.timeline.now - 5000);
+      const settings = meta('p-clone', { notify: 'true', ordered: 'true' });
+      await apply(run, merge('resources', `<clone id="p-clone">${settings}${service(configuration, 'p')}</clone>`));
+      assert.equal(reported.size, site.nodelist.length, 'every start is reported');
     },
   },
   'a slow fencing is carried over, and not repeated': {

@@ -6,7 +6,7 @@ import { CONTAINER, GUEST, REMOTE, service } from '../configuration.js';
 import { type Features, PLAIN } from '../features.js';
 import type { LongAction, Selection } from '../long-actions.js';
 import { failService } from '../long-faults.js';
-import { merge, parameter, refresh, remove, replaceExtra, targetRole } from '../operator.js';
+import { merge, metaAttributes, parameter, refresh, remove, replaceExtra, targetRole } from '../operator.js';
 import type { Settings } from '../options.js';
 import type { Run } from '../run.js';
 import type { Site } from '../site.js';
@@ -330,11 +330,55 @@ const CASES: Readonly<Record<string, Case>> = {
     meanwhile: [start('p')],
     waits: ['start p two'],
   },
+  'a ban does not stop a healthy resource whose start waits': {
+    setUp: [
+      add('p'),
+      add('q'),
+      on('p', 'one'),
+      ban('q', 'dc'),
+      ban('q', 'one'),
+      order('p', 'q', 'Optional'),
+      start('q'),
+    ],
+    long: 'start p one',
+    cause: start('p'),
+    meanwhile: [unban('q', 'dc'), ban('q', 'two')],
+    waits: ['stop q two', 'start q dc'],
+  },
+  'a healthy resource does not stop for a move to a node without a free slot': {
+    features: withOptions({ 'node-action-limit': 1 }),
+    setUp: [add('p'), add('q'), on('p', 'one'), on('q', 'two'), start('q'), on('x', 'dc')],
+    long: 'start p one',
+    cause: start('p'),
+    meanwhile: [on('q', 'one')],
+    waits: ['stop q two', 'start q one'],
+  },
+  'a long probe keeps what is colocated with its resource from stopping': {
+    setUp: [
+      add('p'),
+      add('q'),
+      on('p', 'one'),
+      constraint('<rsc_colocation id="q-with-p" rsc="q" with-rsc="p" score="INFINITY"/>'),
+      start('p'),
+      start('q'),
+      () => metaAttributes('p', { 'is-managed': 'false' }),
+    ],
+    long: 'probe p one',
+    cause: reprobe('p'),
+    waits: [],
+    never: ['stop q one'],
+  },
   'a long start counts against node-action-limit': {
     ...startsAfter('one'),
     features: withOptions({ 'node-action-limit': 1 }),
   },
   'a long start counts against batch-limit': { ...startsAfter('two'), features: withOptions({ 'batch-limit': 1 }) },
+  'a move to a third node follows a long migration, and restarts nothing': {
+    ...MIGRATES,
+    meanwhile: [on('vm', 'dc')],
+    waits: ['migrate_from vm two', 'migrate_to vm two', 'migrate_from vm dc'],
+    never: ['start vm dc'],
+  },
   'a long migration counts against migration-limit': {
     ...MIGRATES,
     features: { hasVm: true, ...withOptions({ 'migration-limit': 1 }) },
