@@ -5,8 +5,8 @@
  */
 
 import { epoch, recheckBy } from '../../cib/cluster/context.js';
+import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
-import type { Graph } from '../../cib/cluster/model/graph.js';
 import type { PredictedCib, PredictedCluster, PresentCluster } from '../../cib/cluster/model/tense.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -61,14 +61,14 @@ export function decide(cluster: Cluster): Cluster {
   awaitOrphans(cluster);
   cluster.changes = listChanges(cluster);
   cluster.graph = withoutWaiting(cluster, makeGraph(cluster));
-  recheckFencedBoots(cluster, cluster.graph);
+  // Expected results start no transition, so request one.
+  if (cluster.graph.synapses.some(({ action }) => needsSequel(action))) recheckBy(cluster, epoch(cluster) + 1);
   return cluster;
 }
 
-/** A node can be unfenced once its resources have stopped. Expected results start no transition, so request one. */
-function recheckFencedBoots(cluster: Cluster, { synapses }: Graph): void {
-  const isReleasing = synapses.some(
-    ({ action }) => action.task === 'stop' && !action.pseudo && action.node?.staysFenced,
-  );
-  if (isReleasing) recheckBy(cluster, epoch(cluster) + 1);
+/** A node can be unfenced once its resources have stopped, and a resource can move on once its migration has ended. */
+function needsSequel({ task, pseudo, node, resource }: Action): boolean {
+  if (task === 'stop') return !pseudo && node?.staysFenced === true;
+  if (task !== 'migrate_from' || !resource?.migrationTarget) return false;
+  return resource.candidates.scores.some((score) => score > resource.assignedScore);
 }

@@ -713,8 +713,8 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'a fenced boot is unfenced after the DC has stopped its resources',
     file: 'lib/scheduler/schedule.js',
-    from: 'if (isReleasing)',
-    to: 'if (false)',
+    from: 'node?.staysFenced === true',
+    to: 'false',
     violation: /timed out waiting until the node is unfenced/,
   },
   {

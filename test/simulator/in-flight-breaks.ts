@@ -152,7 +152,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'a migration loses its target',
     'a long migration ends on its target, although no constraint prefers that any more',
     /is forgotten|is needless/,
-    edit('lib/scheduler/assignment/assign.js', 'halfwayTo(primitive, best) ?? ', ''),
+    edit('lib/scheduler/assignment/assign.js', 'halfwayTo(primitive) ?? ', ''),
   ),
   mutant(
     'a shutdown is no tie',
@@ -216,10 +216,16 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     without('byProbe'),
   ),
   mutant(
-    'a valid transition ends between the starts of a clone',
-    'the end of a carried action costs an ordered clone no post-notification',
-    /every start is reported/,
-    edit(TRANSITIONS, 'current.owesNotification', 'false'),
+    'a resource moves without what is colocated with it',
+    'a resource does not move away from a colocated one that waits',
+    TOO_EARLY,
+    edit(WAITING, 'hold(primaries, operation);', ''),
+  ),
+  mutant(
+    'a shutdown waits until its escalation',
+    'the stops for a shutdown wait for only half of shutdown-escalation',
+    /the node has shut down/,
+    edit('lib/scheduler/graph/deferral.js', 'node.shutdown && epoch', 'false && epoch'),
   ),
   mutant(
     'a fencing is repeated',

@@ -52,12 +52,6 @@ const disconnects = (action: GraphAction): boolean => action.task === 'stop' && 
 /** Milliseconds; 0 unless the action starts a recurring monitor. */
 const recurrenceOf = ({ task, interval }: GraphAction): number => (task === 'monitor' ? interval : 0);
 
-/** Equal for the actions that one notification of a clone covers. */
-function announcementOf({ task, parameters }: GraphAction): string | undefined {
-  const instances = parameters[`CRM_meta_notify_${task}_resource`];
-  return instances && `${task} ${instances}`;
-}
-
 /** Jobs with the same key are subject to the same limits. */
 function laneOf({ synapse: { action, isUnconditional, inputs }, nodes }: Job): string {
   const traits = [isUnconditional, inputs.length > 0, isMigration(action), recurrenceOf(action)];
@@ -250,15 +244,6 @@ export class TransitionExecution {
     return ready.flatMap(({ synapse: { action, isUnconditional } }) =>
       isUnconditional && action.kind !== 'pseudo' ? action : [],
     );
-  }
-
-  /** Whether an abort would cost a clone its post-notification, since only some of its instances have begun to act. */
-  get owesNotification(): boolean {
-    const own = this.running.all.filter(({ transition }) => transition === this.graph.id);
-    const begun = new Set(own.flatMap(({ action }) => announcementOf(action) ?? []));
-    const isLeft = ({ state, synapse }: Job): boolean =>
-      state === 'waiting' && begun.has(announcementOf(synapse.action) ?? '');
-    return begun.size > 0 && this.jobs.some(isLeft);
   }
 
   isRunning(id: number): boolean {

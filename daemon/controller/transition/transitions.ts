@@ -52,8 +52,7 @@ export class Transitions {
   /** When the current transition must be aborted, and carried over. Infinite unless it is outdated. */
   private get limits(): readonly [abortAt: number, carryAt: number] {
     const { current, outdatedSince: since } = this;
-    if (!current || since === undefined || (current.abortReason === undefined && current.owesNotification))
-      return [Infinity, Infinity];
+    if (!current || since === undefined) return [Infinity, Infinity];
     // A valid transition gets a second too, because the result of its slow action may be about to arrive.
     const carryAt = Math.max(this.quietAt, current.abortReason === undefined ? since + QUICK_ACTION_MS : 0);
     return [Math.min(carryAt, since + MAX_OUTDATED_MS), carryAt];

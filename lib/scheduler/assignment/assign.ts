@@ -1,4 +1,3 @@
-import { epoch, recheckBy } from '../../../cib/cluster/context.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { note } from '../../../cib/cluster/log.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -88,19 +87,14 @@ export function assignBest(primitive: Primitive, preferred: Node | undefined, st
   const active = whereActive(primitive).node;
   const best = bestCandidate(primitive.cluster, primitive.candidates, active);
   const chosen =
-    best && (halfwayTo(primitive, best) ?? usable(primitive, wanted, best) ?? preferCurrent(primitive, best, active));
+    best && (halfwayTo(primitive) ?? usable(primitive, wanted, best) ?? preferCurrent(primitive, best, active));
   assign(primitive, chosen, false, stopIfFail);
 }
 
 /** A migration that is half done ends on its target if that is allowed, and the resource moves on from there. */
-function halfwayTo(primitive: Primitive, best: Candidate): Candidate | undefined {
-  const { cluster, candidates, migrationTarget } = primitive;
+function halfwayTo({ cluster, candidates, migrationTarget }: Primitive): Candidate | undefined {
   const target = cluster.safeguards && migrationTarget ? candidates.get(migrationTarget) : undefined;
-  if (!target || !isAvailable(target)) return undefined;
-  // The end of an operation in flight starts a calculation anyway.
-  const isInFlight = cluster.inFlight.some(({ resource }) => resource === primitive);
-  if (target.score < best.score && !isInFlight) recheckBy(cluster, epoch(cluster) + 1);
-  return target;
+  return target && isAvailable(target) ? target : undefined;
 }
 
 /** The target of a migration in flight wins a tie, so that the rest of the plan stays as it was. */

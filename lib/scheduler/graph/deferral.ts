@@ -1,12 +1,16 @@
 /** What the deferred stops, starts and moves share: the probes that count, the actions that must not wait, and the wait. */
 
+import { epoch } from '../../../cib/cluster/context.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isPrimitive, outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { tryInterval } from '../../../cib/time/interval.js';
 import { pseudoAction } from '../actions/cluster-action.js';
 import { addInputs } from './inputs.js';
 import { isProbe } from './probe-guards.js';
@@ -81,12 +85,35 @@ export function urgentActions(
  */
 export function recoveryActions(cluster: Cluster, synapses: readonly Synapse[]): Set<Action> {
   const actions = synapses.map(({ action }) => action);
-  const causes = actions.filter((action) => interrupts(action) && (lacksQuorum(cluster) || mustStop(action)));
-  const resources = new Set(causes.map(({ resource }) => resource));
+  const causes = new Set(actions.filter((action) => interrupts(action) && (lacksQuorum(cluster) || mustStop(action))));
+  const inGraph = new Set(actions);
+  for (const cause of causes)
+    for (const follower of boundInterruptions(cause, 'dependent')) if (inGraph.has(follower)) causes.add(follower);
+  const resources = new Set([...causes].map(({ resource }) => resource));
   return withInputs(synapses, [
     ...causes,
     ...actions.filter((each) => activates(each) && resources.has(each.resource)),
   ]);
+}
+
+/** The interruptions on the same node of the resources that a mandatory colocation binds to this one, on that side. */
+export function boundInterruptions({ resource, node }: Action, side: 'dependent' | 'primary'): Action[] {
+  return [...withAncestors(resource as Resource)]
+    .flatMap((each) => (side === 'dependent' ? each.withThisColocations : each.thisWithColocations))
+    .flatMap((colocation) => (colocation.score >= INFINITY_SCORE ? actionsWithin(colocation[side]) : []))
+    .filter((action) => interrupts(action) && action.node === node);
+}
+
+export const actionsWithin = (resource: Resource | undefined): Action[] =>
+  resource ? [...within(resource)].flatMap(({ actions }) => actions) : [];
+
+/**
+ * From when on the stops for a node's shutdown wait no longer, in seconds since 1970-01-01 UTC. That leaves them half of
+ * `shutdown-escalation`, after which the node would be fenced.
+ */
+export function shutdownDeadline({ options }: Cluster, { attributes }: Node): number {
+  const escalationMs = tryInterval(options.text.get('shutdown-escalation') ?? '20min') ?? 0;
+  return int(attributes.get('shutdown'), 0) + Math.floor(escalationMs / 2000);
 }
 
 const lacksQuorum = ({ quorate, options }: Cluster): boolean => !quorate && options.noQuorumPolicy !== 'ignore';
@@ -102,7 +129,9 @@ function mustStop({ resource, node }: Action): boolean {
   if (!resource || !node) return false;
   if (node.unclean || node.standbyOnFail || node.staysFenced) return true;
   if (resource.failed || resource.removed || resource.activeNodes.length > 1) return true;
-  if (resource.banned && [...withAncestors(resource)].some(({ tickets }) => tickets.length > 0)) return true;
+  if (node.shutdown && epoch(resource.cluster) >= shutdownDeadline(resource.cluster, node)) return true;
+  const tickets = [...withAncestors(resource)].flatMap((each) => each.tickets);
+  if (resource.banned && tickets.some(({ ticket }) => !ticket.granted || ticket.standby)) return true;
   return resource.meta.get('target-role')?.toLowerCase() === 'stopped';
 }
 

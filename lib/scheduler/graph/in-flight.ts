@@ -2,6 +2,7 @@
  * Removes from the graph what must wait for an operation in flight. The result of that operation starts the next
  * transition. docs/design/controller.md has the rule, and why it is safe.
  */
+import { recheckBy } from '../../../cib/cluster/context.js';
 import { awaitedOperations, describeOperation } from '../../../cib/cluster/history/in-flight.js';
 import { note } from '../../../cib/cluster/log.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -10,7 +11,7 @@ import type { Graph } from '../../../cib/cluster/model/graph.js';
 import { isPrimitive, outermost } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { mayRunOnGuest } from '../actions/fence-order.js';
-import { activates, interrupts, recoveryActions } from './deferral.js';
+import { activates, boundInterruptions, interrupts, recoveryActions, shutdownDeadline } from './deferral.js';
 import { changesPrimitive, Flow } from './flow.js';
 import { causesOfRestart, colocatedOn, displacedBy, tiedTo } from './ties.js';
 
@@ -25,6 +26,7 @@ export function withoutWaiting(cluster: Cluster, graph: Graph): Graph {
     action.inGraph = false;
   }
   markChanges(cluster, waiting);
+  for (const node of cluster.nodes) if (node.shutdown) recheckBy(cluster, shutdownDeadline(cluster, node));
   const synapses = graph.synapses
     .filter(({ action }) => !waiting.has(action))
     .map((synapse, id) => ({ ...synapse, id, inputs: synapse.inputs.filter((input) => !waiting.has(input)) }));
@@ -60,7 +62,10 @@ function waitingActions(
     if (!changesPrimitive(action) || action.pseudo) continue;
     const resource = action.resource as Resource;
     hold(colocatedOn(resource, action.node), operation);
-    if (interrupts(action)) hold(causesOfRestart(resource), operation);
+    if (!interrupts(action)) continue;
+    hold(causesOfRestart(resource), operation);
+    const primaries = boundInterruptions(action, 'primary').filter((each) => !urgent.has(each));
+    hold(primaries, operation);
   }
   return waiting;
 }

@@ -4,10 +4,10 @@ import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js'
 import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, outermost, withAncestors } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isInside } from '../orderings/order.js';
-import { activates, interrupts, isNamesake, overlaps, ownerOf, urgentActions } from './deferral.js';
+import { actionsWithin, activates, interrupts, isNamesake, overlaps, ownerOf, urgentActions } from './deferral.js';
 import { leadersOf } from './deferred-starts.js';
 import { changesPrimitive } from './flow.js';
 import { routerOf } from './graph-xml.js';
@@ -23,9 +23,6 @@ interface WholeGraph {
 
 /** It may return actions that are not in the graph. */
 type Tie = (operation: OperationInFlight, graph: WholeGraph) => Action[];
-
-const actionsWithin = (resource: Resource | undefined): Action[] =>
-  resource ? [...within(resource)].flatMap(({ actions }) => actions) : [];
 
 const arrives = (action: Action): boolean =>
   changesPrimitive(action) && action.task !== 'stop' && action.task !== 'demote';
@@ -143,11 +140,13 @@ export function displacedBy(cluster: Cluster, synapses: readonly Synapse[]): Who
 
 const byProbe: Tie = ({ resource, task }, { displaced }) => (resource && task === 'probe' ? displaced(resource) : []);
 
-/** A recovery waits for a slot in its transition. Any other start waits here, so that its stop does too. */
-const bySlots: Tie = ({ host, fillsHost }, { actions, urgent }) =>
-  fillsHost
-    ? actions.filter((each) => activates(each) && !urgent.has(each) && (routerOf(each) ?? each.node) === host)
-    : [];
+/** A start waits for a slot in its transition. One that interrupts its service waits here, so that the stop does too. */
+const bySlots: Tie = ({ host, fillsHost }, { actions, urgent }) => {
+  if (!fillsHost) return [];
+  const interrupted = new Set(actions.filter((each) => interrupts(each) && !urgent.has(each)).map(ownerOf));
+  const arriving = actions.filter((each) => activates(each) && (routerOf(each) ?? each.node) === host);
+  return arriving.filter((each) => interrupted.has(ownerOf(each)) && !urgent.has(each));
+};
 
 const byColocation: Tie = ({ resource, task, node, target, changesState }) =>
   resource && (changesState || task === 'probe') ? [node, target].flatMap((each) => colocatedOn(resource, each)) : [];

@@ -1,7 +1,6 @@
 /** The DC calculates while actions run. `ties.ts` has the actions that must wait for them. */
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
-import { meta } from '../../../harness/cib.js';
 import { CONTAINER, OPERATION_TIMEOUT_MS, REMOTE, service } from '../configuration.js';
 import { PLAIN } from '../features.js';
 import type { Selection } from '../long-actions.js';
@@ -56,24 +55,20 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
       await run.recover();
     },
   },
-  'the end of a carried action costs an ordered clone no post-notification': {
-    features: LONG,
+  'the stops for a shutdown wait for only half of shutdown-escalation': {
+    features: { ...LONG, options: { ...PLAIN.options, 'shutdown-escalation': '60s' } },
     async play(run) {
       const { site } = run;
-      const { reality, configuration } = site;
-      const { durationOf } = reality;
-      const reported = new Set<string>();
-      reality.durationOf = (node, request) => {
-        const { resource, action, parameters } = request;
-        if (parameters['CRM_meta_notify_type'] === 'post')
-          for (const name of parameters['CRM_meta_notify_start_uname']?.split(' ') ?? []) reported.add(name);
-        return resource === 'p' && action === 'start' ? 10_000 : durationOf(node, request);
-      };
-      const { endsAt } = await restartSlowly(run, { resource: 'x', task: 'start' });
-      await run.pass(endsAt - site.timeline.now - 5000);
-      const settings = meta('p-clone', { notify: 'true', ordered: 'true' });
-      await apply(run, merge('resources', `<clone id="p-clone">${settings}${service(configuration, 'p')}</clone>`));
-      assert.equal(reported.size, site.nodelist.length, 'every start is reported');
+      const [, busy, leaving] = rolesOf(site);
+      await place(run, 'a', busy);
+      await apply(run, merge('constraints', '<rsc_order id="a-x" first="a" then="x" kind="Optional"/>'));
+      await place(run, 'x', leaving);
+      await restartSlowly(run, { resource: 'a', task: 'start' });
+      site.machines.get(leaving.id)?.shutDown();
+      await run.pass(20_000);
+      assert.deepEqual(site.reality.places('x'), [leaving.name], 'x runs while its start must wait');
+      await run.until('the node has shut down', () => !site.machines.has(leaving.id), 25_000);
+      assert.deepEqual(site.power.switched, []);
     },
   },
   'a slow fencing is carried over, and not repeated': {

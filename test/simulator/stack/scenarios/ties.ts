@@ -345,6 +345,21 @@ const CASES: Readonly<Record<string, Case>> = {
     meanwhile: [unban('q', 'dc'), ban('q', 'two')],
     waits: ['stop q two', 'start q dc'],
   },
+  'a resource does not move away from a colocated one that waits': {
+    setUp: [
+      ...['p', 'q', 's'].map((id) => add(id)),
+      on('p', 'one'),
+      on('s', 'two'),
+      constraint('<rsc_colocation id="q-with-s" rsc="q" with-rsc="s" score="INFINITY"/>'),
+      order('p', 'q', 'Optional'),
+      start('s'),
+      start('q'),
+    ],
+    long: 'start p one',
+    cause: start('p'),
+    meanwhile: [on('s', 'dc')],
+    waits: ['stop s two', 'stop q two', 'start s dc'],
+  },
   'a healthy resource does not stop for a move to a node without a free slot': {
     features: withOptions({ 'node-action-limit': 1 }),
     setUp: [add('p'), add('q'), on('p', 'one'), on('q', 'two'), start('q'), on('x', 'dc')],
