@@ -15,6 +15,8 @@ const canBeUnfenced = (node: Node): boolean => node.online && !node.unclean && !
 export function unfenceAgain(device: Resource, node: Node, reason: string): void {
   const { cluster, fenceDevice, candidates } = device;
   if (!cluster.enableUnfencing || !fenceDevice) return;
+  // An unmanaged device is not restarted, so every transition would unfence again.
+  if (!device.managed && cluster.safeguards) return;
   const nodes = canBeUnfenced(node) ? [node] : [...candidates.nodes].filter(canBeUnfenced);
   for (const each of nodes) fenceAction(each, cluster, { operation: 'on', optional: false, reason });
 }

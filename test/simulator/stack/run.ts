@@ -200,6 +200,7 @@ export class Run {
       await this.pass(QUIET_PERIOD_MS);
       await this.until('the cluster has settled', () => oracle.isAsConfigured);
       // A cleanup cannot help a remote node that start-up fencing has left off.
+      site.outlets.restore(site.remote.name);
       site.remote.boot();
       // The restart of a guest node after its cleanup can itself leave a failure.
     } while (site.log.slice(read).some((line) => line.includes('error: Result of')));

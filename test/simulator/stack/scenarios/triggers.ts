@@ -1,10 +1,18 @@
 /** Changes in the status section that must start a transition. */
 import type { Member } from '../../../../lib/clients/membership/membership.js';
-import { ticket } from '../operator.js';
+import { clusterOption, parameter, ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../timings.js';
-import type { Scenario } from './steps.js';
+import { apply, type Scenario } from './steps.js';
 
 export const TRIGGERS: Readonly<Record<string, Scenario>> = {
+  'the DC becomes idle after a change of an unfencing device in maintenance mode': {
+    features: { fencing: 'disk' },
+    async play(run) {
+      await apply(run, clusterOption('maintenance-mode', true));
+      await apply(run, parameter('fence', 1));
+      await run.recover();
+    },
+  },
   'a revoked ticket stops its resource': {
     features: { lossPolicy: 'stop' },
     async play(run) {
