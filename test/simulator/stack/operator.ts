@@ -38,8 +38,11 @@ export const metaAttributes = (id: string, values: Settings): Request =>
 export const targetRole = (id: string, role: string): Request => metaAttributes(id, { 'target-role': role });
 
 /** The simulated agent needs a restart for a new `state`, and reloads nothing else. */
-export const parameter = (id: string, value: number): Request =>
-  changeResource(id, pairs('instance_attributes', `${id}-parameters`, { state: value }));
+export const parameter = (id: string, value: number): Request => ({
+  ...changeResource(id, pairs('instance_attributes', `${id}-parameters`, { state: value })),
+  // The schema, which is not simulated, would refuse a primitive without an agent.
+  options: { canCreate: false },
+});
 
 export const remove = (element: string, id: string): Request => ({
   operation: 'delete',
