@@ -54,16 +54,8 @@ export function noteInFlight({ resource, node, xml, task }: HistoryOperation): b
   // The entry of a reload says `monitor` too.
   if (!host || KEEPS_STATE.has(sent?.get('operation') ?? '')) return false;
   const target = task === 'migrate_to' ? findNode(cluster, xml.get('migrate_target')) : undefined;
-  cluster.inFlight.push({
-    key,
-    resource,
-    task,
-    node,
-    host,
-    target,
-    changesState: true,
-    fillsHost: sent?.has('full') === true,
-  });
+  const fillsHost = sent?.has('full') === true;
+  cluster.inFlight.push({ key, resource, task, node, host, target, fillsHost, changesState: true });
   return true;
 }
 
@@ -78,16 +70,9 @@ export function noteSentActions(cluster: Cluster, status: Element | undefined): 
     const name = withoutInstance(sent.get('resource') ?? '');
     const resource = findResource(cluster, name) ?? findResource(cluster, `${name}:0`);
     const task = sent.get('operation') ?? '';
-    cluster.inFlight.push({
-      key,
-      resource,
-      task,
-      node,
-      host,
-      reports: sent.get('reports'),
-      changesState: false,
-      fillsHost: sent.has('full'),
-    });
+    const reports = sent.get('reports');
+    const fillsHost = sent.has('full');
+    cluster.inFlight.push({ key, resource, task, node, host, reports, fillsHost, changesState: false });
   }
 }
 

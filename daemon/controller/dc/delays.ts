@@ -1,6 +1,6 @@
 import type { DelayNotice } from '../../../cib/document/blocks.js';
 import type { RunningAction } from '../transition/running.js';
-import { operationOf } from './in-flight.js';
+import { operationOf, reportedBy } from './in-flight.js';
 
 /** A current wait of the DC. */
 export interface Delay
@@ -12,10 +12,9 @@ export interface Delay
 
 /** @param key the action's transition key */
 export function actionDelay({ action, beganAt }: RunningAction, key: string): Delay[] {
-  const { node, resource, timeout, parameters } = action;
+  const { node, resource, timeout } = action;
   if (!node || !resource) return [];
-  const isReport = parameters['CRM_meta_notify_type'] === 'post';
-  const reports = isReport ? parameters['CRM_meta_notify_operation'] : undefined;
+  const reports = reportedBy(action);
   const notice = { key, task: operationOf(action), resource: resource.id, timeoutMs: timeout, reports };
   return [{ kind: 'action', nodes: [node.name], startedAt: beganAt, action: notice }];
 }

@@ -13,15 +13,19 @@ export function operationOf({ kind, task, interval, parameters }: GraphAction): 
   return task === 'monitor' && interval === 0 ? 'probe' : task;
 }
 
+/** The task that a post-notification reports; undefined for any other action. */
+export const reportedBy = ({ parameters }: GraphAction): string | undefined =>
+  parameters['CRM_meta_notify_type'] === 'post' ? parameters['CRM_meta_notify_operation'] : undefined;
+
 /**
  * @param key the action's transition key
  * @param now seconds since 1970-01-01 UTC
  * @param isFull whether a node has no free slot
  */
 export function inFlight(action: GraphAction, key: string, now: number, isFull: (node: string) => boolean): Request[] {
-  const { task, node, router, resource, parameters } = action;
+  const { task, node, router, resource } = action;
   const host = router ?? node?.name ?? '';
-  const isReport = task === 'notify' && parameters['CRM_meta_notify_type'] === 'post';
+  const reports = reportedBy(action);
   const sent: SentAction = {
     id: key,
     operation: operationOf(action),
@@ -29,7 +33,7 @@ export function inFlight(action: GraphAction, key: string, now: number, isFull: 
     host,
     ...(isFull(host) && { full: 'true' }),
     ...(resource && { resource: resource.id }),
-    ...(isReport && { reports: parameters['CRM_meta_notify_operation'] ?? '' }),
+    ...(reports && { reports }),
   };
   return [
     { operation: 'create', section: 'status', input: new Element(SENT_ACTION, { ...sent }) },

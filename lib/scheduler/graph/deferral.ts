@@ -118,7 +118,7 @@ export function shutdownDeadline({ options }: Cluster, { attributes }: Node): nu
 
 const lacksQuorum = ({ quorate, options }: Cluster): boolean => !quorate && options.noQuorumPolicy !== 'ignore';
 
-function withInputs(synapses: readonly Synapse[], actions: readonly Action[]): Set<Action> {
+export function withInputs(synapses: readonly Synapse[], actions: readonly Action[]): Set<Action> {
   const found = new Set(actions);
   const inputs = new Map(synapses.map(({ action, inputs }) => [action, inputs]));
   for (const action of found) for (const input of inputs.get(action) ?? []) found.add(input);

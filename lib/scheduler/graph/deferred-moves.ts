@@ -7,7 +7,7 @@ import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
-import { awaitActions, interrupts, recoveryActions } from './deferral.js';
+import { awaitActions, interrupts, recoveryActions, withInputs } from './deferral.js';
 import { Flow } from './flow.js';
 
 const connects = ({ task, resource, pseudo }: Action): boolean =>
@@ -18,8 +18,7 @@ export function deferMoves(cluster: Cluster, { synapses }: Graph): void {
   if (starts.length === 0 || !synapses.some(({ action }) => interrupts(action))) return;
   const flow = new Flow(synapses);
   const urgent = recoveryActions(cluster, synapses);
-  const needed = new Set(starts);
-  for (const action of needed) for (const input of flow.before(action)) needed.add(input);
+  const needed = withInputs(synapses, starts);
   const behind = new Set(starts);
   const deferred = new Set<Action>();
   for (const action of behind) {
