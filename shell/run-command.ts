@@ -61,8 +61,6 @@ export async function runCommand(
   const path = ['crm', ...session.command.split('.')];
   const { change } = session;
   change.effect = effect;
-  change.named = resolved.words.slice(1).map(({ text }) => text);
-  if (effect === 'edits') change.rerun = (other) => command.run(input, other);
   const result = await runAndShow(session, command, input, effect);
   const texts = typed.map(({ text }) => text);
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, texts);

@@ -1,6 +1,6 @@
+/** Runs our tools in this process, to show their output. */
 import type { Element } from '../cib/xml/element.js';
 import type { CibClient } from '../lib/clients/cib/client.js';
-import type { Daemons } from '../lib/command/daemons.js';
 import type { ToolRun } from '../lib/hosts/context.js';
 import type { Embedder } from '../tools/embedded.js';
 import type { Session } from './session.js';
@@ -23,7 +23,7 @@ export interface ToolInput {
 }
 
 /**
- * Run one of our tools in this process, on the current CIB.
+ * Run a tool on the current CIB.
  * @throws CibError `ENOTSUP` if there is no such tool
  */
 export async function runTool(
@@ -32,28 +32,14 @@ export async function runTool(
   args: readonly string[],
   given: ToolInput = {},
 ): Promise<ToolRun> {
-  const run = await rawRun(session, name, args, given);
-  return { ...run, errorOutput: withoutShownWarnings(session, run.errorOutput) };
-}
-
-async function rawRun(session: Session, name: string, args: readonly string[], given: ToolInput): Promise<ToolRun> {
   const { runEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
-  const run = await runEmbedded(await embedder(session, name, given), name, args);
+  const run = await runEmbedded(embedder(session, name, given), name, args);
   session.change.toolStatus = run.status;
   return run;
 }
 
-/** Drops a tool's warnings that the checks of its requests have already given. */
-const withoutShownWarnings = ({ change }: Session, errorOutput: string): string =>
-  errorOutput.replace(/^(?:\w+: )?warning: (.+)\n?/gm, (line, warning: string) =>
-    change.findings?.some((text) => text.endsWith(warning)) ? '' : line,
-  );
-
-/**
- * Run one of our tools and return its result as data, even if it has no option for XML output.
- * @throws CibError `ENOTSUP` if there is no such tool
- */
+/** As `runTool`, with the result as data, even if the tool has no option for XML output. */
 export async function askTool(
   session: Session,
   name: string,
@@ -62,24 +48,15 @@ export async function askTool(
 ): Promise<ToolResult> {
   const { askEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
-  const { status, elements, errorOutput, errors } = await askEmbedded(await embedder(session, name, given), name, args);
+  const { status, elements, errorOutput, errors } = await askEmbedded(embedder(session, name, given), name, args);
   session.change.toolStatus = status;
-  const lines = [errorOutput, ...errors].flatMap((text) => withoutShownWarnings(session, text).split('\n'));
-  return { status, elements, errorOutput: lines.filter(Boolean) };
+  return { status, elements, errorOutput: linesOf([errorOutput, ...errors]) };
 }
 
-async function daemonsFor(session: Session, program: string): Promise<Daemons> {
-  const daemons = session.daemons(program);
-  if (session.answer?.changed !== false) return daemons;
-  return (await import('./answer/status-writes.js')).recordingStatusWrites(session, daemons);
-}
+const linesOf = (texts: readonly string[]): string[] => texts.flatMap((text) => text.split('\n')).filter(Boolean);
 
-const embedder = async (
-  session: Session,
-  name: string,
-  { input, cib = () => session.cib() }: ToolInput,
-): Promise<Embedder> => ({
-  ...(await daemonsFor(session, name)),
+const embedder = (session: Session, name: string, { input, cib = () => session.cib() }: ToolInput): Embedder => ({
+  ...session.daemons(name),
   env: session.env,
   now: session.now,
   sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
@@ -88,9 +65,6 @@ const embedder = async (
   input,
   cib,
 });
-
-/** Lines that only repeat the request. At the prompt, the actions and the verdict say what came of it. */
-const CHATTER = /^(Cleaned up |Waiting for \d+ repl|\.\.\. got reply|(Set|Deleted) '.*' (option|attribute)).*\n/gm;
 
 /**
  * Run a tool and print its output, or append that to the command's structured result.
@@ -102,60 +76,42 @@ export async function showTool(
   args: readonly string[],
   given: ToolInput = {},
 ): Promise<boolean> {
-  const { ok, show } = await heldTool(session, name, args, given);
-  show();
-  return ok;
-}
-
-/** A tool that has run, and whose output is not shown yet. */
-export interface HeldTool {
-  readonly ok: boolean;
-  show(): void;
-}
-
-/** As `showTool`, for a caller that shows the output later, or never. */
-export async function heldTool(
-  session: Session,
-  name: string,
-  args: readonly string[],
-  given: ToolInput,
-): Promise<HeldTool> {
-  const { answer } = session;
-  if (!answer) {
-    const run = await rawRun(session, name, args, given);
-    return { ok: run.status === 0, show: () => printRun(session, run) };
+  if (session.answer) {
+    const { status, elements, errorOutput } = await askTool(session, name, args, given);
+    return showOutput(session, status === 0, { elements, errors: errorOutput });
   }
-  const { status, elements, errorOutput } = await askTool(session, name, args, given);
-  const show = (): void => {
-    for (const line of errorOutput.filter((each) => withoutShownWarnings(session, each) !== ''))
-      session.say(status === 0 ? 'warning' : 'error', line);
-    answer.elements = [...answer.elements, ...elements];
-  };
-  return { ok: status === 0, show };
+  const { status, output, errorOutput } = await runTool(session, name, args, given);
+  return showOutput(session, status === 0, { text: output, errors: errorOutput ? [errorOutput.replace(/\n$/, '')] : [] });
 }
 
-function printRun(session: Session, { status, output: all, errorOutput }: ToolRun): void {
-  const isAtPrompt = session.prompter !== undefined && session.isOnTerminal && session.effect === 'edits';
-  const output = isAtPrompt ? all.replace(CHATTER, '') : all;
-  const errors = withoutShownWarnings(session, errorOutput);
-  if (errors !== '') session.console.err(errors);
-  if (status !== 0) session.messages.errors.push(errors);
-  if (output !== '') session.console.out(output);
+interface Output {
+  readonly text?: string;
+  readonly elements?: readonly Element[];
+  readonly errors: readonly string[];
+}
+
+/** @returns `ok` */
+export function showOutput(session: Session, ok: boolean, { text = '', elements = [], errors }: Output): boolean {
+  const { answer, console } = session;
+  if (answer) {
+    for (const line of linesOf(errors)) session.say(ok ? 'warning' : 'error', line);
+    answer.elements = [...answer.elements, ...elements];
+    return ok;
+  }
+  if (errors.length > 0) console.err(`${errors.join('\n')}\n`);
+  if (!ok) session.messages.errors.push(...errors);
+  if (text !== '') console.out(text);
+  return ok;
 }
 
 /**
  * Run a tool for each command line, also after one has failed.
  * @returns whether all succeeded
  */
-export async function showEach(
-  session: Session,
-  name: string,
-  lines: readonly (readonly string[])[],
-  given: ToolInput = {},
-): Promise<boolean> {
+export async function showEach(session: Session, name: string, lines: readonly (readonly string[])[]): Promise<boolean> {
   let failedStatus: number | undefined;
   for (const args of lines) {
-    if (!(await showTool(session, name, args, given))) failedStatus ??= session.change.toolStatus;
+    if (!(await showTool(session, name, args))) failedStatus ??= session.change.toolStatus;
   }
   if (failedStatus !== undefined) session.change.toolStatus = failedStatus;
   return failedStatus === undefined;

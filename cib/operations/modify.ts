@@ -189,7 +189,7 @@ function indexOfName(flat: readonly string[], name: string): number {
 }
 
 /** An attribute's new value: `name++` and `name+=N` add to an existing score. */
-function applyScoreUpdate(element: Element, name: string, value: string): string {
+export function applyScoreUpdate(element: Element, name: string, value: string): string {
   const old = element.get(name);
   if (old === undefined || old === value || !value.startsWith(name)) return value;
   const operator = value.slice(name.length, name.length + 2);

@@ -143,13 +143,14 @@ export function setForModify(
   kind: string,
   name: string,
   usualId: string,
+  taken: readonly Element[] | Ids = [rootOf(owner)],
 ): { id: string; score?: string } {
   const usual = owner.child(kind, usualId);
   if (usual && !hasRule(usual)) return { id: usualId };
   const ruleBased = settingsOf(owner, kind)
     .definitions(name)
     .filter(({ rule }) => rule);
-  const id = unusedId([rootOf(owner)], usualId);
+  const id = unusedId(taken, usualId);
   if (!usual && ruleBased.length === 0) return { id };
   const plain = owner.elements(kind).find(isPlainSet)?.id;
   if (plain !== undefined) return { id: plain };
@@ -172,9 +173,12 @@ export function withoutRuleBased(owner: Element | undefined, matches: readonly E
   return plain.length === 0 && matches.length > 1 ? matches : plain;
 }
 
-/** An id for a new element, with a numeric suffix if the usual one is taken. */
-export function unusedId(trees: readonly Element[], usualId: string): string {
-  const isTaken = (id: string): boolean => trees.some((tree) => tree.some((each) => each.id === id));
+type Ids = Pick<ReadonlySet<string>, 'has'>;
+
+/** An id for a new element, with a numeric suffix if the usual one is among the ids, or in one of the trees. */
+export function unusedId(taken: readonly Element[] | Ids, usualId: string): string {
+  const isTaken = (id: string): boolean =>
+    'has' in taken ? taken.has(id) : taken.some((tree) => tree.some((each) => each.id === id));
   let id = usualId;
   for (let count = 0; isTaken(id); count++) id = `${usualId}-${count}`;
   return id;

@@ -14,7 +14,7 @@ import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { findElements, findReadable } from '../clients/cib/find.js';
 import { forced } from '../clients/cib/forced.js';
-import { createPair } from './create.js';
+import { createPair } from '../clients/cib/create-pair.js';
 import { overridesIn } from './overrides.js';
 import {
   type AttributeLocation,
@@ -32,6 +32,7 @@ import { writeSetting } from './write.js';
 export interface Log {
   /** An informational line, omitted from XML and with --quiet. */
   note(line: string): void;
+  warn(line: string): void;
   error(line: string): void;
 }
 
@@ -84,7 +85,7 @@ export async function updateAttribute(
     .definitions(name)
     .some((each) => each.pair.id !== found[0]?.id);
   const changed = (hasOtherDefinitions && (await readOwner(client, place))) || owner.cloneShallow();
-  for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.error(`warning: ${text}`);
+  for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.warn(text);
 }
 
 const otherPairs = async (client: CibClient, place: AttributeLocation, name: string): Promise<Element[]> =>
@@ -105,7 +106,7 @@ async function assignAttribute(
   const find = (cib: Element): Element | undefined => ownerIn(cib, place);
   const writer = optionsFor(place).withoutQuorum ? forced(client) : client;
   const { owner } = await writeSetting(writer, { owner: find, kind, name, value, setId: defaultSetId(place) });
-  for (const text of await overridesIn(client, { owner, kind, name, value })) log.error(`warning: ${text}`);
+  for (const text of await overridesIn(client, { owner, kind, name, value })) log.warn(text);
 }
 
 /**
@@ -128,7 +129,7 @@ export async function effectiveAttribute(
   if (setting.kind === 'conditional' && !isQuiet && matches.length > 0) return undefined;
   const value = usualValue(setting);
   for (const text of value === undefined ? [] : overridesOf({ owner, kind, name, value }))
-    log.error(`warning: ${text}`);
+    log.warn(text);
   return value;
 }
 

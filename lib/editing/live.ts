@@ -15,5 +15,5 @@ export {
 export { resourcesToStop } from './live/removed.js';
 export { lookup, type Match } from './live/resource-lookup.js';
 export { type Phase, type RestartRequest, restartResources } from './live/restart.js';
-export { activeResources, currentState, instancesNamed, type Presence, unmanagedPart } from './live/state.js';
+export { activeResources, currentState, instancesNamed, type Presence, stateIn, unmanagedPart } from './live/state.js';
 export { NoDc, Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from './live/wait.js';

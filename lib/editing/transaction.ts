@@ -1,12 +1,13 @@
 /** How every front end verifies, previews and commits a change. See docs/design/transaction.md. */
 
 import type { Request, Version } from '../../cib/operations/request.js';
+import { isChange } from '../../cib/operations/table.js';
 import type { CibClient, Reply } from '../clients/cib/client.js';
 import { withCall } from '../clients/cib/forced.js';
 import type { PreviewClient } from '../clients/cib/preview.js';
 import { type Verification, verify } from './checks/verify.js';
 import type { Plan } from './plan/plan.js';
-import { type Change, changeByRequest, changeOfPreview, mayChangeConfiguration } from './transaction/change.js';
+import { byRequest, type Change, changeBy, changeOfPreview } from './transaction/change.js';
 import { Execution } from './transaction/execute.js';
 import { NO_FINDINGS, verdictOn } from './transaction/findings.js';
 import type { Reviewer } from './transaction/review.js';
@@ -19,6 +20,7 @@ export { admit, EMPTY_PLAN_ID, errorOf, type Objection, type Plan, PlanRefused }
 export { checkPreconditions, type Preconditions, revisionText } from './plan/preconditions.js';
 export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';
+export { byRequest, changeBy };
 export { exposuresFor } from './transaction/forecast.js';
 export type { RemovalPolicy } from './transaction/removal.js';
 export { findingsOfRequest } from './transaction/request-findings.js';
@@ -28,6 +30,7 @@ export type { Change, Reviewer, Safeguards, TransactionSettings };
 export interface Committed {
   /** The version after the write; undefined if there was nothing to write. */
   readonly version: Version | undefined;
+  readonly changesStatus: boolean;
   readonly warnings: readonly string[];
 }
 
@@ -69,14 +72,14 @@ export class Transaction<Staged extends Edits = Edits> {
   /** @throws CibError with nothing changed: a refusal, `Conflicting`, `PlanRefused`, or what the reviewer throws */
   async commit(reviewer: Reviewer = {}): Promise<Committed> {
     const { client, change, settings } = this;
-    const version = await new Execution(client, change, settings, reviewer, false)
-      .run()
-      .catch(async (error: unknown) => {
-        await change.failed?.();
-        throw error;
-      });
+    const execution = new Execution(client, change, settings, reviewer, false);
+    const version = await execution.run().catch(async (error: unknown) => {
+      await change.failed?.();
+      throw error;
+    });
     if (version) reviewer.written?.(version);
-    return { version, warnings: (await change.committed?.(version, settings)) ?? [] };
+    const warnings = (await change.committed?.(version, settings)) ?? [];
+    return { version, changesStatus: execution.changesStatus, warnings };
   }
 }
 
@@ -84,26 +87,15 @@ export class Transaction<Staged extends Edits = Edits> {
 export const planOfPreview = (copy: PreviewClient, settings: Omit<TransactionSettings, 'checks'>): Promise<Plan> =>
   new Transaction(copy.original, changeOfPreview(copy), { ...settings, checks: 'none' }).plan();
 
-/** Whether a dry run has done more to its copy than one write of the configuration. */
-export const exceedsOneCommit = (copy: PreviewClient, { diff }: Plan): boolean =>
-  copy.writes > 1 || (diff !== undefined && diff.status().length > 0);
-
 /** The plan of a command that has found nothing to write. */
 export const emptyPlan = async (safeguards: Safeguards): Promise<Plan> =>
   (await import('./plan/safeguards.js')).emptyPlan(safeguards);
 
-/** A client that commits each change of the configuration as a transaction, for a command that runs a tool. */
-export function committingClient(
-  client: CibClient,
-  nextSettings: () => TransactionSettings,
-  reviewer: Reviewer,
-): CibClient {
+/** A client that commits each request as a transaction, for code that sends Pacemaker's own requests. */
+export function committingClient(client: CibClient, commit: (request: Request) => Promise<Committed>): CibClient {
   const call = async (request: Request): Promise<Reply> => {
-    if (!mayChangeConfiguration(request)) return client.call(request);
-    const settings = nextSettings();
-    const change = await changeByRequest(client, request, settings.now());
-    if (!change) return client.call(request);
-    const { version } = await new Transaction(client, change, settings).commit(reviewer);
+    if (!isChange(request.operation) || request.options?.dryRun) return client.call(request);
+    const { version } = await commit(request);
     return version ? { version } : client.call({ operation: 'noop' });
   };
   return withCall(client, call, { verifies: true });

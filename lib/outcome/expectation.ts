@@ -18,13 +18,11 @@ import { recordedFailures } from './records.js';
 import type { ResultLog } from './result-log.js';
 import { downAmong, enabledAmong, withoutHeld } from './wanted.js';
 
-/** What a command has done. All is absent for a request to a daemon that cannot be previewed. */
+/** What a command has done. All is absent for a request to the fencer. */
 export interface Written {
   /** The edits as they were merged, and the version that they led to. */
   readonly edits?: Edits | undefined;
   readonly version?: Version | undefined;
-  /** The whole CIB before and after, from a dry run of a command that may change the status. */
-  readonly rehearsal?: Edits | undefined;
   /** The plan, if it has been calculated. */
   readonly impact?: Impact | undefined;
   readonly goals?: readonly Goal[] | undefined;
@@ -41,6 +39,8 @@ export interface Expectation {
   readonly goals: readonly Goal[];
   /** The primitives for which the change causes an action, probes and monitors included. */
   readonly scope: ReadonlySet<string>;
+  /** Those whose history it erases. */
+  readonly probed: ReadonlySet<string>;
   /** Those that had an action due before the change. */
   readonly busy: ReadonlySet<string>;
   /** The monitors of busy resources that had failed, and that the change does not affect; by `operationOf`. */
@@ -74,9 +74,9 @@ export async function expectationOf(
   judged: readonly Goal[],
   now: number,
 ): Promise<Expectation> {
-  const { edits, rehearsal } = written;
+  const { edits } = written;
   const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
-  const change = rehearsal ?? (edits && { ...edits, base: whole(edits.base), cib: whole(edits.cib) });
+  const change = !edits || edits.hasStatus ? edits : { ...edits, base: whole(edits.base), cib: whole(edits.cib) };
   const { epoch } = (await log.client.call({ operation: 'query', options: { noChildren: true } })).version;
   const before = await scheduleConfigured(log.before, now);
   const after = change ? await scheduleConfigured(change.cib, now) : before;
@@ -90,7 +90,7 @@ export async function expectationOf(
     ...planned,
     ...requested.flatMap((each) => [...within(each)].map(({ id }) => withoutInstance(id))),
   ]);
-  const unstarted = await withoutHeld(after, newlyWanted(before, after, edits ?? change, covered));
+  const unstarted = await withoutHeld(after, newlyWanted(before, after, edits, covered));
   const goals = [...judged, ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
   const busy = busyIn(before);
@@ -99,13 +99,15 @@ export async function expectationOf(
     ({ resource, interval }) => interval > 0 && busy.has(resource) && !changed.has(resource),
   );
   const failing = new Set(relapses.map(operationOf));
+  const probed = new Set(edits?.erased?.map(({ resource }) => withoutInstance(resource)));
   const rebalanced = rebalancedStarts(before, after);
   const scope = new Set([
     ...[...planned, ...withNewActions(before, after)].filter((name) => !rebalanced.has(name)),
     ...named.flatMap((resource) => [...within(resource)].map(({ id }) => withoutInstance(id))),
     ...changed,
+    ...probed,
   ]);
-  return { before, impact, goals, epoch, scope, busy, failing, cib: after.cib, earlierRequests: log.earlierRequests };
+  return { before, impact, goals, probed, epoch, scope, busy, failing, cib: after.cib, earlierRequests: log.earlierRequests };
 }
 
 function withNewActions(before: Cluster, after: Cluster): string[] {
@@ -136,13 +138,3 @@ function newlyWanted(
   const wanted = new Set(enabledAmong(before, down.map(formerId)));
   return down.filter((id) => !wanted.has(formerId(id)));
 }
-
-/** The primitives that have lost the record of an action or of a failure. */
-export const erasedSince = (before: Cluster, now: Cluster): string[] =>
-  [...before.history].flatMap(([node, histories]) =>
-    [...histories].flatMap(([name, history]) => {
-      const isErased = ({ id = '' }: Element): boolean =>
-        id.includes('_last_') && !now.history.get(node)?.get(name)?.child('lrm_rsc_op', id);
-      return history.elements('lrm_rsc_op').some(isErased) ? withoutInstance(name) : [];
-    }),
-  );

@@ -7,7 +7,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
 import { revisionOf } from '../editing/journal.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../editing/live.js';
-import { busyIn, type Expectation, erasedSince, expectationOf, isSpontaneous, type Written } from './expectation.js';
+import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
 import { type ActionResult, type Failure, MAX_NAMED, type Outcome } from './outcome.js';
 import { type Need, outageLines, placesIn, unmet } from './placement.js';
@@ -81,8 +81,6 @@ export class Follower {
     const { expected, log, context } = this;
     const declared = new Set(this.written.declared);
     const earlier = new Set(runningOperations(expected.before).map(({ sent }) => sent.id));
-    const isRehearsed = this.written.rehearsal !== undefined;
-    const erased = new Set<string>();
     const ending: Ending = {
       givesUp(cluster) {
         if (context.isInterrupted?.()) return true;
@@ -98,9 +96,7 @@ export class Follower {
         const { isOwn } = attribute(expected, log.results, cluster);
         const places = placesIn(cluster);
         const isUp = (name: string): boolean => places.get(name)?.some(({ state }) => state === 'active') === true;
-        // No plan shows the probes that follow a cleanup or refresh.
-        if (isRehearsed) for (const name of erasedSince(expected.before, cluster)) erased.add(name);
-        return (name) => isOwn(name) || erased.has(name) || (declared.has(name) && !isUp(name));
+        return (name) => isOwn(name) || (declared.has(name) && !isUp(name));
       },
       graceMs: (cluster) => graceOf(judge(expected, log.results, cluster)),
     };

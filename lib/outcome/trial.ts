@@ -22,7 +22,8 @@ const TAKEN: ReadonlySet<CibError['code']> = new Set(['ENXIO', 'ETIME', 'EALREAD
 const MAX_CONFIRMATIONS = 3;
 
 /** @returns why a change's outcome cannot decide its trial, if so */
-export function whyNoTrial({ base, cib }: Edits, impact: Impact | undefined): string | undefined {
+export function whyNoTrial({ base, cib, hasStatus }: Edits, impact: Impact | undefined): string | undefined {
+  if (hasStatus) return 'it is not a single change of the configuration';
   if (impact?.deferred) return 'its actions wait until the resources are managed again, so a trial would not test it';
   const earlier = suspensionsIn(base);
   const isResumed = [...suspensionsIn(cib)].some(([subject, isSuspended]) => !isSuspended && earlier.get(subject));

@@ -53,11 +53,11 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   return problem ? { ...result, ok: false, status: 1 } : result;
 }
 
-export async function planOfCopy(
+async function planOfCopy(
   session: Session,
   copy: PreviewClient,
   shadow: string,
-  ifPlan = session.options.ifPlan,
+  ifPlan: string | undefined,
 ): Promise<Plan> {
   const { now, env, options } = session;
   return planOfPreview(copy, {

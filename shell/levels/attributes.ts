@@ -9,8 +9,6 @@ import type { Command, CommandResult } from '../level.js';
 import { linesText, succeeded } from '../result.js';
 import type { Session } from '../session.js';
 import { askTool, showTool, type ToolInput } from '../tool.js';
-import { changing } from './edits.js';
-import { changeAllByTool } from './tool-batch.js';
 
 /** Builds the tool's arguments for an action. Only `set` has a value. */
 export type ToolLine = (owner: string, attribute: string, value: string) => readonly string[];

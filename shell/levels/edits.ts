@@ -1,40 +1,56 @@
+/** The commands that write at once. They take the steps of `commit`, but only warn of most findings. */
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { firstOf } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import type { Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
+import type { Operation, Remark } from '../../lib/editing/operation.js';
+import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
-import { asksFirst, isObserved, trialTime } from '../outcome/change.js';
+import { isGuarded, trialTime } from '../outcome/change.js';
+import { Consent, type Intent } from '../outcome/consent.js';
+import { impactTextFor } from '../plan/impact-text.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
-import { showTool, type ToolInput } from '../tool.js';
-import { checkSettings, commitObserved, impactInShadow, observing } from './review.js';
+import { cancelled, checkSettings, commitObserved, impactInShadow } from './review.js';
 import { secretNames } from './secrets.js';
+
+const MAX_NAMED_SERVICES = 10;
+
+export interface Immediate {
+  readonly intents?: readonly Intent[] | undefined;
+  /** The objects that the command names. What happens to others is a side effect. */
+  readonly named?: ReadonlySet<string> | undefined;
+  /** They replace the usual ones. */
+  readonly settings?: Partial<TransactionSettings>;
+}
 
 /**
  * Change the configuration and commit at once. If edits are already staged, the change is only staged too.
- * @param change asks any questions and makes the change; returns false on failure
+ * @param change asks any questions and makes the change; returns false on failure, or what its verb asks for
  * @returns whether it succeeded
  */
 export async function editNow(
   session: Session,
-  change: (workspace: Workspace) => Promise<boolean> | boolean,
+  change: (workspace: Workspace) => Promise<boolean | readonly Intent[]> | boolean,
 ): Promise<boolean> {
   const pending = session.openWorkspace?.isChanged === true;
   if (pending) session.say('info', `${session.command}: Currently editing the CIB, changes will not be committed`);
   // Reread the CIB, which others may have changed.
   if (!pending) session.dropWorkspace();
   const workspace = await session.workspace();
-  if (pending) return change(workspace);
+  if (pending) return (await change(workspace)) !== false;
   try {
-    return (await change(workspace)) && (await write(session, workspace));
+    const result = await change(workspace);
+    return result !== false && (await write(session, workspace, result === true ? [] : result));
   } finally {
     // Discard any partial edits of a failed change.
     session.dropWorkspace();
   }
 }
 
-async function write(session: Session, workspace: Workspace): Promise<boolean> {
+async function write(session: Session, workspace: Workspace, intents: readonly Intent[]): Promise<boolean> {
   try {
-    await commitNow(session, workspace, { named: workspace.changed });
+    await commitNow(session, workspace, { intents, named: workspace.changed });
     return true;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
@@ -43,75 +59,71 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
   }
 }
 
-interface Immediate {
-  /** The objects that the command names. What happens to others is a side effect. */
-  readonly named?: ReadonlySet<string> | undefined;
-  readonly withoutQuorum?: boolean | undefined;
-}
-
-/** A command that writes at once warns of the problems that it adds, and asks nothing. Binding findings refuse it. */
-async function immediately(
+/**
+ * Commit the edits of an operation.
+ * @param remarks gets the operation's, also if it fails
+ */
+export async function operate(
   session: Session,
-  { named, withoutQuorum }: Immediate,
-): Promise<[TransactionSettings, Reviewer]> {
+  operation: Operation,
+  options: Immediate = {},
+  remarks: Remark[] = [],
+): Promise<Committed> {
+  const { changeBy } = await import('../../lib/editing/transaction.js');
+  return commitNow(session, await changeBy(await session.cib(), operation, remarks), options);
+}
+
+/** The session's CIB for code that sends Pacemaker's own requests. Each is an operation. */
+export async function committingCib(session: Session, options: Immediate = {}): Promise<CibClient> {
+  const { byRequest, committingClient } = await import('../../lib/editing/transaction.js');
+  const client = await session.cib();
+  const needsPlan = isGuarded(session, client.backend === 'shadow');
+  return committingClient(client, (request) => operate(session, byRequest(request, session.now, needsPlan), options));
+}
+
+/** Warns of the problems that the change adds. Only binding findings refuse it. */
+export async function commitNow(session: Session, source: Edits | Change, options: Immediate = {}): Promise<Committed> {
   const { advisoryChecks } = await import('../../lib/editing/checks.js');
-  const checks = advisoryChecks(await checkSettings(session), named);
-  const { force } = session.options;
-  const verified: Reviewer['verified'] = ({ findings }) => {
-    for (const each of findings) session.tell({ ...each, level: each.isBinding && !force ? 'error' : 'warning' });
-    session.change.findings = [...(session.change.findings ?? []), ...findings.map(({ text }) => text)];
-  };
-  const isShadow = Boolean(session.env['CIB_shadow']);
-  const confirmWithin = trialTime(session, isShadow);
-  const impactOf = isShadow ? impactInShadow(session) : undefined;
   const { now, env } = session;
-  const secret = await secretNames(session);
-  return [{ now, env, secret, checks, acceptsErrors: force, withoutQuorum, confirmWithin, impactOf }, { verified }];
-}
-
-/** Commit the edits of a command that writes at once. */
-export async function commitNow(session: Session, edits: Edits, options: Immediate = {}): Promise<Committed> {
-  const [settings, reviewer] = await immediately(session, options);
+  const { force } = session.options;
   const client = await session.cib();
-  const planned: Reviewer['planned'] = async (impact) =>
-    (await import('../outcome/beyond.js')).confirmBeyond(session, edits.base, impact);
-  const asking = asksFirst(session, client) ? { ...reviewer, planned } : reviewer;
-  return commitObserved(session, { client, source: edits, settings }, asking);
+  const isShadow = Boolean(env['CIB_shadow']);
+  const settings: TransactionSettings = {
+    now,
+    env,
+    secret: await secretNames(session),
+    checks: advisoryChecks(await checkSettings(session), options.named),
+    acceptsErrors: force,
+    confirmWithin: trialTime(session, isShadow),
+    impactOf: isShadow ? impactInShadow(session) : undefined,
+    ...options.settings,
+  };
+  const reviewer: Reviewer = {
+    verified({ findings }) {
+      for (const each of findings) session.tell({ ...each, level: each.isBinding && !force ? 'error' : 'warning' });
+    },
+    planned: client.backend === 'live' ? confirming(session, new Consent(options.intents)) : undefined,
+  };
+  return commitObserved(session, { client, source, settings }, reviewer);
 }
 
-/** The session's CIB for a command that writes by requests. Each is committed as by `commitNow`. */
-export async function committingCib(session: Session): Promise<CibClient> {
-  const { committingClient } = await import('../../lib/editing/transaction.js');
-  await beforeRequests(session);
-  const client = await session.cib();
-  const [settings, reviewer] = await immediately(session, {});
-  return committingClient(client, () => settings, await observing(session, client, reviewer));
+/** The prompt asks before an interruption that the verb does not request. Elsewhere on a terminal, it is only shown. */
+function confirming(session: Session, consent: Consent): Reviewer['planned'] {
+  const { prompter, options, change } = session;
+  if (options.ifPlan !== undefined || (!prompter && !session.isOnTerminal)) return undefined;
+  return async (impact, { base }) => {
+    const unrequested = consent.take(impact, base);
+    if (unrequested.length === 0 && !change.isPlanShown) return false;
+    change.isPlanShown = true;
+    session.narrate(impactTextFor(session, impact));
+    if (unrequested.length === 0 || !prompter || options.force) return false;
+    const own = new Set(impact.effects.flatMap((each) => (each.interrupts && !unrequested.includes(each) ? each.service : [])));
+    const names = unrequested.map(({ subject, service }) => (service && !own.has(service) ? service : withoutInstance(subject)));
+    const interrupted = firstOf([...new Set(names)], MAX_NAMED_SERVICES);
+    if (!(await session.ask(`This also interrupts ${interrupted}. Do you want to go on?`))) throw cancelled();
+    return true;
+  };
 }
-
-/**
- * Call it before a command's first request that changes the cluster.
- * @throws CibError if a safeguard refuses it
- */
-export async function beforeRequests(session: Session): Promise<void> {
-  const { env, change, previews } = session;
-  const target = { backend: env['CIB_shadow'] ? 'shadow' : env['CIB_file'] ? 'file' : 'live' } as const;
-  change.hasCommitted ||= target.backend === 'live' && !previews;
-  if (isObserved(session, target) || asksFirst(session, target))
-    await (await import('../outcome/observe.js')).observeTool(session, target);
-}
-
-/** The input of a tool that changes the cluster, through its CIB or a daemon. */
-export async function changing(session: Session): Promise<ToolInput> {
-  await beforeRequests(session);
-  return { cib: () => committingCib(session) };
-}
-
-/**
- * Run a tool that changes the cluster, and show its output.
- * @returns whether it succeeded
- */
-export const changeByTool = async (session: Session, name: string, args: readonly string[]): Promise<boolean> =>
-  showTool(session, name, args, await changing(session));
 
 /** The command was typed at the prompt of `configure`, where users expect every edit to be staged. */
 export const isAtPrompt = ({ prompter, wasConfiguring }: Session): boolean => prompter !== undefined && wasConfiguring;

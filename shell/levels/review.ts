@@ -9,6 +9,7 @@ import { hasImpact, type Impact, isLongPlan } from '../../lib/editing/impact.js'
 import type { Change, Committed, Preconditions, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { CommitEdits, ConflictPolicy, Edits } from '../../lib/editing/workspace.js';
 import { isObserved, safeguardsOf, trialTime } from '../outcome/change.js';
+import { Consent } from '../outcome/consent.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import { canChoose } from '../questions.js';
 import type { Session } from '../session.js';
@@ -128,18 +129,25 @@ export async function commitObserved(
       return reviewer.approved?.(edits, impact);
     },
   };
-  const committed = await new Transaction(client, source, { ...settings, ...safeguards })
+  const committed = await new Transaction(client, source, { ...safeguards, ...settings })
     .commit(await observing(session, client, admitting))
     .catch(async (error: unknown) => (await import('../outcome/safeguards.js')).showRefusedPlan(session, error));
-  if (!committed.version) await commitNothing(session, client);
+  if (committed.changesStatus && session.answer) session.answer.changed = true;
+  else if (!committed.version && !committed.changesStatus) await commitNothing(session, client);
   return committed;
 }
 
-export async function observing(session: Session, client: CibClient, reviewer: Reviewer): Promise<Reviewer> {
+async function observing(session: Session, client: CibClient, reviewer: Reviewer): Promise<Reviewer> {
   warnOfLostComment(session, client);
   session.change.hasCommitted ||= client.backend === 'live';
   if (!isObserved(session, client)) return reviewer;
   return (await import('../outcome/observe.js')).observed(session, client, reviewer);
+}
+
+/** Call it before a request to the fencer, which has no plan. */
+export async function followUnplanned(session: Session): Promise<void> {
+  session.change.hasCommitted = true;
+  await (await import('../outcome/observe.js')).openLog(session);
 }
 
 /**
@@ -159,6 +167,7 @@ export async function commitNothing(session: Session, client: CibClient): Promis
 function reviewerFor(session: Session, options: ReviewOptions, held: Verification[]): Reviewer {
   const isApproved = options.acceptsInterruption || session.options.ifPlan !== undefined;
   const shouldAsk = isInteractive(session, options) && !isApproved;
+  const consent = new Consent();
   const shouldLog = options.logsImpact === true && !session.options.dryRun;
   return {
     merged: options.showsDiff && session.isOnTerminal && !session.previews ? diffPrinter(session) : undefined,
@@ -172,7 +181,7 @@ function reviewerFor(session: Session, options: ReviewOptions, held: Verificatio
     },
     approved: () => showHeld(session, held),
     planned: shouldAsk
-      ? (impact) => confirmImpact(session, impact, options, held)
+      ? (impact, { base }) => confirmImpact(session, impact, consent.take(impact, base).length > 0, options, held)
       : shouldLog
         ? (impact) => log(session, impact)
         : undefined,
@@ -216,22 +225,29 @@ export function showVerdict(session: Session, { violations, findings }: Verifica
     session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');
 }
 
-/** Asks for confirmation if running resources would be interrupted, or the command has a question of its own. */
+/**
+ * Asks for confirmation if running resources would be interrupted, or the command has a question of its own.
+ * @param interrupts in a way that the user has not approved yet
+ * @returns whether it has asked
+ */
 async function confirmImpact(
   session: Session,
   impact: Impact,
+  interrupts: boolean,
   options: ReviewOptions,
   held: Verification[],
-): Promise<void> {
-  if (!hasImpact(impact) && options.question === undefined) return;
-  session.change.isPlanShown = true;
+): Promise<boolean> {
+  const { change } = session;
+  if (!hasImpact(impact) && options.question === undefined) return false;
+  const own = change.isPlanShown ? undefined : options.question;
+  change.isPlanShown = true;
   if (!isLongPlan(impact)) showHeld(session, held);
   session.narrate(impactTextFor(session, impact, options.isShadow));
   showHeld(session, held);
-  const question = impact.interrupts
-    ? 'Running resources will be interrupted. Do you want to commit?'
-    : options.question;
-  if (question !== undefined && !options.isShadow && !(await session.ask(question))) throw cancelled();
+  const question = interrupts || impact.stalled ? 'Running resources will be interrupted. Do you want to commit?' : own;
+  if (question === undefined || options.isShadow) return false;
+  if (!(await session.ask(question))) throw cancelled();
+  return true;
 }
 
 function log(session: Session, impact: Impact): void {

@@ -7,24 +7,17 @@ import type { Safeguards } from '../../lib/editing/transaction.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
 import type { Effect } from '../effect.js';
-import type { CommandResult } from '../level.js';
 import type { Session, ShellOptions } from '../session.js';
 
 export interface LineChange {
   /** That of its command, once this has started. */
   effect?: Effect;
-  /** Its command's arguments, and the nodes that these imply. */
-  named?: readonly string[];
   /** It has committed to a running cluster, or found nothing left to commit. */
   hasCommitted?: boolean;
-  /** Runs the line's command in another session. Absent if a dry run cannot preview it, or has done so. */
-  rerun?: ((other: Session) => Promise<CommandResult | undefined> | CommandResult | undefined) | undefined;
   /** Its plan has passed --if-plan and --no-interrupt. */
   isAdmitted?: boolean;
   /** The exit status of its last tool, which explains a failure that has no other cause. */
   toolStatus?: number;
-  /** The findings that it has reported for a tool's requests, or for other immediate edits. */
-  findings?: readonly string[];
   /** The level of its command, if that was a successful edit, even one without effect. */
   editedLevel?: string;
   /** It has warned that this CIB records no comment. */
@@ -62,10 +55,10 @@ export function isGuarded(session: Session, isShadow: boolean): boolean {
   return safeguardOf(isLeftToCommit ? { options: session.lineOptions ?? {} } : session) !== undefined;
 }
 
-/** Those that the line's next commit must pass. A dry run applies them at its end, and a rehearsal to all requests. */
+/** Those that the line's next commit must pass. A dry run applies them at its end. */
 export function safeguardsOf(session: Session, isShadow: boolean): Safeguards {
-  const { options, previews, change } = session;
-  if (previews || change.written?.rehearsal || !isGuarded(session, isShadow)) return {};
+  const { options, previews } = session;
+  if (previews || !isGuarded(session, isShadow)) return {};
   return { ifPlan: options.ifPlan, noInterrupt: options.noInterrupt };
 }
 
@@ -74,10 +67,6 @@ export function needsAdmission(session: Session, isShadow: boolean): boolean {
   const { ifPlan, noInterrupt } = session.options;
   return (ifPlan !== undefined || noInterrupt === true) && isGuarded(session, isShadow) && !session.change.isAdmitted;
 }
-
-/** Whether a command that writes at once asks before it interrupts more than it names. */
-export const asksFirst = ({ prompter, options, previews }: Session, { backend }: Pick<CibClient, 'backend'>): boolean =>
-  prompter !== undefined && backend === 'live' && !previews && !options.force && options.ifPlan === undefined;
 
 /** The timer of a commit that names none. */
 export const trialTime = (session: Session, isShadow: boolean): number | undefined =>

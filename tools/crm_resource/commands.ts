@@ -12,8 +12,6 @@ interface Needs {
   readonly requiresResource?: boolean;
   /** Rejects a single clone instance. */
   readonly rejectsInstance?: boolean;
-  /** Needs a connection to the controller. */
-  readonly controller?: boolean;
 }
 
 /** The input that a command needs, and its lazily loaded handler. */
@@ -47,7 +45,6 @@ export const TABLE = {
   }),
   cleanup: cluster(async () => (await import('./history/cleanup.js')).cleanup, {
     match: 'anonymous',
-    controller: true,
   }),
   clear: cluster(async () => (await import('./locations/commands.js')).clearCommand, {
     match: 'anonymous',
@@ -57,10 +54,10 @@ export const TABLE = {
   constraints: resource('anonymous', async () => (await import('./constraints/constraints.js')).showConstraints),
   'list-cts': cluster(async () => (await import('./list/cts.js')).listForTests),
   delete: cib(async () => (await import('./configuration/delete.js')).deleteResource, { requiresResource: true }),
-  'delete-parameter': resource('basename', async () => (await import('./attributes/delete.js')).deleteCommand),
+  'delete-parameter': resource('basename', async () => (await import('./attributes/change.js')).deleteCommand),
   digests: resource('anonymous', async () => (await import('./digests/digests.js')).showDigests, { node: true }),
   execute: resource('anonymous', async () => (await import('./agents/execute.js')).executeResource),
-  fail: resource('history', async () => (await import('./history/fail.js')).fail, { node: true, controller: true }),
+  fail: resource('history', async () => (await import('./history/fail.js')).fail, { node: true }),
   'get-parameter': resource('basename', async () => (await import('./attributes/get.js')).getAttribute),
   'list-operations': cluster(async () => (await import('./operations/operations.js')).listOperations),
   'list-agents': nothing(async () => (await agents()).listAgents),
@@ -78,12 +75,11 @@ export const TABLE = {
   }),
   'query-xml': resource('basename', async () => (await import('./configuration/query.js')).queryXml),
   'query-xml-raw': resource('basename', async () => (await import('./configuration/query.js')).queryXml),
-  refresh: cluster(async () => (await import('./history/refresh.js')).refresh, {
+  refresh: cluster(async () => (await import('./history/cleanup.js')).cleanup, {
     match: 'anonymous',
-    controller: true,
   }),
   restart: resource('anonymous', async () => (await import('./restart/restart.js')).restart, { rejectsInstance: true }),
-  'set-parameter': resource('basename', async () => (await import('./attributes/set.js')).setCommand),
+  'set-parameter': resource('basename', async () => (await import('./attributes/change.js')).setCommand),
   wait: cib(async () => (await import('./restart/wait.js')).waitUntilStable),
   why: cluster(async () => (await import('./why/why.js')).why, { match: 'anonymous' }),
 };

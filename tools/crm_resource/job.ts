@@ -1,6 +1,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import type { Version } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { remarkText } from '../../cib/upgrade/report.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -8,8 +9,8 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import { requireVisibleRoot } from '../../lib/clients/cib/find.js';
 import type { Context } from '../../lib/command/context.js';
 import type { State } from '../../lib/editing/locations.js';
-import type { HistoryDaemons } from './history/cleaner.js';
-import { Fault, type Report } from './report.js';
+import type { Operation, Remark } from '../../lib/editing/operation.js';
+import type { Report } from './report.js';
 import type { Request } from './request.js';
 
 /** The context of a command. */
@@ -31,10 +32,9 @@ export interface ClusterJob extends CibJob {
   readonly cluster: Cluster;
   /** The CIB as stored; `cluster.cib` is upgraded to the latest schema. */
   readonly cib: Element;
+  readonly version: Version;
   /** The resource given by --resource, if the command looks it up. */
   readonly resource: Resource | undefined;
-  /** Present on a live cluster, if the command needs the controller. */
-  readonly daemons?: HistoryDaemons | undefined;
 }
 
 /** The context of a command that requires a resource. */
@@ -42,16 +42,21 @@ export interface ResourceJob extends ClusterJob {
   readonly resource: Resource;
 }
 
+type Read = Pick<ClusterJob, 'cib' | 'version'>;
+
 export type CibReader = Pick<CibJob, 'client' | 'context' | 'report'>;
 
 /**
  * Read the CIB and upgrade it to the scheduler's schema.
  * @throws CibError after reporting it
  */
-export async function readInput({ client, context, report }: CibReader): Promise<{ cib: Element; root: Element }> {
+export async function readInput({ client, context, report }: CibReader): Promise<Read & { root: Element }> {
   let cib: Element;
+  let version: Version;
   try {
-    cib = (await client.call({ operation: 'query' })).output as Element;
+    const reply = await client.call({ operation: 'query' });
+    cib = reply.output as Element;
+    version = reply.version;
     if (client.backend === 'live') requireVisibleRoot(cib);
   } catch (error) {
     if (error instanceof CibError) report.error(`Could not obtain the current CIB: ${error.rc.description}`);
@@ -62,7 +67,7 @@ export async function readInput({ client, context, report }: CibReader): Promise
     const { root } = await upgradeConfigured(cib, {
       onStep: (step) => context.warn(remarkText(step)),
     });
-    return { cib, root };
+    return { cib, version, root };
   } catch (error) {
     if (error instanceof CibError) report.error(`Could not upgrade the current CIB XML: ${error.rc.description}`);
     throw error;
@@ -70,27 +75,25 @@ export async function readInput({ client, context, report }: CibReader): Promise
 }
 
 /** Read and unpack the CIB, and log its problems. */
-export async function readState(reading: CibReader): Promise<State> {
+export async function readState(reading: CibReader): Promise<State & Read> {
   const { context } = reading;
-  const { cib, root } = await readInput(reading);
+  const { cib, version, root } = await readInput(reading);
   const { unpack } = await import('../../cib/cluster/unpack.js');
   const cluster = unpack(root, { now: context.now().getTime(), noCounts: true });
   for (const { level, source, text } of cluster.log) context.log(level, source, text);
-  return { cluster, cib };
+  return { cluster, cib, version };
 }
 
-/**
- * Connect for --cleanup, --refresh or --fail.
- * @throws Fault if a daemon is not running
- */
-export async function connectDaemons(client: CibClient, context: Context): Promise<HistoryDaemons> {
-  let controller: HistoryDaemons['controller'] | undefined;
+/** Commit an operation without verifying it, and report its remarks. */
+export async function operate({ client, cib, version, report, context }: ClusterJob, operation: Operation): Promise<undefined> {
+  const { changeBy, Transaction } = await import('../../lib/editing/transaction.js');
+  const remarks: Remark[] = [];
   try {
-    controller = await context.controller();
-    return { client, controller, attributes: await context.attributes() };
+    const change = await changeBy(client, operation, remarks, { output: cib, version });
+    await new Transaction(client, change, { now: () => context.now(), checks: 'none' }).commit();
+    report.add(remarks);
   } catch (error) {
-    controller?.close();
-    if (!(error instanceof CibError)) throw error;
-    throw new Fault('DISCONNECT', 'Error connecting to the controller: Transport endpoint is not connected');
+    report.add(remarks, true);
+    throw error;
   }
 }

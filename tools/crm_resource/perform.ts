@@ -1,4 +1,3 @@
-import type { Node } from '../../cib/cluster/model/node.js';
 import { isClone } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { EXIT } from '../../cib/result/codes.js';
@@ -9,10 +8,11 @@ import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import { exitCode } from '../../lib/command/run.js';
 import { lookup, type Match } from '../../lib/editing/live.js';
+import { OperationFailed } from '../../lib/editing/operation.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { withCheckedWrites } from '../checked-writes.js';
 import { type Command, type Exit, TABLE } from './commands.js';
-import { connectDaemons, type Job, readState } from './job.js';
+import { type Job, readState } from './job.js';
 import type { Name } from './options.js';
 import { Fault, Report } from './report.js';
 import { type Request, requestOf } from './request.js';
@@ -27,6 +27,7 @@ export async function perform(args: Args<Name>, context: Context): Promise<Comma
     const checks = { unfinishedCopy: args.has('force') ? 'warn' : 'refuse', warnsOfSideEffects: false } as const;
     exit = await attempt(requestOf(args), withCheckedWrites(withFile(args, context), checks), report);
   } catch (error) {
+    if (error instanceof OperationFailed) reason = error.message;
     if (error instanceof CibError) exit = error.rc.exit;
     else if (error instanceof Fault) ({ exit, reason } = error);
     else throw error;
@@ -102,27 +103,16 @@ async function dispatch(command: Command, job: Job): Promise<Exit> {
   }
   const client = await connect(context);
   const state = await readState({ client, context, report });
-  const isLive = command.controller && client.backend === 'live';
-  const daemons = isLive ? await connectDaemons(client, context) : undefined;
-  try {
-    const { findNode } = await import('../../cib/cluster/nodes.js');
-    let node: Node | undefined;
-    if (request.node !== undefined) {
-      node = findNode(state.cluster, request.node);
-      if (!node) throw missing(`Node '${request.node}'`);
-    }
-    const resolved = { ...request, resource: request.resource && actualId(state.cib, request.resource) };
-    const resource =
-      command.match && find(resolved, command, command.match, (id, match) => lookup(state.cluster, id, match));
-    const known = { ...job, request: resolved, client, ...state, node, daemons };
-    if (command.needs === 'cluster') return await (await command.load())({ ...known, resource });
-    if (!resource) throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
-    return await (await command.load())({ ...known, resource });
-  } finally {
-    // An embedding process, such as crm, outlives the command.
-    daemons?.controller.close();
-    daemons?.attributes.close();
-  }
+  const { findNode } = await import('../../cib/cluster/nodes.js');
+  const node = findNode(state.cluster, request.node);
+  if (request.node !== undefined && !node) throw missing(`Node '${request.node}'`);
+  const resolved = { ...request, resource: request.resource && actualId(state.cib, request.resource) };
+  const resource =
+    command.match && find(resolved, command, command.match, (id, match) => lookup(state.cluster, id, match));
+  const known = { ...job, request: resolved, client, ...state, node };
+  if (command.needs === 'cluster') return (await command.load())({ ...known, resource });
+  if (!resource) throw new Fault('USAGE', 'Must supply a resource ID with -r/--resource');
+  return (await command.load())({ ...known, resource });
 }
 
 async function connect(context: Context): Promise<CibClient> {

@@ -19,24 +19,23 @@ export const statesOf = (client: CibClient, id: string): Promise<Element[]> => f
 /**
  * Set attributes of a ticket's state, which is created if there is none. No other attribute is sent: a stale `granted`
  * would undo a concurrent revocation.
- * @param ticket the current state, if any
  * @param now seconds since 1970-01-01 UTC, recorded as the time of a grant
  */
 export async function setTicket(
   client: CibClient,
   id: string,
-  ticket: Ticket | undefined,
   attributes: ReadonlyMap<string, string>,
   now: number,
 ): Promise<void> {
+  const stored = await statesOf(client, id);
+  const isGranted = isTrue(stored.at(-1)?.get('granted'));
   const state = new Element('ticket_state', { id });
   for (const name of hashOrder(attributes.keys())) {
     const value = attributes.get(name) as string;
     state.set(name, value);
-    if (name === 'granted' && !ticket?.granted && isTrue(value)) state.set('last-granted', String(now));
+    if (name === 'granted' && !isGranted && isTrue(value)) state.set('last-granted', String(now));
   }
-  const exists = (await statesOf(client, id)).length > 0;
-  const input = exists ? state : new Element('status', {}, [new Element('tickets', {}, [state])]);
+  const input = stored.length > 0 ? state : new Element('status', {}, [new Element('tickets', {}, [state])]);
   await client.call({ operation: 'modify', section: 'status', input });
 }
 

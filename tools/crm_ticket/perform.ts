@@ -152,7 +152,7 @@ async function cleanUp(job: Job): Promise<CommandResult<TicketOutput>> {
 }
 
 async function change(job: Job): Promise<CommandResult<TicketOutput>> {
-  const { request, client, context, tickets, fail } = job;
+  const { request, client, context, fail } = job;
   const { set, unset, unpaired } = request;
   if (set.size === 0 && unset.length === 0) throw usageFailure(job);
   const { ticket } = request;
@@ -163,23 +163,26 @@ async function change(job: Job): Promise<CommandResult<TicketOutput>> {
   const invalid = names.find((name) => name === 'id' || name === '' || name.includes(':') || sanitizeId(name) !== name);
   if (invalid !== undefined)
     throw fail('USAGE', `Invalid attribute name '${invalid}': expected an XML name other than 'id'`);
-  if (names.includes('granted') && !request.force) {
-    const refusal = `${context.program}: Ticket modification not allowed without --force`;
-    return {
-      exit: 'UNSAFE',
-      errors: [isTrue(set.get('granted')) ? grantAdvice(ticket) : revokeAdvice(ticket), refusal],
-    };
+  const refusal = await changeTicket(client, { ...request, ticket }, context.now()).catch((error: unknown) => {
+    throw error instanceof CibError ? fail(error.rc.exit, `Could not modify ticket: ${error.rc.description}`) : error;
+  });
+  return refusal ? { exit: 'UNSAFE', errors: refusal } : {};
+}
+
+/** @returns the lines of the refusal, if the change needs force */
+export async function changeTicket(
+  client: CibClient,
+  { ticket, set, unset, force }: Pick<TicketRequest, 'set' | 'unset' | 'force'> & { readonly ticket: string },
+  now: Date,
+): Promise<string[] | undefined> {
+  if (!force && (set.has('granted') || unset.includes('granted'))) {
+    const advice = isTrue(set.get('granted')) ? grantAdvice(ticket) : revokeAdvice(ticket);
+    return [advice, 'crm_ticket: Ticket modification not allowed without --force'];
   }
-  try {
-    const now = Math.floor(context.now().getTime() / 1000);
-    if (set.size > 0) await setTicket(client, ticket, tickets.get(ticket), set, now);
-    const deleted = unset.filter((name) => !set.has(name));
-    if (deleted.length > 0) await unsetTicket(client, ticket, deleted);
-    return {};
-  } catch (error) {
-    if (error instanceof CibError) throw fail(error.rc.exit, `Could not modify ticket: ${error.rc.description}`);
-    throw error;
-  }
+  if (set.size > 0) await setTicket(client, ticket, set, Math.floor(now.getTime() / 1000));
+  const deleted = unset.filter((name) => !set.has(name));
+  if (deleted.length > 0) await unsetTicket(client, ticket, deleted);
+  return undefined;
 }
 
 /** The usage error for a command line without a complete command. */

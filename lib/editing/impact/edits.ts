@@ -69,7 +69,7 @@ async function orderedStop(edits: Edits, at: number): Promise<OrderedStop | unde
   return { ids, cib: heldCopy(edits.base, ids), cause: `${ids.join(', ')} must stop before the change` };
 }
 
-const isSameVersion = (a: Version, b: Version): boolean =>
+export const isSameVersion = (a: Version, b: Version): boolean =>
   a.adminEpoch === b.adminEpoch && a.epoch === b.epoch && a.numUpdates === b.numUpdates;
 
 /** A read-only view of a configuration with a status. Both are shared, and keep their parents. */

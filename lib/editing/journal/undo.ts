@@ -57,7 +57,7 @@ export function undoable({ entries }: Journal, revision: string): JournalEntry {
 
 /**
  * Revert the change that led to a revision; later ones stay.
- * @param beforeStatusChange may refuse the undo of a change of the status, which is no commit
+ * @param statusWriter gets the patch that undoes a change of the status
  * @returns false if nothing was left to revert
  * @throws CibError `old_data` if a later change conflicts with that, `ENXIO` if there is no such revision
  */
@@ -65,14 +65,13 @@ export async function undoChange(
   client: CibClient,
   revision: string,
   commit: CommitEdits,
-  beforeStatusChange?: () => Promise<void>,
+  statusWriter = client,
 ): Promise<boolean> {
   const journal = await readJournal(client);
   const entry = undoable(journal, revision);
   if (!isStatusChange(entry)) return (await commit(undoEdits(journal, revision))).version !== undefined;
-  await beforeStatusChange?.();
   const later = journal.entries.slice(journal.entries.indexOf(entry) + 1);
   const patches = later.map(({ patch }) => readPatchset(parseXml(patch)));
-  await writeChange(client, readPatchset(parseXml(entry.undo as string)), () => patches);
+  await writeChange(statusWriter, readPatchset(parseXml(entry.undo as string)), () => patches);
   return true;
 }

@@ -7,10 +7,14 @@ import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { queryCib, requireVisibleRoot } from '../../clients/cib/find.js';
+import { namesakes } from './resource-lookup.js';
 
 /** The CIB, and the cluster that it describes. */
-export async function currentState(client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> {
-  const cib = await queryCib(client);
+export const currentState = async (client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> =>
+  stateIn(await queryCib(client), client, now);
+
+/** @param cib was read from the client */
+export async function stateIn(cib: Element, client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> {
   if (client.backend === 'live') requireVisibleRoot(cib);
   const { root } = await upgradeConfigured(cib);
   return { cib, cluster: unpack(root, { now: now.getTime(), noCounts: true }) };
@@ -50,7 +54,7 @@ export function activeResources(cluster: Cluster): Map<string, Presence> {
 
 /** The resource with a configured id, or its instances if it is in a clone or bundle. */
 export const instancesNamed = (cluster: Cluster, id: string): Resource[] =>
-  cluster.resources.flatMap((top) => [...within(top)].filter(({ xml }) => xml.id === id));
+  namesakes(cluster, id).filter(({ xml }) => xml.id === id);
 
 /** The id of a resource, or of an active part of it, that the cluster would not stop or start. */
 export const unmanagedPart = (cluster: Cluster, id: string): string | undefined =>

@@ -57,9 +57,9 @@ export const locationsIn = (cib: Element): Element[] =>
 /** The constraints of moves and bans. */
 export const relocationsIn = (cib: Element): Element[] => locationsIn(cib).filter(isRelocation);
 
-export function removedConstraints(before: Element, after: Element): string[] {
+export function removedConstraints(before: readonly Element[], after: Element): string[] {
   const kept = new Set(locationsIn(after).map(({ id }) => id));
-  return locationsIn(before)
+  return before
     .flatMap(({ id }) => (id === undefined || kept.has(id) ? [] : id))
     .sort();
 }

@@ -6,11 +6,11 @@ import { isClone } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { nodeOfLocation } from '../../../cib/references/names.js';
-import { banIds, isBanOnNode, movedResource } from '../../../cib/references/relocation.js';
+import { banIds, isBanOnNode, isRelocation, movedResource } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { activityOf, promotedOf } from './active.js';
-import { banRequests, change, clearRequests, type Preference, preferRequests, relocationsIn } from './constrain.js';
+import { banRequests, change, clearRequests, locationsIn, type Preference, preferRequests } from './constrain.js';
 import { expiryRequests } from './expiry.js';
 import { endOf } from './lifetime.js';
 
@@ -26,6 +26,8 @@ export interface RelocationOptions {
   readonly promoted?: boolean;
   /** move: also ban the current node. clear: remove a move whichever node it names. */
   readonly force?: boolean;
+  /** move: a resource that is already on the node gets the constraint too. */
+  readonly pins?: boolean;
   /** clear: only constraints whose lifetime is over. */
   readonly expired?: boolean;
 }
@@ -72,7 +74,7 @@ export function planMove(state: State, target: Target, now: Date): RelocationPla
   if (!node) return planBan(state, target, now);
   const promoted = target.promoted === true && resource.promotable;
   const { current, count } = currentLocation(resource, promoted);
-  if (current === node && !force) throw new CibError('already');
+  if (current === node && !force && !target.pins) throw new CibError('already');
   const preference = { resource: id, node: node.name, until: endOf(lifetime, now), promoted };
   const requests = [
     ...clearOwn(state, id, nodeNames(state, id), { force, keepBans: true }),
@@ -100,7 +102,7 @@ export function planClear(
 }
 
 const relocationsOf = ({ cib }: State, id: string): Element[] =>
-  relocationsIn(cib).filter((location) => location.get('rsc') === id);
+  locationsIn(cib).filter((location) => location.get('rsc') === id && isRelocation(location));
 
 /** Like `clearRequests`, but also clears moves and bans whose ids have the name of a member, or of a renamed node. */
 function clearOwn(state: State, id: string, nodes: readonly string[], { force = false, keepBans = false }): Request[] {

@@ -7,11 +7,7 @@ export class Comparison {
   #objects: ChangedObjects | undefined;
   #status: readonly StatusChange[] | undefined;
 
-  /** @param hasStatus the edits include the status */
-  constructor(
-    readonly edits: Edits,
-    readonly hasStatus = false,
-  ) {}
+  constructor(readonly edits: Edits) {}
 
   get objects(): ChangedObjects {
     this.#objects ??= objectDifference(this.edits);
@@ -19,7 +15,7 @@ export class Comparison {
   }
 
   get status(): readonly StatusChange[] {
-    this.#status ??= this.hasStatus ? statusChanges(this.edits.base, this.edits.cib) : [];
+    this.#status ??= this.edits.hasStatus ? statusChanges(this.edits.base, this.edits.cib) : [];
     return this.#status;
   }
 }

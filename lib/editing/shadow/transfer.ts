@@ -1,3 +1,4 @@
+import type { Request } from '../../../cib/operations/request.js';
 import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -7,7 +8,7 @@ import { validateMerge } from '../checks/schema.js';
 import { revisionOf } from '../journal/past.js';
 import { changedObjects } from '../objects/changes.js';
 import { objectKey, objectName } from '../objects/configured.js';
-import { type Change, replacing } from '../transaction/change.js';
+import { type Change, type DirectChange, replacing } from '../transaction/change.js';
 import { type ConflictPolicy, discardWarnings } from '../transaction/conflicts.js';
 import { readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
@@ -42,19 +43,20 @@ async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
  * The change that replaces the cluster's configuration with a copy's. The warnings name what that overwrites.
  * @param isWhole replace the status too
  */
-export async function replacementBy(shadow: Shadow, client: CibClient, isWhole = false): Promise<Change> {
+export async function replacementBy(shadow: Shadow, client: CibClient, isWhole = false): Promise<DirectChange> {
   const isUsable = !shadow.damage && shadow.cib.child('configuration') !== undefined;
   const branch = isUsable ? await Branch.open(shadow, client) : undefined;
-  const { cib: current } = await readCurrent(client);
+  const { cib: current, version } = await readCurrent(client);
   const cib = withoutStaleHolds(shadow.cib, current);
   const overwritten = overwrittenBy(cib, branch?.base.cib, current).join(', ');
   const lost = overwritten && `${branch ? 'newer changes to' : "the cluster's version of"} ${overwritten}`;
   const warnings = lost ? [`the commit replaces the configuration, and overwrites ${lost}`] : [];
+  const request: Request = isWhole
+    ? { operation: 'replace', input: cib }
+    : { operation: 'replace', section: 'configuration', input: cib.child('configuration') };
   return {
     edits: replacing(current, cib),
-    request: isWhole
-      ? { operation: 'replace', input: cib }
-      : { operation: 'replace', section: 'configuration', input: cib.child('configuration') },
+    direct: { version, send: (writer) => writer.call(request), again: () => replacementBy(shadow, client, isWhole) },
     adapt: (settings) => ({
       ...settings,
       note: { ...settings.note, shadow: shadow.store.name },

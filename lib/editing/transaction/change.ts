@@ -1,26 +1,34 @@
 import { Cib } from '../../../cib/document/cib.js';
 import { perform } from '../../../cib/operations/perform.js';
 import type { Request, Version } from '../../../cib/operations/request.js';
-import { isChange } from '../../../cib/operations/table.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { writePatchset } from '../../../cib/patch/patchset.js';
-import { ignoreCibError } from '../../../cib/result/error.js';
-import { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../clients/cib/client.js';
-import { queryCib } from '../../clients/cib/find.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { type Element, equal } from '../../../cib/xml/element.js';
+import type { CibClient, Reply } from '../../clients/cib/client.js';
+import { fileEnvironment } from '../../clients/cib/file-environment.js';
 import type { PreviewClient } from '../../clients/cib/preview.js';
 import { withStatus } from '../impact/edits.js';
-import { readCurrent } from '../workspace/current.js';
+import type { Operation, OperationEdits, Remark } from '../operation.js';
 import type { Edits } from '../workspace/merge.js';
 import type { TransactionSettings } from './settings.js';
+
+export interface DirectWrite extends Pick<OperationEdits, 'send'> {
+  /** That of the edits' base. */
+  readonly version: Version;
+  /** The same change, of the CIB as it is now. */
+  again(): Promise<DirectChange>;
+}
+
+export type DirectChange = Change & { readonly direct: DirectWrite };
 
 /** What a transaction writes. */
 export interface Change<Staged extends Edits = Edits> {
   readonly edits: Staged;
-  /** A request that makes the edits. It is sent as it is, without a merge, unless resources have to stop first or a safeguard applies. */
-  readonly request?: Request;
-  /** The edits include the status, and are planned as they are. Only a plan supports that. */
-  readonly hasStatus?: boolean;
+  /** Makes the edits without a merge, unless resources have to stop first or a safeguard applies. */
+  readonly direct?: DirectWrite;
+  /** The edits are those of a dry run, and are planned as they are. */
+  readonly isPreview?: boolean;
   /** The request that changes the status, if they do. */
   readonly statusRequest?: Request | undefined;
   /** Adapts the front end's settings to this kind of change. */
@@ -36,24 +44,44 @@ export interface Change<Staged extends Edits = Edits> {
   failed?(): Promise<void>;
 }
 
-export const mayChangeConfiguration = ({ operation, section, options }: Request): boolean =>
-  isChange(operation) && section !== 'status' && !options?.dryRun;
+/**
+ * @param remarks gets those of the operation's last run
+ * @param read the CIB, if the caller has it
+ */
+export async function changeBy(
+  client: CibClient,
+  operation: Operation,
+  remarks: Remark[] = [],
+  read?: Reply,
+): Promise<DirectChange> {
+  const { output: base, version } = read ?? (await client.call({ operation: 'query' }));
+  if (!base) throw new CibError('ENXIO', 'No CIB!');
+  remarks.length = 0;
+  const { cib, erased = [], send } = await operation(base, remarks);
+  const [before, after] = [base.child('status'), cib.child('status')];
+  const hasStatus = erased.length > 0 || (before !== after && !(before && after && equal(before, after)));
+  const again = () => changeBy(client, operation, remarks);
+  return { edits: { base, cib, erased, hasStatus }, direct: { version, send, again } };
+}
 
 /**
- * Finds the edits of a request by performing it on a copy.
- * @returns undefined if that fails. The CIB manager must then decide, because an ACL user sees only a part of the CIB.
+ * Finds the edits of a request by performing it on a copy. The request itself is sent.
+ * @param isStrict throw if that fails. Otherwise the CIB manager decides, because an ACL user sees only a part of the CIB.
  */
-export function changeByRequest(client: CibClient, request: Request, now: Date): Promise<Change | undefined> {
-  const withoutStatus = (cib: Element): Element => withStatus(cib, new Element('status'));
-  const find = async (): Promise<Change> => {
-    const before = request.section === undefined ? await queryCib(client) : (await readCurrent(client)).cib;
-    const copy = new Cib(before.clone());
+export const byRequest =
+  (request: Request, now: () => Date, isStrict = false): Operation =>
+  async (base) => {
+    const copy = new Cib(base.clone());
     const options = { ...request.options, noModificationTime: true };
-    await perform(copy, { ...withOwnInput(request), options, origin: undefined }, { now: now.getTime() });
-    return { edits: { base: withoutStatus(before), cib: withoutStatus(copy.root) }, request };
+    const { upgrade } = fileEnvironment(0, [], undefined);
+    const env = { now: now().getTime(), ...(upgrade && { upgrade }) };
+    const performed = perform(copy, { ...withOwnInput(request), options, origin: undefined }, env);
+    const isDone = await (isStrict ? performed : performed.catch(ignoreCibError));
+    // A whole CIB brings its own status, which is no change of the cluster's.
+    const isWhole = request.operation === 'replace' && request.section === undefined && request.xpath === undefined;
+    const cib = isWhole ? withStatus(copy.root, base.child('status')) : copy.root;
+    return { cib: isDone ? cib : base, send: (client) => client.call(request) };
   };
-  return find().catch(ignoreCibError);
-}
 
 /** Performing a request can move its input into the CIB. */
 const withOwnInput = (request: Request): Request => ({
@@ -67,8 +95,8 @@ export function changeOfPreview({ base, cib, needsQuorum, stops, renames, erased
   const changes = diff(base, cib, { ignoreVersion: true }).changes.filter(({ path }) => path.startsWith('/cib/status'));
   const statusRequest: Request = { operation: 'patch', input: writePatchset({ changes }) };
   return {
-    edits: { base, cib, stops, renames, erased },
-    hasStatus: true,
+    edits: { base, cib, stops, renames, erased, hasStatus: true },
+    isPreview: true,
     statusRequest: changes.length > 0 ? statusRequest : undefined,
     adapt: (settings) => ({ ...settings, withoutQuorum: !needsQuorum }),
   };

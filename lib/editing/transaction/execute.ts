@@ -1,17 +1,20 @@
 /** The steps of a commit: merge, review, stop, write. A plan takes the same steps, but only tests the last two. */
 
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
-import type { CallOptions, Request, Version } from '../../../cib/operations/request.js';
+import type { CallOptions, Version } from '../../../cib/operations/request.js';
+import { isChange } from '../../../cib/operations/table.js';
 import { CibError } from '../../../cib/result/error.js';
 import { whyMissing } from '../../clients/cib/capabilities.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { withCall } from '../../clients/cib/forced.js';
+import { writeEdits } from '../workspace/change.js';
 import { refuseDuringTrial } from '../../clients/cib/other-trial.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { checkPreconditions } from '../plan/preconditions.js';
 import { type Current, readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeOver } from '../workspace/write.js';
-import type { Change } from './change.js';
+import type { Change, DirectChange } from './change.js';
 import { discardWarnings, Reconciler } from './conflicts.js';
 import { Forecaster } from './forecast.js';
 import { needsStop, OrderedRemoval } from './removal.js';
@@ -22,6 +25,8 @@ type Write = () => Promise<Version | undefined>;
 
 export class Execution {
   private readonly review: Review;
+  /** The write has changed the status, perhaps through another daemon. */
+  changesStatus = false;
 
   constructor(
     private readonly client: CibClient,
@@ -38,25 +43,46 @@ export class Execution {
    * @throws CibError with nothing changed
    */
   async run(): Promise<Version | undefined> {
-    const { edits, request } = this.change;
-    const { client, settings } = this;
+    const { client, change, settings } = this;
+    const { edits, direct } = change;
     if (settings.confirmWithin !== undefined) await admitTrial(client);
-    const isUsable = edits.cib.child('configuration') !== undefined;
     // A request would also overwrite what others write after the review.
     const mustMerge = async (): Promise<boolean | undefined> =>
-      (this.review.isGuarded && !raisesVersion(edits)) ||
+      (this.review.isGuarded && !raisesVersion(edits) && !isUnchanged(edits)) ||
       (settings.removal && needsStop(client, edits, settings.removal));
-    if (!request || (isUsable && (await mustMerge()))) return this.mergeAndWrite(edits);
-    if (isUsable && !isSameConfiguration(edits.base, edits.cib)) await this.review.run(edits);
-    else await this.review.admitUnchanged();
-    const version = await this.send(request);
-    return String(version.epoch) === edits.base.get('epoch') ? undefined : version;
+    if (!direct || (isUsable(edits) && !edits.hasStatus && (await mustMerge()))) return this.mergeAndWrite(edits);
+    let first: DirectChange | undefined = { ...change, direct };
+    const read = async (): Promise<DirectChange & { version: Version }> => {
+      const current = first ?? (await direct.again());
+      first = undefined;
+      return { ...current, version: current.direct.version };
+    };
+    const prepare = async (current: DirectChange): Promise<Write> => {
+      if (isUnchanged(current.edits)) await this.review.admitUnchanged(current.edits);
+      else if (await this.review.run(current.edits, current.direct.version)) return prepare(await read());
+      return () => this.send(current);
+    };
+    return retrying(read, prepare);
   }
 
-  private async send(request: Request): Promise<Version> {
-    const { confirmWithin = request.confirmWithin, note = request.note } = this.settings;
-    const options = { ...request.options, ...this.callOptions(this.isPlan) };
-    return (await this.client.call({ ...request, confirmWithin, note, options })).version;
+  private async send({ edits, direct }: DirectChange): Promise<Version | undefined> {
+    const { client, settings } = this;
+    let latest = direct.version;
+    const writer = withCall(client, async (request) => {
+      if (!isChange(request.operation)) return client.call(request);
+      const { confirmWithin = request.confirmWithin, note = request.note } = settings;
+      const options = { ...request.options, ...this.callOptions(this.isPlan) };
+      const reply = await client.call({ ...request, confirmWithin, note, options });
+      if (!request.options?.dryRun) latest = reply.version;
+      return reply;
+    });
+    for (const history of edits.erased ?? []) client.noteErased?.(history);
+    const current = { cib: edits.base, version: direct.version };
+    const patch = () =>
+      edits.hasStatus ? writeEdits(writer, edits) : writeOver(writer, current, { cib: edits.cib, renames: [] }, {});
+    const result = await (direct.send ?? patch)(writer);
+    this.changesStatus = typeof result === 'boolean' ? result : edits.hasStatus === true;
+    return latest.epoch === direct.version.epoch ? undefined : latest;
   }
 
   private callOptions(dryRun: boolean): CallOptions {
@@ -79,7 +105,7 @@ export class Execution {
       }
       const revision = merged.cib === edits.cib ? (edits.revision ?? edits.cib) : merged.cib;
       const rebased = { base, cib: merged.cib, renames: merged.renames, revision };
-      await review.run(rebased, merged);
+      if (await review.run(rebased, current.version, merged)) return prepare(await readCurrent(client));
       let latest = current;
       const write = (dryRun: boolean) =>
         writeOver(client, latest, merged, { ...settings, call: this.callOptions(dryRun) });
@@ -94,6 +120,11 @@ export class Execution {
     return removal ? removal.during(attempt) : attempt();
   }
 }
+
+const isUsable = ({ cib }: Edits): boolean => cib.child('configuration') !== undefined;
+
+const isUnchanged = (edits: Edits): boolean =>
+  !edits.hasStatus && (!isUsable(edits) || isSameConfiguration(edits.base, edits.cib));
 
 /** A merge leaves the version to the CIB manager. */
 const raisesVersion = ({ base, cib }: Edits): boolean =>

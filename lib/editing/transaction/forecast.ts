@@ -30,12 +30,12 @@ export class Forecaster {
   }
 
   private subject(merged: Edits): Edits {
-    return this.change.hasStatus ? this.change.edits : merged;
+    return this.change.isPreview ? this.change.edits : merged;
   }
 
   private comparison(merged: Edits): Comparison {
     const edits = this.subject(merged);
-    if (this.lastComparison?.edits !== edits) this.lastComparison = new Comparison(edits, this.change.hasStatus);
+    if (this.lastComparison?.edits !== edits) this.lastComparison = new Comparison(edits);
     return this.lastComparison;
   }
 
@@ -46,13 +46,13 @@ export class Forecaster {
   }
 
   async impact(merged: Edits, status?: StatusReader): Promise<Impact> {
-    const { client, change, settings } = this;
+    const { client, settings } = this;
     const edits = this.subject(merged);
     const at = settings.rulesAt ?? settings.now().getTime();
     const exposures = exposuresFor(this.env);
     return (
       (await settings.impactOf?.(edits)) ??
-      (change.hasStatus
+      (edits.hasStatus
         ? predictEdits(edits, client, at, exposures)
         : impactOfEdits(edits, client, at, status, exposures))
     );

@@ -4,7 +4,7 @@ import type { Version } from '../../../cib/operations/request.js';
 import type { CibClient, Stops } from '../../clients/cib/client.js';
 import { finding } from '../checks/finding.js';
 import type { Verification } from '../checks/verify.js';
-import { prefetchStatus, type StatusReader } from '../impact/edits.js';
+import { isSameVersion, prefetchStatus, type StatusReader } from '../impact/edits.js';
 import { type Impact, impactText } from '../impact/impact.js';
 import type { Diff } from '../plan/diff.js';
 import { admit } from '../plan/plan.js';
@@ -35,8 +35,11 @@ export interface Reviewer {
    * @returns true to commit although they refuse the change
    */
   verified?(verdict: Verification): Promise<unknown> | unknown;
-  /** Gets each new impact that the safeguards have passed. Without it and them, the impact is not calculated. */
-  planned?: ((impact: Impact, edits: Edits) => Promise<void> | void) | undefined;
+  /**
+   * Gets each new impact that the safeguards have passed. Without it and them, the impact is not calculated.
+   * @returns true if it has waited for an answer
+   */
+  planned?: ((impact: Impact, edits: Edits) => Promise<unknown> | unknown) | undefined;
   /** The review is over, and the first stop or the write comes next. */
   approved?(edits: Edits, impact: Impact | undefined): Promise<void> | void;
   written?(version: Version): void;
@@ -69,13 +72,21 @@ export class Review {
     if (reviewer.planned && !settings.impactOf && client.backend === 'live') this.status = prefetchStatus(client);
   }
 
-  /** For edits that turn out to change nothing. */
-  async admitUnchanged(): Promise<void> {
+  /**
+   * For edits that turn out to change nothing.
+   * @param sent if they are sent all the same
+   */
+  async admitUnchanged(sent?: Edits): Promise<void> {
     if (this.isGuarded && !this.hasBegun) admit((await import('../plan/safeguards.js')).emptyPlan(this.settings));
+    if (sent) await this.reviewer.approved?.(sent, undefined);
   }
 
-  /** @param merge its warnings precede the findings */
-  async run(merged: Edits, merge?: Merged): Promise<void> {
+  /**
+   * @param version that of the edits' base
+   * @param merge its warnings precede the findings
+   * @returns true if the CIB has changed during a question, so that the plan has to be made again
+   */
+  async run(merged: Edits, version: Version, merge?: Merged): Promise<boolean> {
     const { client, forecaster, settings, reviewer } = this;
     const edits = { ...merged, stops: stopsOf(settings) };
     if (client.noteStops && removedIds(edits).length > 0) client.noteStops(edits.stops);
@@ -86,8 +97,13 @@ export class Review {
     const impact = reviewer.planned || this.isGuarded ? await forecaster.impact(edits, this.status) : undefined;
     if (this.isGuarded) await this.guard(edits, verdict, impact);
     // The end of a running action does not change the plan.
-    if (impact && this.isNew([impactText({ ...impact, awaited: undefined })])) await reviewer.planned?.(impact, edits);
+    const isNew = impact && this.isNew([impactText({ ...impact, awaited: undefined })]);
+    if (isNew && (await reviewer.planned?.(impact, edits)) === true) {
+      const now = await client.call({ operation: 'query', options: { noChildren: true } });
+      if (!isSameVersion(version, now.version)) return true;
+    }
     await reviewer.approved?.(edits, impact);
+    return false;
   }
 
   private async verify(edits: Edits, discarded: readonly string[]): Promise<Verification> {

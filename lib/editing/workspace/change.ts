@@ -2,6 +2,7 @@ import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { retrying } from '../../clients/cib/retry.js';
+import type { Edits } from './merge.js';
 import { nodesOf } from './nodes.js';
 import { writeChange } from './write.js';
 
@@ -14,29 +15,37 @@ import { writeChange } from './write.js';
 export async function changeCib(client: CibClient, edit: (cib: Element) => void): Promise<boolean> {
   return retrying(
     () => client.call({ operation: 'query' }),
-    async ({ output }) =>
-      () =>
-        writeEdit(client, output as Element, edit),
+    async ({ output }) => {
+      const base = output as Element;
+      const cib = base.clone();
+      edit(cib);
+      return () => writeEdits(client, { base, cib });
+    },
   );
 }
 
-async function writeEdit(client: CibClient, before: Element, edit: (cib: Element) => void): Promise<boolean> {
-  const after = before.clone();
-  edit(after);
-  const difference = (to: Element) => diff(before, to, { ignoreVersion: true, exact: true });
-  const mine = difference(after);
+/**
+ * Write edits of the whole CIB.
+ * @returns false if there was nothing to write
+ * @throws CibError `old_data` if a concurrent change has touched the same elements
+ */
+export async function writeEdits(client: CibClient, { base, cib }: Edits): Promise<boolean> {
+  const difference = (to: Element) => diff(base, to, { ignoreVersion: true, exact: true });
+  const mine = difference(cib);
   if (mine.changes.length === 0) return false;
   await writeChange(client, mine, (current) => [difference(current)]);
   return true;
 }
 
-/** Remove a node from the CIB, with its attributes, its state and its history. */
-export function deleteNode(client: CibClient, name: string): Promise<boolean> {
-  return changeCib(client, (cib) => {
-    const node = nodesOf(cib).find((each) => each.get('uname') === name);
-    for (const state of cib.child('status')?.elements('node_state') ?? []) {
-      if (state.get('uname') === name || state.get('id') === node?.get('id')) state.remove();
-    }
-    node?.remove();
-  });
+/** Remove a node, with its attributes, its state and its history. */
+export function withoutNode(cib: Element, name: string): Element {
+  const node = nodesOf(cib).find((each) => each.get('uname') === name);
+  for (const state of cib.child('status')?.elements('node_state') ?? []) {
+    if (state.get('uname') === name || state.get('id') === node?.get('id')) state.remove();
+  }
+  node?.remove();
+  return cib;
 }
+
+export const deleteNode = (client: CibClient, name: string): Promise<boolean> =>
+  changeCib(client, (cib) => withoutNode(cib, name));

@@ -23,7 +23,9 @@ export interface Edits {
   readonly revision?: object;
   readonly purpose?: Purpose;
   readonly stops?: Stops | undefined;
-  /** Only a plan has them. `cib` has the status after their probes. */
+  /** They change the status too, which both CIBs have. */
+  readonly hasStatus?: boolean;
+  /** `cib` has the status after their probes. */
   readonly erased?: readonly ErasedHistory[];
   /** The name of the shadow copy that contains the edits. */
   readonly shadow?: string;

@@ -4,7 +4,7 @@ import { optional, sequence, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { withCommitWords } from '../commit-words.js';
-import { beforeRequests } from '../edits.js';
+import { committingCib } from '../edits.js';
 import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
@@ -89,7 +89,7 @@ export const UNDO = command({
       given === undefined ? await lastRevision(session) : knownRevision(await readJournal(client), given);
     const isDiffShown = given === undefined || (await confirmCombined(session, revision, words.force));
     const commit = historyCommit(session, `cib undo ${revision}`, { ...words, showsDiff: !isDiffShown });
-    if (!(await undoChange(client, revision, commit, () => beforeRequests(session))) && !words.prefer)
+    if (!(await undoChange(client, revision, commit, await committingCib(session))) && !words.prefer)
       throw new CibError('old_data', `nothing to undo: later changes have already reverted ${revision}`);
     return { messages: [{ level: 'info', text: `change ${revision} undone` }] };
   },

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
-import { beforeRequests, isAtPrompt } from '../edits.js';
+import { committingCib, isAtPrompt } from '../edits.js';
 import { cancelled } from '../review.js';
 import { forceOption } from '../shared-options.js';
 
@@ -25,8 +25,7 @@ export const UPGRADE = command({
     const isLive = (await session.cib()).backend === 'live';
     const question = '`upgrade` is not staged. Do you want to upgrade the CIB now?';
     if (isLive && isAtPrompt(session) && !(await session.ask(question))) throw cancelled();
-    await beforeRequests(session);
-    await (await session.cib()).call({ operation: 'upgrade' });
+    await (await committingCib(session, { settings: { checks: 'none' } })).call({ operation: 'upgrade' });
     session.dropWorkspace();
     const { cib } = await session.workspace();
     return { messages: [{ level: 'info', text: `the schema is now ${cib.get('validate-with')}` }] };

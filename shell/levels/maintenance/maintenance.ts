@@ -17,7 +17,7 @@ import { editNow } from '../edits.js';
 import { nodeName } from '../node/names.js';
 import { configurationFor, selectedForMeta, selection } from '../resource-selection.js';
 import { onlyResource } from '../selector.js';
-import { changeAllByTool } from '../tool-batch.js';
+import { changeAttribute } from '../resource/attribute-change.js';
 import type { ActionRun } from './action.js';
 
 async function setMaintenanceMode(session: Session, value: string): Promise<boolean> {
@@ -38,13 +38,11 @@ async function setMaintenanceMode(session: Session, value: string): Promise<bool
   });
 }
 
-/** The arguments of crm_resource, unless the resource needs no change. */
-function toolLines(configuration: Configuration, id: string, value: string): string[][] {
+/** A member whose group implies the value loses its own. */
+function changesOf(configuration: Configuration, id: string, value: string): [string, string | undefined][] {
   const element = configuration.findResource(id)?.element;
-  if (!element || !isImplied(configuration, element, 'maintenance', value))
-    return [['-r', id, '--meta', '-p', 'maintenance', '-v', value]];
-  const isSet = plainPairs(element, 'meta_attributes', 'maintenance').length > 0;
-  return isSet ? [['-r', id, '--meta', '-d', 'maintenance']] : [];
+  if (!element || !isImplied(configuration, element, 'maintenance', value)) return [[id, value]];
+  return plainPairs(element, 'meta_attributes', 'maintenance').length > 0 ? [[id, undefined]] : [];
 }
 
 const switchCommand = (name: 'on' | 'off', summary: string): Command<string[]> =>
@@ -62,8 +60,8 @@ const switchCommand = (name: 'on' | 'off', summary: string): Command<string[]> =
       if (words.length === 0) return succeeded(await setMaintenanceMode(session, value));
       const ids = await selectedForMeta(session, words, 'maintenance');
       const configuration = await configurationFor(session, words);
-      const lines = ids.flatMap((id) => toolLines(configuration, id, value));
-      return succeeded(await changeAllByTool(session, 'crm_resource', lines));
+      const values = new Map(ids.flatMap((id) => changesOf(configuration, id, value)));
+      return changeAttribute(session, { set: 'meta_attributes', name: 'maintenance' }, values);
     },
   });
 

@@ -1,28 +1,25 @@
 import { fromSources } from '../../grammar/expectation.js';
 import type { Command } from '../../level.js';
 import { NODE } from '../arguments.js';
-import { attributeCommand, oneOwner, type ToolLine } from '../attributes.js';
+import { attributeCommand, oneOwner, type Query } from '../attributes.js';
+import { changePermanent, changeTransient } from './attribute-change.js';
 
-/** crm_attribute arguments for the node attributes of a section. */
-const nodeLines = (section: 'nodes' | 'status', ...kind: readonly string[]): Record<string, ToolLine> => {
-  const where = (node: string, name: string) => ['-t', section, '-N', node, '-n', name];
-  return {
-    set: (node, name, value) => [...kind, ...where(node, name), '-v', value],
-    delete: (node, name) => [...kind, '-D', ...where(node, name)],
-    show: (node, name) => [...kind, '-G', ...where(node, name)],
-  };
-};
+/** The arguments of crm_attribute that show a node attribute of a section. */
+const query =
+  (section: 'nodes' | 'status', ...kind: readonly string[]): Query =>
+  (node, name) => ['crm_attribute', ...kind, '-G', '-t', section, '-N', node, '-n', name];
 
 const namesIn = (set: 'instance_attributes' | 'utilization') =>
   fromSources('<attr>', (sources) => sources.nodeAttributes(set));
-const commonFields = { owners: oneOwner(NODE), attribute: namesIn('instance_attributes'), tool: 'crm_attribute' };
+const commonFields = { owners: oneOwner(NODE), attribute: namesIn('instance_attributes') };
 
 export const ATTRIBUTE: Command = attributeCommand({
   ...commonFields,
   name: 'attribute',
   summary: 'Set, delete or show an attribute of a node',
   examples: ['attribute alpha set rack 4', 'attribute alpha show rack'],
-  lines: nodeLines('nodes'),
+  query: query('nodes'),
+  change: (session, [node = ''], name, value) => changePermanent(session, node, name, value),
 });
 
 export const UTILIZATION: Command = attributeCommand({
@@ -31,7 +28,8 @@ export const UTILIZATION: Command = attributeCommand({
   name: 'utilization',
   summary: 'Set, delete or show a utilization attribute of a node',
   examples: ['utilization alpha set memory 16384'],
-  lines: nodeLines('nodes', '-z'),
+  query: query('nodes', '-z'),
+  change: (session, [node = ''], name, value) => changePermanent(session, node, name, value, 'utilization'),
 });
 
 export const STATUS_ATTR: Command = attributeCommand({
@@ -39,5 +37,6 @@ export const STATUS_ATTR: Command = attributeCommand({
   name: 'status-attr',
   summary: 'Set, delete or show a transient node attribute',
   examples: ['status-attr alpha set pingd 1000', 'status-attr alpha show pingd'],
-  lines: nodeLines('status'),
+  query: query('status'),
+  change: (session, [node = ''], name, value) => changeTransient(session, node, new Map([[name, value]])),
 });

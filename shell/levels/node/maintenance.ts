@@ -1,15 +1,16 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { overridesIn } from '../../../lib/attributes/overrides.js';
 import { nodeNamed, remoteNodesIn, setAttribute } from '../../../lib/editing/edits.js';
-import { many } from '../../grammar/argument.js';
-import { command } from '../../level.js';
+import { many, word } from '../../grammar/argument.js';
+import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
-import { node } from '../arguments.js';
-import { editNow } from '../edits.js';
+import { NODE, node } from '../arguments.js';
+import { editNow, operate } from '../edits.js';
 import { clearRedundant, redundantMaintenance } from '../redundant-settings.js';
-import { changeAllByTool } from '../tool-batch.js';
-import { nodeName } from './names.js';
+import { inWordsOf } from '../tool-words.js';
+import { nodeIdOf, UNKNOWN_NODE } from './attribute-change.js';
+import { nodeName, splitSwitch } from './names.js';
 
 /** Each node once, by default the local one. */
 async function nodeNames(session: Session, given: readonly string[]): Promise<string[]> {
@@ -23,10 +24,12 @@ export const MAINTENANCE = command({
   summary: 'Put nodes in maintenance mode',
   help:
     'No resource is started, stopped or monitored on the nodes. Defaults to the local node. Prompts for resources ' +
-    'that have their own maintenance setting.',
+    'that have their own maintenance setting. With `off`, this is the same as `ready`.',
   effect: 'edits',
-  grammar: many(node),
-  async run(given, session) {
+  grammar: { ...many(word({ ...NODE, unlisted: /^(on|off)$/ })), usage: '[<node> ...] [on|off]' },
+  async run(words, session) {
+    const { names: given, last } = await splitSwitch(session, words);
+    if (last === 'off') return ready(given, session);
     const names = await nodeNames(session, given);
     const ok = await editNow(session, async (workspace) => {
       const remotes = remoteNodesIn(workspace.cib);
@@ -64,9 +67,17 @@ export const READY = command({
   help: 'Defaults to the local node.',
   effect: 'edits',
   grammar: many(node),
-  async run(given, session) {
-    const names = await nodeNames(session, given);
-    const lines = names.map((name) => ['-t', 'nodes', '-N', name, '-n', 'maintenance', '-v', 'off']);
-    return succeeded(await changeAllByTool(session, 'crm_attribute', lines));
-  },
+  run: ready,
 });
+
+async function ready(given: readonly string[], session: Session): Promise<CommandResult<never> | undefined> {
+  const names = await nodeNames(session, given);
+  const { endMaintenance } = await import('../../../lib/editing/operations.js');
+  const client = await session.cib();
+  for (const name of names) if (!(await nodeIdOf(session, name))) return UNKNOWN_NODE;
+  // As for all node attributes.
+  const settings = { withoutQuorum: true };
+  return inWordsOf(session, 'crm_attribute', (remarks) =>
+    operate(session, (cib) => endMaintenance(cib, names, (change) => overridesIn(client, change), remarks), { settings }, remarks),
+  );
+}

@@ -13,3 +13,14 @@ export async function nodeName(session: Session, given?: string): Promise<string
     session.host
   );
 }
+
+/** Splits off a last word that is one of the keywords, or `on` or `off` unless a node has that name. */
+export async function splitSwitch(
+  session: Session,
+  words: readonly string[],
+  keywords: readonly string[] = [],
+): Promise<{ names: readonly string[]; last?: string }> {
+  const last = words.at(-1) ?? '';
+  const isKeyword = keywords.includes(last) || (/^(on|off)$/.test(last) && !(await session.workspace()).isNode(last));
+  return isKeyword ? { names: words.slice(0, -1), last } : { names: words };
+}

@@ -1,18 +1,19 @@
-import { unfencedProblem } from '../../../cib/cluster/fence.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { nodeNamed, nodesOf } from '../../../lib/editing/edits.js';
-import { deleteNode } from '../../../lib/editing/workspace.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
 import { admit } from '../../admit.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
-import { failure, rejection, remarks, succeeded, unconfirmed } from '../../result.js';
+import { failure, rejection, remarks, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
-import { beforeRequests, changeByTool, committingCib } from '../edits.js';
+import { operate } from '../edits.js';
+import { clean } from '../resource/cleanup.js';
+import { followUnplanned } from '../review.js';
+import { changeTransient } from './attribute-change.js';
 import { wholeCib } from '../schedule.js';
 import { nodeName } from './names.js';
 
@@ -42,23 +43,20 @@ export const DELETE = command({
     if (!nodesOf(cib).some((each) => each.get('uname') === name))
       throw new CibError('ENXIO', `node ${name} not found in the CIB`, { object: name });
     const { unpack } = await import('../../../cib/cluster/unpack.js');
-    const found = unpack(cib, { now: session.now().getTime() }).nodes.find((each) => each.name === name);
-    const isOnline = found?.online === true;
+    const isOnline = unpack(cib, { now: session.now().getTime() }).nodes.some((each) => each.name === name && each.online);
     if (isOnline && !session.options.force) {
       throw new CibError('EBUSY', `node ${name} is still active`);
     }
     const client = await session.cib();
     requireCapability(client, 'nodeRemoval');
     if (isOnline && liveSource(client)) return removeRunning(session, name);
-    // The daemons forget the node before the CIB changes, so the commit's check would come too late.
-    const unfenced = client.backend === 'live' && !session.options.force && found && unfencedProblem(found);
-    if (unfenced) throw new CibError('EBUSY', unfenced);
-    await beforeRequests(session);
-    const [problem, ...rest] =
-      client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];
-    if (problem !== undefined) session.say('warning', problem);
-    for (const line of rest) session.say('info', line);
-    await deleteNode(await committingCib(session), name);
+    const purge = async (): Promise<void> => {
+      const [problem, ...rest] = client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];
+      if (problem !== undefined) session.say('warning', problem);
+      for (const line of rest) session.say('info', line);
+    };
+    const { removeNode } = await import('../../../lib/editing/operations.js');
+    await operate(session, removeNode(name, purge));
     return remarks(`node ${name} deleted`);
   },
 });
@@ -81,7 +79,7 @@ export const CLEARSTATE = command({
     const state = stateOf(cib, name);
     // A remote node has no controller: it is online while it is connected.
     if (TRUE.test(state?.get(state.get('remote_node') === 'true' ? 'in_ccm' : 'crmd') ?? '')) {
-      return succeeded(await changeByTool(session, 'crm_resource', ['--cleanup', '--node', name]));
+      return clean(session, { ids: [], node: name });
     }
     // Refuse a Corosync member, as crmsh does. A node that was lost unexpectedly is exempt: it may have rebooted and
     // started only Corosync.
@@ -105,8 +103,9 @@ async function runFencerCommand(
   args: readonly string[],
   what: string,
 ): Promise<CommandResult<never> | undefined> {
-  await beforeRequests(session);
+  await followUnplanned(session);
   const { status, output, errorOutput } = await askFencer(session, args, what);
+  if (status === 0 && session.answer) session.answer.changed = true;
   const message = (errorOutput || output).trim();
   return status === 0 ? undefined : failure(message || `the fencer returned status ${status}`);
 }
@@ -140,7 +139,6 @@ export const FENCE = command({
     if (!session.options.force && !(await session.ask(warning))) return unconfirmed(session);
     if (isRemote(found)) return runFencerCommand(session, ['-F', name], 'fencing a remote node');
     // The scheduler fences a node that has the `terminate` attribute.
-    const request = ['-t', 'status', '-N', name, '-n', 'terminate', '-v', 'true'];
-    return succeeded(await changeByTool(session, 'crm_attribute', request));
+    return changeTransient(session, name, new Map([['terminate', 'true']]));
   },
 });

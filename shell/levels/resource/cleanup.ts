@@ -1,10 +1,11 @@
 import { CHECK_OUTPUT } from '../../answer/tools.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { literal } from '../../grammar/expectation.js';
-import { type Command, command } from '../../level.js';
-import { succeeded } from '../../result.js';
-import { showEach } from '../../tool.js';
-import { changing } from '../edits.js';
+import { type Command, type CommandResult, command } from '../../level.js';
+import type { Operation } from '../../../lib/editing/operation.js';
+import type { Session } from '../../session.js';
+import { operate } from '../edits.js';
+import { inWordsOf } from '../tool-words.js';
 import { selectedOn, selectionAndNode } from '../resource-selection.js';
 
 const SELECTION = selectionAndNode({ isOptional: true });
@@ -17,6 +18,32 @@ const TARGETS: Grammar<string[]> = {
     return words;
   },
 };
+
+interface CleanupRequest {
+  /** Empty for all resources. */
+  readonly ids: readonly string[];
+  readonly node: string | undefined;
+  readonly force?: boolean;
+  readonly isRefresh?: boolean;
+}
+
+export async function clean(session: Session, request: CleanupRequest): Promise<CommandResult<never> | undefined> {
+  const { ids, force = false, isRefresh } = request;
+  const [{ stateIn }, { cleanup, resourceNamed, nodeNamedIn }] = await Promise.all([
+    import('../../../lib/editing/live.js'),
+    import('../../../lib/editing/operations.js'),
+  ]);
+  const client = await session.cib();
+  const target = { backend: client.backend, daemons: session.daemons('crm_resource'), shadow: session.env['CIB_shadow'] };
+  const operation: Operation = async (cib, remarks) => {
+    const state = await stateIn(cib, client, session.now());
+    const node = request.node === undefined ? undefined : nodeNamedIn(state.cluster, request.node);
+    const named = ids.map((id) => [id, resourceNamed(state.cluster, id, 'anonymous')] as const);
+    const resources = ids.length > 0 ? new Map(named) : undefined;
+    return cleanup(state, { resources, node, force, failures: isRefresh ? undefined : {} }, target, remarks);
+  };
+  return inWordsOf(session, 'crm_resource', (remarks) => operate(session, operation, {}, remarks));
+}
 
 const cleanupCommand = (
   name: 'cleanup' | 'refresh',
@@ -34,13 +61,7 @@ const cleanupCommand = (
         words.filter((text) => text !== 'force'),
         'outermost',
       );
-      const subjects = ids.length > 0 ? ids.map((id) => ['--resource', id]) : [[]];
-      const modifiers = [
-        ...(node === undefined ? [] : ['--node', node]),
-        ...(words.includes('force') ? ['--force'] : []),
-      ];
-      const lines = subjects.map((subject) => [`--${name}`, ...subject, ...modifiers]);
-      return succeeded(await showEach(session, 'crm_resource', lines, await changing(session)));
+      return clean(session, { ids, node, force: words.includes('force'), isRefresh: name === 'refresh' });
     },
   });
 

@@ -1,3 +1,5 @@
+import { parseRole, Role } from '../../../cib/cluster/model/role.js';
+import type { Intent } from '../../outcome/consent.js';
 import { releaseHolds } from '../../../cib/merge/holds.js';
 import {
   hasSameValue,
@@ -31,6 +33,13 @@ interface Assignment {
   readonly covered: ReadonlySet<string>;
 }
 
+/** Setting `target-role` by hand requests the same as the verb for that role. */
+export function intentsOf(ids: readonly string[], name: string, value: string | undefined): Intent[] {
+  const role = name === 'target-role' ? parseRole(value) : undefined;
+  const kind = role === Role.stopped ? 'stop' : role === Role.unpromoted ? 'demote' : undefined;
+  return kind ? ids.map((id) => ({ kind, id })) : [];
+}
+
 const elementOf = (workspace: Workspace, id: string): Element => workspace.findResource(id)?.element as Element;
 
 /**
@@ -50,7 +59,7 @@ export const setMeta = (session: Session, words: readonly string[], name: string
       if (covered.has(id)) await setOne(session, workspace, id, assignment);
     const owners = ids.map((id) => holderOf(elementOf(workspace, id)));
     await warnOfOverrides(session, owners, assignment);
-    return true;
+    return intentsOf(ids, name, value);
   });
 
 async function warnOfOverrides(

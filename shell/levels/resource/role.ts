@@ -7,7 +7,7 @@ import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
 import { selected, selection, selectionOf } from '../resource-selection.js';
 import { metaTargets, selectResources } from '../selector.js';
-import { changeAllByTool } from '../tool-batch.js';
+import { changeAttribute } from './attribute-change.js';
 import { setMeta } from './meta.js';
 
 const RESOURCES = selection();
@@ -54,16 +54,8 @@ async function setRole(session: Session, words: readonly string[], role: string)
   }
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
   const targets = metaTargets(workspace, selectResources(workspace, words, 'named'), 'target-role');
-  const lines = targets.map((id) => [
-    '--meta',
-    '--resource',
-    id,
-    '--set-parameter',
-    'target-role',
-    '--parameter-value',
-    name,
-  ]);
-  if (!(await changeAllByTool(session, 'crm_resource', lines))) return { failed: true };
+  const failed = await changeAttribute(session, { set: 'meta_attributes', name: 'target-role' }, new Map(targets.map((id) => [id, name])));
+  if (failed) return failed;
   return { goals: ids.map((id) => ({ kind: role === 'Promoted' ? 'promote' : 'demote', id })) };
 }
 

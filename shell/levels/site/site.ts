@@ -5,19 +5,27 @@ import { flag, maybe, object, text } from '../../answer/shape.js';
 import { choice, sequence, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
-import { runTool } from '../../tool.js';
+import { runTool, showOutput } from '../../tool.js';
 import { level } from '../define.js';
-import { changeByTool } from '../edits.js';
+import { committingCib } from '../edits.js';
 
 const CHANGES = {
-  grant: ['-g'],
-  revoke: ['-r'],
-  delete: ['-D', 'granted'],
-  standby: ['-s'],
-  activate: ['-a'],
+  grant: ['granted', 'true'],
+  revoke: ['granted', 'false'],
+  delete: ['granted'],
+  standby: ['standby', 'true'],
+  activate: ['standby', 'false'],
 } as const;
+
+async function change(session: Session, ticket: string, name: string, value?: string): Promise<CommandResult<never> | undefined> {
+  const { changeTicket } = await import('../../../tools/crm_ticket/perform.js');
+  const { force } = session.options;
+  const request = { ticket, force, set: new Map(value === undefined ? [] : [[name, value]]), unset: value === undefined ? [name] : [] };
+  const refusal = await changeTicket(await committingCib(session), request, session.now());
+  if (refusal) showOutput(session, false, { errors: refusal });
+  return refusal && { failed: true, reason: 'refused' };
+}
 
 async function queryTicket(session: Session, ticket: string, attribute: string): Promise<string> {
   const { status, output, errorOutput } = await runTool(session, 'crm_ticket', ['-t', ticket, '-G', attribute]);
@@ -65,8 +73,8 @@ const TICKET = command({
   async run({ action, ticket }, session) {
     if (action === 'show') return show(session, ticket);
     if (action === 'time') return showGrantTime(session, ticket);
-    const force = session.options.force ? ['--force'] : [];
-    return succeeded(await changeByTool(session, 'crm_ticket', [...force, '-t', ticket, ...CHANGES[action]]));
+    const [name, value] = CHANGES[action];
+    return change(session, ticket, name, value);
   },
 });
 

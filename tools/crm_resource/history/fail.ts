@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { ResourceJob } from '../job.js';
-import { historyName, routeTo } from './route.js';
+import { historyName, routeTo, unreachable } from '../../../lib/editing/operations.js';
 
 /** Inject a resource failure. On a CIB file or shadow copy this is a dry run. */
-export async function fail({ request, node, report, resource, daemons, client }: ResourceJob): Promise<undefined> {
-  if (daemons) {
+export async function fail({ request, node, report, resource, context, client }: ResourceJob): Promise<undefined> {
+  if (client.backend === 'live') {
     if (resource.xml.name !== 'primitive') {
       report.error(`We can only process primitive resources, not ${request.resource}`);
       throw new CibError('EINVAL');
@@ -13,9 +13,10 @@ export async function fail({ request, node, report, resource, daemons, client }:
       report.error(`Node ${node.name} is not online`);
       throw new CibError('ENOTCONN');
     }
-    const { controller } = daemons;
     const [standard = '', provider, type = ''] = ['class', 'provider', 'type'].map((name) => resource.xml.get(name));
-    await controller.fail(historyName(resource), { standard, provider, type }, node ? routeTo(node) : {});
+    const route = node ? routeTo(node) : {};
+    const controller = await context.controller().catch(unreachable);
+    await controller.fail(historyName(resource), { standard, provider, type }, route).finally(() => controller.close());
     return;
   }
   report.error(`Dry run: skipping fail of ${request.resource} on ${node?.name} due to CIB_${client.backend}`);

@@ -6,6 +6,7 @@ import {
   banLines,
   InvalidLifetime,
   lifetimeLines,
+  locationsIn,
   NodeRequired,
   planBan,
   planClear,
@@ -67,5 +68,5 @@ export async function clearCommand(job: ClusterJob): Promise<undefined> {
   await sendAll(client, planClear(job, { ...request, id: request.resource, node }, context.now()).requests);
   if (request.quiet) return;
   const { output } = await client.call({ operation: 'query' });
-  for (const id of removedConstraints(cib, output as Element)) report.note(`Removing constraint: ${id}`);
+  for (const id of removedConstraints(locationsIn(cib), output as Element)) report.note(`Removing constraint: ${id}`);
 }

@@ -6,7 +6,7 @@ import type { Context } from '../../../lib/command/context.js';
 import { element } from '../../../lib/status/xml/make.js';
 import type { ClusterJob } from '../job.js';
 import type { Report, View } from '../report.js';
-import { checksOf, checksView } from './checks.js';
+import { checksOf, checksRemark } from '../../../lib/editing/operations.js';
 
 /**
  * Show whether resources run, and which settings prevent it. Beyond Pacemaker's output, JSON and -V add the scheduler's
@@ -57,13 +57,13 @@ export function isRunningOn(resource: Resource, host: string | undefined): boole
 }
 
 function resourceView(resource: Resource, node: Node | undefined): View {
-  const checks = checksView(checksOf(resource, node));
+  const checks = checksRemark(checksOf(resource, node));
   const running = isRunningOn(resource, node?.name);
   const place = node ? ` on host ${node.name}` : '';
   const attributes = node ? { running_on: running ? node.name : undefined } : { running };
   return {
-    text: () => `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text()}`,
-    xml: () => [element('reason', attributes, checks.xml())],
+    text: () => `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text && `${checks.text}\n`}`,
+    xml: () => [element('reason', attributes, checks.xml)],
   };
 }
 
@@ -72,12 +72,12 @@ const all = (resources: readonly Resource[]): View => list(resources.map((resour
 const onNode = (node: Node): View => list(node.running.map((resource) => entry(resource, node)));
 
 function entry(resource: Resource, node: Node | undefined): View {
-  const checks = checksView(checksOf(resource, node));
+  const checks = checksRemark(checksOf(resource, node));
   const running = isRunningOn(resource, undefined);
   const place = node ? ` on host ${node.name}` : '';
   return {
-    text: () => `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text()}`,
-    xml: () => [element('resource', { id: resource.id, running, host: node?.name }, checks.xml())],
+    text: () => `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text && `${checks.text}\n`}`,
+    xml: () => [element('resource', { id: resource.id, running, host: node?.name }, checks.xml)],
   };
 }
 

@@ -9,6 +9,8 @@ import { NO_DAEMONS } from '../../../lib/command/daemons.js';
 import type { TransactionSettings } from '../../../lib/editing/transaction.js';
 import {
   type Committed,
+  byRequest,
+  changeBy,
   committingClient,
   type RemovalPolicy,
   Transaction,
@@ -156,6 +158,11 @@ export class PcsContext {
 
   /** The CIB for a tool, whose requests are committed as by `write`. */
   async committingCib(removal?: RemovalPolicy): Promise<CibClient> {
-    return committingClient(await this.cib(), () => this.nextSettings(removal), reviewerFor(this));
+    const client = await this.cib();
+    return committingClient(client, async (request) => {
+      const settings = this.nextSettings(removal);
+      const change = await changeBy(client, byRequest(request, settings.now));
+      return new Transaction(client, change, settings).commit(reviewerFor(this));
+    });
   }
 }

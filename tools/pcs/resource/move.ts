@@ -1,8 +1,8 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Placement } from '../../../lib/editing/live.js';
-import { banLines, lifetimeLines, relocate } from '../../../lib/editing/locations.js';
+import { currentState, type Placement } from '../../../lib/editing/live.js';
+import { banLines, lifetimeLines, type Relocated, relocateAll } from '../../../lib/editing/locations.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -98,12 +98,13 @@ async function applyRelocation(
     promoted: context.has('promoted'),
     expired: context.has('expired'),
   };
-  const { preference, ban, removed, before } = await relocate(
-    await context.cib(),
-    relocation,
-    context.world.now(),
-    context.write,
-  ).catch((error) => refuseRelocation(error, action, id));
+  const relocate = async (): Promise<Relocated> => {
+    const state = await currentState(await context.cib(), context.world.now());
+    const { cib, relocated } = await relocateAll(state, [relocation], context.world.now());
+    await context.write({ base: state.cib, cib });
+    return relocated[0] as Relocated;
+  };
+  const { preference, ban, removed, before } = await relocate().catch((error) => refuseRelocation(error, action, id));
   const lines =
     action === 'clear'
       ? removed.map((constraint) => `Removing constraint: ${constraint}`)

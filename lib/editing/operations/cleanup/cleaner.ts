@@ -1,13 +1,13 @@
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { CibError } from '../../../cib/result/error.js';
-import { parseInterval } from '../../../cib/time/interval.js';
-import { xpathLiteral } from '../../../cib/xpath/literal.js';
-import type { Attributes } from '../../../lib/clients/attributes/attributes.js';
-import type { CibClient } from '../../../lib/clients/cib/client.js';
-import type { ControllerClient } from '../../../lib/clients/controller/controller.js';
-import { Fault, type Report } from '../report.js';
+import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../../cib/cluster/model/node.js';
+import type { Resource } from '../../../../cib/cluster/model/resource.js';
+import { CibError } from '../../../../cib/result/error.js';
+import { parseInterval } from '../../../../cib/time/interval.js';
+import { xpathLiteral } from '../../../../cib/xpath/literal.js';
+import type { Attributes } from '../../../clients/attributes/attributes.js';
+import type { CibClient } from '../../../clients/cib/client.js';
+import type { ControllerClient } from '../../../clients/controller/controller.js';
+import { OperationFailed, type Remark } from '../../operation.js';
 import { historyName, routeTo } from './route.js';
 
 /** The daemons that hold resource history and fail counts. */
@@ -32,7 +32,7 @@ export class Cleaner {
   constructor(
     private readonly daemons: HistoryDaemons,
     private readonly cluster: Cluster,
-    private readonly report: Report,
+    private readonly remarks: Remark[],
   ) {}
 
   /** Clean up a primitive on a node. With `failures`, its history is erased only if it has a matching failure. */
@@ -43,7 +43,7 @@ export class Cleaner {
       failures && !this.cleaned.has(key) && failuresOn(this.cluster, node, failures, resource).length > 0;
     if (!failures || hasFailed) this.eraseHistory(resource, node);
     this.cleaned.add(key);
-    this.report.note(`Cleaned up ${resource.id} on ${node.name}`);
+    this.done(`Cleaned up ${resource.id} on ${node.name}`);
   }
 
   /** Clear the matching failures of all resources on these nodes. */
@@ -51,7 +51,7 @@ export class Cleaner {
     await this.clearFailCounts(only?.name, undefined, failures);
     for (const node of nodes)
       for (const resource of new Set(failuresOn(this.cluster, node, failures))) this.eraseHistory(resource, node);
-    this.report.note(`Cleaned up all resources on ${only?.name ?? 'all nodes'}`);
+    this.done(`Cleaned up all resources on ${only?.name ?? 'all nodes'}`);
   }
 
   /** Erase the history of all resources on these nodes, so that they are probed again. */
@@ -67,20 +67,24 @@ export class Cleaner {
 
   /**
    * Wait for the controllers' replies.
-   * @throws Fault
+   * @throws OperationFailed
    */
   async finish(): Promise<void> {
     const count = this.replies.length;
-    if (count > 0) this.report.note(`Waiting for ${count} ${count === 1 ? 'reply' : 'replies'} from the controller`);
+    if (count > 0) this.done(`Waiting for ${count} ${count === 1 ? 'reply' : 'replies'} from the controller`);
     for (const [index, reply] of this.replies.entries()) {
       try {
         await reply;
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
-        throw new Fault(error.rc.exit, `Error: bad reply from controller: ${error.message}`);
+        throw new OperationFailed(error.code, `Error: bad reply from controller: ${error.message}`);
       }
-      this.report.note(`... got reply${index === count - 1 ? ' (done)' : ''}`);
+      this.done(`... got reply${index === count - 1 ? ' (done)' : ''}`);
     }
+  }
+
+  private done(text: string): void {
+    this.remarks.push({ code: 'done', text });
   }
 
   private clearFailCounts(

@@ -1,11 +1,11 @@
-import type { Node } from '../../../cib/cluster/model/node.js';
-import { topResource } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { parseRole, Role } from '../../../cib/cluster/model/role.js';
-import { isTrue } from '../../../cib/options/boolean.js';
-import { healthOf } from '../../../lib/status/node-state.js';
-import { element } from '../../../lib/status/xml/make.js';
-import type { View } from '../report.js';
+import type { Node } from '../../../../cib/cluster/model/node.js';
+import { topResource } from '../../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../../cib/cluster/model/resource.js';
+import { parseRole, Role } from '../../../../cib/cluster/model/role.js';
+import { isTrue } from '../../../../cib/options/boolean.js';
+import { healthOf } from '../../../status/node-state.js';
+import { element } from '../../../status/xml/make.js';
+import type { Remark } from '../../operation.js';
 
 /** Conditions that may keep a resource from being started, promoted or managed. */
 export interface Checks {
@@ -53,25 +53,18 @@ function isUnhealthy(node: Node, resource: Resource): boolean {
 }
 
 /** One sentence for each condition. XML has a `check` element even if there is none. */
-export const checksView = (checks: Checks): View => ({
-  text: () =>
-    sentences(checks)
-      .map((text) => `${text}\n`)
-      .join(''),
-  xml: () => {
-    const { top, remainStopped, unpromotable, unmanaged, lockedTo, unhealthy } = checks;
-    return [
-      element('check', {
-        id: top.id,
-        remain_stopped: remainStopped || undefined,
-        promotable: unpromotable ? false : undefined,
-        unmanaged: unmanaged || undefined,
-        'locked-to': lockedTo,
-        unhealthy: unhealthy || undefined,
-      }),
-    ];
-  },
-});
+export function checksRemark(checks: Checks): Remark {
+  const { top, remainStopped, unpromotable, unmanaged, lockedTo, unhealthy } = checks;
+  const xml = element('check', {
+    id: top.id,
+    remain_stopped: remainStopped || undefined,
+    promotable: unpromotable ? false : undefined,
+    unmanaged: unmanaged || undefined,
+    'locked-to': lockedTo,
+    unhealthy: unhealthy || undefined,
+  });
+  return { code: 'stays-down', text: sentences(checks).join('\n'), xml: [xml] };
+}
 
 function sentences({ top, remainStopped, unpromotable, unmanaged, lockedTo, unhealthy }: Checks): string[] {
   const { id, cluster } = top;

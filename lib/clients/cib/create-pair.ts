@@ -1,8 +1,8 @@
-import type { Request } from '../../cib/operations/request.js';
-import { CibError } from '../../cib/result/error.js';
-import { Element } from '../../cib/xml/element.js';
-import type { CibClient } from '../clients/cib/client.js';
-import { findElements } from '../clients/cib/find.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from './client.js';
+import { findElements } from './find.js';
 
 /**
  * Sends the `modify` request for a new nvpair, on condition that no other client has created one since the search.

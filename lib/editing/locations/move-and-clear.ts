@@ -1,0 +1,95 @@
+/** A move that leaves no constraint. The move and the removal of its constraint are simulated before either is made. */
+
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { within } from '../../../cib/cluster/model/relations.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { predictTransition } from '../impact/predict.js';
+import { foresee } from '../live/foresee.js';
+import { isSamePlacement, type MoveGoal, missedGoal, placementOf, servingNodes } from '../live/goals.js';
+import { currentState, instancesNamed, unmanagedPart } from '../live/state.js';
+import type { CommitEdits, Edits } from '../workspace/merge.js';
+import type { State } from './plan.js';
+import { type Relocations, relocateAll } from './relocate.js';
+
+export type MoveObstacle = 'unmanaged' | 'not-running' | 'affects-others' | 'not-moved' | 'moves-back';
+
+export class MoveRefused extends CibError {
+  /** @param others the other resources that it affects */
+  constructor(
+    readonly obstacle: MoveObstacle,
+    readonly others: readonly string[] = [],
+  ) {
+    super('ECANCELED', obstacle);
+  }
+}
+
+export interface MoveAndClear {
+  readonly client: CibClient;
+  readonly id: string;
+  readonly node: string | undefined;
+  readonly promoted: boolean;
+  /** No other resource may be affected. */
+  readonly strict: boolean;
+  now(): Date;
+}
+
+export interface CheckedMove extends Edits {
+  readonly goal: MoveGoal;
+}
+
+/**
+ * The edits that create the constraint.
+ * @throws MoveRefused, and as `relocateAll`
+ */
+export async function checkMove(move: MoveAndClear, state: State): Promise<CheckedMove> {
+  const { client, id, node, strict } = move;
+  const goal: MoveGoal = { kind: 'move', id, node, before: placementOf(state.cluster, id) };
+  if (unmanagedPart(state.cluster, id) !== undefined) throw new MoveRefused('unmanaged');
+  if (servingNodes(goal.before).length === 0) throw new MoveRefused('not-running');
+  const { cib } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
+  const others = strict ? await othersAffected(move, state, cib) : [];
+  if (others.length > 0) throw new MoveRefused('affects-others', others);
+  const moved = await foresee(client, cib, move.now().getTime());
+  if (missedGoal(moved.cluster, goal) !== undefined) throw new MoveRefused('not-moved');
+  if (!(await clearedCib(move, goal, moved))) throw new MoveRefused('moves-back');
+  return { base: state.cib, cib, goal };
+}
+
+/**
+ * Call it once the cluster has reacted to the constraint.
+ * @returns the ids of the removed constraints; undefined if the resource has not moved, and the move was reverted
+ * @throws MoveRefused if the constraint has to stay
+ */
+export async function clearMove(
+  move: MoveAndClear,
+  { base, cib, goal }: CheckedMove,
+  commit: CommitEdits,
+): Promise<readonly string[] | undefined> {
+  const moved = await currentState(move.client, move.now());
+  // Revert instead of clearing, to also restore the constraints that the move replaced.
+  if (missedGoal(moved.cluster, goal) !== undefined) return void (await commit({ base: cib, cib: base }));
+  const cleared = await clearedCib(move, goal, moved);
+  if (!cleared) throw new MoveRefused('moves-back');
+  await commit({ base: moved.cib, cib: cleared.cib });
+  return cleared.relocated.flatMap(({ removed }) => removed);
+}
+
+/** @returns undefined if the resource would not stay without its constraint */
+async function clearedCib(move: MoveAndClear, goal: MoveGoal, moved: State): Promise<Relocations | undefined> {
+  const now = move.now();
+  const cleared = await relocateAll(moved, [{ ...move, action: 'clear' }], now);
+  if (move.strict && (await othersAffected(move, moved, cleared.cib)).length > 0) return undefined;
+  // Agents change promotion scores after a switchover, so a simulation cannot predict whether the primary stays.
+  if (!move.strict && goal.before.promoted.length > 0) return cleared;
+  const { cluster } = await foresee(move.client, cleared.cib, now.getTime());
+  return isSamePlacement(placementOf(moved.cluster, goal.id), placementOf(cluster, goal.id)) ? cleared : undefined;
+}
+
+async function othersAffected({ client, id, now }: MoveAndClear, state: State, changed: Element): Promise<string[]> {
+  const { effects } = await predictTransition(state.cib, changed, now().getTime(), await client.installedScheduler?.());
+  const parts = instancesNamed(state.cluster, id).flatMap((each) => [...within(each)]);
+  const own = new Set(parts.map((part) => withoutInstance(part.id)));
+  return [...new Set(effects.map(({ subject }) => withoutInstance(subject)))].filter((other) => !own.has(other));
+}

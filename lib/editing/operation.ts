@@ -1,0 +1,48 @@
+/** What operations such as `cleanup` and `param` have in common. See docs/design/transaction.md. */
+
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../clients/cib/client.js';
+import type { Edits } from './workspace/merge.js';
+
+export type RemarkCode =
+  /** It only repeats the request. */
+  | 'done'
+  | 'note'
+  | 'several-matches'
+  /** A clone was changed instead of its member, or the reverse. */
+  | 'other-target'
+  /** A setting keeps the resource from starting. */
+  | 'stays-down'
+  /** Another value remains in effect. */
+  | 'overridden'
+  /** The reason for a refusal that force overrides. */
+  | 'needs-force'
+  /** The cluster was not changed, or only in part. */
+  | 'skipped';
+
+/** Something that an operation has to say, in the words of Pacemaker's tools. */
+export interface Remark {
+  readonly code: RemarkCode;
+  /** Empty if it has only XML. */
+  readonly text: string;
+  readonly xml?: readonly Element[];
+}
+
+export interface OperationEdits extends Pick<Edits, 'cib' | 'erased'> {
+  /**
+   * Makes the change by small requests, or through other daemons. By default, the edits are written as one patch.
+   * @returns whether another daemon has changed anything, if the edits may not show that
+   */
+  readonly send?: ((client: CibClient) => Promise<unknown>) | undefined;
+}
+
+/**
+ * Derives the edits of a command from the whole CIB, which it leaves as it is. It runs again if the CIB changes before
+ * the write.
+ * @throws CibError if the command does not apply
+ */
+export type Operation = (base: Element, remarks: Remark[]) => Promise<OperationEdits> | OperationEdits;
+
+/** An error whose message says more than its code. */
+export class OperationFailed extends CibError {}

@@ -1,0 +1,132 @@
+/** A cleanup or refresh, for crm and crm_resource. */
+import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../../cib/cluster/model/node.js';
+import { isRemoteNode, topResource, within } from '../../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../../cib/cluster/model/resource.js';
+import type { CibClient } from '../../../clients/cib/client.js';
+import type { Daemons } from '../../../command/daemons.js';
+import type { State } from '../../locations/plan.js';
+import type { OperationEdits, Remark } from '../../operation.js';
+import { checksOf, checksRemark } from './checks.js';
+import { Cleaner, type FailureFilter, type HistoryDaemons, keepsNodeOnline } from './cleaner.js';
+import { routeTo, unreachable } from './route.js';
+import { cleanedStatus } from './status.js';
+import { cleanupTargets } from './targets.js';
+
+export interface Cleanup {
+  /** By the names that the user gave; undefined for all resources. */
+  readonly resources: ReadonlyMap<string, Resource> | undefined;
+  readonly node: Node | undefined;
+  /** Only the named resource, instead of its whole service. */
+  readonly force: boolean;
+  /** Undefined for a refresh, which clears the whole history. */
+  readonly failures: FailureFilter | undefined;
+}
+
+interface CleanupTarget {
+  readonly backend: CibClient['backend'];
+  readonly daemons: Pick<Daemons, 'controller' | 'attributes'>;
+  readonly shadow: string | undefined;
+}
+
+/** The daemons do it on a running cluster. A shadow copy gets the status without the histories, and a file stays as it is. */
+export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, remarks: Remark[]): OperationEdits {
+  const { resources, node, failures } = wanted;
+  const { backend, daemons, shadow } = target;
+  // Throws if the remote node has no connection through which to probe it.
+  if (!failures && !resources && node && isRemoteNode(node)) routeTo(node);
+  const skip = (text: string): number => remarks.push({ code: 'skipped', text });
+  if (backend === 'file') {
+    const send = async (): Promise<void> => {
+      if (resources) return cleanEach(wanted, remarks, undefined);
+      remarks.push({ code: 'note', text: `Dry run: skipping clean-up of ${node?.name ?? 'all nodes'} due to CIB_file` });
+    };
+    return { cib: state.cib, send };
+  }
+  const roots = resources && [...resources.values()].map((each) => rootOf(each, wanted));
+  const edits = cleanedStatus(state, roots, wanted, backend !== 'shadow');
+  if (backend === 'preview') skip('The resources would be probed again; this assumes that the probes find no change');
+  if (backend === 'shadow') {
+    for (const name of resources?.keys() ?? ['all resources'])
+      skip(`Cleaned up ${name} on ${node?.name ?? 'all nodes'} in shadow copy ${shadow} only; the cluster is unchanged`);
+  }
+  if (backend !== 'live') return edits;
+  return {
+    ...edits,
+    send: (client) => withDaemons(client, daemons, (connected) => request(state.cluster, wanted, connected, remarks)),
+  };
+}
+
+const rootOf = (resource: Resource, { force }: Cleanup): Resource => (force ? resource : topResource(resource));
+
+async function withDaemons(
+  client: CibClient,
+  daemons: CleanupTarget['daemons'],
+  use: (connected: HistoryDaemons) => Promise<void>,
+): Promise<void> {
+  const controller = await daemons.controller().catch(unreachable);
+  try {
+    const attributes = await daemons.attributes().catch(unreachable);
+    await use({ client, controller, attributes }).finally(() => attributes.close());
+  } finally {
+    controller.close();
+  }
+}
+
+async function request(cluster: Cluster, wanted: Cleanup, daemons: HistoryDaemons, remarks: Remark[]): Promise<void> {
+  const { resources, node, failures } = wanted;
+  const nodes = node ? [node] : cluster.nodes;
+  for (const entry of resources ?? [undefined]) {
+    if (await delegate(entry, wanted, daemons, remarks)) continue;
+    const cleaner = new Cleaner(daemons, cluster, remarks);
+    if (entry) await cleanEach({ ...wanted, resources: new Map([entry]) }, remarks, cleaner);
+    else if (failures) await cleaner.cleanFailures(nodes, node, failures);
+    else await cleaner.refreshAll(nodes, node);
+    await cleaner.finish();
+  }
+}
+
+/**
+ * Clean up each primitive on each node, then report settings that may still keep it from running.
+ * @param cleaner undefined for a CIB file
+ */
+async function cleanEach(wanted: Cleanup, remarks: Remark[], cleaner: Cleaner | undefined): Promise<void> {
+  const { resources = new Map<string, Resource>(), node, force, failures } = wanted;
+  const skip = (text: string): number => remarks.push({ code: 'skipped', text });
+  for (const resource of resources.values()) {
+    const root = rootOf(resource, wanted);
+    const targets = cleanupTargets(root, node, force);
+    const end = targets.findIndex(([, place]) => !place.probesAllowed);
+    for (const [part, place] of end < 0 ? targets : targets.slice(0, end)) {
+      if (cleaner) await cleaner.cleanResource(part, place, failures);
+      else skip(`Dry run: skipping clean-up of ${part.id} on ${place.name} due to CIB_file`);
+    }
+    const [part, place] = targets[end] ?? [];
+    // Pacemaker exits with 0 in this case.
+    if (part && place) skip(`Unable to clean up ${part.id} because resource discovery disabled on ${place.name}`);
+    else remarks.push(checksRemark(checksOf(root, node)));
+  }
+}
+
+/**
+ * Delegate the whole request if the controller client supports that, as on Pacemaker.
+ * @returns whether it did
+ */
+async function delegate(
+  [name, resource]: readonly [string?, Resource?] = [],
+  wanted: Cleanup,
+  { controller }: HistoryDaemons,
+  remarks: Remark[],
+): Promise<boolean> {
+  const { node, force, failures } = wanted;
+  if (!controller.cleanUp) return false;
+  // Pacemaker's refresh of a working connection or guest would interrupt everything on that node.
+  const parts = resource && !failures ? [...within(rootOf(resource, wanted))] : [];
+  if (parts.some((part) => part.activeNodes.some((host) => keepsNodeOnline(part, host)))) return false;
+  const action = failures ? 'cleanup' : 'refresh';
+  const output = await controller.cleanUp({ action, resource: name, node: node?.name, force, ...failures });
+  for (const text of output.split('\n').filter(Boolean)) remarks.push({ code: 'note', text });
+  // Pacemaker's text output already includes these checks.
+  if (resource) remarks.push({ ...checksRemark(checksOf(resource, node)), text: '' });
+  return true;
+}

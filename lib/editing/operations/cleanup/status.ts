@@ -1,0 +1,66 @@
+/** The status that a cleanup or refresh leaves. */
+import { withoutInstance } from '../../../../cib/cluster/find.js';
+import { within } from '../../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../../cib/cluster/model/resource.js';
+import { parseInterval } from '../../../../cib/time/interval.js';
+import type { Element } from '../../../../cib/xml/element.js';
+import type { ErasedHistory } from '../../../clients/cib/client.js';
+import { withStatus } from '../../impact/edits.js';
+import type { State } from '../../locations/plan.js';
+import type { OperationEdits } from '../../operation.js';
+import { failuresOn, keepsNodeOnline } from './cleaner.js';
+import type { Cleanup } from './cleanup.js';
+import { historyName } from './route.js';
+
+const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)(?:#(.+)_(\d+))?$/;
+
+/** A probe would find a resource as its last operation left it, unless that failed. */
+function reprobe(history: Element): void {
+  const operations = history.elements('lrm_rsc_op');
+  const failure = operations.find(({ id = '' }) => id.endsWith('_last_failure_0'));
+  if (!failure || foundActive(failure)) return;
+  const callOf = (operation: Element): number => Number(operation.get('call-id'));
+  (operations.some((each) => callOf(each) > callOf(failure)) ? failure : history).remove();
+}
+
+/** Such a probe is recorded as a failure, because it was expected to find the resource stopped. */
+const foundActive = (entry: Element): boolean =>
+  entry.get('operation') === 'monitor' &&
+  entry.get('interval') === '0' &&
+  entry.get('op-status') === '0' &&
+  ['0', '8'].includes(entry.get('rc-code') ?? '');
+
+/**
+ * @param roots undefined for all resources
+ * @param isProbed gives the status after the probes, and the erased histories for the plan
+ */
+export function cleanedStatus(
+  { cib, cluster }: State,
+  roots: readonly Resource[] | undefined,
+  { node, failures }: Cleanup,
+  isProbed: boolean,
+): OperationEdits {
+  const parts = roots && new Set(roots.flatMap((root) => [...within(root)].map(historyName)));
+  const isChosen = (id: string): boolean => !parts || parts.has(id) || parts.has(withoutInstance(id));
+  const isChosenFailure = (pair: Element): boolean => {
+    const [, id, operation, interval] = FAILURE_ATTRIBUTE.exec(pair.get('name') ?? '') ?? [];
+    if (id === undefined || !isChosen(id)) return false;
+    if (failures?.operation === undefined) return true;
+    return operation === failures.operation && Number(interval) === parseInterval(failures.interval ?? '0');
+  };
+  const status = cib.child('status')?.clone();
+  const erased: ErasedHistory[] = [];
+  for (const each of node ? [node] : cluster.nodes) {
+    const failed = failures && failuresOn(cluster, each, failures).map(historyName);
+    const kept = each.running.filter((resource) => keepsNodeOnline(resource, each)).map(historyName);
+    for (const element of [...(status?.child('node_state', each.id)?.walk() ?? [])]) {
+      const { name, id = '' } = element;
+      const isHistory = name === 'lrm_resource';
+      if (!(isHistory ? isChosen(id) && (failed?.includes(id) ?? true) : isChosenFailure(element))) continue;
+      if (isHistory && isProbed) reprobe(element);
+      else element.remove();
+      if (isHistory && isProbed && !kept.includes(id)) erased.push({ node: each.id, resource: id });
+    }
+  }
+  return { cib: withStatus(cib, status), erased };
+}

@@ -1,0 +1,60 @@
+/** The one rule for questions: the user approves every interruption that the command's verb does not request. */
+
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { holderOf, resourceView } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { Effect, Impact } from '../../lib/editing/impact.js';
+import { Configuration } from '../../lib/editing/workspace.js';
+
+/** What a verb asks for. Only the first kinds request an interruption. */
+export type Intent =
+  | { readonly kind: 'stop' | 'restart' | 'demote' | 'move' | 'ban' | 'start' | 'promote'; readonly id: string }
+  | { readonly kind: 'standby'; readonly node: string };
+
+/** Whether a verb requests what happens to a part of its resource. */
+const REQUESTS: Readonly<Partial<Record<Intent['kind'], (effect: Effect) => boolean>>> = {
+  stop: () => true,
+  ban: () => true,
+  move: ({ staysDown }) => !staysDown,
+  restart: ({ from, to }) => from === to,
+  demote: ({ what }) => what === 'Demote',
+};
+
+function requestedBy(intents: readonly Intent[], cib: Element): (effect: Effect) => boolean {
+  const configuration = new Configuration(cib);
+  const drained = new Set(intents.flatMap((each) => ('node' in each ? each.node : [])));
+  const verbs = new Map<string, Intent['kind']>();
+  for (const intent of intents) {
+    const element = 'id' in intent && configuration.findResource(withoutInstance(intent.id))?.element;
+    if (!element) continue;
+    const named = resourceView(holderOf(element));
+    // The members of a group move together.
+    for (const { id } of (['move', 'ban'].includes(intent.kind) ? named.top : named).within()) verbs.set(id, intent.kind);
+  }
+  return (effect) => {
+    const { subject, from = subject, service = '' } = effect;
+    const element = configuration.findResource(withoutInstance(subject))?.element;
+    // The replicas of a bundle are not in the configuration.
+    const verb = element ? (verbs.get(element.id ?? '') ?? verbs.get(resourceView(element).template?.id ?? '')) : verbs.get(service);
+    return drained.has(from) || (verb !== undefined && REQUESTS[verb]?.(effect) === true);
+  };
+}
+
+const keyOf = ({ what, subject, from, to, staysDown }: Effect): string =>
+  JSON.stringify([what, subject, from, to, staysDown]);
+
+/** What the user has approved of one command. */
+export class Consent {
+  private readonly approved = new Set<string>();
+
+  constructor(private readonly intents: readonly Intent[] = []) {}
+
+  /** The interruptions that the user has neither requested nor seen. From now on, they count as seen. */
+  take({ effects }: Impact, cib: Element): Effect[] {
+    const unseen = effects.filter((effect) => effect.interrupts && !this.approved.has(keyOf(effect)));
+    for (const effect of unseen) this.approved.add(keyOf(effect));
+    if (unseen.length === 0 || this.intents.length === 0) return unseen;
+    const isRequested = requestedBy(this.intents, cib);
+    return unseen.filter((effect) => !isRequested(effect));
+  }
+}

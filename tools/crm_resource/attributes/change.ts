@@ -1,0 +1,48 @@
+/** `--set-parameter` and `--delete-parameter`. */
+import { topResource } from '../../../cib/cluster/model/relations.js';
+import { resourceView } from '../../../cib/view/view.js';
+import { warnOfInvalidValue } from '../../../lib/command/option-values.js';
+import { editAttributes } from '../../../lib/editing/operations.js';
+import { operate, type ResourceJob } from '../job.js';
+import { Fault } from '../report.js';
+import { changeElement } from './element.js';
+
+export const deleteCommand = (job: ResourceJob): Promise<undefined> => changeAttribute(job, undefined);
+
+export async function setCommand(job: ResourceJob): Promise<undefined> {
+  const { request, resource, cluster, context } = job;
+  const { attribute, newValue } = request;
+  if (!newValue) throw new Fault('USAGE', 'You need to supply a value with the -v option');
+  if (request.recursive) (await import('../../../lib/scheduler/constraints/constraints.js')).unpackConstraints(cluster);
+  await changeAttribute(job, newValue);
+  if (attribute.set !== 'element')
+    warnOfInvalidValue(context, { set: attribute.set, owner: resource.xml.name }, attribute.name, newValue);
+}
+
+async function changeAttribute(job: ResourceJob, value: string | undefined): Promise<undefined> {
+  const { request, resource } = job;
+  const { attribute, force, recursive } = request;
+  if (attribute.set === 'element') return changeElement(job, attribute.name, value);
+  const target = { ...attribute, resource, id: request.resource ?? '', value };
+  await operate(job, (base, remarks) =>
+    editAttributes(base, [target], { force, recursive, asPacemaker: true }, remarks),
+  );
+  await warnOfSideEffects(job);
+}
+
+/** Other resources can share an attribute only by a template or `id-ref`. */
+async function warnOfSideEffects({ cib: base, client, context, report, request, resource }: ResourceJob): Promise<void> {
+  if (client.verifies) return;
+  if (!base.child('configuration')?.some((element) => element.name === 'template' || element.has('id-ref'))) return;
+  const { readCurrent } = await import('../../../lib/editing/workspace.js');
+  const { sideEffectWarnings } = await import('../../../lib/editing/edits.js');
+  const { differingObjects } = await import('../../../lib/editing/objects.js');
+  const named = request.recursive ? undefined : new Set([resource.xml.id ?? '']);
+  const edits = { base, cib: (await readCurrent(client)).cib };
+  // Other clients may have changed other resources in the meantime.
+  const changes = differingObjects(base, edits.cib).filter(
+    ({ element }) => request.recursive || resourceView(element).top.id === topResource(resource).id,
+  );
+  for (const text of await sideEffectWarnings(edits, client, context.now(), named, changes))
+    report.error(`warning: ${text}`);
+}
