@@ -1,8 +1,7 @@
 import type { Expectation } from '../../grammar/expectation.js';
 import type { Command } from '../../level.js';
-import { RESOURCE } from '../arguments.js';
-import { attributeCommand, type Owners, oneOwner, type ToolLine } from '../attributes.js';
-import { selected, selectedForMeta, selectedOne, selection } from '../resource-selection.js';
+import { attributeCommand, type Owners, type ToolLine } from '../attributes.js';
+import { selected, selectedForMeta, selection } from '../resource-selection.js';
 
 const RESOURCES: Owners = {
   grammar: (until) => selection({ until }),
@@ -57,29 +56,4 @@ export const UTILIZATION: Command = attributeCommand({
   attribute: { title: '<attr>', complete: (sources) => sources.attributes('utilization') },
   tool: 'crm_resource',
   lines: resourceLines('--utilization'),
-});
-
-const secret =
-  (action: string): ToolLine =>
-  (id, name) => [action, id, name];
-
-export const SECRET: Command = attributeCommand({
-  name: 'secret',
-  summary: 'Manage secret parameters, which are stored outside the CIB',
-  help: 'A secret is stored in a file on each node, with only a placeholder in the CIB. On a terminal, `set` without a value asks for it and does not show it. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies the checksum of the file.',
-  examples: ['secret fence1 set passwd s3cret', 'secret fence1 stash passwd'],
-  skill: 'administrator',
-  owners: oneOwner(RESOURCE, selectedOne),
-  attribute: PARAMETER,
-  tool: 'cibsecret',
-  onNodes: ['set', 'stash', 'unstash', 'delete'],
-  lines: {
-    set: (id, name, value) => ['set', id, name, value],
-    stash: secret('stash'),
-    unstash: secret('unstash'),
-    delete: secret('delete'),
-    show: secret('get'),
-    check: secret('check'),
-  },
-  promptingLine: secret('set'),
 });

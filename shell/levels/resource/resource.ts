@@ -1,5 +1,5 @@
 import { level } from '../define.js';
-import { META, PARAM, SECRET, UTILIZATION } from './attributes.js';
+import { META, PARAM, UTILIZATION } from './attributes.js';
 import { CLEANUP, REFRESH } from './cleanup.js';
 import { FAILCOUNT } from './failcount.js';
 import { LOGS } from './logs.js';
@@ -7,6 +7,7 @@ import { MAINTENANCE, MANAGE, UNMANAGE } from './manage.js';
 import { BAN, CLEAR, MOVE } from './move.js';
 import { RESTART } from './restart.js';
 import { DEMOTE, PROMOTE, START, STOP } from './role.js';
+import { SECRET } from './secret.js';
 import { CONSTRAINTS, LOCATE, OPERATIONS, SCORES, STATUS } from './status.js';
 import { TRACE, UNTRACE } from './trace.js';
 import { WHY } from './why.js';

@@ -1,0 +1,78 @@
+import { HIDDEN, MASK } from '../../../cib/options/secrets.js';
+import { CibError } from '../../../cib/result/error.js';
+import { object, text } from '../../answer/shape.js';
+import { type Grammar, optional, word } from '../../grammar/argument.js';
+import { type Expectation, free, oneOf, verbatim } from '../../grammar/expectation.js';
+import { type CommandResult, command } from '../../level.js';
+import { succeeded } from '../../result.js';
+import type { Session } from '../../session.js';
+import { askTool, showTool } from '../../tool.js';
+import { RESOURCE } from '../arguments.js';
+import { committingCib } from '../edits.js';
+import { selectedOne } from '../resource-selection.js';
+
+const ACTIONS = ['set', 'stash', 'unstash', 'delete', 'show', 'check'];
+const ACTION = oneOf(`{${ACTIONS.join('|')}}`, ACTIONS);
+const PARAMETER: Expectation = { title: '<param>', complete: (sources) => sources.attributes('instance_attributes') };
+
+interface Request {
+  readonly resource: string;
+  /** The subcommand of cibsecret. */
+  readonly action: string;
+  readonly name: string;
+  /** Without it, `set` asks. */
+  readonly value: string | undefined;
+}
+
+const isQuery = ({ action }: Request): boolean => action === 'get' || action === 'check';
+
+const GRAMMAR: Grammar<Request> = {
+  usage: `${RESOURCE.title} set <param> [<value>] | ${RESOURCE.title} {${ACTIONS.slice(1).join('|')}} <param>`,
+  read(reader, session) {
+    const resource = word(RESOURCE).read(reader, session);
+    const [action] = reader.need(new RegExp([...ACTIONS, 'get'].join('|')), `Expected ${ACTION.title}`, ACTION);
+    const parameter = word(PARAMETER).read(reader, session);
+    const [, name = parameter, assigned] = /^([\w.#-]+)=(.+)$/s.exec(parameter) ?? [];
+    const expectation = action === 'set' && !parameter.includes('=') ? verbatim('<value>') : free('<value>');
+    const value = assigned ?? optional(word(expectation)).read(reader, session);
+    if (!reader.done || (action !== 'set' && value !== undefined)) reader.fail(`Too many arguments to ${action}`);
+    const canAsk = session.console.askHidden !== undefined && !session.options.no;
+    if (action === 'set' && value === undefined && !canAsk) reader.fail('Missing value argument to set');
+    return { resource, action: action === 'show' ? 'get' : action, name, value };
+  },
+};
+
+async function refuseMask(session: Session, id: string, name: string, value: string): Promise<void> {
+  const { mayBeMask } = await import('../../../lib/editing/edits.js');
+  const workspace = await session.workspace();
+  if (mayBeMask(workspace, { name, value, attribute: 'value' }, workspace.find(id)?.element))
+    throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
+}
+
+async function run(request: Request, session: Session): Promise<CommandResult> {
+  const { action, name, value } = request;
+  const id = await selectedOne(session, request.resource);
+  if (value !== undefined && MASK.test(value)) await refuseMask(session, id, name, value);
+  if (!isQuery(request) && (await session.cib()).backend !== 'live')
+    throw new CibError('ENOTCONN', `${action} requires a running cluster: it changes files on the nodes, not this CIB`);
+  const args = [action, '--', id, name, ...(value === undefined ? [] : [value])];
+  const input = isQuery(request) ? {} : { cib: () => committingCib(session) };
+  if (!session.answer) return succeeded(await showTool(session, 'cibsecret', args, input));
+  const { status, elements, errorOutput } = await askTool(session, 'cibsecret', args, input);
+  for (const line of errorOutput) session.say(status === 0 ? 'warning' : 'error', line);
+  const [stored] = elements[0]?.children ?? [];
+  return { failed: status !== 0, ...(stored?.kind === 'text' && { value: { name, value: stored.text } }) };
+}
+
+export const SECRET = command({
+  name: 'secret',
+  summary: 'Manage secret parameters, which are stored outside the CIB',
+  help: 'A secret is stored in a file on each node, with only a placeholder in the CIB. On a terminal, `set` without a value asks for it and does not show it. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies the checksum of the file.',
+  examples: ['secret fence1 set passwd s3cret', 'secret fence1 stash passwd'],
+  skill: 'administrator',
+  effect: (request) => (isQuery(request) ? 'inspects' : 'operates'),
+  printsData: isQuery,
+  output: object({ name: text(), value: text() }, 'The requested attribute'),
+  grammar: GRAMMAR,
+  run,
+});
