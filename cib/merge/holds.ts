@@ -9,7 +9,7 @@ export const TARGET_ROLE = 'target-role';
 
 /** Pacemaker ignores the case. No other tool writes this spelling, so any later stop changes the value. */
 const HELD = 'STOPPED';
-const HOLD_ID = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)$/;
+const HOLD_ID = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)(?:\.until-(\d+)\.(.+))?$/;
 /** Earlier releases stored a hold in a separate set, in an nvpair with this id. */
 const LEGACY_ID = /^(.+-(?:restart|stop-before-removal)(?:-\d+)?)-target-role(?:-\d+)?$/;
 
@@ -42,6 +42,38 @@ export const tokenOf = (pair: Element): string | undefined => HOLD_ID.exec(pair.
 /** False once another tool has written the pair. */
 export const isHeld = (pair: Element): boolean => pair.get('value') === HELD && tokenOf(pair) !== undefined;
 
+/** A resource on a node, as a part of an id. */
+export const placeKey = (resource: string, node: string, isPromoted = false): string =>
+  `${resource}-${isPromoted ? 'promoted-' : ''}on-${node}`.replace(/[^\w-]/g, '_');
+
+/** Where the resources of a restart ran before it. */
+export interface Return {
+  /** By `placeKey`. */
+  readonly places: readonly string[];
+  /** Seconds since 1970 after which the scheduler ignores them. */
+  readonly until: number;
+}
+
+/**
+ * Turns a hold into a return, which lets the resource start.
+ * @param inherited the role that applies without the pair
+ */
+export function markReturning(pair: Element, { places, until }: Return, inherited: string): void {
+  const previous = HOLD_ID.exec(pair.id ?? '')?.[3] ?? 'unset';
+  const role = previous === 'unset' || previous === 'noset' ? inherited : previous;
+  pair.set('id', [pair.id, `until-${until}`, ...places].join('.')).set('value', role.toUpperCase());
+}
+
+/** Undefined once another tool has written the pair. */
+export function returnOf(pair: Element): Return | undefined {
+  const [, , , , until, places] = HOLD_ID.exec(pair.id ?? '') ?? [];
+  const isIntact = places !== undefined && /^[A-Z]+$/.test(pair.get('value') ?? '');
+  return isIntact ? { places: places.split('.'), until: Number(until) } : undefined;
+}
+
+/** Whether a pair is a hold or a return that no other tool has written. */
+export const isTemporary = (pair: Element): boolean => isHeld(pair) || returnOf(pair) !== undefined;
+
 export const isRemovalHold = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('removal-') === true;
 
 function isLegacyHold(pair: Element): boolean {
@@ -72,7 +104,7 @@ export function releaseHolds(pairs: readonly Element[], keepsSets = false): void
   for (const pair of pairs) {
     const [, id, , previous = 'noset'] = HOLD_ID.exec(pair.id ?? '') ?? [];
     const set = pair.parent;
-    if (id !== undefined && !isHeld(pair)) pair.set('id', id);
+    if (id !== undefined && !isTemporary(pair)) pair.set('id', id);
     else if (id !== undefined && previous !== 'unset' && previous !== 'noset')
       pair.set('id', id).set('value', previous);
     else pair.remove();
@@ -111,6 +143,6 @@ export function withoutEndedHolds(before: Element, after: Element): Element {
 
 /** A copy without the holds that have ended since it was made. If they were restored, no command would release them. */
 export function withoutStaleHolds(copy: Element, current: Element): Element {
-  const activeTokens = new Set(holdsIn(current).map(tokenOf));
-  return withoutHolds(copy, (pair) => isHeld(pair) && !activeTokens.has(tokenOf(pair)));
+  const activeTokens = new Set(holdsIn(current).map((pair) => (returnOf(pair) ? undefined : tokenOf(pair))));
+  return withoutHolds(copy, (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair)));
 }

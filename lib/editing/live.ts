@@ -12,8 +12,10 @@ export {
   resourcesInFlight,
   transitionOf,
 } from './live/pending.js';
+export { type Phase, phaseTimeout } from './live/phase-timeout.js';
 export { resourcesToStop } from './live/removed.js';
 export { lookup, type Match } from './live/resource-lookup.js';
-export { type Phase, type RestartRequest, restartResources } from './live/restart.js';
+export { restartResources } from './live/restart.js';
+export { type RestartRequest, restartImpact } from './live/restart-plan.js';
 export { activeResources, currentState, instancesNamed, type Presence, stateIn, unmanagedPart } from './live/state.js';
 export { NoDc, Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from './live/wait.js';

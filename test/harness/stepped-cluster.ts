@@ -17,6 +17,7 @@ import type { LiveClient, Reply } from '../../lib/clients/cib/client.js';
 import { fileEnvironment } from '../../lib/clients/cib/file-environment.js';
 import type { ControllerClient } from '../../lib/clients/controller/controller.js';
 import type { Daemons } from '../../lib/command/daemons.js';
+import type { Waiter } from '../../lib/editing/live.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
 import { SimulatedCluster } from '../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../lib/simulation/transition.js';
@@ -141,6 +142,19 @@ export class SteppedCluster {
       ? capture(embedder, (make, streams) => runLine(NOUNS, args, make, streams))
       : runEmbedded(embedder, program, args));
     return { status, output: output + errorOutput };
+  }
+
+  /**
+   * For a function of the library.
+   * @param step runs before each request
+   */
+  direct(step?: (request: Request) => Promise<void>): { client: LiveClient; waiter: Waiter } {
+    const client = this.client(async (request) => {
+      await step?.(request);
+      return this.call(request);
+    });
+    const sleep = async (milliseconds: number): Promise<void> => this.advance(milliseconds);
+    return { client, waiter: { ...this.daemons, now: () => new Date(this.time), sleep } };
   }
 
   async call(request: Request): Promise<Reply> {

@@ -14,6 +14,7 @@ import { revisionOf } from '../journal/past.js';
 import { readCurrent } from '../workspace/current.js';
 import { writeOver } from '../workspace/write.js';
 import { areDisabled, heldCopy } from './held.js';
+import { type Homes, returningCopy } from './returning.js';
 import type { Waiter } from './wait.js';
 
 /** A way to keep resources stopped. Its functions do not change their arguments. */
@@ -44,6 +45,8 @@ export class Hold {
   private releasing: Promise<void> | undefined;
   /** Whether the release has found one of the holds still in the CIB. */
   private hasReverted = false;
+  /** Whether the resources may start, although the release is still to come. */
+  private isLifted = false;
   /** Set while `during` runs, until an interruption has been reported. */
   private reporter: Reporter | undefined;
   private stopListening: (() => void) | undefined;
@@ -74,7 +77,8 @@ export class Hold {
 
   /** Releases the hold, and reports what has become of the command. */
   private async interrupt(): Promise<void> {
-    const { reporter, isReleased: wasReleased } = this;
+    const { reporter } = this;
+    const wasReleased = this.isReleased || this.isLifted;
     this.reporter = undefined;
     await this.release();
     // Otherwise nothing was held yet, the removal was written, or another command has taken over.
@@ -93,15 +97,22 @@ export class Hold {
   /**
    * Stop resources by one change. Within `during`, a signal that ends the process releases them first.
    * @param confirmWithin makes that change a trial
+   * @param only the one configuration to change
    * @returns the epoch of the configuration before that change
+   * @throws CibError `old_data` if the cluster has another
    */
-  async apply(ids: readonly string[], confirmWithin?: number): Promise<number> {
+  async apply(ids: readonly string[], confirmWithin?: number, only?: Version): Promise<number> {
     const { client, method, tokens } = this;
     if (this.isReleased) throw new CibError('ECANCELED');
     if (this.reporter) this.stopListening ??= beforeSignal(() => this.interrupt());
-    this.resources.push(...ids);
+    this.resources.push(...ids.filter((id) => !this.resources.includes(id)));
     const applying = retrying(
-      () => readCurrent(client),
+      async () => {
+        const current = await readCurrent(client);
+        const { adminEpoch, epoch } = current.version;
+        if (only && (only.adminEpoch !== adminEpoch || only.epoch !== epoch)) throw new CibError('old_data');
+        return current;
+      },
       async (current) => async () => {
         // Only one write succeeds on an epoch, which makes the token unique.
         const token = `${this.purpose}-${current.version.epoch}`;
@@ -144,6 +155,17 @@ export class Hold {
     return this.resources.length === 0 || this.method.isInForce(cib, this.resources);
   }
 
+  /** Turns the hold into a return, which lets the resources start where they ran. Failing that, it is released. */
+  async lift(homes: Homes, now: Date): Promise<void> {
+    if (this.isReleased) return;
+    const lifting = withCleanupGrace(() =>
+      this.rewrite((cib, keepsSets) => returningCopy(cib, this.tokens, homes, now, keepsSets)),
+    );
+    this.applying = lifting;
+    this.isLifted = true;
+    if (!(await lifting.catch(ignoreCibError))) await this.release();
+  }
+
   /**
    * Remove the remaining holds, even without quorum. Repeated calls return the same promise.
    * @throws CibError naming the resources that are still held
@@ -169,20 +191,24 @@ export class Hold {
     // A write that failed may still have taken effect.
     await this.applying?.catch(() => undefined);
     if (this.tokens.size === 0) return;
+    this.hasReverted = await this.rewrite((cib, keepsSets) => this.without(cib, keepsSets));
+    await this.confirm();
+  }
+
+  /** @returns whether there was anything to write */
+  private async rewrite(edit: (cib: Element, keepsSets: boolean) => Element): Promise<boolean> {
     const client = forced(this.client);
     const write = (keepsSets: boolean): Promise<Version | undefined> =>
       retrying(
         () => readCurrent(client),
-        async (current) => () =>
-          writeOver(client, current, { cib: this.without(current.cib, keepsSets), renames: [] }, {}),
+        async (current) => () => writeOver(client, current, { cib: edit(current.cib, keepsSets), renames: [] }, {}),
       );
     try {
-      this.hasReverted = (await write(false)) !== undefined;
+      return (await write(false)) !== undefined;
     } catch (error) {
       // A user whose ACL allows only target-role may create the enclosing set, but may not delete it.
       if (!(error instanceof CibError) || error.code !== 'EACCES') throw error;
-      this.hasReverted = (await write(true)) !== undefined;
+      return (await write(true)) !== undefined;
     }
-    await this.confirm();
   }
 }

@@ -2,35 +2,31 @@
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isClone, isPrimitive, topResource, within } from '../../../cib/cluster/model/relations.js';
+import { isClone, isPrimitive, outermost, topResource } from '../../../cib/cluster/model/relations.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { retrying } from '../../clients/cib/retry.js';
 import { delaysRestart } from '../impact/awaited.js';
-import { foresee } from './foresee.js';
-import { placementOf } from './goals.js';
+import { type Placement, placementOf } from './goals.js';
 import { holdersIn } from './held.js';
-import { BY_TARGET_ROLE, Hold, type HoldMethod } from './hold.js';
+import { Hold } from './hold.js';
 import { busyAmong, historyOf } from './pending.js';
-import { activeResources, currentState, instancesNamed } from './state.js';
+import type { Phase } from './phase-timeout.js';
+import {
+  impactOfRestart,
+  planRestart,
+  primariesOf,
+  promotableIn,
+  type RestartPlan,
+  type RestartRequest,
+} from './restart-plan.js';
+import { activeResources, instancesNamed, partsOf } from './state.js';
 import { type Waiter, WaitTimeout, waitForIdle, waitUntil } from './wait.js';
 
 /** How long to wait for another command to release a hold that it took over, in case that command was killed. */
 const TAKEOVER_TIMEOUT_MS = 30_000;
-
-export type Phase = 'stop' | 'start';
-
-export interface RestartRequest {
-  readonly ids: readonly string[];
-  /** Restart only the instances on one node, or only demote and promote them. */
-  readonly on?: { readonly node: string; readonly method: HoldMethod; readonly promoted: boolean } | undefined;
-  /**
-   * Called before each wait with the resources that it concerns.
-   * @returns a timeout instead of the waiter's
-   */
-  announce?(phase: Phase, affected: readonly string[]): number;
-}
 
 export interface Problem {
   readonly id: string;
@@ -44,12 +40,6 @@ export interface RestartResult {
   readonly warnings: readonly string[];
 }
 
-interface Plan extends RestartRequest {
-  readonly before: Cluster;
-  /** The resources themselves, and those that stop or are demoted with them. */
-  readonly affected: readonly string[];
-}
-
 /**
  * Unrelated resources neither delay nor fail the restart.
  * @throws WaitTimeout, NoDc, after releasing the hold
@@ -59,43 +49,72 @@ export async function restartResources(
   waiter: Waiter,
   request: RestartRequest,
 ): Promise<RestartResult> {
-  let plan = await planRestart(client, waiter.now(), request);
-  const parts = plan.affected.flatMap((id) => instancesNamed(plan.before, id)).flatMap((each) => [...within(each)]);
-  const names = new Set(parts.map(({ id }) => withoutInstance(id)));
-  // The hold would stop the resources at once, and leave them down until their starts can run.
-  if (delaysRestart(plan.before, names)) {
-    await waitUntil(client, waiter, async (read) => !delaysRestart(await read(), names));
-    plan = await planRestart(client, waiter.now(), request);
-  }
   const hold = new Hold(client, 'restart', request.on?.method);
-  return hold.during(waiter, () => stopAndStart(client, waiter, plan, hold));
+  const nextPlan = planner(client, waiter, request);
+  return hold.during(waiter, async () => {
+    const held = await retrying(nextPlan, async (plan) => async () => {
+      await hold.apply(request.ids, undefined, request.review && plan.version);
+      return plan;
+    });
+    return stopAndStart(client, waiter, held, hold);
+  });
 }
 
-async function stopAndStart(client: CibClient, waiter: Waiter, plan: Plan, hold: Hold): Promise<RestartResult> {
+/** @returns a function that gives the present plan, once it is reviewed and no running action would delay its starts */
+function planner(client: CibClient, waiter: Waiter, request: RestartRequest): () => Promise<RestartPlan> {
+  let reviewed: string | undefined;
+  let hasWaited = false;
+  return async () => {
+    for (;;) {
+      const plan = await planRestart(client, request, waiter.now());
+      const impact = request.review && (await impactOfRestart(client, plan, waiter.now()));
+      const essence = impact && JSON.stringify([impact.effects, impact.unknown, impact.stalled]);
+      const parts = partsOf(plan.before, plan.affected);
+      const names = new Set(parts.map(({ id }) => withoutInstance(id)));
+      if (impact && essence !== reviewed) {
+        reviewed = essence;
+        await request.review?.(impact);
+      } else if (!hasWaited && delaysRestart(plan.before, names)) {
+        // The hold would stop the resources at once, and leave them down until their starts can run.
+        hasWaited = true;
+        await waitUntil(client, waiter, async (read) => !delaysRestart(await read(), names));
+      } else return plan;
+    }
+  };
+}
+
+async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan, hold: Hold): Promise<RestartResult> {
   const { ids, affected } = plan;
   const isQuiet = (cluster: Cluster): boolean => busyAmong(cluster, affected).length === 0;
-  const wait = (phase: Phase, orUntil: (cluster: Cluster) => boolean): Promise<Cluster> => {
-    const timeoutMs = plan.announce?.(phase, affected) ?? waiter.timeoutMs;
-    return waitForIdle(client, { ...waiter, timeoutMs }, { needsDc: true, orUntil });
-  };
-  await hold.apply(ids);
+  const announce = (phase: Phase): Waiter => ({
+    ...waiter,
+    timeoutMs: plan.announce?.(phase, affected) ?? waiter.timeoutMs,
+  });
+  const wait = (limited: Waiter, orUntil: (cluster: Cluster) => boolean): Promise<Cluster> =>
+    waitForIdle(client, limited, { needsDc: true, orUntil });
   const isStoppedOrBlocked = (cluster: Cluster): boolean => {
     const active = activeResources(cluster);
     return notStopped(plan, cluster).length === 0 || affected.some((id) => active.get(id)?.isBlocked);
   };
-  const stopped = await wait('stop', (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isStoppedOrBlocked(now)));
+  const stopped = await wait(
+    announce('stop'),
+    (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isStoppedOrBlocked(now)),
+  );
   if (hold.isReleased) throw new CibError('ECANCELED', 'the restart was interrupted');
-  await hold.release();
   const wasOverridden = !hold.isInForce(stopped.cib);
   const stuck = wasOverridden ? [] : notStopped(plan, stopped);
   if (stuck.length > 0) {
     return { phase: 'stop', problems: stuck.map((id) => ({ id, text: `${id} did not stop` })), warnings: [] };
   }
+  await (plan.homes ? hold.lift(plan.homes, waiter.now()) : hold.release());
   await waitForOtherHolds(client, waiter, ids);
-  const after = await wait(
-    'start',
-    (now) => isQuiet(now) && startProblems(plan, now).length + notPromoted(plan, now).length === 0,
-  );
+  const isBack = (now: Cluster): boolean =>
+    isQuiet(now) && startProblems(plan, now).length + notPromoted(plan, now).length === 0;
+  const starting = announce('start');
+  let after = await wait(starting, isBack);
+  await hold.release();
+  // Another instance may be promoted once the former primary is no longer awaited.
+  if (plan.homes && notPromoted(plan, after).length > 0) after = await wait(starting, isBack);
   const skipped = wasOverridden ? idsIn(plan, after).filter((id) => keptRunning(plan, after, id)) : [];
   return {
     phase: 'start',
@@ -103,41 +122,24 @@ async function stopAndStart(client: CibClient, waiter: Waiter, plan: Plan, hold:
       ...skipped.map((id) => ({ id, text: `${id} was not restarted: another command started it before it stopped` })),
       ...startProblems(plan, after),
     ],
-    warnings: notPromoted(plan, after).map((id) => `${id} was not promoted again: see \`crm resource why ${id}\``),
+    warnings: [
+      ...notPromoted(plan, after).map((id) => `${id} was not promoted again: see \`crm resource why ${id}\``),
+      ...displaced(plan, after),
+    ],
   };
 }
 
-const primariesOf = (cluster: Cluster, id: string): number => placementOf(cluster, id).promoted.length;
-
-const promotableIn = ({ resources }: Cluster): string[] =>
-  resources.filter((top) => [...within(top)].some(({ promotable }) => promotable)).map(({ id }) => id);
-
-async function planRestart(client: CibClient, now: Date, request: RestartRequest): Promise<Plan> {
-  const { cib, cluster: before } = await currentState(client, now);
-  const heldCib = (request.on?.method ?? BY_TARGET_ROLE).add(cib, request.ids, 'restart-0');
-  const { cluster: held } = await foresee(client, heldCib, now.getTime());
-  // Resources that would stop without the restart are not expected to start again.
-  const { cluster: unheld } = await foresee(client, cib, now.getTime());
-  const without = activeResources(unheld);
-  const during = activeResources(held);
-  const stopping = [...activeResources(before).keys()].filter(
-    (id) => (during.get(id)?.nodes.size ?? 0) < (without.get(id)?.nodes.size ?? 0),
-  );
-  const demoted = promotableIn(before).filter((id) => primariesOf(held, id) < primariesOf(unheld, id));
-  return { ...request, before, affected: [...new Set([...stopping, ...demoted, ...request.ids])] };
-}
-
 /** The ids to restart. The members stand for a group or clone that another command has renamed since. */
-const idsIn = ({ ids, before }: Plan, cluster: Cluster): string[] =>
+const idsIn = ({ ids, before }: RestartPlan, cluster: Cluster): string[] =>
   ids.flatMap((id) => {
     const exists = (each: string): boolean => instancesNamed(cluster, each).some(({ removed }) => !removed);
     if (exists(id)) return id;
-    const parts = instancesNamed(before, id).flatMap((each) => [...within(each)].filter(isPrimitive));
+    const parts = partsOf(before, [id]).filter(isPrimitive);
     const members = [...new Set(parts.map((part) => part.xml.id ?? part.id))];
     return members.length > 0 && members.every(exists) ? members : id;
   });
 
-function notStopped(plan: Plan, cluster: Cluster): string[] {
+function notStopped(plan: RestartPlan, cluster: Cluster): string[] {
   const { on } = plan;
   const ids = idsIn(plan, cluster);
   if (on?.promoted) return ids.filter((id) => placementOf(cluster, id).promoted.includes(on.node));
@@ -145,7 +147,7 @@ function notStopped(plan: Plan, cluster: Cluster): string[] {
   return ids.filter((id) => (on ? active.get(id)?.nodes.has(on.node) : active.has(id)));
 }
 
-function startProblems(plan: Plan, cluster: Cluster): Problem[] {
+function startProblems(plan: RestartPlan, cluster: Cluster): Problem[] {
   const { affected, before } = plan;
   const ids = idsIn(plan, cluster);
   const then = activeResources(before);
@@ -169,11 +171,27 @@ function startProblems(plan: Plan, cluster: Cluster): Problem[] {
   });
 }
 
-const notPromoted = ({ affected, before }: Plan, cluster: Cluster): string[] =>
+const notPromoted = ({ affected, before }: RestartPlan, cluster: Cluster): string[] =>
   promotableIn(cluster).filter((id) => affected.includes(id) && primariesOf(cluster, id) < primariesOf(before, id));
 
+/** A sentence for each service that runs, or is promoted, on another node than before. */
+function displaced({ affected, before }: RestartPlan, after: Cluster): string[] {
+  const services = new Set(partsOf(before, affected).map((part) => outermost(part).id));
+  return [...services].flatMap((id) => {
+    const then = placementOf(before, id);
+    const now = placementOf(after, id);
+    const moved = (verb: string, from: readonly string[], to: readonly string[]): string[] => {
+      const left = from.filter((node) => !to.includes(node)).join(', ');
+      const reached = to.filter((node) => !from.includes(node)).join(', ');
+      return left && reached ? [`${id} ${verb} on ${reached} instead of ${left}`] : [];
+    };
+    const nodesOf = (placement: Placement): string[] => Object.values(placement).flat();
+    return [...moved('came back', nodesOf(then), nodesOf(now)), ...moved('was promoted', then.promoted, now.promoted)];
+  });
+}
+
 /** Whether an active part of a resource was not restarted, judging by its unchanged last operation. */
-function keptRunning({ before, on }: Plan, after: Cluster, id: string): boolean {
+function keptRunning({ before, on }: RestartPlan, after: Cluster, id: string): boolean {
   const latestIn = (cluster: Cluster): string[] =>
     historyOf(cluster, id)
       .filter((entry) => entry.id?.endsWith('_last_0') && (!on || entry.get('on_node') === on.node))

@@ -56,6 +56,13 @@ export function activeResources(cluster: Cluster): Map<string, Presence> {
 export const instancesNamed = (cluster: Cluster, id: string): Resource[] =>
   namesakes(cluster, id).filter(({ xml }) => xml.id === id);
 
+/** The resources with these configured ids, and everything in them. */
+export function partsOf(cluster: Cluster, ids: readonly string[]): Resource[] {
+  const wanted = new Set<string | undefined>(ids);
+  const named = cluster.resources.flatMap((top) => [...within(top)].filter(({ xml }) => wanted.has(xml.id)));
+  return [...new Set(named.flatMap((each) => [...within(each)]))];
+}
+
 /** The id of a resource, or of an active part of it, that the cluster would not stop or start. */
 export const unmanagedPart = (cluster: Cluster, id: string): string | undefined =>
   instancesNamed(cluster, id)

@@ -145,7 +145,7 @@ function textOf(contribution: Contribution): string {
     case 'health':
       return `node health (${[id, ...unhealthy(resource.cluster, node)].join('; ')})`;
     case 'stickiness':
-      return 'stickiness on the current node';
+      return `stickiness on ${detail ?? 'the current node'}`;
     case 'failure':
       return banText(contribution);
     case 'lock':

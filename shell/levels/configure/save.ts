@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { isHeld, withoutHolds } from '../../../cib/merge/holds.js';
+import { isTemporary, withoutHolds } from '../../../cib/merge/holds.js';
 import { fromFileError } from '../../../cib/result/error.js';
 import { Workspace } from '../../../lib/editing/workspace.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
@@ -58,10 +58,10 @@ export const SAVE = command({
 
 /** Omit the temporary stops set by a restart or removal, which loading the file would make permanent. */
 function withHoldsReleased(workspace: Workspace): Workspace {
-  const cib = withoutHolds(workspace.cib, isHeld);
+  const cib = withoutHolds(workspace.cib, isTemporary);
   if (cib === workspace.cib) return workspace;
   if (!workspace.isChanged) return new Workspace(cib);
-  return Workspace.resumed(withoutHolds(workspace.base, isHeld), cib, [...workspace.changed]);
+  return Workspace.resumed(withoutHolds(workspace.base, isTemporary), cib, [...workspace.changed]);
 }
 
 /** Confirm overwriting only at the interactive prompt, so that a script on a terminal does not block. */

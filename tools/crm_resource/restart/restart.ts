@@ -6,15 +6,16 @@ import { CibError } from '../../../cib/result/error.js';
 import {
   busyAmong,
   type Phase,
+  phaseTimeout,
   type RestartRequest,
   restartResources,
   WaitTimeout,
 } from '../../../lib/editing/live.js';
 import { endOf } from '../../../lib/editing/locations.js';
 import type { ResourceJob } from '../job.js';
+import { Fault } from '../report.js';
 import { isRunningOn } from '../why/why.js';
 import { byBan } from './ban.js';
-import { phaseTimeout } from './timeout.js';
 
 /**
  * `crm_resource --restart`.
@@ -22,6 +23,9 @@ import { phaseTimeout } from './timeout.js';
  */
 export async function restart(job: ResourceJob): Promise<undefined> {
   const { client, cluster, context, report, request } = job;
+  // Without a node, the hold would stop all instances.
+  if (!job.node && namesInstance(job))
+    throw new Fault('INVALID_PARAM', `Cannot operate on clone resource instance '${request.resource}'`);
   const part = findRunningInstance(job);
   if (client.backend !== 'live') {
     report.error('A restart needs a running cluster, not a CIB file or shadow copy');
@@ -62,6 +66,12 @@ export async function restart(job: ResourceJob): Promise<undefined> {
       result.phase,
       result.problems.map(({ id }) => id),
     );
+}
+
+/** An instance of a cloned group or of its member, or a part of one of a bundle's replicas. */
+function namesInstance({ resource, request }: ResourceJob): boolean {
+  if (cloneOf(resource)) return request.resource?.includes(':') === true;
+  return resource.parent?.kind === 'bundle' && resource.parent.replicas.length > 1;
 }
 
 function targetOf({ node, request, context }: ResourceJob, part: Resource): RestartRequest {

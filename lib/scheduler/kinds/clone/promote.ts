@@ -15,6 +15,7 @@ import { colocationsOf, colocationsWithThis, influences } from '../../assignment
 import { byInstance } from '../../assignment/compare-instances.js';
 import { assignedNode, assignedNodes } from '../../assignment/destination.js';
 import { hasHost, isUp } from '../../assignment/nodes.js';
+import { wasPromoted } from '../../assignment/returns.js';
 import { recordPromotion } from '../../assignment/score-output.js';
 import { kindOf } from '../kind.js';
 import { orphanedPrimaryNodes } from './orphans.js';
@@ -44,7 +45,9 @@ export function chooseRoles(clone: Clone): void {
   for (const candidate of clone.candidates.values()) candidate.count = 0;
   for (const instance of clone.children) setPriority(instance, clone);
   rankInstances(clone);
-  const uncounted = new Set(clone.children.filter((each) => mayHidePromotion(each) || hasUnmanagedPrimary(each)));
+  const uncounted = new Set(
+    clone.children.filter((each) => mayHidePromotion(each) || hasUnmanagedPrimary(each) || isAwaitedPrimary(each)),
+  );
   const orphans = orphanedPrimaryNodes(clone).length;
   let promoted = 0;
   for (const instance of clone.children) {
@@ -54,6 +57,15 @@ export function chooseRoles(clone: Clone): void {
     promoted++;
     uncounted.delete(instance);
   }
+}
+
+/** A primary that a restart is about to start. Its agent may set the promotion score only then. */
+function isAwaitedPrimary(instance: Resource): boolean {
+  const node = wasPromoted(instance) ? assignedNode(instance) : undefined;
+  if (!node || promotionScores(instance)(node).known) return false;
+  return [...within(instance)].some(
+    (each) => isPrimitive(each) && (each.startPending || each.activeNodes.length === 0),
+  );
 }
 
 const isUnmanagedPrimary = (resource: Resource): boolean =>
@@ -179,7 +191,9 @@ function finalPriority(instance: Resource, clone: Clone): number {
 
 function comparePromotion(a: Resource, b: Resource): number {
   if (a.promotionPriority !== b.promotionPriority) return a.promotionPriority > b.promotionPriority ? -1 : 1;
-  return currentRole(b) - currentRole(a);
+  const byRole = currentRole(b) - currentRole(a);
+  if (currentRole(a) === Role.promoted || currentRole(b) === Role.promoted) return byRole;
+  return Number(wasPromoted(b)) - Number(wasPromoted(a)) || byRole;
 }
 
 /** Sets an instance's next role. Returns whether it is Promoted. */

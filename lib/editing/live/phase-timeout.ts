@@ -1,8 +1,10 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../../cib/cluster/operations/meta.js';
-import { instancesNamed, type Phase } from '../../../lib/editing/live.js';
+import { partsOf } from './state.js';
+
+export type Phase = 'stop' | 'start';
 
 /** Extra time for scheduling, and for a transition that is already in progress. */
 const ALLOWANCE_MS = 60_000;
@@ -11,8 +13,7 @@ const TASKS: Readonly<Record<Phase, readonly string[]>> = { stop: ['demote', 'st
 
 /** Milliseconds that a phase may take if its actions run one after another, each up to its timeout. */
 export function phaseTimeout(cluster: Cluster, ids: readonly string[], phase: Phase): number {
-  const parts = new Set(ids.flatMap((id) => instancesNamed(cluster, id)).flatMap((each) => [...within(each)]));
-  return [...parts]
+  return partsOf(cluster, ids)
     .filter(isPrimitive)
     .flatMap((part) => TASKS[phase].map((task) => operationMeta(part, undefined, task, 0, findConfig(part, task, 0))))
     .reduce((sum, meta) => sum + (Number(meta.get('timeout')) || 0), ALLOWANCE_MS);

@@ -1,0 +1,80 @@
+/** What a restart will stop and start. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { within } from '../../../cib/cluster/model/relations.js';
+import { dcPrecedes } from '../../../cib/document/release.js';
+import type { Version } from '../../../cib/operations/request.js';
+import { versionOf } from '../../../cib/patch/patchset.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import type { Impact } from '../impact/impact.js';
+import { foresee } from './foresee.js';
+import { placementOf } from './goals.js';
+import { BY_TARGET_ROLE, type HoldMethod } from './hold.js';
+import type { Phase } from './phase-timeout.js';
+import { type Homes, returningCopy } from './returning.js';
+import { activeResources, currentState } from './state.js';
+
+export interface RestartRequest {
+  readonly ids: readonly string[];
+  /** Restart only the instances on one node, or only demote and promote them. */
+  readonly on?: { readonly node: string; readonly method: HoldMethod; readonly promoted: boolean } | undefined;
+  /**
+   * Called before each wait with the resources that it concerns.
+   * @returns a timeout instead of the waiter's
+   */
+  announce?(phase: Phase, affected: readonly string[]): number;
+  /**
+   * Called before anything is written, and again if the plan has changed by then. The hold is written only on a
+   * configuration that has the plan which was reviewed last. It throws to cancel the restart.
+   */
+  review?(impact: Impact): Promise<void>;
+}
+
+export interface RestartPlan extends RestartRequest {
+  readonly cib: Element;
+  readonly version: Version;
+  readonly heldCib: Element;
+  readonly before: Cluster;
+  /** The resources themselves, and those that stop or are demoted with them. */
+  readonly affected: readonly string[];
+  /** Undefined if the DC would ignore a return, or the hold is a ban. */
+  readonly homes: Homes | undefined;
+}
+
+const TOKEN = 'restart-0';
+
+export const primariesOf = (cluster: Cluster, id: string): number => placementOf(cluster, id).promoted.length;
+
+export const promotableIn = ({ resources }: Cluster): string[] =>
+  resources.filter((top) => [...within(top)].some(({ promotable }) => promotable)).map(({ id }) => id);
+
+export async function planRestart(client: CibClient, request: RestartRequest, now: Date): Promise<RestartPlan> {
+  const { cib, cluster: before } = await currentState(client, now);
+  const heldCib = (request.on?.method ?? BY_TARGET_ROLE).add(cib, request.ids, TOKEN);
+  const { cluster: held } = await foresee(client, heldCib, now.getTime());
+  // Resources that would stop without the restart are not expected to start again.
+  const { cluster: unheld } = await foresee(client, cib, now.getTime());
+  const without = activeResources(unheld);
+  const during = activeResources(held);
+  const stopping = [...activeResources(before).keys()].filter(
+    (id) => (during.get(id)?.nodes.size ?? 0) < (without.get(id)?.nodes.size ?? 0),
+  );
+  const demoted = promotableIn(before).filter((id) => primariesOf(held, id) < primariesOf(unheld, id));
+  const affected = [...new Set([...stopping, ...demoted, ...request.ids])];
+  const canReturn = !request.on && !dcPrecedes(cib, '0.8') && !(await client.installedScheduler?.());
+  const homes = canReturn ? { before, ids: affected } : undefined;
+  const [adminEpoch, epoch, numUpdates] = versionOf(cib, [0, 0, 0]);
+  return { ...request, cib, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected, homes };
+}
+
+export async function impactOfRestart(client: CibClient, plan: RestartPlan, now: Date): Promise<Impact> {
+  const { predict } = await import('../impact/predict.js');
+  const { ids, cib, heldCib, affected, homes } = plan;
+  const stop = { ids: affected, cib: heldCib, cause: `${ids.join(', ')} ${ids.length > 1 ? 'are' : 'is'} restarted` };
+  const released = homes ? returningCopy(heldCib, new Set([TOKEN]), homes, now) : cib;
+  return predict(cib, released, now.getTime(), await client.installedScheduler?.(), undefined, stop);
+}
+
+/** The stops and the starts of a restart, as their net effects. It writes nothing. */
+export const restartImpact = async (client: CibClient, request: RestartRequest, now: Date): Promise<Impact> =>
+  impactOfRestart(client, await planRestart(client, request, now), now);

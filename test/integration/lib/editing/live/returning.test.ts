@@ -1,0 +1,185 @@
+/** A restart brings resources back where they ran, and its plan says where they will be. */
+import t from 'tap';
+import { CibError } from '../../../../../cib/result/error.js';
+import { PreviewClient } from '../../../../../lib/clients/cib/preview.js';
+import { effectText, type Impact } from '../../../../../lib/editing/impact.js';
+import { restartImpact, restartResources } from '../../../../../lib/editing/live.js';
+import { schedule } from '../../../../../lib/scheduler/schedule.js';
+import { meta, pairs, primitive, type Sections } from '../../../../harness/cib.js';
+import { NODES, onlineCib, SteppedCluster } from '../../../../harness/stepped-cluster.js';
+
+const directory = t.testdir();
+const LINES = ['crm resource restart a', 'pcs resource restart a', 'crm_resource --restart -r a'];
+const ACLS = `<acl_role id="r"><acl_permission id="r1" kind="read" xpath="/cib"/>
+<acl_permission id="r2" kind="write" xpath="//nvpair[@name='target-role']"/></acl_role><acl_target id="alice"><role id="r"/></acl_target>`;
+const STICKY = `<rsc_defaults>${pairs('meta_attributes', 'defaults', { 'resource-stickiness': 100 })}</rsc_defaults>`;
+const prefers = (id: string): string => `<rsc_location id="${id}-home" rsc="${id}" node="n1" score="50"/>`;
+const ORDER = '<rsc_order id="o" first="a" then="b"/>';
+
+const SHAPES: Readonly<Record<string, Sections>> = {
+  'a dependant': { resources: primitive('a') + primitive('b'), constraints: ORDER + prefers('a') + prefers('b') },
+  'its own role': { resources: primitive('a', meta('a', { 'target-role': 'Started' })), constraints: prefers('a') },
+  'a group': { resources: `<group id="a">${primitive('x')}${primitive('y')}</group>`, constraints: prefers('a') },
+  'a clone': {
+    resources: `<clone id="a">${meta('a', { 'clone-max': 1 })}${primitive('x')}</clone>`,
+    constraints: prefers('a'),
+  },
+  'a tie': { resources: primitive('a'), defaults: '' },
+};
+
+/** Everything runs on n2, although it would start on n1. */
+async function displaced(sections: Sections): Promise<SteppedCluster> {
+  const cluster = new SteppedCluster(directory, onlineCib({ defaults: STICKY, acls: ACLS, ...sections }));
+  for (const value of ['on', 'off']) {
+    await cluster.run(`crm_attribute -N n1 -n standby -v ${value}`);
+    cluster.finish();
+  }
+  cluster.actions.length = 0;
+  return cluster;
+}
+
+const placesIn = ({ running }: SteppedCluster): string[] => [...running].sort();
+const linesOf = ({ effects }: Impact): string[] =>
+  effects
+    .map((effect) =>
+      effectText(effect)
+        .replace(/ +/g, ' ')
+        .replace(/ \(.*?\)/, ''),
+    )
+    .sort();
+
+async function planned(cluster: SteppedCluster): Promise<string[]> {
+  const { client, waiter } = cluster.direct();
+  const preview = await PreviewClient.of(client, waiter.now);
+  const impact = await restartImpact(preview, { ids: ['a'] }, waiter.now());
+  t.equal(preview.writes, 0);
+  return linesOf(impact);
+}
+
+for (const [name, sections] of Object.entries(SHAPES)) {
+  t.test(`with ${name}, the least rights restart it in place`, async (t) => {
+    for (const line of LINES) {
+      const cluster = await displaced(sections);
+      const before = placesIn(cluster);
+      t.match(before, [/@n2$/]);
+      t.match(
+        await planned(cluster),
+        before.map(() => /^Restart \S+ on n2$/),
+      );
+      const { status, output } = await cluster.run(line, { user: 'alice' });
+      cluster.finish();
+      t.equal(status, 0, output);
+      t.same(placesIn(cluster), before, line);
+      t.equal(cluster.actions.length, 2 * before.length, 'one stop and one start each');
+      t.notMatch(cluster.configuration + output, /held-for|STARTED|instead/);
+    }
+  });
+}
+
+t.test('the primary is promoted again, although the score of another instance arrives first', async (t) => {
+  const cluster = await displaced({
+    resources: `<clone id="a">${meta('a', { promotable: 'true' })}${primitive('p')}</clone>`,
+    nodes: NODES.map((name) => `<node id="${name}" uname="${name}"/>`).join(''),
+  });
+  const score = (node: string, change: string) =>
+    cluster.run(`crm_attribute -l reboot -N ${node} -n master-p ${change}`);
+  for (const node of ['n2', 'n1']) {
+    await score(node, '-v 5');
+    cluster.finish();
+  }
+  t.same(await planned(cluster), ['Restart p:0 on n1', 'Restart p:1 on n2 - the Promoted instance']);
+  const primaries = (): string[] =>
+    schedule(cluster.root, { now: cluster.direct().waiter.now().getTime() }).changes.flatMap((change) =>
+      change.kind === 'resource' && change.change === 'Promote' ? (change.destination ?? change.origin ?? '') : [],
+    );
+  const seen = new Set<string>();
+  const step = async (): Promise<void> => {
+    if (cluster.configuration.includes('STOPPED') && !seen.has('stop')) {
+      seen.add('stop');
+      for (const node of NODES) await score(node, '-D');
+    } else if (cluster.configuration.includes('STARTED') && !seen.has('start')) {
+      seen.add('start');
+      await score('n1', '-v 5');
+      t.same(primaries(), [], 'n1 is not promoted meanwhile');
+      await score('n2', '-v 5');
+      t.same(primaries(), ['n2']);
+    }
+  };
+  t.same(await cluster.run('pcs resource restart a', { step }), { status: 0, output: 'a successfully restarted\n' });
+  t.equal(seen.size, 2);
+});
+
+t.test('a node that is no longer allowed gives a warning', async (t) => {
+  const cluster = await displaced(SHAPES['a group'] as Sections);
+  let ban: Promise<unknown> | undefined;
+  const step = async (kind: string) =>
+    void (kind === 'sleep' && (await (ban ??= cluster.run('crm_resource --ban -r a -N n2'))));
+  t.match(await cluster.run('crm resource restart a', { step }), {
+    status: 0,
+    output: /a came back on n1 instead of n2/,
+  });
+});
+
+t.test('an older DC gets no return, and the plan shows the move', async (t) => {
+  const cluster = await displaced(SHAPES['its own role'] as Sections);
+  await cluster.run('crm_attribute -n dc-version -v 3.0.2-metronome-0.7.0');
+  t.same(await planned(cluster), ['Move a from n2 to n1']);
+  t.match(await cluster.run('pcs resource restart a'), { status: 0, output: /a came back on n1 instead of n2/ });
+});
+
+t.test('the return of a killed restart works, and then lapses', async (t) => {
+  const cluster = await displaced(SHAPES['a dependant'] as Sections);
+  const step = async (): Promise<void> => {
+    if (cluster.configuration.includes('STARTED')) throw new CibError('ENOTCONN');
+  };
+  await cluster.run('crm resource restart a', { step });
+  cluster.finish();
+  t.same(placesIn(cluster), ['a@n2', 'b@n2']);
+  t.match(cluster.configuration, 'STARTED');
+  await cluster.direct().waiter.sleep?.(600_000);
+  for (const verb of ['stop', 'start']) await cluster.run(`crm -w resource ${verb} b`);
+  t.same(placesIn(cluster), ['a@n2', 'b@n1']);
+  await cluster.run('crm resource start a');
+  t.notMatch(cluster.configuration, /held-for|STARTED/);
+});
+
+t.test('the hold is written only under the plan that was reviewed last', async (t) => {
+  const dependant = `cibadmin -C -o constraints -X <rsc_order\tid="o"\tfirst="a"\tthen="b"/>`;
+  const both = [['Restart a on n2'], ['Restart a on n2', 'Restart b on n2']];
+  for (const [line, moment, expected] of [
+    [dependant, 'question', both],
+    [dependant, 'write', both],
+    ['crm_attribute -n batch-limit -v 9', 'write', both.slice(0, 1)],
+  ] as const) {
+    const cluster = await displaced({ resources: primitive('a') + primitive('b') });
+    const reviews: string[][] = [];
+    let other: Promise<unknown> | undefined;
+    const { client, waiter } = cluster.direct(async ({ operation }) => {
+      if (operation === 'patch') await (other ??= cluster.run(line));
+    });
+    const review = async (impact: Impact): Promise<void> => {
+      t.notMatch(cluster.configuration, 'STOPPED');
+      reviews.push(linesOf(impact));
+      if (moment === 'question') await (other ??= cluster.run(line));
+    };
+    t.match(await restartResources(client, waiter, { ids: ['a'], review }), { problems: { length: 0 } });
+    t.same(reviews, expected, `${line} at the ${moment}`);
+  }
+});
+
+t.test('a declined review changes nothing', async (t) => {
+  const cluster = await displaced({ resources: primitive('a') });
+  const epoch = cluster.root.get('epoch');
+  const { client, waiter } = cluster.direct();
+  const review = () => Promise.reject(new CibError('ECANCELED'));
+  await t.rejects(restartResources(client, waiter, { ids: ['a'], review }), { code: 'ECANCELED' });
+  t.equal(cluster.root.get('epoch'), epoch);
+});
+
+t.test("an instance of a cloned group's member is refused", async (t) => {
+  const resources = `<clone id="c"><group id="g">${primitive('x')}${primitive('y')}</group></clone>`;
+  const cluster = new SteppedCluster(directory, onlineCib({ resources }));
+  for (const line of ['pcs resource restart y:1', 'crm_resource --restart -r y:1', 'crm_resource --restart -r g:1'])
+    t.match(await cluster.run(line), { status: /[^0]/, output: /Cannot operate on clone resource instance/ }, line);
+  t.same(cluster.actions, []);
+});
