@@ -81,7 +81,10 @@ export async function showTool(
     return showOutput(session, status === 0, { elements, errors: errorOutput });
   }
   const { status, output, errorOutput } = await runTool(session, name, args, given);
-  return showOutput(session, status === 0, { text: output, errors: errorOutput ? [errorOutput.replace(/\n$/, '')] : [] });
+  return showOutput(session, status === 0, {
+    text: output,
+    errors: errorOutput ? [errorOutput.replace(/\n$/, '')] : [],
+  });
 }
 
 interface Output {
@@ -108,7 +111,11 @@ export function showOutput(session: Session, ok: boolean, { text = '', elements 
  * Run a tool for each command line, also after one has failed.
  * @returns whether all succeeded
  */
-export async function showEach(session: Session, name: string, lines: readonly (readonly string[])[]): Promise<boolean> {
+export async function showEach(
+  session: Session,
+  name: string,
+  lines: readonly (readonly string[])[],
+): Promise<boolean> {
   let failedStatus: number | undefined;
   for (const args of lines) {
     if (!(await showTool(session, name, args))) failedStatus ??= session.change.toolStatus;

@@ -12,9 +12,9 @@ import {
 } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
+import { createPair } from '../clients/cib/create-pair.js';
 import { findElements, findReadable } from '../clients/cib/find.js';
 import { forced } from '../clients/cib/forced.js';
-import { createPair } from '../clients/cib/create-pair.js';
 import { overridesIn } from './overrides.js';
 import {
   type AttributeLocation,
@@ -128,8 +128,7 @@ export async function effectiveAttribute(
   const setting = settingsOf(owner, kind).get(name);
   if (setting.kind === 'conditional' && !isQuiet && matches.length > 0) return undefined;
   const value = usualValue(setting);
-  for (const text of value === undefined ? [] : overridesOf({ owner, kind, name, value }))
-    log.warn(text);
+  for (const text of value === undefined ? [] : overridesOf({ owner, kind, name, value })) log.warn(text);
   return value;
 }
 

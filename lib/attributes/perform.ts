@@ -51,7 +51,11 @@ export async function performAttribute(
   const errors: string[] = [];
   const notes: string[] = [];
   const attributes: Attribute[] = [];
-  const log: Log = { note: (line) => notes.push(line), warn: (line) => errors.push(`warning: ${line}`), error: (line) => errors.push(line) };
+  const log: Log = {
+    note: (line) => notes.push(line),
+    warn: (line) => errors.push(`warning: ${line}`),
+    error: (line) => errors.push(line),
+  };
   try {
     const client = await connect(context, PROGRAM);
     const job = await prepare(client, request, context);

@@ -29,7 +29,7 @@ export interface Remark {
   readonly xml?: readonly Element[];
 }
 
-export interface OperationEdits extends Pick<Edits, 'cib' | 'erased'> {
+export interface OperationEdits extends Pick<Edits, 'cib' | 'erased' | 'restarted'> {
   /**
    * Makes the change by small requests, or through other daemons. By default, the edits are written as one patch.
    * @returns whether another daemon has changed anything, if the edits may not show that

@@ -20,12 +20,12 @@ export { admit, EMPTY_PLAN_ID, errorOf, type Objection, type Plan, PlanRefused }
 export { checkPreconditions, type Preconditions, revisionText } from './plan/preconditions.js';
 export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';
-export { byRequest, changeBy };
 export { exposuresFor } from './transaction/forecast.js';
 export type { RemovalPolicy } from './transaction/removal.js';
 export { findingsOfRequest } from './transaction/request-findings.js';
 export { watchingTrials } from './trial/watch.js';
 export type { Change, Reviewer, Safeguards, TransactionSettings };
+export { byRequest, changeBy };
 
 export interface Committed {
   /** The version after the write; undefined if there was nothing to write. */

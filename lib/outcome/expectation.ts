@@ -107,7 +107,18 @@ export async function expectationOf(
     ...changed,
     ...probed,
   ]);
-  return { before, impact, goals, probed, epoch, scope, busy, failing, cib: after.cib, earlierRequests: log.earlierRequests };
+  return {
+    before,
+    impact,
+    goals,
+    probed,
+    epoch,
+    scope,
+    busy,
+    failing,
+    cib: after.cib,
+    earlierRequests: log.earlierRequests,
+  };
 }
 
 function withNewActions(before: Cluster, after: Cluster): string[] {

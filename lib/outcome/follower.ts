@@ -10,7 +10,7 @@ import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForId
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
 import { type ActionResult, type Failure, MAX_NAMED, type Outcome } from './outcome.js';
-import { type Need, outageLines, placesIn, unmet } from './placement.js';
+import { foundByProbes, type Need, outageLines, placesIn, unmet } from './placement.js';
 import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 import type { ResultLog } from './result-log.js';
 import { downAmong, withoutHeld } from './wanted.js';
@@ -160,6 +160,12 @@ export class Follower {
     return {
       ...this.summary(verdict),
       ...(outages.length > 0 && { outages: outages.map(({ name }) => name), undo: undefined }),
+      ...(expected.probed.size > 0 && {
+        found: foundByProbes(
+          expected.before,
+          log.results.filter(({ resource }) => expected.probed.has(resource)),
+        ),
+      }),
       failures: await this.quoted(failures),
       problems: [
         ...(isCutShort ? ['the cluster is still reacting to this failure'] : problems),

@@ -36,6 +36,8 @@ export interface Outcome {
   readonly problems: readonly string[];
   /** The differences from the plan that are no failure, and what else happened meanwhile. */
   readonly deviations: readonly string[];
+  /** After a cleanup or refresh: where the probes have found another state than the cluster had recorded. */
+  readonly found?: readonly string[] | undefined;
   /** Present if the change itself has worked, but the files want these resources running. */
   readonly outages?: readonly string[] | undefined;
   readonly earlierFailures: readonly ActionResult[];
@@ -64,7 +66,7 @@ export const isSuccess = ({ verdict, trial }: Outcome): boolean =>
   (verdict === 'as-planned' || verdict === 'elsewhere') && (trial?.state ?? 'confirmed') === 'confirmed';
 
 /** Whether a trial is to be confirmed. An outage that the change did not cause is no reason for a rollback. */
-export const hasWorked = ({ verdict, outages }: Outcome): boolean =>
+export const hasWorked = ({ verdict, outages }: Pick<Outcome, 'verdict' | 'outages'>): boolean =>
   verdict === 'as-planned' || verdict === 'elsewhere' || outages !== undefined;
 
 export const MAX_NAMED = 8;
@@ -116,6 +118,7 @@ export function verdictLines(outcome: Outcome): string[] {
   const named = (label: string, results: readonly ActionResult[]): string[] =>
     results.length > 0 ? [`${label} (not counted): ${operationsText(results)}`] : [];
   const details = [
+    ...shortened(outcome.found ?? []),
     ...failureLines(failures),
     ...problems,
     ...shortened(deviations),
@@ -126,8 +129,11 @@ export function verdictLines(outcome: Outcome): string[] {
   return [headingOf(outcome), ...details.map(indented)];
 }
 
-function headingOf({ verdict, revision, actions, outages }: Outcome): string {
+function headingOf({ verdict, revision, actions, outages, found }: Outcome): string {
   const subject = revision ? `Change ${revision}` : 'The change';
+  if (found?.length && hasWorked({ verdict })) return 'The probes found another state than the cluster had recorded.';
+  if (found && verdict === 'as-planned' && actions.every(({ action }) => action === 'monitor'))
+    return 'The probes found no change.';
   if (outages)
     return `${revision ? `${subject} has worked` : 'Nothing was changed'}, but not all resources of the files are running.`;
   const isEmpty = verdict === 'as-planned' && !revision && actions.length === 0;

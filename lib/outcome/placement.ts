@@ -8,6 +8,7 @@ import { firstOf, groupBy } from '../../cib/order/lists.js';
 import type { Effect, Impact } from '../editing/impact.js';
 import { instancesNamed, startDeferredBy } from '../editing/live.js';
 import { MAX_NAMED } from './outcome.js';
+import type { OperationRecord } from './records.js';
 
 /** The instances that are in service, by configured id. */
 export type Places = ReadonlyMap<string, readonly Instance[]>;
@@ -103,3 +104,15 @@ export const relocations = (before: Places, now: Places, isCompared: (name: stri
     const hasMoved = isCompared(name) && later !== '' && later !== earlier;
     return hasMoved ? `${name} is now ${asPrimary ? 'promoted' : 'running'} on ${later} instead of ${earlier}` : [];
   });
+
+/** A line for each probe that contradicts the earlier state. A failed instance had no known state. */
+export function foundByProbes(before: Cluster, results: readonly OperationRecord[]): string[] {
+  return results.flatMap(({ resource, historyId, node, found }) => {
+    const instances = instancesNamed(before, resource).filter(({ id, unique }) => !unique || id === historyId);
+    const known = instances.flatMap(instancesWithin).find(({ place }) => place.name === node);
+    const recorded = known ? (known.isPromoted ? 'promoted' : 'running') : 'stopped';
+    return found && found !== recorded && (!known || isInService(known))
+      ? `${historyId} was found ${found} on ${node}, not ${recorded}`
+      : [];
+  });
+}

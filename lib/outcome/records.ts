@@ -30,11 +30,19 @@ export interface OperationRecord extends ActionResult {
   readonly hasEnded: boolean;
   /** A probe has found that the resource cannot run on this node. That is normal for a node that need not run it. */
   readonly isMasked: boolean;
+  /** What a probe has found, unless it has failed. */
+  readonly found: ProbedState | undefined;
   /** Milliseconds since 1970. */
   readonly time: number;
 }
 
-const PROBE_RESULTS: readonly number[] = [Exit.ok, Exit.notRunning, Exit.runningPromoted];
+export type ProbedState = 'running' | 'stopped' | 'promoted';
+
+const PROBE_RESULTS: ReadonlyMap<number, ProbedState> = new Map([
+  [Exit.ok, 'running'],
+  [Exit.notRunning, 'stopped'],
+  [Exit.runningPromoted, 'promoted'],
+]);
 
 export function recordOf(entry: Element, historyId: string, node: string): OperationRecord {
   const status = Number(entry.get('op-status'));
@@ -43,7 +51,7 @@ export function recordOf(entry: Element, historyId: string, node: string): Opera
   const interval = intervalOf(entry);
   const isProbe = task === 'monitor' && interval === 0;
   const hasEnded = status !== Execution.pending && status !== Execution.cancelled;
-  const isExpected = isProbe ? PROBE_RESULTS.includes(exit) : exit === expectedExit(entry);
+  const isExpected = isProbe ? PROBE_RESULTS.has(exit) : exit === expectedExit(entry);
   const transitionKey = entry.get('transition-key') ?? '';
   const request = `${node} ${historyKey(entry)} ${transitionKey}`;
   const result = [status === Execution.done ? exitText(exit) : executionText(status), entry.get('exit-reason')];
@@ -61,6 +69,7 @@ export function recordOf(entry: Element, historyId: string, node: string): Opera
     key: `${request} ${status} ${exit}`,
     transition: transitionOf(entry),
     isMasked: isMaskedProbe(entry),
+    found: isProbe && status === Execution.done ? PROBE_RESULTS.get(exit) : undefined,
     time: Number(entry.get('last-rc-change')) * 1000,
   };
 }

@@ -8,8 +8,6 @@ import { offerAfter } from './complete.js';
 
 /** By command, the word of plain English or of `test` that may be left out before its last argument. */
 const FILLERS: Readonly<Record<string, string>> = {
-  move: 'to',
-  ban: 'from',
   clear: 'from',
   why: 'on',
   describe: 'node',

@@ -41,6 +41,7 @@ export class ScriptCommits {
   private cib: Element;
   private writes = 0;
   private erasures = 0;
+  private restarts = 0;
   private renamings = 0;
 
   constructor(
@@ -62,8 +63,8 @@ export class ScriptCommits {
 
   /** Records the writes since the previous call as one commit, if there are any. */
   async record(place: string, { ifPlan, noInterrupt }: Safeguards): Promise<void> {
-    const { writes, stops, renamings, erased } = this.copy;
-    if (writes === this.writes && erased.length === this.erasures) return;
+    const { writes, stops, renamings, erased, restarted } = this.copy;
+    if (writes === this.writes && erased.length === this.erasures && restarted.length === this.restarts) return;
     await this.planLast();
     const cib = this.copy.cib.clone();
     const renames = chainRenames(renamings.slice(this.renamings));
@@ -71,11 +72,19 @@ export class ScriptCommits {
       place,
       ifPlan,
       noInterrupt,
-      edits: { base: this.cib, cib, stops, renames, erased: erased.slice(this.erasures) },
+      edits: {
+        base: this.cib,
+        cib,
+        stops,
+        renames,
+        erased: erased.slice(this.erasures),
+        restarted: restarted.slice(this.restarts),
+      },
     };
     this.cib = cib;
     this.writes = writes;
     this.erasures = erased.length;
+    this.restarts = restarted.length;
     this.renamings = renamings.length;
   }
 

@@ -11,8 +11,8 @@ import { type LineResult, show } from '../run.js';
 import type { Session } from '../session.js';
 
 /** The epoch can change alone, and a change of the schema alone keeps it. */
-const isChanged = ({ base, cib, erased }: PreviewClient): boolean =>
-  erased.length > 0 ||
+const isChanged = ({ base, cib, erased, restarted }: PreviewClient): boolean =>
+  erased.length + restarted.length > 0 ||
   base.get('epoch') !== cib.get('epoch') ||
   !isSameConfiguration(base, cib) ||
   statusChanges(base, cib).length > 0;

@@ -8,12 +8,13 @@ import { type Expectation, oneOf } from '../grammar/expectation.js';
 import type { Command, CommandResult } from '../level.js';
 import { linesText, succeeded } from '../result.js';
 import type { Session } from '../session.js';
-import { askTool, showTool, type ToolInput } from '../tool.js';
+import { askTool, showTool } from '../tool.js';
 
-/** Builds the tool's arguments for an action. Only `set` has a value. */
-export type ToolLine = (owner: string, attribute: string, value: string) => readonly string[];
+/** The command line of the tool that shows an attribute. */
+export type Query = (owner: string, attribute: string) => readonly [tool: string, ...args: string[]];
 
-const QUERIES = ['show', 'get', 'check'];
+const ACTIONS = ['set', 'delete', 'show'];
+const isQuery = ({ action }: AttributeArguments): boolean => action === 'show' || action === 'get';
 
 /** The argument that says whose attribute it is. */
 export interface Owners {
@@ -24,57 +25,39 @@ export interface Owners {
   resolve(session: Session, words: readonly string[], assigned?: string): Promise<readonly string[]>;
 }
 
-/** @param resolve by default, the word is the owner's name */
-export const oneOwner = (
-  expectation: Expectation,
-  resolve = async (_: Session, name: string): Promise<string> => name,
-): Owners => ({
+export const oneOwner = (expectation: Expectation): Owners => ({
   isSingle: true,
   grammar: () => mapGrammar(word(expectation), (name) => [name]),
-  resolve: async (session, [name = '']) => [await resolve(session, name)],
+  resolve: async (_, words) => words,
 });
 
-interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill'> {
+export interface AttributeCommand extends Pick<Command, 'name' | 'summary' | 'help' | 'examples' | 'skill'> {
   readonly owners: Owners;
   readonly attribute: Expectation;
   /** The kind of set that the attribute is in, if its values can be listed. */
   readonly set?: string;
-  readonly tool: string;
-  /** Actions that change files on the nodes, and so need a running cluster. */
-  readonly onNodes?: readonly string[];
-  /** By action: `set`, `delete`, `show` and any others. */
-  readonly lines: Readonly<Record<string, ToolLine>>;
-  /** For `set` without a value on a terminal, if the tool then prompts for it. */
-  readonly promptingLine?: ToolLine;
+  readonly query: Query;
+  /** @param value undefined deletes the attribute */
+  change(
+    session: Session,
+    owners: readonly string[],
+    name: string,
+    value: string | undefined,
+  ): Promise<CommandResult | undefined>;
 }
 
-/** `NAME OWNER set ATTRIBUTE VALUE`, `NAME OWNER show ATTRIBUTE`, and so on, delegated to a CLI tool. */
-export function attributeCommand({
-  owners,
-  attribute,
-  set,
-  tool,
-  onNodes,
-  lines,
-  promptingLine,
-  ...about
-}: AttributeCommand): Command {
-  const actions = Object.keys(lines);
-  const otherActions = actions.filter((action) => action !== 'set').join('|');
-  const valueUsage = promptingLine ? '[<value>]' : '<value>';
-  const subjects = owners.grammar((text) => text === 'get' || actions.includes(text));
-  const actionWord = oneOf(`{${actions.join('|')}}`, actions);
+/** `NAME OWNER set ATTRIBUTE VALUE`, and `NAME OWNER {delete|show} ATTRIBUTE`. */
+export function attributeCommand({ owners, attribute, set, query, change, ...about }: AttributeCommand): Command {
+  const subjects = owners.grammar((text) => text === 'get' || ACTIONS.includes(text));
+  const actionWord = oneOf(`{${ACTIONS.join('|')}}`, ACTIONS);
   const named = sequence({ action: word(actionWord), attribute: word(attribute) });
   return {
     ...about,
-    effect({ action }: AttributeArguments) {
-      if (onNodes) return QUERIES.includes(action) ? 'inspects' : 'operates';
-      return QUERIES.includes(action) ? 'reads' : 'edits';
-    },
-    printsData: ({ action }: AttributeArguments) => QUERIES.includes(action),
+    effect: (given: AttributeArguments) => (isQuery(given) ? 'reads' : 'edits'),
+    printsData: isQuery,
     output: owners.isSingle ? ATTRIBUTE_OUTPUT : ATTRIBUTES_OUTPUT,
     grammar: {
-      usage: `${subjects.usage} set ${attribute.title} ${valueUsage} | ${subjects.usage} {${otherActions}} ${attribute.title}`,
+      usage: `${subjects.usage} set ${attribute.title} <value> | ${subjects.usage} {delete|show} ${attribute.title}`,
       read(reader, session) {
         const words = subjects.read(reader, session);
         if (reader.done && words.length > 2) {
@@ -94,31 +77,18 @@ export function attributeCommand({
     },
     async run(given: AttributeArguments, session: Session): Promise<CommandResult | undefined> {
       const { action, name, value } = splitAssignment(given);
-      const canPrompt = session.console.askHidden !== undefined && !session.options.no;
-      const prompting = action === 'set' && value === undefined && canPrompt ? promptingLine : undefined;
-      const line = prompting ?? new Map(Object.entries(lines)).get(action === 'get' ? 'show' : action);
       const hasTwoValues = name !== given.attribute && given.value !== undefined;
-      const problem = hasTwoValues
-        ? `Too many arguments to ${action}`
-        : usageProblem(action, line, prompting ? '' : value);
-      if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
+      const problem = hasTwoValues ? `Too many arguments to ${action}` : usageProblem(action, value);
+      if (problem !== undefined) return badUsage(about.name, given, problem);
       const ids = await owners.resolve(session, given.words, action === 'set' ? name : undefined);
       if (value !== undefined && MASK.test(value) && (await isMask(session, ids, name, value))) {
         throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
       }
-      if (onNodes?.includes(action) && (await session.cib()).backend !== 'live') {
-        throw new CibError(
-          'ENOTCONN',
-          `${action} requires a running cluster: it changes files on the nodes, not this CIB`,
-        );
-      }
-      const perOwner = new Map(ids.map((id) => [id, line(id, name, value ?? '')]));
-      const isQuery = QUERIES.includes(action);
-      if (ids.length > 1 && !isQuery)
-        return succeeded(await changeAllByTool(session, tool, [...perOwner.values()], action === 'delete'));
-      const input = isQuery ? {} : await changing(session);
-      if (session.answer || ids.length > 1) return attributesFrom(session, tool, perOwner, input, name);
-      return succeeded(await showTool(session, tool, [...perOwner.values()].flat(), input));
+      if (isQuery(given)) return showAttributes(session, new Map(ids.map((id) => [id, query(id, name)])), name);
+      const result = await change(session, ids, name, value);
+      // A document would repeat the new value, which may be a password.
+      if (session.answer) session.answer.elements = [];
+      return result;
     },
     render: {
       text: (values: readonly OwnedValue[]) => linesText(values.map(({ resource, value }) => `${resource}: ${value}`)),
@@ -140,48 +110,33 @@ export const ATTRIBUTES_OUTPUT: Shape = either(
 );
 
 /**
- * As `attributeFrom`, for one or several resources.
- * @param lines the tool's arguments, by resource
+ * Shows an attribute of one or several owners. A document has the same shape for every tool.
+ * @param lines by owner
  */
-export async function attributesFrom(
+export async function showAttributes(
   session: Session,
-  tool: string,
-  lines: ReadonlyMap<string, readonly string[]>,
-  input: ToolInput,
+  lines: ReadonlyMap<string, ReturnType<Query>>,
   name?: string,
-): Promise<CommandResult> {
+): Promise<CommandResult | undefined> {
   const values: OwnedValue[] = [];
   let failed = false;
-  for (const [resource, args] of lines) {
-    const result = await attributeFrom(session, tool, args, input, name);
-    if (lines.size === 1) return result;
-    if (result.failed) session.answer?.failWith(reasonOfExit(session.change.toolStatus));
-    failed ||= result.failed === true;
-    if (result.value) values.push({ resource, ...result.value });
+  for (const [resource, [tool, ...args]] of lines) {
+    if (lines.size === 1 && !session.answer) return succeeded(await showTool(session, tool, args));
+    const { status, elements, errorOutput } = await askTool(session, tool, args);
+    for (const line of errorOutput) session.say(status === 0 ? 'warning' : 'error', line);
+    if (status !== 0) session.answer?.failWith(reasonOfExit(status));
+    failed ||= status !== 0;
+    const value = status === 0 ? extractValue(elements) : undefined;
+    if (value !== undefined) values.push({ resource, name: name ?? elements[0]?.get('name'), value });
   }
-  return { failed, ...(values.length > 0 && { value: values }) };
+  const [first] = values;
+  return { failed, ...(first && { value: lines.size > 1 ? values : { name: first.name, value: first.value } }) };
 }
 
-/** A tool's attribute query as structured output, in the same shape for every tool. */
-async function attributeFrom(
-  session: Session,
-  tool: string,
-  args: readonly string[],
-  input: ToolInput,
-  name?: string,
-): Promise<CommandResult<Omit<OwnedValue, 'resource'>>> {
-  const { status, elements, errorOutput } = await askTool(session, tool, args, input);
-  for (const line of errorOutput) session.say(status === 0 ? 'warning' : 'error', line);
-  const value = status === 0 ? extractValue(elements) : undefined;
-  const known = name ?? elements[0]?.get('name');
-  return { failed: status !== 0, ...(value === undefined ? {} : { value: { name: known, value } }) };
-}
-
-/** Extract the value from the XML of crm_resource, crm_attribute or cibsecret. */
+/** Extract the value from the XML of crm_resource or crm_attribute. */
 function extractValue([first]: readonly Element[]): string | undefined {
   if (first?.name === 'attribute') return first.get('value');
-  const place = first?.name === 'list' ? first.child('item') : first?.name === 'secret' ? first : undefined;
-  const [text] = place?.children ?? [];
+  const [text] = first?.child('item')?.children ?? [];
   return text?.kind === 'text' ? text.text : undefined;
 }
 
@@ -198,13 +153,13 @@ function splitAssignment({ action, attribute, value }: AttributeArguments) {
   return pair ? { action, name: pair[1] as string, value: pair[2] } : { action, name: attribute, value };
 }
 
-function usageProblem(action: string, line: ToolLine | undefined, value: string | undefined): string | undefined {
-  if (!line) return `'${action}'`;
+function usageProblem(action: string, value: string | undefined): string | undefined {
+  if (action !== 'get' && !ACTIONS.includes(action)) return `'${action}'`;
   if (action === 'set') return value === undefined ? 'Missing value argument to set' : undefined;
   return value === undefined ? undefined : `Too many arguments to ${action}`;
 }
 
-export function badUsage(
+function badUsage(
   name: string,
   { words: owners, action, attribute, value }: AttributeArguments,
   problem: string,

@@ -117,8 +117,12 @@ function confirming(session: Session, consent: Consent): Reviewer['planned'] {
     change.isPlanShown = true;
     session.narrate(impactTextFor(session, impact));
     if (unrequested.length === 0 || !prompter || options.force) return false;
-    const own = new Set(impact.effects.flatMap((each) => (each.interrupts && !unrequested.includes(each) ? each.service : [])));
-    const names = unrequested.map(({ subject, service }) => (service && !own.has(service) ? service : withoutInstance(subject)));
+    const own = new Set(
+      impact.effects.flatMap((each) => (each.interrupts && !unrequested.includes(each) ? each.service : [])),
+    );
+    const names = unrequested.map(({ subject, service }) =>
+      service && !own.has(service) ? service : withoutInstance(subject),
+    );
     const interrupted = firstOf([...new Set(names)], MAX_NAMED_SERVICES);
     if (!(await session.ask(`This also interrupts ${interrupted}. Do you want to go on?`))) throw cancelled();
     return true;

@@ -33,7 +33,11 @@ export async function inWordsOf(
     const isAtPrompt = session.prompter !== undefined && session.isOnTerminal;
     const report = new Report(false);
     report.add(isAtPrompt ? remarks.filter(({ code }) => code !== 'done') : remarks, hasFailed);
-    showOutput(session, !hasFailed, { text: report.text, elements: report.elements, errors: [...report.errors, ...errors] });
+    showOutput(session, !hasFailed, {
+      text: report.text,
+      elements: report.elements,
+      errors: [...report.errors, ...errors],
+    });
   };
   try {
     await act(remarks);

@@ -29,13 +29,16 @@ function requestedBy(intents: readonly Intent[], cib: Element): (effect: Effect)
     if (!element) continue;
     const named = resourceView(holderOf(element));
     // The members of a group move together.
-    for (const { id } of (['move', 'ban'].includes(intent.kind) ? named.top : named).within()) verbs.set(id, intent.kind);
+    for (const { id } of (['move', 'ban'].includes(intent.kind) ? named.top : named).within())
+      verbs.set(id, intent.kind);
   }
   return (effect) => {
     const { subject, from = subject, service = '' } = effect;
     const element = configuration.findResource(withoutInstance(subject))?.element;
     // The replicas of a bundle are not in the configuration.
-    const verb = element ? (verbs.get(element.id ?? '') ?? verbs.get(resourceView(element).template?.id ?? '')) : verbs.get(service);
+    const verb = element
+      ? (verbs.get(element.id ?? '') ?? verbs.get(resourceView(element).template?.id ?? ''))
+      : verbs.get(service);
     return drained.has(from) || (verb !== undefined && REQUESTS[verb]?.(effect) === true);
   };
 }

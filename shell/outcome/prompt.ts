@@ -30,7 +30,7 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
   actions.foldFor(follower.expected.impact);
   const show = (outcome: Outcome): void => {
     actions.flush();
-    if (outcome.verdict === 'as-planned' && outcome.actions.length === 0 && isInFront) return;
+    if (outcome.verdict === 'as-planned' && outcome.actions.length === 0 && !outcome.found && isInFront) return;
     const lines = verdictLines(outcome).map((line) => session.mask.hide(line));
     const [heading, ...details] = paintedLines(session, outcome, lines);
     if (isInFront) console.out(`${[heading, ...details].join('\n')}\n`);

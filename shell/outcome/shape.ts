@@ -25,6 +25,9 @@ export const OUTCOME_OUTPUT: Shape = object(
     failures: actions('The failures that count against the change'),
     problems: list('problem', text(), 'What does not run, or what the cluster is still waiting for'),
     deviations: list('deviation', text(), 'Other differences from the plan, and what else happened meanwhile'),
+    found: maybe(
+      list('state', text(), 'After a cleanup or refresh: what the probes found, if the cluster had recorded otherwise'),
+    ),
     outages: maybe(
       list('resource', text(), 'If the change itself has worked: what `apply` wants running, and is down'),
     ),

@@ -85,7 +85,10 @@ export async function readState(reading: CibReader): Promise<State & Read> {
 }
 
 /** Commit an operation without verifying it, and report its remarks. */
-export async function operate({ client, cib, version, report, context }: ClusterJob, operation: Operation): Promise<undefined> {
+export async function operate(
+  { client, cib, version, report, context }: ClusterJob,
+  operation: Operation,
+): Promise<undefined> {
   const { changeBy, Transaction } = await import('../../lib/editing/transaction.js');
   const remarks: Remark[] = [];
   try {

@@ -34,8 +34,8 @@ export interface CibClient {
   readonly original?: CibClient | undefined;
   /** Tells a preview how a commit would have removed resources. */
   noteStops?(stops: Stops | undefined): void;
-  /** Tells a preview of a history that it keeps, although the cluster would lack it until its probe. */
-  noteErased?(history: ErasedHistory): void;
+  /** Tells a preview of what no write shows: the histories that the cluster would lack until their probes, and restarts. */
+  noteActions?(erased: readonly ErasedHistory[], restarted: readonly string[]): void;
   /** Path of the file, or of the daemon's socket. */
   readonly location: string;
   /** The capabilities that this cluster's daemons lack: see `whyMissing`. */

@@ -22,6 +22,7 @@ export class PreviewClient implements CibClient {
   /** Those of each request that has any. */
   readonly renamings: Renames[] = [];
   readonly erased: ErasedHistory[] = [];
+  readonly restarted: string[] = [];
   private readonly copy: Cib;
 
   /** @param base the whole CIB as it was read */
@@ -56,8 +57,9 @@ export class PreviewClient implements CibClient {
     this.stops = stops;
   }
 
-  noteErased(history: ErasedHistory): void {
-    this.erased.push(history);
+  noteActions(erased: readonly ErasedHistory[], restarted: readonly string[]): void {
+    for (const history of erased) this.erased.push(history);
+    this.restarted.push(...restarted);
   }
 
   async call(request: Request): Promise<Reply> {

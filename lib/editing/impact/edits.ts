@@ -52,10 +52,15 @@ export async function predictEdits(
   at: number,
   findExposures?: ExposureFinder,
 ): Promise<Impact> {
-  const { predict } = await import('./predict.js');
-  const { base: before, cib: after } = edits;
+  const { predict, withInterruptions } = await import('./predict.js');
+  const { base: before, cib: after, restarted: ids = [] } = edits;
   const installed = await client.installedScheduler?.();
-  return predict(before, after, at, installed, findExposures, await orderedStop(edits, at), edits);
+  const restart =
+    ids.length > 0 && (await (await import('../live/restart-plan.js')).restartImpact(client, after, ids, new Date(at)));
+  if (restart && before === after) return restart;
+  const impact = await predict(before, after, at, installed, findExposures, await orderedStop(edits, at), edits);
+  if (restart && impact.effects.length === 0) return { ...impact, ...restart };
+  return restart ? withInterruptions(impact, restart.effects) : impact;
 }
 
 /** A commit first stops the running resources that it deletes or renames. */

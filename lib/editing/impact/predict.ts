@@ -231,7 +231,7 @@ function withInstalledStops(impact: Impact, { cause }: OrderedStop, stops: Impac
 }
 
 /** Adds the interruptions of resources that the impact does not interrupt yet. */
-function withInterruptions(impact: Impact, interruptions: readonly Effect[]): Impact {
+export function withInterruptions(impact: Impact, interruptions: readonly Effect[]): Impact {
   const further = ofOtherResources(interruptions, impact.effects);
   return further.length > 0 ? { ...impact, effects: [...impact.effects, ...further], interrupts: true } : impact;
 }

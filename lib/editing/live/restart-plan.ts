@@ -12,7 +12,7 @@ import { placementOf } from './goals.js';
 import { BY_TARGET_ROLE, type HoldMethod } from './hold.js';
 import type { Phase } from './phase-timeout.js';
 import { type Homes, returningCopy } from './returning.js';
-import { activeResources, currentState } from './state.js';
+import { activeResources, currentState, stateIn } from './state.js';
 
 export interface RestartRequest {
   readonly ids: readonly string[];
@@ -48,8 +48,13 @@ export const primariesOf = (cluster: Cluster, id: string): number => placementOf
 export const promotableIn = ({ resources }: Cluster): string[] =>
   resources.filter((top) => [...within(top)].some(({ promotable }) => promotable)).map(({ id }) => id);
 
-export async function planRestart(client: CibClient, request: RestartRequest, now: Date): Promise<RestartPlan> {
-  const { cib, cluster: before } = await currentState(client, now);
+export async function planRestart(
+  client: CibClient,
+  request: RestartRequest,
+  now: Date,
+  read?: Element,
+): Promise<RestartPlan> {
+  const { cib, cluster: before } = await (read ? stateIn(read, client, now) : currentState(client, now));
   const heldCib = (request.on?.method ?? BY_TARGET_ROLE).add(cib, request.ids, TOKEN);
   const { cluster: held } = await foresee(client, heldCib, now.getTime());
   // Resources that would stop without the restart are not expected to start again.
@@ -76,5 +81,9 @@ export async function impactOfRestart(client: CibClient, plan: RestartPlan, now:
 }
 
 /** The stops and the starts of a restart, as their net effects. It writes nothing. */
-export const restartImpact = async (client: CibClient, request: RestartRequest, now: Date): Promise<Impact> =>
-  impactOfRestart(client, await planRestart(client, request, now), now);
+export const restartImpact = async (
+  client: CibClient,
+  cib: Element,
+  ids: readonly string[],
+  now: Date,
+): Promise<Impact> => impactOfRestart(client, await planRestart(client, { ids }, now, cib), now);

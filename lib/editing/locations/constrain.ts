@@ -59,9 +59,7 @@ export const relocationsIn = (cib: Element): Element[] => locationsIn(cib).filte
 
 export function removedConstraints(before: readonly Element[], after: Element): string[] {
   const kept = new Set(locationsIn(after).map(({ id }) => id));
-  return before
-    .flatMap(({ id }) => (id === undefined || kept.has(id) ? [] : id))
-    .sort();
+  return before.flatMap(({ id }) => (id === undefined || kept.has(id) ? [] : id)).sort();
 }
 
 export function constraintFor(

@@ -50,7 +50,10 @@ export class Pairs {
       .filter((pair) => pair.name === 'nvpair' && pair.get('name') === name && (pairId ?? pair.id) === pair.id);
     if (found.length > 1) {
       const values = found.map((pair) => `  Value: ${pair.get('value') ?? '(null)'} \t(id=${pair.id ?? '<none>'})`);
-      this.remarks.push({ code: 'several-matches', text: [`Multiple attributes match name=${name}`, ...values].join('\n') });
+      this.remarks.push({
+        code: 'several-matches',
+        text: [`Multiple attributes match name=${name}`, ...values].join('\n'),
+      });
     }
     return found;
   }

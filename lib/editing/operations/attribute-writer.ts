@@ -110,7 +110,8 @@ export class AttributeWriter {
     const owner = this.pairs.elementOf(holder);
     if (!owner) throw new CibError('ENXIO');
     const id = withoutInstance(holder.id);
-    const place = target.setId === undefined ? setForModify(owner, set, name, `${id}-${set}`, ids) : { id: target.setId };
+    const place =
+      target.setId === undefined ? setForModify(owner, set, name, `${id}-${set}`, ids) : { id: target.setId };
     const pair = new Element('nvpair', { id: target.pairId ?? freeId(`${place.id}-${name}`, ids), name, value });
     const input = new Element(owner.name, { id }, [new Element(set, place, [pair.clone()])]);
     ids.add(place.id);

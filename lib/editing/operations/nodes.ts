@@ -1,6 +1,13 @@
 /** Standby, the end of maintenance mode, and the removal of nodes. */
 import { isTrue } from '../../../cib/options/boolean.js';
-import { type Change, mayBe, overridesOf, plainPairs, settingsOf, transientAttributes } from '../../../cib/view/view.js';
+import {
+  type Change,
+  mayBe,
+  overridesOf,
+  plainPairs,
+  settingsOf,
+  transientAttributes,
+} from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { dryRunning } from '../../clients/cib/forced.js';
 import type { Operation, OperationEdits, Remark } from '../operation.js';
@@ -111,5 +118,8 @@ export const removeNode =
   (name: string, purge: () => Promise<void>): Operation =>
   (base) => ({
     cib: withoutNode(base.clone(), name),
-    send: (client) => purge().then(() => deleteNode(client, name)),
+    async send(client) {
+      await purge();
+      await deleteNode(client, name);
+    },
   });

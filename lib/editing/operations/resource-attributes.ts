@@ -69,7 +69,9 @@ function remove(job: Job, target: AttributeTarget): boolean {
   const { writer, force, remarks } = job;
   reportNamesakes(job, target);
   let deleted: PairIds | undefined;
-  for (const holder of target.set === 'meta_attributes' && !force ? writer.pairs.holdersFor(target) : [target.resource]) {
+  for (const holder of target.set === 'meta_attributes' && !force
+    ? writer.pairs.holdersFor(target)
+    : [target.resource]) {
     deleted = writer.delete(holder, target);
     if (deleted) remarks.push({ code: 'done', text: `Deleted ${pairText(holder, target, deleted)}` });
   }
@@ -92,7 +94,8 @@ function set(job: Job, target: AttributeTarget, value: string): void {
   // For a clone, the value is written to its primitive if the primitive already has the attribute.
   const child = isClone(target.resource) && !job.force ? named?.child('primitive') : undefined;
   const owner = child && settingsOf(child, kind).definitions(name).length > 0 ? child : named;
-  for (const text of owner ? overridesOf({ owner, kind, name, value }) : []) job.remarks.push({ code: 'overridden', text });
+  for (const text of owner ? overridesOf({ owner, kind, name, value }) : [])
+    job.remarks.push({ code: 'overridden', text });
 }
 
 function update(job: Job, target: AttributeTarget, value: string): Setting[] {
@@ -122,7 +125,10 @@ function holdersToSet({ writer: { pairs }, force, remarks }: Job, target: Attrib
   if (!first) return [resource];
   const id = others.length === 0 ? first.id : '(null)';
   const problem = `WARNING: There is already a meta attribute for '${top.id}' called '${name}' (id=${id})`;
-  remarks.push({ code: 'needs-force', text: `${problem}\n         Delete '${id}' first or use the force option to override` });
+  remarks.push({
+    code: 'needs-force',
+    text: `${problem}\n         Delete '${id}' first or use the force option to override`,
+  });
   throw new CibError('ENOTUNIQ');
 }
 

@@ -48,7 +48,7 @@ export class Diff {
   }
 
   patch(): Patchset {
-    return patchOf(this.#edits, this.#secret, this.#comparison.hasStatus);
+    return patchOf(this.#edits, this.#secret, this.#comparison.edits.hasStatus);
   }
 
   /** The removed (`-`) and added (`+`) lines of the status. */

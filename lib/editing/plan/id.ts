@@ -54,6 +54,7 @@ function contentOf(comparison: Comparison, secret: RegExp): { lines: string[]; s
   const added = status.filter(({ mark }) => mark === '+').map((change) => statusLine(change));
   secrets.push(...added.filter((line) => !masked.has(line)));
   lines.push(...(edits.erased ?? []).map(({ resource, node }) => `probe ${resource} ${node}`).sort());
+  lines.push(...(edits.restarted ?? []).map((id) => `restart ${id}`).sort());
   return { lines, secrets: secrets.sort() };
 }
 

@@ -1,5 +1,5 @@
-import type { Request } from '../../../cib/operations/request.js';
 import { withoutStaleHolds } from '../../../cib/merge/holds.js';
+import type { Request } from '../../../cib/operations/request.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';

@@ -57,11 +57,12 @@ export async function changeBy(
   const { output: base, version } = read ?? (await client.call({ operation: 'query' }));
   if (!base) throw new CibError('ENXIO', 'No CIB!');
   remarks.length = 0;
-  const { cib, erased = [], send } = await operation(base, remarks);
+  const { cib, erased = [], restarted = [], send } = await operation(base, remarks);
   const [before, after] = [base.child('status'), cib.child('status')];
-  const hasStatus = erased.length > 0 || (before !== after && !(before && after && equal(before, after)));
+  const hasStatus =
+    erased.length + restarted.length > 0 || (before !== after && !(before && after && equal(before, after)));
   const again = () => changeBy(client, operation, remarks);
-  return { edits: { base, cib, erased, hasStatus }, direct: { version, send, again } };
+  return { edits: { base, cib, erased, restarted, hasStatus }, direct: { version, send, again } };
 }
 
 /**
@@ -91,11 +92,11 @@ const withOwnInput = (request: Request): Request => ({
 });
 
 /** All that commands have done to the copy of a dry run, as a change of its original. */
-export function changeOfPreview({ base, cib, needsQuorum, stops, renames, erased }: PreviewClient): Change {
+export function changeOfPreview({ base, cib, needsQuorum, stops, renames, erased, restarted }: PreviewClient): Change {
   const changes = diff(base, cib, { ignoreVersion: true }).changes.filter(({ path }) => path.startsWith('/cib/status'));
   const statusRequest: Request = { operation: 'patch', input: writePatchset({ changes }) };
   return {
-    edits: { base, cib, stops, renames, erased, hasStatus: true },
+    edits: { base, cib, stops, renames, erased, restarted, hasStatus: true },
     isPreview: true,
     statusRequest: changes.length > 0 ? statusRequest : undefined,
     adapt: (settings) => ({ ...settings, withoutQuorum: !needsQuorum }),

@@ -7,10 +7,10 @@ import { CibError } from '../../../cib/result/error.js';
 import { whyMissing } from '../../clients/cib/capabilities.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { withCall } from '../../clients/cib/forced.js';
-import { writeEdits } from '../workspace/change.js';
 import { refuseDuringTrial } from '../../clients/cib/other-trial.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { checkPreconditions } from '../plan/preconditions.js';
+import { writeEdits } from '../workspace/change.js';
 import { type Current, readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeOver } from '../workspace/write.js';
@@ -76,7 +76,7 @@ export class Execution {
       if (!request.options?.dryRun) latest = reply.version;
       return reply;
     });
-    for (const history of edits.erased ?? []) client.noteErased?.(history);
+    client.noteActions?.(edits.erased ?? [], edits.restarted ?? []);
     const current = { cib: edits.base, version: direct.version };
     const patch = () =>
       edits.hasStatus ? writeEdits(writer, edits) : writeOver(writer, current, { cib: edits.cib, renames: [] }, {});

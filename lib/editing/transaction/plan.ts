@@ -48,7 +48,7 @@ async function attempt(client: CibClient, change: Change, settings: TransactionS
   };
   try {
     await new Execution(client, change, settings, recorder, true).run();
-    if (change.statusRequest || change.edits.erased?.length) {
+    if (change.statusRequest || change.edits.erased?.length || change.edits.restarted?.length) {
       seen.edits ??= change.edits;
       seen.impact ??= await new Forecaster(client, change, settings).impact(change.edits);
     }

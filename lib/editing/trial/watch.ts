@@ -1,3 +1,4 @@
+import { isChange } from '../../../cib/operations/table.js';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { recordedAround } from '../../../cib/merge/recorded.js';
 import { parseRevision, revisionBefore } from '../../../cib/operations/revision.js';
@@ -8,7 +9,6 @@ import { withCall } from '../../clients/cib/forced.js';
 import { relianceWarning } from '../../clients/cib/other-trial.js';
 import { pendingTrial, pendingTrialContent } from '../../clients/cib/trial.js';
 import { changesSince } from '../journal/past.js';
-import { mayChangeConfiguration } from '../transaction/change.js';
 import { readCurrent } from '../workspace/current.js';
 
 /**
@@ -25,7 +25,8 @@ export function watchingTrials<Client extends CibClient>(
     const relied = request.operation === 'noop' ? await pendingTrial(client) : undefined;
     if (relied) warn(relianceWarning(relied, now().getTime()));
     // A trial is refused beside another, unless it continues that one.
-    const mayOverlap = request.confirmWithin === undefined && mayChangeConfiguration(request);
+    const { operation, section, options, confirmWithin } = request;
+    const mayOverlap = confirmWithin === undefined && isChange(operation) && section !== 'status' && !options?.dryRun;
     const trial = mayOverlap ? await pendingTrialContent(client) : undefined;
     const before = trial && (await configurationOf(client));
     const reply = await client.call(request);

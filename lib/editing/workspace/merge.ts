@@ -27,6 +27,8 @@ export interface Edits {
   readonly hasStatus?: boolean;
   /** `cib` has the status after their probes. */
   readonly erased?: readonly ErasedHistory[];
+  /** The resources that are stopped and started again. */
+  readonly restarted?: readonly string[];
   /** The name of the shadow copy that contains the edits. */
   readonly shadow?: string;
 }

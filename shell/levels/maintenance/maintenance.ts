@@ -15,9 +15,9 @@ import { withCluster } from '../cib/shadow.js';
 import { level } from '../define.js';
 import { editNow } from '../edits.js';
 import { nodeName } from '../node/names.js';
+import { changeAttribute } from '../resource/attribute-change.js';
 import { configurationFor, selectedForMeta, selection } from '../resource-selection.js';
 import { onlyResource } from '../selector.js';
-import { changeAttribute } from '../resource/attribute-change.js';
 import type { ActionRun } from './action.js';
 
 async function setMaintenanceMode(session: Session, value: string): Promise<boolean> {

@@ -1,8 +1,8 @@
 /** Changes the attributes of a node, as crm_attribute does. */
 import { isTrue } from '../../../cib/options/boolean.js';
 import { ignoreCode } from '../../../cib/result/error.js';
-import type { Daemons } from '../../../lib/command/daemons.js';
 import type { NodeId } from '../../../lib/attributes/node.js';
+import type { Daemons } from '../../../lib/command/daemons.js';
 import type { CommandResult } from '../../level.js';
 import type { Intent } from '../../outcome/consent.js';
 import type { Session } from '../../session.js';
@@ -27,37 +27,47 @@ const intentsOf = (node: string, name: string, value: string | undefined): Inten
   ['standby', 'terminate'].includes(name) && isTrue(value) ? [{ kind: 'standby', node }] : [];
 
 /** @param value undefined deletes the attribute */
-export async function changePermanent(session: Session, node: string, name: string, value: string | undefined, setType?: 'utilization'): Result {
+export async function changePermanent(
+  session: Session,
+  node: string,
+  name: string,
+  value: string | undefined,
+  setType?: 'utilization',
+): Result {
   const found = await nodeIdOf(session, node);
   if (!found) return UNKNOWN_NODE;
   const { id, remote } = found;
-    const { deleteAttribute, updateAttribute } = await import('../../../lib/attributes/edit.js');
-    const client = await committingCib(session, { intents: setType ? [] : intentsOf(node, name, value) });
-    const place = { section: 'nodes', nodeId: id, remote, setType };
-    return inWordsOf(session, 'crm_attribute', (remarks) => {
-      const log = {
-        note: (text: string) => remarks.push({ code: 'note', text }),
-        warn: (text: string) => remarks.push({ code: 'overridden', text }),
-        // The commit reports its failure.
-        error() {},
-      };
-      if (value !== undefined) return updateAttribute(client, place, { name, value }, log);
-      return deleteAttribute(client, place, { name }, log).catch(ignoreCode('ENXIO'));
-    });
+  const { deleteAttribute, updateAttribute } = await import('../../../lib/attributes/edit.js');
+  const client = await committingCib(session, { intents: setType ? [] : intentsOf(node, name, value) });
+  const place = { section: 'nodes', nodeId: id, remote, setType };
+  return inWordsOf(session, 'crm_attribute', (remarks) => {
+    const log = {
+      note: (text: string) => remarks.push({ code: 'note', text }),
+      warn: (text: string) => remarks.push({ code: 'overridden', text }),
+      // The commit reports its failure.
+      error() {},
+    };
+    if (value !== undefined) return updateAttribute(client, place, { name, value }, log);
+    return deleteAttribute(client, place, { name }, log).catch(ignoreCode('ENXIO'));
+  });
 }
 
 /** @param values by name; undefined deletes the attribute */
-export async function changeTransient(session: Session, node: string, values: ReadonlyMap<string, string | undefined>): Result {
+export async function changeTransient(
+  session: Session,
+  node: string,
+  values: ReadonlyMap<string, string | undefined>,
+): Result {
   const found = await nodeIdOf(session, node);
   if (!found) return UNKNOWN_NODE;
   const { id, remote } = found;
-    const { setTransient } = await import('../../../lib/editing/operations.js');
-    const manager = await attributeManager(session);
-    const target = { id, remote, name: remote ? id : node };
-    const intents = [...values].flatMap(([name, value]) => intentsOf(node, name, value));
-    return inWordsOf(session, 'crm_attribute', (remarks) =>
-      operate(session, (cib) => setTransient(cib, target, values, manager, remarks), { intents }, remarks),
-    );
+  const { setTransient } = await import('../../../lib/editing/operations.js');
+  const manager = await attributeManager(session);
+  const target = { id, remote, name: remote ? id : node };
+  const intents = [...values].flatMap(([name, value]) => intentsOf(node, name, value));
+  return inWordsOf(session, 'crm_attribute', (remarks) =>
+    operate(session, (cib) => setTransient(cib, target, values, manager, remarks), { intents }, remarks),
+  );
 }
 
 export const attributeManager = async (session: Session): Promise<Daemons['attributes'] | undefined> =>

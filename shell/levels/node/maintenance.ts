@@ -78,6 +78,11 @@ async function ready(given: readonly string[], session: Session): Promise<Comman
   // As for all node attributes.
   const settings = { withoutQuorum: true };
   return inWordsOf(session, 'crm_attribute', (remarks) =>
-    operate(session, (cib) => endMaintenance(cib, names, (change) => overridesIn(client, change), remarks), { settings }, remarks),
+    operate(
+      session,
+      (cib) => endMaintenance(cib, names, (change) => overridesIn(client, change), remarks),
+      { settings },
+      remarks,
+    ),
   );
 }

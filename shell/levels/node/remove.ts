@@ -13,8 +13,8 @@ import { node } from '../arguments.js';
 import { operate } from '../edits.js';
 import { clean } from '../resource/cleanup.js';
 import { followUnplanned } from '../review.js';
-import { changeTransient } from './attribute-change.js';
 import { wholeCib } from '../schedule.js';
+import { changeTransient } from './attribute-change.js';
 import { nodeName } from './names.js';
 
 const TRUE = /^(true|online|[1-9]\d*)$/;
@@ -43,7 +43,9 @@ export const DELETE = command({
     if (!nodesOf(cib).some((each) => each.get('uname') === name))
       throw new CibError('ENXIO', `node ${name} not found in the CIB`, { object: name });
     const { unpack } = await import('../../../cib/cluster/unpack.js');
-    const isOnline = unpack(cib, { now: session.now().getTime() }).nodes.some((each) => each.name === name && each.online);
+    const isOnline = unpack(cib, { now: session.now().getTime() }).nodes.some(
+      (each) => each.name === name && each.online,
+    );
     if (isOnline && !session.options.force) {
       throw new CibError('EBUSY', `node ${name} is still active`);
     }
@@ -51,7 +53,8 @@ export const DELETE = command({
     requireCapability(client, 'nodeRemoval');
     if (isOnline && liveSource(client)) return removeRunning(session, name);
     const purge = async (): Promise<void> => {
-      const [problem, ...rest] = client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];
+      const [problem, ...rest] =
+        client.backend === 'live' ? await purgeNodeFromCaches(session, name, session.options.force) : [];
       if (problem !== undefined) session.say('warning', problem);
       for (const line of rest) session.say('info', line);
     };

@@ -25,7 +25,8 @@ async function setStandbyOf(
   wanted: 'off' | 'reboot' | 'forever',
 ): Promise<CommandResult> {
   const verb = wanted === 'off' ? 'online' : 'standby';
-  if (all && words.length > 0) return rejection('invalid', `${session.command}: Should either use --all or specific node(s)`);
+  if (all && words.length > 0)
+    return rejection('invalid', `${session.command}: Should either use --all or specific node(s)`);
   const known = nodeNamesIn(await queryCib(await session.cib()));
   const named = all ? known : words.length > 0 ? words : [await nodeName(session)];
   const targets = named.map((name) => spelledAsIn(known, name) ?? name);

@@ -1,4 +1,4 @@
-import type { Operation } from '../../../lib/editing/operation.js';
+import { type Operation, OperationFailed } from '../../../lib/editing/operation.js';
 import type { CommandResult } from '../../level.js';
 import type { Session } from '../../session.js';
 import { operate } from '../edits.js';
@@ -22,12 +22,21 @@ export async function changeAttribute(
   const client = await session.cib();
   const operation: Operation = (cib, remarks) =>
     asTool(async () => {
+      if ([...values.values()].includes('')) throw new OperationFailed('EINVAL', 'You need to supply a value');
       const { cluster } = await stateIn(cib, client, session.now());
-      const targets = [...values].map(([id, value]) => ({ set, name, id, value, resource: resourceNamed(cluster, id, 'basename') }));
+      const targets = [...values].map(([id, value]) => ({
+        set,
+        name,
+        id,
+        value,
+        resource: resourceNamed(cluster, id, 'basename'),
+      }));
       return editAttributes(cib, targets, {}, remarks);
     });
   const intents = set === 'meta_attributes' ? [...values].flatMap(([id, value]) => intentsOf([id], name, value)) : [];
-  const result = await inWordsOf(session, 'crm_resource', (remarks) => operate(session, operation, { intents }, remarks));
+  const result = await inWordsOf(session, 'crm_resource', (remarks) =>
+    operate(session, operation, { intents }, remarks),
+  );
   // A document would repeat each new value, which may be a password.
   if (session.answer && values.size > 1) session.answer.elements = [];
   return result;

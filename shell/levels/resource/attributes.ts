@@ -1,7 +1,8 @@
 import type { Expectation } from '../../grammar/expectation.js';
 import type { Command } from '../../level.js';
-import { attributeCommand, type Owners, type ToolLine } from '../attributes.js';
+import { type AttributeCommand, attributeCommand, type Owners } from '../attributes.js';
 import { selected, selectedForMeta, selection } from '../resource-selection.js';
+import { changeAttribute } from './attribute-change.js';
 
 const RESOURCES: Owners = {
   grammar: (until) => selection({ until }),
@@ -15,11 +16,10 @@ const META_OWNERS: Owners = {
 const PARAMETER: Expectation = { title: '<param>', complete: (sources) => sources.attributes('instance_attributes') };
 const META_ATTRIBUTE: Expectation = { title: '<attr>', complete: (sources) => sources.attributes('meta_attributes') };
 
-/** crm_resource arguments for a kind of attribute. */
-const resourceLines = (...kind: readonly string[]): Record<string, ToolLine> => ({
-  set: (id, name, value) => [...kind, '--resource', id, '--set-parameter', name, '--parameter-value', value],
-  delete: (id, name) => [...kind, '--resource', id, '--delete-parameter', name],
-  show: (id, name) => [...kind, '--resource', id, '--get-parameter', name],
+/** @param kind the options of crm_resource for that set */
+const inSet = (set: string, ...kind: readonly string[]): Pick<AttributeCommand, 'query' | 'change'> => ({
+  query: (id, name) => ['crm_resource', ...kind, '--resource', id, '--get-parameter', name],
+  change: (session, ids, name, value) => changeAttribute(session, { set, name }, new Map(ids.map((id) => [id, value]))),
 });
 
 export const PARAM: Command = attributeCommand({
@@ -30,8 +30,7 @@ export const PARAM: Command = attributeCommand({
   owners: RESOURCES,
   attribute: PARAMETER,
   set: 'instance_attributes',
-  tool: 'crm_resource',
-  lines: resourceLines(),
+  ...inSet('instance_attributes'),
 });
 
 export const META: Command = attributeCommand({
@@ -43,8 +42,7 @@ export const META: Command = attributeCommand({
   owners: META_OWNERS,
   attribute: META_ATTRIBUTE,
   set: 'meta_attributes',
-  tool: 'crm_resource',
-  lines: resourceLines('--meta'),
+  ...inSet('meta_attributes', '--meta'),
 });
 
 export const UTILIZATION: Command = attributeCommand({
@@ -54,6 +52,5 @@ export const UTILIZATION: Command = attributeCommand({
   skill: 'administrator',
   owners: RESOURCES,
   attribute: { title: '<attr>', complete: (sources) => sources.attributes('utilization') },
-  tool: 'crm_resource',
-  lines: resourceLines('--utilization'),
+  ...inSet('utilization', '--utilization'),
 });

@@ -1,12 +1,12 @@
+import type { Operation } from '../../../lib/editing/operation.js';
 import { CHECK_OUTPUT } from '../../answer/tools.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { literal } from '../../grammar/expectation.js';
 import { type Command, type CommandResult, command } from '../../level.js';
-import type { Operation } from '../../../lib/editing/operation.js';
 import type { Session } from '../../session.js';
 import { operate } from '../edits.js';
-import { inWordsOf } from '../tool-words.js';
 import { selectedOn, selectionAndNode } from '../resource-selection.js';
+import { inWordsOf } from '../tool-words.js';
 
 const SELECTION = selectionAndNode({ isOptional: true });
 
@@ -34,7 +34,11 @@ export async function clean(session: Session, request: CleanupRequest): Promise<
     import('../../../lib/editing/operations.js'),
   ]);
   const client = await session.cib();
-  const target = { backend: client.backend, daemons: session.daemons('crm_resource'), shadow: session.env['CIB_shadow'] };
+  const target = {
+    backend: client.backend,
+    daemons: session.daemons('crm_resource'),
+    shadow: session.env['CIB_shadow'],
+  };
   const operation: Operation = async (cib, remarks) => {
     const state = await stateIn(cib, client, session.now());
     const node = request.node === undefined ? undefined : nodeNamedIn(state.cluster, request.node);

@@ -1,32 +1,37 @@
+import { isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
+import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { findElements } from '../../../lib/clients/cib/find.js';
+import { either, list, number, object, text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { succeeded } from '../../result.js';
+import { linesText, succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { showEach } from '../../tool.js';
 import { node } from '../arguments.js';
-import { ATTRIBUTES_OUTPUT, attributesFrom } from '../attributes.js';
-import { changeByTool, changing } from '../edits.js';
+import { ATTRIBUTES_OUTPUT, showAttributes } from '../attributes.js';
+import { changeTransient } from '../node/attribute-change.js';
 import { selected, selection } from '../resource-selection.js';
 import { resourceNotFound } from '../selector.js';
+import { clean } from './cleanup.js';
 
 const ACTIONS = ['set', 'delete', 'show'] as const;
-const SELECTION = selection({ until: (text) => ACTIONS.some((action) => action === text.toLowerCase()) });
+const SELECTION = selection({ until: (given) => ACTIONS.some((action) => action === given.toLowerCase()) });
 const USAGE = 'Usage: failcount <rsc> set <node> <value> [operation] [interval]';
 
 interface FailcountArguments {
   readonly words: readonly string[];
-  readonly action: (typeof ACTIONS)[number];
+  /** Absent for the counts on all nodes. */
+  readonly action?: (typeof ACTIONS)[number];
   readonly node: string;
-  readonly value: string | undefined;
-  readonly operation: string | undefined;
+  readonly value?: string | undefined;
+  readonly operation?: string | undefined;
   /** Seconds. */
-  readonly interval: string | undefined;
+  readonly interval?: string | undefined;
 }
 
 /** An existing fail count. */
@@ -40,46 +45,98 @@ interface FailCount {
 const toMilliseconds = (seconds: string): string => String(parseInterval(seconds));
 const toSeconds = (milliseconds: string): string => String(Math.floor(Number(milliseconds) / 1000));
 
+const ON_NODE = sequence({
+  action: choice(...ACTIONS),
+  node,
+  value: optional(word(free('<value>'))),
+  operation: optional(word(free('<operation>'))),
+  interval: optional(word(free('<interval>'))),
+});
+
+const COUNTS = list(
+  'failcount',
+  object({
+    resource: text(),
+    node: text(),
+    count: number(),
+    threshold: number('The migration-threshold; 0 or 1000000 if there is none'),
+  }),
+  'Without an action',
+);
+
 export const FAILCOUNT = command({
   name: 'failcount',
-  summary: 'Set, delete or show the fail counts of resources on a node',
-  help: 'Each operation has its own fail count; name the operation if there are several. Intervals are in seconds. For a group or clone, the only value is 0, which resets its members.',
-  examples: ['failcount vip show alpha', 'failcount vip set alpha 0', 'failcount vip set alpha 3 monitor 10'],
-  effect: ({ action }) => (action === 'show' ? 'reads' : 'edits'),
+  summary: 'Set, delete or show the fail counts of resources',
+  help: 'Without an action, shows the count on each node beside the migration-threshold at which the resource leaves that node. Each operation has its own fail count; to set one, name the operation if there are several. Intervals are in seconds. For a group or clone, the only value is 0, which resets its members.',
+  examples: [
+    'failcount vip',
+    'failcount vip show alpha',
+    'failcount vip set alpha 0',
+    'failcount vip set alpha 3 monitor 10',
+  ],
+  effect: ({ action = 'show' }: FailcountArguments) => (action === 'show' ? 'reads' : 'edits'),
   grammar: {
-    ...sequence({
-      words: SELECTION,
-      action: choice(...ACTIONS),
-      node,
-      value: optional(word(free('<value>'))),
-      operation: optional(word(free('<operation>'))),
-      interval: optional(word(free('<interval>'))),
+    usage: `${SELECTION.usage} set <node> <value> [<operation> [<interval>]] | ${SELECTION.usage} {delete|show} <node> | ${SELECTION.usage}`,
+    read: (reader, session) => ({
+      words: SELECTION.read(reader, session),
+      node: '',
+      ...optional(ON_NODE).read(reader, session),
     }),
-    usage: `${SELECTION.usage} set <node> <value> [<operation> [<interval>]] | ${SELECTION.usage} {delete|show} <node>`,
   },
-  output: ATTRIBUTES_OUTPUT,
+  output: either(ATTRIBUTES_OUTPUT, COUNTS),
   async run(given: FailcountArguments, session) {
     const workspace = await session.workspace();
     const ids = await selected(session, given.words, 'outermost', workspace);
     const unknown = ids.find((id) => !workspace.findResource(id));
     if (unknown !== undefined) {
-      if (ids.length > 1) throw resourceNotFound(unknown);
+      if (ids.length > 1 || !given.action) throw resourceNotFound(unknown);
       session.say('warning', `Resource ${unknown} not in this cluster`);
       return undefined;
     }
+    if (!given.action) return showCounts(session, ids);
     const name = workspace.nodeName(given.node) ?? workspace.findNode(given.node)?.element.get('uname');
     if (name === undefined) throw new CibError('ENXIO', `Node ${given.node} not in this cluster`);
     if (given.action === 'set') {
       const elements = ids.map((id) => workspace.findResource(id)?.element as Element);
       return set(session, elements, { ...given, node: name });
     }
-    const flag = given.action === 'delete' ? '-D' : '-G';
-    const lines = new Map(ids.map((id) => [id, [flag, '-r', id, '-N', name]]));
-    const input = given.action === 'delete' ? await changing(session) : {};
-    if (session.answer) return attributesFrom(session, 'crm_failcount', lines, input);
-    return succeeded(await showEach(session, 'crm_failcount', [...lines.values()], input));
+    if (given.action === 'delete') {
+      const result = await clean(session, { ids, node: name });
+      if (session.answer) session.answer.elements = [];
+      return result;
+    }
+    const lines = ids.map((id) => ['-G', '-r', id, '-N', name]);
+    if (!session.answer) return succeeded(await showEach(session, 'crm_failcount', lines));
+    return showAttributes(session, new Map(ids.map((id, at) => [id, ['crm_failcount', ...(lines[at] ?? [])]])));
   },
 });
+
+async function showCounts(session: Session, ids: readonly string[]): Promise<CommandResult> {
+  const [{ currentState, instancesNamed }, { failures }] = await Promise.all([
+    import('../../../lib/editing/live.js'),
+    import('../../../cib/cluster/failcounts.js'),
+  ]);
+  const { cluster } = await currentState(await session.cib(), session.now());
+  const parts = ids
+    .flatMap((id) => instancesNamed(cluster, id))
+    .flatMap((each) => [...within(each)].filter(isPrimitive));
+  // Anonymous instances share their fail counts.
+  const counts = [...new Map(parts.map((each) => [printableId(each), each]))].flatMap(([resource, primitive]) => {
+    const { migrationThreshold: threshold } = primitive;
+    return cluster.nodes.map((node) => ({
+      resource,
+      node: node.name,
+      count: failures(primitive, node, { effective: true }).failCount,
+      threshold,
+    }));
+  });
+  if (session.answer) return { value: counts };
+  const lines = counts.map(({ resource, node, count, threshold }) => {
+    const limit = threshold > 0 && threshold < INFINITY_SCORE ? ` of ${threshold}` : ' (no migration-threshold)';
+    return `${resource} on ${node}: ${scoreText(count)}${limit}`;
+  });
+  return { value: linesText(lines) };
+}
 
 async function set(
   session: Session,
@@ -88,11 +145,7 @@ async function set(
 ): Promise<CommandResult | undefined> {
   const attributes: string[] = [];
   for (const element of elements) attributes.push(...(await attributesToSet(session, element, given)));
-  for (const attribute of attributes) {
-    const change = ['-t', 'status', '-n', attribute, '-N', given.node, '-v', given.value as string];
-    if (!(await changeByTool(session, 'crm_attribute', change))) return { failed: true };
-  }
-  return undefined;
+  return changeTransient(session, given.node, new Map(attributes.map((name) => [name, given.value])));
 }
 
 /** @throws CibError if the value is invalid for this resource, or the operation is ambiguous */

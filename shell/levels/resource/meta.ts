@@ -1,5 +1,4 @@
 import { parseRole, Role } from '../../../cib/cluster/model/role.js';
-import type { Intent } from '../../outcome/consent.js';
 import { releaseHolds } from '../../../cib/merge/holds.js';
 import {
   hasSameValue,
@@ -22,6 +21,7 @@ import {
   unshareMeta,
 } from '../../../lib/editing/edits.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import type { Intent } from '../../outcome/consent.js';
 import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
 import { coveredIn, metaTargets, resourceNotFound, resourcesOf, selectResources } from '../selector.js';

@@ -3,18 +3,20 @@ import { parseSpan } from '../../../cib/time/span.js';
 import {
   banLines,
   lifetimeLines,
-  type Relocated,
   type Relocation,
+  type Relocations,
   relocateAll,
   relocatedRelatives,
 } from '../../../lib/editing/locations.js';
-import type { CommitEdits, Configuration } from '../../../lib/editing/workspace.js';
+import type { Operation } from '../../../lib/editing/operation.js';
+import type { Configuration } from '../../../lib/editing/workspace.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
-import { linesText, rejection, remarks } from '../../result.js';
+import { linesText, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { commitNow } from '../edits.js';
+import { operate } from '../edits.js';
 import {
   isNodeIn,
   namesResources,
@@ -61,6 +63,9 @@ const GRAMMAR: Grammar<string[]> = {
   },
 };
 
+/** The word of plain English that may precede the node. */
+const FILLERS = { move: 'to', ban: 'from' };
+
 const STARTS_TIME = /^(until|for|\d\d?:\d\d)$/;
 
 /** After a resource, the last words are meant as the lifetime if they look like one, or can be nothing else after a node. */
@@ -92,7 +97,12 @@ function lifetimeOf(timing: readonly string[], lineWith: (lifetime: string) => s
 /** @throws CibError for an unknown resource or node, or an invalid lifetime */
 async function targetOf(session: Session, action: 'move' | 'ban', given: readonly string[], force: boolean) {
   const workspace = await session.workspace();
-  const { words, timing } = splitLifetime(workspace, given);
+  const isFiller = (text: string, at: number): boolean =>
+    text === FILLERS[action] && at > 0 && !namesResources(workspace, text) && !workspace.isNode(text);
+  const { words, timing } = splitLifetime(
+    workspace,
+    given.filter((text, at) => at === given.length - 1 || !isFiller(text, at)),
+  );
   const placed = splitNode(workspace, words);
   const node = placed.node === undefined ? undefined : workspace.nodeName(placed.node);
   if (placed.node !== undefined && node === undefined) throw new CibError('ENXIO', `Not our node: ${placed.node}`);
@@ -105,25 +115,27 @@ async function targetOf(session: Session, action: 'move' | 'ban', given: readonl
   return { ids: await selected(session, placed.words, 'outermost', workspace), node, lifetime };
 }
 
-async function constrain(session: Session, action: 'move' | 'ban', given: readonly string[]): Promise<CommandResult> {
+async function constrain(
+  session: Session,
+  action: 'move' | 'ban',
+  given: readonly string[],
+  clears = false,
+): Promise<CommandResult> {
   const title = action === 'move' ? 'Move' : 'Ban';
   const words = given.filter((text, at) => at === 0 || text !== 'force');
   const force = words.length < given.length || session.options.force;
   const { ids, node, lifetime } = await targetOf(session, action, words, force);
+  if (clears) return (await import('./move-and-clear.js')).moveAndClear(session, ids, node, lifetime);
   if (action === 'move' && node === undefined && !force) {
     throw new CibError('EINVAL', `No target node: ${title} requires either a target node or 'force'`);
   }
-  let relocated: Relocated[];
-  try {
-    relocated = await relocateNow(session, ids, { action, node, lifetime, force });
-  } catch (error) {
-    if (!(error instanceof CibError) || error.code !== 'already') throw error;
-    const state = `${ids.join(', ')} already ${ids.length > 1 ? 'run' : 'runs'} on ${node}`;
-    return rejection('refused', `${state}: nothing was changed (\`force\` creates the constraint anyway)`);
-  }
-  if (action === 'ban' && !session.answer) session.narrate(linesText(relocated.flatMap(({ ban }) => banLines(ban))));
-  if (action === 'move' && session.isOnTerminal)
-    session.narrate(linesText(lifetimeLines(relocated[0]?.preference ?? relocated[0]?.ban)));
+  const { relocated } = await relocateNow(session, ids, { action, node, lifetime, force, pins: true });
+  const bans = relocated.flatMap(({ ban }) => ban ?? []);
+  const isBrief = action === 'move' || (session.isOnTerminal && ids.length > 1);
+  if (!isBrief && !session.answer) session.narrate(linesText(bans.flatMap((ban) => banLines(ban))));
+  if (isBrief && session.isOnTerminal) session.narrate(linesText(lifetimeLines(relocated[0]?.preference ?? bans[0])));
+  for (const ban of action === 'move' && node !== undefined ? bans : [])
+    session.say('warning', `force also bans ${ban.resource} from ${ban.node}, so it cannot fail over to that node`);
   const place = node === undefined ? '' : ` to ${node}`;
   const result = remarks(
     ...ids.map((id) => `${title} constraint created for ${id}${place}`),
@@ -139,22 +151,38 @@ async function relocateNow(
   session: Session,
   ids: readonly string[],
   how: Omit<Relocation, 'id'>,
-): Promise<Relocated[]> {
-  const commit: CommitEdits = (edits) => commitNow(session, edits, { withoutQuorum: how.force });
-  const relocations = ids.map((id) => ({ ...how, id }));
-  return relocateAll(await session.cib(), relocations, session.now(), commit);
+): Promise<Relocations> {
+  const { stateIn } = await import('../../../lib/editing/live.js');
+  const client = await session.cib();
+  const { action: kind, force: withoutQuorum } = how;
+  let result: Relocations | undefined;
+  const operation: Operation = async (cib) => {
+    const state = await stateIn(cib, client, session.now());
+    result = await relocateAll(
+      state,
+      ids.map((id) => ({ ...how, id })),
+      session.now(),
+    );
+    return result;
+  };
+  const intents = kind === 'clear' ? [] : ids.map((id) => ({ kind, id }));
+  await operate(session, operation, { intents, settings: { withoutQuorum } });
+  return result as Relocations;
 }
 
 export const MOVE = command({
   name: 'move',
   aliases: ['migrate'],
   summary: 'Move resources to another node',
-  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D. For a promotable clone it moves the primary: to switch over, `crm -w resource move CLONE NODE`, then `clear CLONE`. It stays there if the agent raises its promotion score, as most do, or with stickiness. Of several resources, those already on the node get the constraint too.',
-  examples: ['move vip alpha', 'move vip alpha 2h', 'move vip force'],
+  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node; with a node, it creates both constraints. A constraint lasts until `clear`, or for a lifetime such as 30min, 2h or the ISO 8601 period P1D. For a promotable clone it moves the primary: to switch over, use `move CLONE NODE --clear`. It stays there if the agent raises its promotion score, as most do, or with stickiness. A resource that is already on the node gets the constraint too.',
+  examples: ['move vip alpha', 'move vip alpha --clear', 'move vip alpha 2h', 'move vip force'],
   effect: 'edits',
-  grammar: GRAMMAR,
+  grammar: optionsAnd(
+    { clear: { flags: ['--clear'], summary: 'wait for the move, and then remove its constraint', later: true } },
+    GRAMMAR,
+  ),
   skill: 'administrator',
-  run: (words, session) => constrain(session, 'move', words),
+  run: ({ options, input }, session) => constrain(session, 'move', input, options.clear),
 });
 
 export const BAN = command({
@@ -180,8 +208,7 @@ export const CLEAR = command({
   skill: 'administrator',
   async run(words, session) {
     const { ids, node } = await selectedOn(session, words);
-    const cleared = await relocateNow(session, ids, { action: 'clear', node });
-    const { cib } = cleared.at(-1) as Relocated;
+    const { cib, relocated: cleared } = await relocateNow(session, ids, { action: 'clear', node });
     for (const id of relocatedRelatives(cib, ids, node))
       session.say(
         'warning',

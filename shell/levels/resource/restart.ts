@@ -1,11 +1,12 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
+import { liveSource } from '../../../lib/clients/cib/client.js';
 import { command } from '../../level.js';
-import { asksFirst, reportingOf } from '../../outcome/change.js';
-import { failure, rejection, succeeded } from '../../result.js';
+import { reportingOf } from '../../outcome/change.js';
+import { failure, rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idleCluster, waiterOf } from '../../wait.js';
-import { beforeRequests } from '../edits.js';
+import { operate } from '../edits.js';
 import { selected, selection } from '../resource-selection.js';
 import { resourcesOf } from '../selector.js';
 import { setMeta } from './meta.js';
@@ -13,11 +14,11 @@ import { setMeta } from './meta.js';
 export const RESTART = command({
   name: 'restart',
   summary: 'Restart resources',
-  help: 'Stops the resources with their dependants, waits, and lets what ran before start again. Their configuration ends as it was, also after an error or Ctrl-C, so a stopped member of a group stays stopped. Tags and glob patterns select running resources. A stopped resource that is named itself is started.',
-  effect: 'operates',
+  help: 'Stops the resources with their dependants, waits, and lets what ran before start again, on its node and in its role where that is possible. Their configuration ends as it was, also after an error or Ctrl-C, so a stopped member of a group stays stopped. Tags and glob patterns select running resources. A stopped resource that is named itself is started.',
+  effect: 'edits',
   grammar: selection(),
   async run(words, session) {
-    if ((await session.cib()).backend !== 'live') {
+    if (!liveSource(await session.cib())) {
       throw new CibError('ENOTCONN', 'waiting for resources to stop needs a running cluster on this node');
     }
     const workspace = await session.workspace();
@@ -25,7 +26,7 @@ export const RESTART = command({
     const unknown = ids.find((id) => resourcesOf(workspace, id).length === 0);
     if (unknown !== undefined) throw new CibError('ENXIO', `resource ${unknown} does not exist`);
     // Without a DC, the resources would stop unexpectedly later, once a DC is elected.
-    if ((await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
+    if (!session.previews && (await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
     const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/live.js');
     const { cluster } = await currentState(await session.cib(), session.now());
     const active = activeResources(cluster);
@@ -41,31 +42,32 @@ export const RESTART = command({
     for (const id of ids.filter((each) => !chosen.includes(each))) {
       session.say('info', `${id} is not running, and stays stopped`);
     }
-    if (asksFirst(session, { backend: 'live' }) && running.length > 0) await confirmStop(session, running);
-    // It waits by itself, and under -w not for unrelated resources.
-    if (reportingOf(session) !== 'wait') await beforeRequests(session);
+    if (running.length > 0 && toStart.length > 0 && session.options.ifPlan !== undefined)
+      return rejection('refused', `--if-plan admits one change, but ${toStart.join(', ')} would be started by another`);
     const problems = [...(await restart(session, running)), ...(await start(session, toStart))];
+    // It has waited by itself, and not for unrelated resources.
+    if (reportingOf(session) === 'wait') session.change.hasCommitted = false;
     return problems.length > 0 ? failure(...problems) : undefined;
   },
 });
 
-/**
- * A restart has no plan, but it interrupts what a stop would.
- * @throws Declined
- */
-async function confirmStop(session: Session, ids: readonly string[]): Promise<void> {
-  const { confirmRehearsed } = await import('../../outcome/observe.js');
-  await confirmRehearsed(session, async (other) => succeeded(await setMeta(other, ids, 'target-role', 'Stopped')));
-}
-
 /** @returns the problems, a line each */
 async function restart(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
-  session.say('info', `ordering ${ids.join(', ')} to restart`);
   const { restartResources } = await import('../../../lib/editing/live.js');
-  const { problems, warnings } = await restartResources(await session.cib(), await waiterOf(session), { ids });
-  for (const text of warnings) session.say('warning', text);
-  return problems.map(({ text }) => text);
+  const client = await session.cib();
+  const problems: string[] = [];
+  const send = async (): Promise<void> => {
+    if (session.previews) return;
+    session.say('info', `ordering ${ids.join(', ')} to restart`);
+    const result = await restartResources(client, await waiterOf(session), { ids });
+    for (const text of result.warnings) session.say('warning', text);
+    problems.push(...result.problems.map(({ text }) => text));
+  };
+  await operate(session, (cib) => ({ cib, restarted: ids, send }), {
+    intents: ids.map((id) => ({ kind: 'restart', id })),
+  });
+  return problems;
 }
 
 async function start(session: Session, ids: readonly string[]): Promise<string[]> {
@@ -78,6 +80,7 @@ async function start(session: Session, ids: readonly string[]): Promise<string[]
   };
   const isDone = (cluster: Cluster): boolean => downIn(cluster).length + busyAmong(cluster, ids).length === 0;
   const isSet = await setMeta(session, ids, 'target-role', 'Started');
+  if (isSet && session.previews) return [];
   const down = isSet ? downIn(await idleCluster(session, isDone)) : ids;
   return down.map((id) => `${id} did not start: see \`crm resource why ${id}\``);
 }

@@ -54,7 +54,11 @@ async function setRole(session: Session, words: readonly string[], role: string)
   }
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
   const targets = metaTargets(workspace, selectResources(workspace, words, 'named'), 'target-role');
-  const failed = await changeAttribute(session, { set: 'meta_attributes', name: 'target-role' }, new Map(targets.map((id) => [id, name])));
+  const failed = await changeAttribute(
+    session,
+    { set: 'meta_attributes', name: 'target-role' },
+    new Map(targets.map((id) => [id, name])),
+  );
   if (failed) return failed;
   return { goals: ids.map((id) => ({ kind: role === 'Promoted' ? 'promote' : 'demote', id })) };
 }

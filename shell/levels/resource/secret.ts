@@ -49,7 +49,7 @@ async function refuseMask(session: Session, id: string, name: string, value: str
     throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
 }
 
-async function run(request: Request, session: Session): Promise<CommandResult> {
+async function run(request: Request, session: Session): Promise<CommandResult | undefined> {
   const { action, name, value } = request;
   const id = await selectedOne(session, request.resource);
   if (value !== undefined && MASK.test(value)) await refuseMask(session, id, name, value);

@@ -18,10 +18,20 @@ const CHANGES = {
   activate: ['standby', 'false'],
 } as const;
 
-async function change(session: Session, ticket: string, name: string, value?: string): Promise<CommandResult<never> | undefined> {
+async function change(
+  session: Session,
+  ticket: string,
+  name: string,
+  value?: string,
+): Promise<CommandResult<never> | undefined> {
   const { changeTicket } = await import('../../../tools/crm_ticket/perform.js');
   const { force } = session.options;
-  const request = { ticket, force, set: new Map(value === undefined ? [] : [[name, value]]), unset: value === undefined ? [name] : [] };
+  const request = {
+    ticket,
+    force,
+    set: new Map(value === undefined ? [] : [[name, value]]),
+    unset: value === undefined ? [name] : [],
+  };
   const refusal = await changeTicket(await committingCib(session), request, session.now());
   if (refusal) showOutput(session, false, { errors: refusal });
   return refusal && { failed: true, reason: 'refused' };

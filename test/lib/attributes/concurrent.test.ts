@@ -7,13 +7,13 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { FileClient } from '../../../lib/clients/cib/file.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
 import { withCall } from '../../../lib/clients/cib/forced.js';
-import { setAttribute } from '../../../tools/crm_resource/attributes/set.js';
-import type { ResourceJob } from '../../../tools/crm_resource/job.js';
+import { editAttributes } from '../../../lib/editing/operations.js';
+import { changeBy, Transaction } from '../../../lib/editing/transaction.js';
 import { CibFile } from '../../harness/cib-file.js';
 
 type Writer = (client: CibClient, value: string, id?: string) => Promise<void>;
 
-const report = { note() {}, error() {}, show() {} };
+const report = { note() {}, warn() {}, error() {} };
 
 const attribute =
   (place: AttributeLocation): Writer =>
@@ -24,8 +24,10 @@ const parameter =
   (set: string): Writer =>
   async (client, value, pairId) => {
     const cib = (await queryCib(client)).clone();
-    const job = { client, cib, report, request: { attribute: { set, name: 'x', pairId } } };
-    await setAttribute(job as unknown as ResourceJob, unpack(cib, { now: 0 }).resourcesById.get('p')!, value);
+    const resource = unpack(cib, { now: 0 }).resourcesById.get('p')!;
+    const targets = [{ set, name: 'x', pairId, resource, id: 'p', value }];
+    const change = await changeBy(client, (base) => editAttributes(base, targets, {}, []));
+    await new Transaction(client, change, { now: () => new Date(0), checks: 'none' }).commit();
   };
 
 const WRITERS: Record<string, Writer> = {

@@ -6,7 +6,6 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resourcesIn } from '../../../cib/view/view.js';
-import type { Element } from '../../../cib/xml/element.js';
 import { updateAttribute } from '../../../lib/attributes/edit.js';
 import { findNode } from '../../../lib/attributes/node.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
@@ -14,7 +13,8 @@ import { FileClient } from '../../../lib/clients/cib/file.js';
 import { withCall } from '../../../lib/clients/cib/forced.js';
 import { setAttribute } from '../../../lib/editing/edits.js';
 import { changeCib } from '../../../lib/editing/workspace.js';
-import { changeAttribute } from '../../../tools/crm_resource/attributes/holds.js';
+import { setCommand } from '../../../tools/crm_resource/attributes/change.js';
+import { Report } from '../../../tools/crm_resource/report.js';
 import type { ResourceJob } from '../../../tools/crm_resource/job.js';
 import { CibFile } from '../../harness/cib-file.js';
 import { runCommandLine } from '../../harness/command-line.js';
@@ -70,7 +70,7 @@ t.test('a remote node from a template is found', async (t) => {
   t.same(await findNode(await given().open(), 'far'), { id: 'far', remote: true });
 });
 
-const quiet = { note: () => {}, error: () => {} };
+const quiet = { note: () => {}, warn: () => {}, error: () => {} };
 const N2 = { section: 'nodes', nodeId: '2' } as const;
 
 t.test('a shared node attribute is set without quorum', async (t) => {
@@ -105,22 +105,22 @@ t.test('an edit is repeated after a conflicting write', async (t) => {
 t.test("another client's change is not a side effect of crm_resource", async (t) => {
   const { cib, open } = given();
   const client = await open();
-  const warnings = [] as string[];
-  const base = (await client.call({ operation: 'query' })).output;
-  const job = {
+  const report = new Report(false);
+  const { output, version } = await client.call({ operation: 'query' });
+  const base = output!.clone();
+  await changeCib(client, (root) => {
+    for (const { id, element } of resourcesIn(root)) if (id === 'q') setAttribute(element, 'instance_attributes', ['x', '1']);
+  });
+  await setCommand({
     cib: base,
+    version,
     client,
+    report,
     context: { now: () => new Date() },
-    report: { error: (text: string) => warnings.push(text) },
-    request: { attribute: { set: 'instance_attributes', name: 'x' } },
-    resource: unpack(base as Element, { now: 0 }).resourcesById.get('p'),
-  };
-  await changeAttribute(job as unknown as ResourceJob, () =>
-    changeCib(client, (root) => {
-      for (const { id, element } of resourcesIn(root))
-        if (id === 'p' || id === 'q') setAttribute(element, 'instance_attributes', ['x', '1']);
-    }).then(() => {}),
-  );
+    request: { attribute: { set: 'instance_attributes', name: 'x' }, newValue: '1' },
+    resource: unpack(base, { now: 0 }).resourcesById.get('p'),
+  } as unknown as ResourceJob);
+  t.match(cib.text, 'p-instance_attributes-x');
   t.match(cib.text, 'q-instance_attributes-x');
-  t.same(warnings, []);
+  t.same(report.errors, []);
 });

@@ -31,7 +31,14 @@ async function changeAttribute(job: ResourceJob, value: string | undefined): Pro
 }
 
 /** Other resources can share an attribute only by a template or `id-ref`. */
-async function warnOfSideEffects({ cib: base, client, context, report, request, resource }: ResourceJob): Promise<void> {
+async function warnOfSideEffects({
+  cib: base,
+  client,
+  context,
+  report,
+  request,
+  resource,
+}: ResourceJob): Promise<void> {
   if (client.verifies) return;
   if (!base.child('configuration')?.some((element) => element.name === 'template' || element.has('id-ref'))) return;
   const { readCurrent } = await import('../../../lib/editing/workspace.js');

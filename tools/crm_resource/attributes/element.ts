@@ -1,8 +1,8 @@
 import { guardedRequest } from '../../../cib/patch/guarded.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { Configuration } from '../../../lib/editing/workspace.js';
 import { rejectAsOutdated, retrying } from '../../../lib/clients/cib/retry.js';
+import { Configuration } from '../../../lib/editing/workspace.js';
 import type { ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
 

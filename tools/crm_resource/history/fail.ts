@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { ResourceJob } from '../job.js';
 import { historyName, routeTo, unreachable } from '../../../lib/editing/operations.js';
+import type { ResourceJob } from '../job.js';
 
 /** Inject a resource failure. On a CIB file or shadow copy this is a dry run. */
 export async function fail({ request, node, report, resource, context, client }: ResourceJob): Promise<undefined> {

@@ -3,10 +3,10 @@ import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Context } from '../../../lib/command/context.js';
+import { checksOf, checksRemark } from '../../../lib/editing/operations.js';
 import { element } from '../../../lib/status/xml/make.js';
 import type { ClusterJob } from '../job.js';
 import type { Report, View } from '../report.js';
-import { checksOf, checksRemark } from '../../../lib/editing/operations.js';
 
 /**
  * Show whether resources run, and which settings prevent it. Beyond Pacemaker's output, JSON and -V add the scheduler's
@@ -62,7 +62,8 @@ function resourceView(resource: Resource, node: Node | undefined): View {
   const place = node ? ` on host ${node.name}` : '';
   const attributes = node ? { running_on: running ? node.name : undefined } : { running };
   return {
-    text: () => `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text && `${checks.text}\n`}`,
+    text: () =>
+      `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text && `${checks.text}\n`}`,
     xml: () => [element('reason', attributes, checks.xml)],
   };
 }
@@ -76,7 +77,8 @@ function entry(resource: Resource, node: Node | undefined): View {
   const running = isRunningOn(resource, undefined);
   const place = node ? ` on host ${node.name}` : '';
   return {
-    text: () => `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text && `${checks.text}\n`}`,
+    text: () =>
+      `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text && `${checks.text}\n`}`,
     xml: () => [element('resource', { id: resource.id, running, host: node?.name }, checks.xml)],
   };
 }

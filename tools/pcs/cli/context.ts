@@ -8,8 +8,8 @@ import type { Context } from '../../../lib/command/context.js';
 import { NO_DAEMONS } from '../../../lib/command/daemons.js';
 import type { TransactionSettings } from '../../../lib/editing/transaction.js';
 import {
-  type Committed,
   byRequest,
+  type Committed,
   changeBy,
   committingClient,
   type RemovalPolicy,

@@ -6,7 +6,6 @@ import { impactText } from '../../../lib/editing/impact.js';
 import {
   admit,
   diffLines,
-  exceedsOneCommit,
   type Plan,
   planIdText,
   planOfPreview,
@@ -34,7 +33,7 @@ async function rehearse(
   const onCopy = context.onCopy(copy, report);
   const answer = (await command.run(words, onCopy)) ?? undefined;
   const plan = await planOfPreview(copy, { now, env: context.env, ifPlan: context.value('if-plan') });
-  return { answer, plan, isOneCommit: onCopy.writes === 1 && copy.writes > 0 && !exceedsOneCommit(copy, plan) };
+  return { answer, plan, isOneCommit: onCopy.writes === 1 && copy.writes === 1 && !plan.diff?.status().length };
 }
 
 const planLines = ({ diff, impact }: Plan): string[] =>

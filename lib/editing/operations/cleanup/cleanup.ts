@@ -39,7 +39,10 @@ export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, re
   if (backend === 'file') {
     const send = async (): Promise<void> => {
       if (resources) return cleanEach(wanted, remarks, undefined);
-      remarks.push({ code: 'note', text: `Dry run: skipping clean-up of ${node?.name ?? 'all nodes'} due to CIB_file` });
+      remarks.push({
+        code: 'note',
+        text: `Dry run: skipping clean-up of ${node?.name ?? 'all nodes'} due to CIB_file`,
+      });
     };
     return { cib: state.cib, send };
   }
@@ -48,7 +51,9 @@ export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, re
   if (backend === 'preview') skip('The resources would be probed again; this assumes that the probes find no change');
   if (backend === 'shadow') {
     for (const name of resources?.keys() ?? ['all resources'])
-      skip(`Cleaned up ${name} on ${node?.name ?? 'all nodes'} in shadow copy ${shadow} only; the cluster is unchanged`);
+      skip(
+        `Cleaned up ${name} on ${node?.name ?? 'all nodes'} in shadow copy ${shadow} only; the cluster is unchanged`,
+      );
   }
   if (backend !== 'live') return edits;
   return {

@@ -13,7 +13,8 @@ import { OperationFailed } from '../../operation.js';
  */
 export function routeTo(node: Node): ResourceRoute {
   const route = findRoute(node);
-  if (!route) throw new OperationFailed('ENXIO', `No cluster connection to Pacemaker Remote node ${node.name} detected`);
+  if (!route)
+    throw new OperationFailed('ENXIO', `No cluster connection to Pacemaker Remote node ${node.name} detected`);
   return route;
 }
 

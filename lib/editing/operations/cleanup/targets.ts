@@ -3,7 +3,11 @@ import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { hashOrder } from '../../../../cib/order/hash.js';
 
 /** The pairs of primitive and node to clean up. */
-export function cleanupTargets(resource: Resource, node: Node | undefined, force: boolean): (readonly [Resource, Node])[] {
+export function cleanupTargets(
+  resource: Resource,
+  node: Node | undefined,
+  force: boolean,
+): (readonly [Resource, Node])[] {
   if (resource.children.length > 0) return resource.children.flatMap((child) => cleanupTargets(child, node, force));
   const nodes = node ? [node] : nodesFor(resource, force).filter(({ online }) => online);
   return nodes.map((each) => [resource, each] as const);

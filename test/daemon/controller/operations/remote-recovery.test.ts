@@ -1,8 +1,7 @@
 import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import type { ControllerClient } from '../../../../lib/clients/controller/controller.js';
-import { Cleaner, type HistoryDaemons } from '../../../../tools/crm_resource/history/cleaner.js';
-import { Report } from '../../../../tools/crm_resource/report.js';
+import { Cleaner, type HistoryDaemons } from '../../../../lib/editing/operations/cleanup/cleaner.js';
 import { meta } from '../../../harness/cib.js';
 import { DEAF } from '../../../simulator/agents.js';
 import { device, monitor, prefers, Scene, service } from '../scene.js';
@@ -31,7 +30,7 @@ async function run(scene: Scene, command: 'cleanup' | 'refresh', only?: string):
     controller: { forget },
     attributes: { clearFailures: async () => {} },
   } as unknown as HistoryDaemons;
-  const cleaner = new Cleaner(daemons, cluster, new Report(true));
+  const cleaner = new Cleaner(daemons, cluster, []);
   if (command === 'cleanup') await cleaner.cleanFailures(cluster.nodes, undefined, {});
   else await cleaner.refreshAll(cluster.nodes, undefined);
   const log = await scene.pass();

@@ -51,7 +51,7 @@ const linesOf = ({ effects }: Impact): string[] =>
 async function planned(cluster: SteppedCluster): Promise<string[]> {
   const { client, waiter } = cluster.direct();
   const preview = await PreviewClient.of(client, waiter.now);
-  const impact = await restartImpact(preview, { ids: ['a'] }, waiter.now());
+  const impact = await restartImpact(preview, preview.cib, ['a'], waiter.now());
   t.equal(preview.writes, 0);
   return linesOf(impact);
 }

@@ -1,8 +1,7 @@
 import t from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { Cleaner, failuresOn, type HistoryDaemons } from '../../../tools/crm_resource/history/cleaner.js';
-import type { Report } from '../../../tools/crm_resource/report.js';
+import { Cleaner, failuresOn, type HistoryDaemons } from '../../../lib/editing/operations/cleanup/cleaner.js';
 import { cibWith, pairs, primitive } from '../../harness/cib.js';
 
 const WEB = 'class="ocf" provider="pacemaker" type="Dummy"';
@@ -35,7 +34,7 @@ async function refreshed(hostState: string): Promise<string[]> {
     if (resource === 'web') places.push(remote ?? node);
   };
   const daemons = { controller: { forget }, attributes: { clearFailures: async () => {} } };
-  await new Cleaner(daemons as unknown as HistoryDaemons, cluster, {} as Report).refreshAll(cluster.nodes, undefined);
+  await new Cleaner(daemons as unknown as HistoryDaemons, cluster, []).refreshAll(cluster.nodes, undefined);
   return places.sort();
 }
 

@@ -1,0 +1,77 @@
+/** `resource move --clear`. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { CibError } from '../../../cib/result/error.js';
+import { liveSource } from '../../../lib/clients/cib/client.js';
+import { busyAmong, missedGoal, stateIn } from '../../../lib/editing/live.js';
+import {
+  type CheckedMove,
+  checkMove,
+  clearMove,
+  type MoveObstacle,
+  MoveRefused,
+} from '../../../lib/editing/locations.js';
+import type { Operation } from '../../../lib/editing/operation.js';
+import type { CommitEdits } from '../../../lib/editing/workspace.js';
+import { withSignalCleanup } from '../../../lib/os/before-signal.js';
+import { onCancel } from '../../interruption.js';
+import type { CommandResult } from '../../level.js';
+import { failure, remarks } from '../../result.js';
+import type { Session } from '../../session.js';
+import { idleCluster } from '../../wait.js';
+import { commitNow, operate } from '../edits.js';
+
+const OBSTACLES: Readonly<Record<MoveObstacle, string>> = {
+  unmanaged: 'is unmanaged',
+  'not-running': 'is not running',
+  'affects-others': 'would affect other resources',
+  'not-moved': 'would not move, because of other constraints',
+  'moves-back': 'would move back without its constraint: it needs more stickiness, or a move without --clear',
+};
+
+export async function moveAndClear(
+  session: Session,
+  [id = '', ...others]: readonly string[],
+  node: string | undefined,
+  lifetime: string | undefined,
+): Promise<CommandResult> {
+  const client = await session.cib();
+  if (others.length > 0 || lifetime !== undefined)
+    throw new CibError('EINVAL', '--clear takes one resource, and no lifetime');
+  if (!liveSource(client)) throw new CibError('ENOTCONN', '--clear waits for the move, and so needs a running cluster');
+  if (session.options.rollbackOnFailure)
+    throw new CibError('ENOTSUP', '--rollback-on-failure cannot cover the two commits of --clear');
+  const explain = (error: unknown): never => {
+    throw error instanceof MoveRefused ? new CibError('ECANCELED', `${id} ${OBSTACLES[error.obstacle]}`) : error;
+  };
+  const move = { client, id, node, promoted: false, strict: false, now: session.now };
+  const intents = [{ kind: 'move', id } as const];
+  let checked: CheckedMove | undefined;
+  const operation: Operation = async (cib) =>
+    (checked = await checkMove(move, await stateIn(cib, client, session.now())));
+  try {
+    await operate(session, operation, { intents }).catch(explain);
+  } catch (error) {
+    if (!(error instanceof CibError) || error.code !== 'already') throw error;
+    return remarks(`${id} already runs on ${node}`);
+  }
+  if (!checked || session.previews) return {};
+  const { goal } = checked;
+  let isLeft = true;
+  const warn = async (): Promise<void> => {
+    if (isLeft) session.say('warning', `the constraint stays until \`crm resource clear ${id}\``);
+    isLeft = false;
+  };
+  onCancel(warn);
+  const hasMoved = (cluster: Cluster): boolean => !missedGoal(cluster, goal) && busyAmong(cluster, [id]).length === 0;
+  // The plan id is that of the move.
+  const commit: CommitEdits = (edits) => commitNow(session, edits, { intents, settings: { ifPlan: undefined } });
+  try {
+    await withSignalCleanup(() => idleCluster(session, hasMoved), warn);
+    const removed = await clearMove(move, checked, commit).catch(explain);
+    isLeft = false;
+    if (!removed) return failure(`${id} did not move, and its constraint was removed: see \`crm resource why ${id}\``);
+    return { ...remarks(`${id} was moved, and its constraint was removed`), goals: [goal] };
+  } finally {
+    await warn();
+  }
+}
