@@ -16,7 +16,11 @@ const whenCarried = (code: string): Edit =>
 const IGNORES_INPUTS = edit(WAITING, '...following, ', '');
 const IGNORES_PARTNERS = edit(WAITING, 'hold(colocatedOn(resource, action.node), operation);', '');
 const WAITS_FOR_ALL = edit(DC, 'this.carryOverIfOutdated();', ';');
-const NO_PENDING_ENTRY = edit('daemon/controller/dc/in-flight.js', 'CHANGES_STATE.test(task)', 'false');
+const NO_PENDING_ENTRY = edit(
+  'daemon/controller/dc/in-flight.js',
+  "changesRole(task) || task.startsWith('reload')",
+  'false',
+);
 const FREES_SLOTS = whenCarried('this.running.loads.clear();');
 const TOO_EARLY = /has not waited/;
 const STILL_DOWN = /is still down, but is not tied/;
@@ -201,7 +205,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'a ban is a reason to stop at once',
     'a ban does not stop a healthy resource whose start waits',
     TOO_EARLY,
-    edit('lib/scheduler/graph/deferral.js', '|| mustStop(action)', '|| hasOwnCause(action)'),
+    edit('lib/scheduler/graph/urgency.js', '|| mustStop(action)', '|| hasOwnCause(action)'),
   ),
   mutant(
     'a full node is no tie',
@@ -225,7 +229,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'a shutdown waits until its escalation',
     'the stops for a shutdown wait for only half of shutdown-escalation',
     /the node has shut down/,
-    edit('lib/scheduler/graph/deferral.js', 'node.shutdown && epoch', 'false && epoch'),
+    edit('lib/scheduler/graph/urgency.js', 'node.shutdown && epoch', 'false && epoch'),
   ),
   mutant(
     'a fencing is repeated',

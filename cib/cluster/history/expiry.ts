@@ -1,5 +1,4 @@
 import { int } from '../../number/int.js';
-import type { Element } from '../../xml/element.js';
 import { epoch, recheckBy } from '../context.js';
 import { failures } from '../failcounts.js';
 import { toSeconds } from '../interval.js';
@@ -7,6 +6,7 @@ import { note } from '../log.js';
 import { findNode } from '../nodes.js';
 import { compareDigests, needsHostName } from '../operations/digest.js';
 import { Execution, Exit, type HistoryOperation } from './operation.js';
+import { callOf } from './order.js';
 
 /** Probe results that report a state rather than a failure, and so never expire. */
 const PROBE_RESULTS = new Set<number>([
@@ -61,7 +61,6 @@ function recheckAtExpiry({ resource: { cluster }, probe, exit }: HistoryOperatio
 function awaitsRecovery({ resource, xml, task, intervalMs }: HistoryOperation): boolean {
   const applies = (resource.isRemoteConnection && intervalMs > 0) || task.startsWith('migrate_');
   if (!applies || !resource.cluster.safeguards) return false;
-  const callOf = (entry: Element): number => int(entry.get('call-id'), -1);
   return !xml.parent?.elements('lrm_rsc_op').some((entry) => callOf(entry) > callOf(xml));
 }
 

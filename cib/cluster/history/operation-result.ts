@@ -20,6 +20,7 @@ import { addArriving, afterMigrateTo } from './migration.js';
 import { confineToNode, lacksSecret } from './missing-secret.js';
 import type { HistoryProgress } from './node.js';
 import { Execution, Exit, type HistoryOperation, historyKey, intervalOf, readOperation } from './operation.js';
+import { callOf } from './order.js';
 import { hasPassed } from './passed-failure.js';
 import { remapResult } from './remap.js';
 import { changeTime, exitText, resultText } from './text.js';
@@ -59,7 +60,6 @@ function applyInFlight(operation: HistoryOperation, progress: HistoryProgress): 
 function followsRecovery({ task, xml }: HistoryOperation, { lastFailure }: HistoryProgress): boolean {
   if (!lastFailure) return false;
   if (task !== 'stop' && task !== 'demote') return true;
-  const callOf = (entry: Element): number => int(entry.get('call-id'), -1);
   const later = xml.parent?.elements('lrm_rsc_op').filter((entry) => callOf(entry) > callOf(lastFailure)) ?? [];
   return callOf(lastFailure) >= 0 && later.some((entry) => intervalOf(entry) > 0);
 }

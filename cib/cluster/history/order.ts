@@ -4,6 +4,9 @@ import type { Element } from '../../xml/element.js';
 import { type ClusterLog, configError } from '../log.js';
 import type { Cluster } from '../model/cluster.js';
 
+/** An entry's call id; -1 while the operation is pending. */
+export const callOf = (entry: Element | undefined): number => int(entry?.get('call-id'), -1);
+
 /**
  * Compares two history entries: positive if `a` is newer, negative if `b` is, 0 if unknown. It uses call ids on one
  * node, timestamps across nodes, and transition numbers if an entry is pending.
@@ -14,8 +17,8 @@ export function compareAge(a: Element, b: Element, logger: ClusterLog): number {
     configError(logger, 'pe__is_newer_op', `Duplicate lrm_rsc_op entries named ${a.id}`, { code: 'status-invalid' });
     return 0;
   }
-  const callA = int(a.get('call-id'), -1);
-  const callB = int(b.get('call-id'), -1);
+  const callA = callOf(a);
+  const callB = callOf(b);
   if (callA === -1 && callB === -1) return 0;
   if (sameNode && callA >= 0 && callA < callB) return -1;
   if (sameNode && callB >= 0 && callA > callB) return 1;

@@ -259,3 +259,7 @@ export interface Ordering {
   /** The id of the `rsc_order` that it comes from, if any. */
   constraint: string | undefined;
 }
+
+const ROLE_CHANGES = new Set(['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from']);
+
+export const changesRole = (task: string): boolean => ROLE_CHANGES.has(task);

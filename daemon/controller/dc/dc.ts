@@ -211,7 +211,7 @@ export class Dc {
     const id = String(node?.id ?? name);
     this.outbox.write([unfenced(id), ...migrationsEnded(id)], 'optional');
     if (!node) return;
-    this.recalculate('Node unfenced', '', this.fencing.unfences(name) ? 'recheck' : 'restart');
+    this.recalculate('Node unfenced', '', this.fencing.targets(name, true) ? 'recheck' : 'restart');
   }
 
   private fencingEnded(action: GraphAction, completion: CompletionAction): void {

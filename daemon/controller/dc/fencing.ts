@@ -97,15 +97,9 @@ export class FencingRequests {
     }));
   }
 
-  targets(name: string): boolean {
+  targets(name: string, isUnfencing = false): boolean {
     return [...this.attempts.values()].some(
-      ({ request }) => request.action !== 'on' && isSameName(request.target, name),
-    );
-  }
-
-  unfences(name: string): boolean {
-    return [...this.attempts.values()].some(
-      ({ request }) => request.action === 'on' && isSameName(request.target, name),
+      ({ request }) => (request.action === 'on') === isUnfencing && isSameName(request.target, name),
     );
   }
 

@@ -1,11 +1,11 @@
 /** What the DC adds to the scheduler's input, so that it plans around the actions that have been sent. */
+
 import { SENT_ACTION, type SentAction } from '../../../cib/cluster/history/in-flight.js';
+import { changesRole } from '../../../cib/cluster/model/action.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { recordPending } from '../operations/lost.js';
 import type { GraphAction } from '../transition/graph.js';
-
-const CHANGES_STATE = /^(?:start|stop|promote|demote|migrate_to|migrate_from|reload|reload-agent)$/;
 
 /** The action's task, or else `probe`, `fencing` or `unfencing`. */
 export function operationOf({ kind, task, interval, parameters }: GraphAction): string {
@@ -38,6 +38,6 @@ export function inFlight(action: GraphAction, key: string, now: number, isFull: 
   return [
     { operation: 'create', section: 'status', input: new Element(SENT_ACTION, { ...sent }) },
     // The node's own entry may be late, or erased.
-    ...(CHANGES_STATE.test(task) ? recordPending(action, key, now) : []),
+    ...(changesRole(task) || task.startsWith('reload') ? recordPending(action, key, now) : []),
   ];
 }

@@ -9,7 +9,7 @@
 
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { Exit } from '../../../cib/cluster/history/operation.js';
-import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
+import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -23,7 +23,6 @@ import { hasFailed, historyEntries, type OperationResult } from './entry.js';
 import { agentName } from './metadata.js';
 import {
   adoptParameters,
-  callOf,
   dateAfterEarlierResults,
   findsActive,
   isStopped,

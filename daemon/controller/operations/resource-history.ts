@@ -1,7 +1,8 @@
 /** One resource's history on one node, and the rules for entries that would mislead the scheduler if they stayed. */
+
 import { keepDigests, leaveDigests } from '../../../cib/cluster/history/kept-digests.js';
 import { Exit, effectiveExit, MAY_BE_PROMOTED } from '../../../cib/cluster/history/operation.js';
-import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
+import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { failureIdentity, PASSED_FAILURE } from '../../../cib/cluster/history/passed-failure.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -36,9 +37,6 @@ export interface ResourceHistory {
   /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which must be written to the CIB too. */
   lockedAt: number | undefined;
 }
-
-/** An entry's call id; -1 while the operation is pending. */
-export const callOf = (entry: Element | undefined): number => int(entry?.get('call-id'), -1);
 
 /** Whether the last operation was a successful stop, or a probe that found nothing. */
 export function isStopped({ entries }: ResourceHistory, resource: string): boolean {

@@ -1,10 +1,10 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { Exit } from '../../../cib/cluster/history/operation.js';
+import { changesRole } from '../../../cib/cluster/model/action.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import type { GraphAction, GraphResource, Holding } from './graph.js';
 
 const ACTIVATING = new Set(['start', 'migrate_from', 'promote']);
-const HOLDING = new Set([...ACTIVATING, 'stop', 'migrate_to', 'demote']);
 
 const isNamed = ({ id, longId }: GraphResource, { resource }: Holding): boolean =>
   resource === id || resource === longId;
@@ -58,7 +58,7 @@ export class Interlock {
   /** Enters an action of an earlier transition. Until it has ended, its resource may have the role before or after it. */
   carry(action: GraphAction): void {
     const { kind, task } = action;
-    if (kind === 'resource' && HOLDING.has(task)) this.set(action, task === 'promote' || task === 'demote');
+    if (kind === 'resource' && changesRole(task)) this.set(action, task === 'promote' || task === 'demote');
   }
 
   /** @param hasSucceeded also true for a failure with `on-fail=ignore` */

@@ -2,19 +2,18 @@
  * Compares the pending actions of a lab copy and its original. They can differ because the copy's operation history
  * begins with probes.
  */
+import { changesRole } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { type Fault, matchesOperation } from '../../agents/stand-ins/model.js';
 import { recordedId } from '../../scenarios/observed/resources.js';
-
-const ROLE_CHANGES = ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
 
 function pendingActions(cluster: Cluster, faults: readonly Fault[]): Set<string> {
   const operations = primitivesOf(cluster)
     .filter(({ removed }) => !removed)
     .flatMap((primitive) =>
       primitive.actions.flatMap(({ task: action, node, runnable, optional, pseudo }) =>
-        node && runnable && !optional && !pseudo && ROLE_CHANGES.includes(action)
+        node && runnable && !optional && !pseudo && changesRole(action)
           ? { resource: recordedId(primitive), action, node: node.name }
           : [],
       ),

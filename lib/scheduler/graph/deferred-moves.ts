@@ -7,8 +7,9 @@ import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
-import { awaitActions, interrupts, recoveryActions, withInputs } from './deferral.js';
+import { awaitActions, interrupts } from './deferral.js';
 import { Flow } from './flow.js';
+import { recoveryActions, withInputs } from './urgency.js';
 
 const connects = ({ task, resource, pseudo }: Action): boolean =>
   task === 'start' && !pseudo && resource?.isRemoteConnection === true && !resource.container;

@@ -9,16 +9,8 @@ import type { Graph } from '../../../cib/cluster/model/graph.js';
 import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import {
-  activates,
-  awaitActions,
-  interrupts,
-  mayChangePlan,
-  ownerOf,
-  urgentActions,
-  withAnnouncement,
-  withColocated,
-} from './deferral.js';
+import { activates, awaitActions, interrupts, mayChangePlan, ownerOf, withAnnouncement } from './deferral.js';
+import { urgentActions, withColocated } from './urgency.js';
 
 export function deferStarts(cluster: Cluster, { synapses }: Graph): void {
   if (!cluster.safeguards || !synapses.some(({ action }) => activates(action))) return;

@@ -6,7 +6,8 @@
 import { awaitedOperations } from '../../../cib/cluster/history/in-flight.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
-import { awaitActions, interrupts, mayChangePlan, overlaps, urgentActions, withAnnouncement } from './deferral.js';
+import { awaitActions, interrupts, mayChangePlan, overlaps, withAnnouncement } from './deferral.js';
+import { urgentActions } from './urgency.js';
 
 export function deferStops(cluster: Cluster, { synapses }: Graph): void {
   if (!cluster.safeguards || !synapses.some(({ action }) => interrupts(action))) return;

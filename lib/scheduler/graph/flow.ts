@@ -1,13 +1,11 @@
 /** Walks in a finished graph. */
-import type { Action } from '../../../cib/cluster/model/action.js';
+import { type Action, changesRole } from '../../../cib/cluster/model/action.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import { bundleOf, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { interrupts, withAnnouncement } from './deferral.js';
 
-const CHANGES: ReadonlySet<string> = new Set(['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from']);
-
-export const changesPrimitive = ({ task, resource }: Action): boolean => CHANGES.has(task) && isPrimitive(resource);
+export const changesPrimitive = ({ task, resource }: Action): boolean => changesRole(task) && isPrimitive(resource);
 
 export class Flow {
   readonly actions: readonly Action[];

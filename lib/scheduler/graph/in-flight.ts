@@ -11,9 +11,10 @@ import type { Graph } from '../../../cib/cluster/model/graph.js';
 import { isPrimitive, outermost } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { mayRunOnGuest } from '../actions/fence-order.js';
-import { activates, boundInterruptions, interrupts, recoveryActions, shutdownDeadline } from './deferral.js';
+import { activates, interrupts } from './deferral.js';
 import { changesPrimitive, Flow } from './flow.js';
 import { causesOfRestart, colocatedOn, displacedBy, tiedTo } from './ties.js';
+import { boundInterruptions, recoveryActions, shutdownDeadline } from './urgency.js';
 
 export function withoutWaiting(cluster: Cluster, graph: Graph): Graph {
   const operations = awaitedOperations(cluster);
@@ -50,7 +51,8 @@ function waitingActions(
   const hold = (actions: readonly Action[], operation: OperationInFlight): void => {
     for (const action of actions) if (flow.has(action) && !waiting.has(action)) waiting.set(action, operation);
   };
-  const whole = { cluster, actions: flow.actions, urgent, displaced: displacedBy(cluster, synapses) };
+  const displaced = operations.some(({ task }) => task === 'probe') ? displacedBy(cluster, synapses) : () => [];
+  const whole = { cluster, actions: flow.actions, urgent, displaced };
   for (const operation of operations) {
     const tied = tiedTo(operation, whole);
     const held = tied.filter((action) => !reportsFencing(action, flow));

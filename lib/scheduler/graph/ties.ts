@@ -7,10 +7,11 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, outermost, withAncestors } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isInside } from '../orderings/order.js';
-import { actionsWithin, activates, interrupts, isNamesake, overlaps, ownerOf, urgentActions } from './deferral.js';
+import { actionsWithin, activates, interrupts, isNamesake, overlaps, ownerOf } from './deferral.js';
 import { leadersOf } from './deferred-starts.js';
 import { changesPrimitive } from './flow.js';
 import { routerOf } from './graph-xml.js';
+import { urgentActions } from './urgency.js';
 
 interface WholeGraph {
   readonly cluster: Cluster;
