@@ -1,8 +1,11 @@
+/** The session's connection to the CIB, and the connections beside it, which only query. */
+
 import { CibError } from '../cib/result/error.js';
 import type { CibClient, LiveClient } from '../lib/clients/cib/client.js';
-import { noting } from '../lib/clients/cib/forced.js';
+import { noting, withCall } from '../lib/clients/cib/forced.js';
+import { type Daemons, localDaemons } from '../lib/command/daemons.js';
 import type { Environment, Session } from './session.js';
-import { suppliedCib } from './supply.js';
+import { checkedDaemons, isQuery, suppliedCib } from './supply.js';
 
 /** The CIB that an environment names. A live connection reconnects, so that the shell survives the loss of its node. */
 export async function connect(session: Session, env: Environment, { warnsOfTrials = true } = {}): Promise<CibClient> {
@@ -26,8 +29,26 @@ async function openClient(session: Session, env: Environment, warnsOfTrials: boo
   return warnsOfTrials ? watchingTrials(client, session.now, (text) => session.say('warning', text)) : client;
 }
 
+function refuseChange(): never {
+  throw new CibError('EPERM', 'internal error: this connection may only query; please report this');
+}
+
+/** For the prompt, completion, and a CIB that is not the session's. */
+export async function queryingCib(env: Environment): Promise<CibClient> {
+  const { openCib } = await import('../lib/clients/cib/open.js');
+  const client = await openCib(env, 'crm', undefined, { unchecked: true }).catch(rewordMissingFile);
+  return withCall(client, async (request) => (isQuery(request) ? client.call(request) : refuseChange()));
+}
+
+/** The running cluster, whichever CIB the environment names. */
+export const queryingCluster = (env: Environment): Promise<LiveClient> =>
+  queryingCib({ ...env, CIB_file: undefined, CIB_shadow: undefined }) as Promise<LiveClient>;
+
+export const queryingDaemons = (env: Environment, refuse = refuseChange): Daemons =>
+  checkedDaemons(localDaemons(env, 'crm'), refuse);
+
 /** The tools report a missing CIB file as Pacemaker's do, with the text of `ENXIO`. crm keeps only that code. */
-export function rewordMissingFile(error: unknown): never {
+function rewordMissingFile(error: unknown): never {
   const isMissing = error instanceof CibError && error.code === 'ENXIO' && error.place.file !== undefined;
   throw isMissing ? new CibError('ENXIO', 'No such file or directory', error.place) : error;
 }

@@ -25,7 +25,7 @@ import type { LineChange } from './outcome/change.js';
 import type { Preferences } from './preferences/preferences.js';
 import { askYesOrNo } from './questions.js';
 import type { StagedConflict } from './rebasing.js';
-import { suppliedDaemons, undeclared } from './supply.js';
+import { suppliedDaemons, suppliedRunner } from './supply.js';
 import type { ParseContext } from './syntax/kind.js';
 import type { Editor } from './terminal/editor/editor.js';
 
@@ -116,6 +116,8 @@ export class Session implements SetupContext {
     (part) => (this.env['CIB_user'] ? [] : secretValues(part, this.env)),
   );
   private secretNames = (): RegExp | undefined => SECRET_NAMES;
+  /** The revision of the latest trial that it has committed. */
+  latestTrial: string | undefined;
   private client: Promise<CibClient> | undefined;
   /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
   readonly onCommit = new Map<string, () => void>();
@@ -226,8 +228,8 @@ export class Session implements SetupContext {
   }
 
   /** The CIB that an environment names, or in a dry run its copy. */
-  openCib(env: Environment): Promise<CibClient> {
-    const open = () => connect(this, env);
+  openCib(env: Environment, { warnsOfTrials = true } = {}): Promise<CibClient> {
+    const open = () => connect(this, env, { warnsOfTrials });
     return this.previews?.open(env['CIB_shadow'], open, this.now) ?? open();
   }
 
@@ -275,10 +277,10 @@ export class Session implements SetupContext {
   async runner(login?: Login): Promise<Runner> {
     throwIfInterrupted();
     if (this.isPreviewing) return refuseOutside();
-    if (!allowanceOf(this.effect).hosts) throw undeclared(this, 'run programs on the hosts');
-    if (this.outside.runner) return this.outside.runner;
-    const [{ runnerFor }, preferences] = await Promise.all([import('./ssh.js'), this.preferences()]);
-    return runnerFor(this, preferences, login);
+    return suppliedRunner(
+      this,
+      async () => this.outside.runner ?? (await import('./ssh.js')).runnerFor(this, await this.preferences(), login),
+    );
   }
 
   /**

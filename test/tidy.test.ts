@@ -140,6 +140,21 @@ t.test('front ends write through a transaction that verifies', async (t) => {
   t.same(writers.map(({ path }) => path).sort(), Object.keys(UNVERIFIED));
 });
 
+/** The files of shell/ that open connections. This list may only shrink. */
+const CONNECTING = [
+  'shell/connection.ts',
+  'shell/levels/node/names.ts',
+  'shell/outcome/observe.ts',
+  'shell/session.ts',
+  'shell/ssh.ts',
+];
+
+t.test('a command gets its connections from the session, or ones that only query', async (t) => {
+  const opener =
+    /(?<!\.)\b(?:openCib|connect(?:Attributes|Controller|Fencer)|localDaemons|sshRunner|runnerFor)\(|\bconnect\(session|\/cib\/(?:open|live|file)\.js/;
+  t.same(matching(sources('shell'), opener).sort(), CONNECTING);
+});
+
 t.test('static imports form no cycle', async (t) => {
   const needs = new Map(all.map((source) => [source.path, staticImports(source)]));
   t.same(cyclesOf(needs), []);

@@ -1,4 +1,5 @@
 /** The candidates for an option's value, by its kind. */
+
 import { SECTIONS } from '../../cib/document/sections.js';
 import { PRIMITIVE_META } from '../../cib/options/primitive.js';
 import { ignoreCibError } from '../../cib/result/error.js';
@@ -7,10 +8,10 @@ import { agentName } from '../../cib/view/agent.js';
 import { resourceView, settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { providers, standards, types } from '../../lib/agents/list.js';
-import { openCib } from '../../lib/clients/cib/open.js';
 import type { OptionSpec, ValueKind } from '../../lib/os/arguments/option.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import type { Environment } from '../../lib/os/environment.js';
+import { queryingCib } from '../connection.js';
 import type { Candidate } from '../grammar/expectation.js';
 import { agentsFor } from './agents.js';
 import { OPERATIONS } from './descriptions.js';
@@ -33,7 +34,7 @@ const RESOURCE_ELEMENTS = ['primitive', 'group', 'clone', 'master', 'bundle', 't
 async function cibOf({ args, env }: ValueContext): Promise<Element | undefined> {
   const file = args.value('xml-file');
   const selected = file === undefined ? env : { ...env, CIB_file: file, CIB_shadow: undefined };
-  const client = await openCib(selected, 'completion', undefined, { unchecked: true }).catch(ignoreCibError);
+  const client = await queryingCib(selected).catch(ignoreCibError);
   const result = await client?.call({ operation: 'query' }).catch(ignoreCibError);
   await client?.close();
   return result?.output;

@@ -5,12 +5,12 @@ import { resolve } from 'node:path';
 import { CibError, fromFileError } from '../../cib/result/error.js';
 import { withAbort } from '../../lib/clients/abort.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
-import { localDaemons, NO_DAEMONS } from '../../lib/command/daemons.js';
+import { NO_DAEMONS } from '../../lib/command/daemons.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { COLUMNS } from '../../lib/status/rows/columns.js';
 import { reasonOf } from '../answer/reason.js';
+import { queryingDaemons } from '../connection.js';
 import type { Environment, Outside, Session } from '../session.js';
-import { checkedDaemons } from '../supply.js';
 import type { Answer, CallOptions, Cluster, OpenOptions, RunOptions, Value } from './api.js';
 import {
   CALL_OPTIONS,
@@ -63,7 +63,7 @@ function limitsOfUser(env: Environment): Outside {
     throw new CibError('EACCES', 'this needs more than the CIB, so CIB_user cannot limit it');
   };
   return {
-    daemons: checkedDaemons(localDaemons(env, 'crm'), refuse),
+    daemons: queryingDaemons(env, refuse),
     runner: { run: refuse, copy: refuse, read: refuse, write: refuse },
   };
 }

@@ -5,11 +5,10 @@ import { sectionIn } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { snapshotAgents } from '../../lib/agents/snapshot.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
-import { openCib } from '../../lib/clients/cib/open.js';
 import { withStatus } from '../../lib/editing/impact.js';
 import { Workspace } from '../../lib/editing/workspace.js';
 import type { Environment } from '../../lib/os/environment.js';
-import { rewordMissingFile } from '../connection.js';
+import { queryingCib } from '../connection.js';
 import type { Session } from '../session.js';
 import type { ParseContext } from '../syntax/kind.js';
 
@@ -44,7 +43,7 @@ export async function surroundingsIn(
 export async function emptySurroundings(session: Session): Promise<Surroundings> {
   const file = session.env['CIB_file'];
   if (!file) return surroundingsIn(session, emptyCib());
-  const client = await openCib({ CIB_file: file }, 'crm', undefined, { unchecked: true }).catch(rewordMissingFile);
+  const client = await queryingCib({ CIB_file: file });
   const cib = await queryCib(client).finally(() => client.close());
   const base = emptyCib(cib.get('validate-with'));
   for (const node of sectionIn(cib, 'nodes')?.elements('node') ?? []) {

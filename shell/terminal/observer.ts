@@ -10,13 +10,12 @@ import { ignoreCibError } from '../../cib/result/error.js';
 import { optionValue } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
-import { openLive } from '../../lib/clients/cib/live.js';
 import { isFromDaemon } from '../../lib/clients/cib/touches.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
-import { connectFencer } from '../../lib/clients/fencer/live.js';
 import { failedRollbacks } from '../../lib/editing/journal.js';
 import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
+import { queryingCluster, queryingDaemons } from '../connection.js';
 import type { Session } from '../session.js';
 import { ForeignChanges } from './foreign-changes.js';
 import { type ClusterFacts, fencingText, rollbackText } from './prompt.js';
@@ -135,7 +134,7 @@ export class Observer {
   private isOverdue = ({ deadline }: Trial): boolean => this.session.now().getTime() >= deadline;
 
   private async connect(): Promise<LiveClient> {
-    const client = await openLive(this.session.env, 'crm');
+    const client = await queryingCluster(this.session.env);
     this.client = client;
     this.wasConnected = true;
     client.onClosed(() => {
@@ -149,7 +148,7 @@ export class Observer {
   }
 
   private async listenToFencer(): Promise<void> {
-    const fencer = await connectFencer(this.session.env, 'crm');
+    const fencer = await queryingDaemons(this.session.env).fencer();
     if (this.fencer || this.isClosed) return fencer.close();
     this.fencer = fencer;
     fencer.onClosed(() => {

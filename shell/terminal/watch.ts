@@ -4,11 +4,11 @@ import { spawnSync } from 'node:child_process';
 import { CibError } from '../../cib/result/error.js';
 import { Changes } from '../../lib/clients/cib/changes.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
-import { openCib } from '../../lib/clients/cib/open.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import { clockTextOf } from '../../lib/history/timeline/time.js';
 import { MAX_INPUT_BYTES } from '../../lib/os/fs/read.js';
 import { printable } from '../../lib/os/logging/printable.js';
+import { queryingCluster } from '../connection.js';
 import { type Console, redirected } from '../console.js';
 import { onlyReports } from '../effect.js';
 import type { Session } from '../session.js';
@@ -95,7 +95,7 @@ class Events {
     if (this.source || env['CIB_shadow'] || env['CIB_file']) return;
     let client: LiveClient | undefined;
     try {
-      client = (await openCib(env, 'crm')) as LiveClient;
+      client = await queryingCluster(env);
       const changes = await Changes.of(client);
       client.onClosed(() => {
         this.source = undefined;

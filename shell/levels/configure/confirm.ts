@@ -4,7 +4,6 @@ import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { confirmTrial, pendingTrial, pendingTrialContent } from '../../../lib/clients/cib/trial.js';
 import { withClient } from '../../../lib/clients/with-client.js';
-import { connect } from '../../connection.js';
 import { optional, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -57,7 +56,7 @@ export const ROLLBACK = command({
     if (session.env['CIB_shadow'])
       throw new CibError('EINVAL', 'a shadow copy is in use, and `rollback` acts on the cluster: run `cib use live`');
     try {
-      return await withClient(connect(session, session.env, { warnsOfTrials: false }), (client) =>
+      return await withClient(session.openCib(session.env, { warnsOfTrials: false }), (client) =>
         rollBackPending(session, client, revision),
       );
     } finally {

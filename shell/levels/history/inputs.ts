@@ -35,11 +35,9 @@ async function inputText(session: Session, inputName: string, status: boolean, s
     const { showAll } = await import('../../syntax/printer.js');
     return showAll(parseDocument(input), secret);
   }
-  return withTemporaryCib(session, input, async (cib) => {
-    const { output, status, errorOutput } = await runTool(session, 'crm_mon', ['-1'], { cib });
-    if (status !== 0) throw new CibError('error', `crm_mon exited with code ${status} and said: ${errorOutput.trim()}`);
-    return output;
-  });
+  const { output, status: exit, errorOutput } = await runTool(session, 'crm_mon', ['-1'], inMemory(session, input));
+  if (exit !== 0) throw new CibError('error', `crm_mon exited with code ${exit} and said: ${errorOutput.trim()}`);
+  return output;
 }
 
 /** As `inputText`, for structured output. */
@@ -54,28 +52,12 @@ async function describedInput(
     const printer = new ConfigurationPrinter(parseDocument(input));
     return describeObjects(printer, printer.sorted());
   }
-  return withTemporaryCib(
-    session,
-    input,
-    async (cib) => new Elements((await askTool(session, 'crm_mon', ['-1'], { cib })).elements),
-  );
+  return new Elements((await askTool(session, 'crm_mon', ['-1'], inMemory(session, input))).elements);
 }
 
-/** Runs a function on a temporary CIB file. */
-async function withTemporaryCib<T>(
-  session: Session,
-  text: string,
-  action: (cib: () => Promise<CibClient>) => Promise<T>,
-): Promise<T> {
-  return withTemporaryDirectory('crm-pe-', async (directory) => {
-    const file = join(directory, 'cib.xml');
-    writeFileSync(file, text);
-    const { CIB_shadow: _, ...env } = session.env;
-    const { openCib } = await import('../../../lib/clients/cib/open.js');
-    const client = await openCib({ ...env, CIB_file: file }, 'crm', undefined, { unchecked: true });
-    return action(async () => client).finally(() => client.close());
-  });
-}
+const inMemory = ({ env }: Session, input: string): { cib(): Promise<CibClient> } => ({
+  cib: async () => (await import('../../../lib/clients/cib/memory.js')).memoryClient(input, 'crm', env['CIB_user']),
+});
 
 const STATUS_FLAG = flags('status');
 

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { connectFencer } from '../../../lib/clients/fencer/live.js';
+import { queryingDaemons } from '../../connection.js';
 import { optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
@@ -24,7 +24,7 @@ export const FENCE_DEMO = command({
     const witness = running.find(({ node }) => node !== target)?.node;
     if (target === undefined || witness === undefined)
       throw new CibError('EINVAL', 'fencing requires at least two running nodes');
-    const fencer = await connectFencer(lab.layout.environment(witness, session.env), 'crm');
+    const fencer = await queryingDaemons(lab.layout.environment(witness, session.env)).fencer();
     try {
       if ((await fencer.devices(target)).length === 0)
         throw new CibError('ENXIO', `no fencing device for ${target}: crm configure primitive power stonith:fence_lab`);

@@ -1,16 +1,17 @@
 /** Commands that control the stand-ins (simulated agents) of a lab copy. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { StandInRecord } from '../../../lib/agents/stand-ins/model.js';
 import type { CopyStore } from '../../../lib/agents/stand-ins/store.js';
-import { openLive } from '../../../lib/clients/cib/live.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { addFaults, crash, removeFaults } from '../../../lib/lab/copy/faults.js';
 import type { Lab } from '../../../lib/lab/lab.js';
 import { failureTargets, primitivesNamed, resourcesNamed } from '../../../lib/scenarios/observed/resources.js';
 import { list, object, text } from '../../answer/shape.js';
+import { queryingCluster } from '../../connection.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -39,7 +40,7 @@ function openLabCopy(session: Session): { readonly lab: Lab; readonly store: Cop
 async function loadResource(session: Session, lab: Lab, name: string): Promise<{ cluster: Cluster; id: string }> {
   const { unpack } = await import('../../../cib/cluster/unpack.js');
   const { upgradeConfigured } = await import('../../../cib/upgrade/configured.js');
-  const client = await openLive(lab.layout.clientEnvironment(session.env), 'crm');
+  const client = await queryingCluster(lab.layout.clientEnvironment(session.env));
   const { output } = await client.call({ operation: 'query' }).finally(() => client.close());
   const cluster = unpack((await upgradeConfigured(output as Element)).root, { now: session.now().getTime() });
   const id = onlyResource(new Configuration(cluster.cib), name);

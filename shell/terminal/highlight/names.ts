@@ -1,6 +1,6 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { openCib } from '../../../lib/clients/cib/open.js';
+import { queryingCib } from '../../connection.js';
 import type { Session } from '../../session.js';
 
 /** The ids and node names of a CIB. */
@@ -51,7 +51,7 @@ export class NameCache {
     const { isConfiguring, openWorkspace, env } = this.session;
     if (isConfiguring && openWorkspace) return this.of(openWorkspace.revision, async () => openWorkspace.cib);
     // The session's connection belongs to its commands, which must not wait for this query.
-    const client = await openCib({ ...env }, 'crm', undefined, { unchecked: true });
+    const client = await queryingCib({ ...env });
     try {
       const query = async (noChildren: boolean) =>
         (await client.call({ operation: 'query', options: { noChildren } })).output;

@@ -96,6 +96,16 @@ t.test('apply takes a timer and a comment, and only its revision confirms its tr
   t.match(output, /release 42.*another change is awaiting.*commit \S+ by \w+ confirmed.*another command has/s);
 });
 
+t.test('a safeguard lets a run confirm only its own trial', async (t) => {
+  const script = (value: number) => `printf 'configure\\nproperty batch-limit=${value}\\ncommit confirm 5\\n`;
+  await sh(`${script(7)}' | crm`);
+  for (const safeguard of ['--if-plan 000000000000', '--no-interrupt', '--rollback-on-failure'])
+    t.match(await sh(`crm ${safeguard} configure confirm`), { status: 1, output: /cannot cover/ }, safeguard);
+  t.match(await sh('crm configure confirm'), { status: 0 });
+  t.match(await sh(`${script(8)}confirm\\n' | crm --no-interrupt`), { status: 0, output: /confirmed/ });
+  t.match(await sh('crm --no-interrupt cib dismiss all'), { status: 0 }, 'there is nothing to dismiss');
+});
+
 t.test('a signal rolls back', async (t) => {
   const { output } = await sh(`crm -w configure primitive tried ocf:own:Server params config=good
     crm --rollback-on-failure --soak 1h --probe 'touch $T/probed' configure set tried.params.config better &
