@@ -6,6 +6,7 @@ import { COMPONENTS, unitsToStart, unitsToStop } from '../corosync/stack.js';
 import { hasQuorum, parseQuorumStatus, withoutNodes } from '../corosync/tally.js';
 import { votersIn } from '../corosync/votes.js';
 import { accessTo, PATHS, type PcsdHost, type ProgramResult, type ServiceName } from './host.js';
+import { USE_FORCE } from './report-text.js';
 
 /** Controls the cluster services on this host. */
 
@@ -47,7 +48,7 @@ export async function refuseQuorumLoss(host: PcsdHost): Promise<void> {
   const view = parseQuorumStatus(output, configurationOf(host));
   if (view && (!view.isQuorate || view.members.length === 1 || hasQuorum(withoutNodes(view, [view.self])))) return;
   const subject = view ? 'Stopping' : 'Unable to determine whether stopping';
-  throw new CibError('EBUSY', `${subject} the node will cause a loss of the quorum, use --force to override`);
+  throw new CibError('EBUSY', `${subject} the node will cause a loss of the quorum, ${USE_FORCE}`);
 }
 
 /**

@@ -10,10 +10,6 @@ import { maskedLine } from '../../lib/editing/objects.js';
 import { Configuration } from '../../lib/editing/workspace.js';
 import { runOn, wordsOf } from './commands.js';
 
-/** Warnings that pcs prints because it runs on a file. They are hidden, since the commit goes to the live cluster. */
-const MISLEADING_WARNING =
-  /^A move constraint has been created|^Validation for node existence|the command does not run on a live cluster/;
-
 /**
  * A CIB after pcs has run these lines on it, and their output and warnings.
  * @throws CibError if one fails
@@ -30,10 +26,7 @@ export async function editedBy(
     for (const line of lines) {
       const printed = await runOn(file, wordsOf(line), now);
       const output = printed.output.split('\n').filter(Boolean);
-      remarks.push(
-        ...printed.remarks.filter((remark) => !MISLEADING_WARNING.test(remark)),
-        ...output.map((each) => maskedLine(each, secret)),
-      );
+      remarks.push(...printed.remarks, ...output.map((each) => maskedLine(each, secret)));
     }
   });
   // Forms send secrets back masked, possibly inside a longer value, so restore the originals.

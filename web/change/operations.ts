@@ -19,10 +19,9 @@ import {
 import { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { quoteWords } from '../../lib/command/quote.js';
 import { predict } from '../../lib/editing/impact.js';
-import { heldCopy, unmanagedPart } from '../../lib/editing/live.js';
-import { type Plan, planOfPreview } from '../../lib/editing/transaction.js';
+import { foresee, heldCopy, missedGoal, placementOf, unmanagedPart } from '../../lib/editing/live.js';
+import { errorOf, type Plan, planOfPreview } from '../../lib/editing/transaction.js';
 import { run, wordsOf } from './commands.js';
-import { editedBy } from './edits.js';
 import { blockedMoves, endedRelocations } from './moves.js';
 import { type ChangeRequest, isName, type OperationName } from './request.js';
 import { type Requester, settingsFor } from './review.js';
@@ -66,26 +65,33 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string, node: string 
     ],
     async plan(client, cib, requester) {
       if (resource !== ALL) requireResource(await clusterOf(cib, requester), resource);
-      return planOfCommand(this.words, client, requester);
+      return (await rehearse(this.words, client, requester)).plan;
     },
   }),
   move: (resource, node) => ({
     words: ['resource', 'move', resource, ...(node === undefined ? [] : [node])],
     async plan(client, cib, requester) {
-      requireManaged(await clusterOf(cib, requester), resource);
+      const cluster = await clusterOf(cib, requester);
+      requireManaged(cluster, resource);
       const lasting = ['resource', 'move-with-constraint', ...this.words.slice(2)];
-      const { cib: moved } = await editedBy([quoteWords(lasting)], cib, requester.now);
+      const { cib: moved, plan } = await rehearse(lasting, client, requester);
       const blocked = await blockedMoves(client, { base: cib, cib: moved }, requester.now());
       if (blocked.length > 0) throw new CibError('EINVAL', blocked.join('\n'));
-      await run([...this.words, '--dry-run'], client, requester.now).catch((error: unknown) => {
-        if (!(error instanceof CibError)) throw error;
-        if (/will stay on the same node|is not running/.test(error.message))
-          throw new NeedsConstraint(error.message, quoteWords(lasting));
-        throw new CibError(error.code, /would be refused: (.*)/.exec(error.message)?.[1] ?? error.message);
+      if (plan.refusal) throw errorOf(plan.refusal);
+      await run([...this.words, '--dry-run'], client, requester.now).catch(async (error: unknown) => {
+        const { cluster: settled } = await foresee(client, moved, requester.now());
+        const missed = missedGoal(settled, {
+          kind: 'move',
+          id: resource,
+          node,
+          before: placementOf(cluster, resource),
+        });
+        if (missed !== undefined || !(error instanceof CibError)) throw error;
+        throw new NeedsConstraint(error.message, quoteWords(lasting));
       });
       const remarks = ['A location constraint makes the move, and is then removed.'];
       const notes = endedRelocations(cib, moved, resource).map((id) => `the move also deletes the constraint ${id}`);
-      return { ...(await planOfCommand(lasting, client, requester)), remarks, notes };
+      return { ...plan, remarks, notes };
     },
   }),
   fence: (node) => ({
@@ -112,11 +118,16 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string, node: string 
   }),
 };
 
-async function planOfCommand(words: readonly string[], client: LiveClient, requester: Requester): Promise<Plan> {
+/** Runs a pcs command on a copy of the CIB. */
+async function rehearse(
+  words: readonly string[],
+  client: LiveClient,
+  requester: Requester,
+): Promise<{ cib: Element; plan: Plan }> {
   const settings = settingsFor(requester);
   const copy = await PreviewClient.of(client, settings.now);
   await run(words, copy, requester.now);
-  return planOfPreview(copy, { ...settings, removal: undefined });
+  return { cib: copy.cib, plan: await planOfPreview(copy, { ...settings, removal: undefined }) };
 }
 
 /** A typed line that is one of the operations becomes that operation. */

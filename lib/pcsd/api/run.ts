@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isAllowed, type User } from '../access.js';
 import { PATHS, type PcsdHost } from '../host.js';
+import { LABELS, USE_FORCE } from '../report-text.js';
 import { runPcs } from '../routes/route.js';
 import { API_COMMANDS } from './commands.js';
 import { Parameters } from './parameters.js';
@@ -18,14 +19,8 @@ export interface CommandOutcome {
   readonly result: unknown;
 }
 
-const LABELS = [
-  ['Error: ', 'ERROR'],
-  ['Warning: ', 'WARNING'],
-  ['Deprecation Warning: ', 'DEPRECATION'],
-] as const;
-
 export function report(level: string, text: string, code = 'GENERIC'): ReportData {
-  const force = / use --force to override$/.test(text) ? 'FORCE' : null;
+  const force = text.endsWith(USE_FORCE) ? 'FORCE' : null;
   return {
     severity: { level, force_code: force },
     message: { code, message: text, payload: {} },
@@ -37,8 +32,8 @@ export function report(level: string, text: string, code = 'GENERIC'): ReportDat
 function parseReports(text: string): ReportData[] {
   const lines = text.split('\n').filter(Boolean);
   return lines.map((line) => {
-    const [label, level] = LABELS.find(([start]) => line.startsWith(start)) ?? ['', 'INFO'];
-    return report(level, line.slice(label.length));
+    const [level, label] = Object.entries(LABELS).find(([, start]) => line.startsWith(start)) ?? ['info', ''];
+    return report(level.toUpperCase(), line.slice(label.length));
   });
 }
 

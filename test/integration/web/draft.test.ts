@@ -103,6 +103,28 @@ t.test('a move that cannot happen names the constraint, and leaves nothing', asy
   t.equal(stored(), CIB);
 });
 
+t.test('a lasting constraint is offered only if it would move the resource', async (t) => {
+  const { shell, open } = await setUp(t);
+  const preview = async (line: string) => plan(await open(), { kind: 'commands', lines: [line] }, planner);
+  for (const line of ['configure location a-home a 50: n1', 'configure commit']) await shell.run(line);
+  for (const words of ['a n3', 'a'])
+    t.match(await preview(`resource move ${words}`), {
+      problem: /will stay on the same node/,
+      alternative: { lines: [`resource move-with-constraint ${words}`] },
+    });
+  for (const line of ['configure location a-off-n3 a -inf: n3', 'configure commit']) await shell.run(line);
+  t.match(await preview('resource move a'), { problem: /Unable to move/, alternative: undefined });
+});
+
+t.test('a preview omits the warnings about what pcs cannot check on a file', async (t) => {
+  const { open } = await setUp(t);
+  for (const line of ['resource move-with-constraint a n3', 'constraint location b prefers n2', 'resource delete b']) {
+    const { problem, remarks } = await plan(await open(), { kind: 'commands', lines: [line] }, planner);
+    t.equal(problem, undefined, line);
+    t.notMatch(remarks.join('\n'), /may not move|skipped|live cluster/, line);
+  }
+});
+
 t.test('in maintenance mode, a move and a restart say so, and a group can be pinned', async (t) => {
   const { shell, open } = await setUp(t);
   for (const line of ['configure group g a b', 'configure property maintenance-mode=true', 'configure commit'])

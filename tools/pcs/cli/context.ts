@@ -18,6 +18,7 @@ import {
 } from '../../../lib/editing/transaction.js';
 import { type ConfigurationEditor, type Edits, Workspace } from '../../../lib/editing/workspace.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
+import { ON_BEHALF } from '../../../lib/pcsd/host.js';
 import { type Report, Reports } from '../output/reports.js';
 import { Refused } from './errors.js';
 import { reviewerFor, settingsFor } from './findings.js';
@@ -69,6 +70,11 @@ export class PcsContext {
   get isFileMissing(): boolean {
     const file = this.value('f');
     return !this.copy && file !== undefined && file !== '-' && !existsSync(file);
+  }
+
+  /** Warns of something that the command has not checked. The web UI edits a file, and then checks it on the cluster. */
+  warnOfUnchecked(text: string): void {
+    if (this.isAboutCluster || this.world.env[ON_BEHALF] === undefined) this.reports.warning(text);
   }
 
   /** The context for a dry run on a copy of the CIB. */

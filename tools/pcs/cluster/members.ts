@@ -16,6 +16,7 @@ import { removalSteps } from '../../../lib/hosts/steps/removal.js';
 import { startStep } from '../../../lib/hosts/steps/stack.js';
 import { reasonOn } from '../../../lib/os/processes/host-error.js';
 import { accessTo } from '../../../lib/pcsd/host.js';
+import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { rejectDuplicates } from '../cli/words.js';
@@ -204,7 +205,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
   const nodes = [...all, ...unlisted.filter((name) => isKnown(context, name))];
   await changeHosts(context, 'remove', { nodes }, async (engine) => {
     if (!engine.isForced && (await lossByStopping(engine, names)))
-      throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
+      throw new Refused(`Stopping the node(s) will cause a loss of the quorum, ${USE_FORCE}`);
     await breakTies(engine, root, nodeNames(root));
     const steps = await removalSteps(engine, {
       leaving: names,

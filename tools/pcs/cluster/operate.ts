@@ -11,6 +11,7 @@ import { startStep, stopStep } from '../../../lib/hosts/steps/stack.js';
 import { killPrograms } from '../../../lib/lab/processes.js';
 import { reasonOn } from '../../../lib/os/processes/host-error.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
+import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -171,12 +172,11 @@ async function checkQuorum(context: PcsContext, { nodes, isDirect }: Targets): P
   const results = await onEach(nodes, (node) => viewOf(engine, node));
   if (results.some((result) => result.ok && result.value?.isQuorate)) {
     if ((await lossByStopping(engine, nodes)) === undefined) return;
-    throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
+    throw new Refused(`Stopping the node(s) will cause a loss of the quorum, ${USE_FORCE}`);
   }
   const problems = results.flatMap((result) => (result.ok ? [] : reasonOn(result.node, result.error)));
   if (problems.length === 0) return;
-  const text =
-    'Unable to determine whether stopping the nodes will cause a loss of the quorum, use --force to override';
+  const text = `Unable to determine whether stopping the nodes will cause a loss of the quorum, ${USE_FORCE}`;
   throw new Refused([text, ...problems].join('\n'));
 }
 
@@ -206,7 +206,7 @@ export async function destroy(context: PcsContext): Promise<void> {
   const wording = { success: 'Successfully destroyed cluster', failure: DESTROY_FAILURE, unreachable };
   const keepOwnConfiguration = async (): Promise<void> => {
     if (last.length > 0 && !context.has('force'))
-      failIfUnreachable(DESTROY_FAILURE, unreachable, `${own} keeps its configuration, use --force to override`);
+      failIfUnreachable(DESTROY_FAILURE, unreachable, `${own} keeps its configuration, ${USE_FORCE}`);
   };
   await changeHosts(context, 'destroy', { ...targets, origin: 'erased' }, async (engine) => {
     const loss = context.has('all') ? undefined : await lossByStopping(engine, nodes);

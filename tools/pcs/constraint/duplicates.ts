@@ -1,4 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { indented, plural, titled } from '../output/text.js';
@@ -28,5 +29,5 @@ export function duplicatesOf(section: Element, created: Element): Element[] {
  */
 export function refuseDuplicates(context: PcsContext, lines: readonly string[]): void {
   if (lines.length === 0 || context.has('force')) return;
-  throw new Refused(titled('duplicate constraint already exists, use --force to override', lines).join('\n'));
+  throw new Refused(titled(`duplicate constraint already exists, ${USE_FORCE}`, lines).join('\n'));
 }

@@ -1,5 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { nodeNamesIn } from '../../../lib/editing/edits.js';
+import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -27,7 +28,7 @@ async function setPreferences(context: PcsContext, target: Target, preferences: 
   const workspace = await context.workspace();
   const { reports } = context;
   if (!context.isAboutCluster || context.has('force')) {
-    reports.warning('Validation for node existence in the cluster will be skipped');
+    context.warnOfUnchecked('Validation for node existence in the cluster will be skipped');
   } else {
     const nodes = new Set(nodeNamesIn(workspace.cib));
     for (const { node } of preferences) {
@@ -101,10 +102,10 @@ export const addLocation: PcsCommand = {
     for (const [name, value] of options.map(fullPair)) {
       if (name === 'score') score = value;
       else if (name !== 'resource-discovery' && !isForced) {
-        throw new Refused(`bad option '${name}', use --force to override`);
+        throw new Refused(`bad option '${name}', ${USE_FORCE}`);
       } else if (!isForced && !DISCOVERIES.includes(value)) {
         const values = listed(DISCOVERIES);
-        throw new Refused(`invalid ${name} value '${value}', allowed values are: ${values}, use --force to override`);
+        throw new Refused(`invalid ${name} value '${value}', allowed values are: ${values}, ${USE_FORCE}`);
       } else more.push([name, value]);
     }
     await setPreferences(context, target, [{ id, node, score, more }]);

@@ -1,17 +1,10 @@
+import { LABELS, overrideAdvice } from '../../../lib/pcsd/report-text.js';
 import { Refused } from '../cli/errors.js';
 
 export interface Report {
   readonly severity: 'error' | 'warning' | 'deprecation' | 'info' | 'debug';
   readonly text: string;
 }
-
-const LABELS: Readonly<Record<Report['severity'], string>> = {
-  error: 'Error: ',
-  warning: 'Warning: ',
-  deprecation: 'Deprecation Warning: ',
-  info: '',
-  debug: '',
-};
 
 /**
  * A command's errors, warnings and notices. Validation reports every error, and `check` then aborts the command before
@@ -46,7 +39,7 @@ export class Reports {
   /** An error that --force, or another option, turns into a warning. */
   forceableError(text: string, option = 'force', given = this.forced): void {
     if (given) this.warning(text);
-    else this.error(`${text}, use --${option} to override`);
+    else this.error(`${text}, ${overrideAdvice(option)}`);
   }
 
   warning(text: string): void {
@@ -85,4 +78,5 @@ export class Reports {
   }
 }
 
-export const formatReport = ({ severity, text }: Report): string => `${LABELS[severity]}${text}\n`;
+export const formatReport = ({ severity, text }: Report): string =>
+  `${severity === 'info' || severity === 'debug' ? '' : LABELS[severity]}${text}\n`;

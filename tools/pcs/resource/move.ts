@@ -111,7 +111,7 @@ async function applyRelocation(
       : [...lifetimeLines(preference), ...banLines(ban, BAN_WORDING)];
   if (lines.length > 0) context.reports.info(lines.join('\n'));
   else if (preference) {
-    context.reports.warning(
+    context.warnOfUnchecked(
       `A move constraint has been created and the resource '${id}' may or may not move depending on other configuration`,
     );
   }

@@ -1,5 +1,6 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { configuredPrimitives, sectionEntries } from '../../../cib/view/view.js';
+import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -96,7 +97,7 @@ export const refresh: PcsCommand = {
       const nodes = sectionEntries(cib, 'nodes', 'node').length;
       if (nodes * configuredPrimitives(cib).length > MAX_REFRESH_OPERATIONS) {
         throw new Refused(
-          `Deleting history of all resources on all nodes will execute more than ${MAX_REFRESH_OPERATIONS} operations in the cluster, which may negatively impact the responsiveness of the cluster. Consider specifying resource and/or node, use --force to override`,
+          `Deleting history of all resources on all nodes will execute more than ${MAX_REFRESH_OPERATIONS} operations in the cluster, which may negatively impact the responsiveness of the cluster. Consider specifying resource and/or node, ${USE_FORCE}`,
         );
       }
     }

@@ -3,6 +3,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { dropTemplateCopies, ownOperations, unshareOperations } from '../../../lib/editing/edits.js';
 import { assignIds, sameInterval } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
+import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import { readAgent } from '../agents/agent.js';
 import { agentNameOf } from '../agents/name.js';
 import type { Noun, PcsCommand } from '../cli/command.js';
@@ -157,7 +158,7 @@ export function putOperation(
   );
   if (conflicting.length > 0) {
     throw new Refused(
-      `operation ${created.get('name')} already specified for ${resource.id}, use --force to override:\n${conflicting.map(operationLine).join('\n')}`,
+      `operation ${created.get('name')} already specified for ${resource.id}, ${USE_FORCE}:\n${conflicting.map(operationLine).join('\n')}`,
     );
   }
   list.insert(created, before?.parent ? list.children.indexOf(before) : list.children.length);

@@ -37,7 +37,7 @@ export async function purgeNodes(
   severity: 'warning' | 'error' = 'warning',
 ): Promise<void> {
   if (!context.isLive) {
-    context.reports.warning(
+    context.warnOfUnchecked(
       `Skipping removal of ${plural(names, 'node')} ${listed(names)} from pacemaker because the command does not run on a live cluster`,
     );
     return;

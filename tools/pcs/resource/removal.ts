@@ -72,7 +72,7 @@ export async function checkStopped(context: PcsContext, ids: readonly string[], 
   if (ids.length === 0) return;
   const { reports } = context;
   if (!context.isAboutCluster) {
-    reports.warning(
+    context.warnOfUnchecked(
       `Not checking if ${plural(ids, 'resource')} ${listed(ids)} ${plural(ids, 'is')} stopped before deletion because the command does not run on a live cluster. Deleting unstopped resources may result in orphaned resources being present in the cluster.`,
     );
     return;

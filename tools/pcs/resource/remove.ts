@@ -21,7 +21,7 @@ export async function remove(ids: readonly string[], context: PcsContext): Promi
   }
   warnOfFenceDevices(context, cib, ids, 'pcs stonith remove');
   if (!context.isAboutCluster) {
-    context.reports.warning(
+    context.warnOfUnchecked(
       'Resources are not going to be stopped before deletion because the command does not run on a live cluster',
     );
   } else if (context.has('force') && !context.has('future') && !context.has('no-stop')) {
