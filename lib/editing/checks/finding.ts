@@ -16,6 +16,7 @@ export interface Culprit {
 export interface CheckFinding extends Culprit {
   readonly code: FindingCode;
   readonly level: Level;
+  /** It does not advise force: only a refusal knows whether that is needed, and how it is given. */
   readonly text: string;
   /** The parts of a text of the form `NAME: PROBLEM`, so that many objects can share one message. */
   readonly parts?: readonly [name: string, problem: string];

@@ -37,7 +37,7 @@ function findingOnNode(node: Element): CheckFinding {
   const problem = `node ${node.get('uname')} is online, so the cluster will recreate its entry`;
   const lost = valuesLostWith(node).join(', ');
   if (lost === '') return { ...finding('removes-online-node', problem), level: 'warning', object: node.id };
-  const text = `${problem} without ${lost}: stop the cluster on that node first, or use force`;
+  const text = `${problem} without ${lost}: stop the cluster on that node first`;
   return { ...finding('removes-online-node', text), serious: true, isBinding: true, object: node.id };
 }
 

@@ -48,7 +48,7 @@ export async function removalFindings(
     if (refusesRunning)
       return [
         {
-          ...refusal('removes-running', `resource ${id} is running on ${nodes}: stop it first, or use force`),
+          ...refusal('removes-running', `resource ${id} is running on ${nodes}: stop it first`),
           object: id,
         },
       ];
@@ -59,17 +59,12 @@ export async function removalFindings(
           object: id,
         },
       ];
-    const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first, or use force`;
+    const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first`;
     return [{ ...refusal('removes-blocked', text), object: id }];
   });
   if (findings.length === 0 || !isErased(workspace)) return findings;
-  return [
-    ...findings,
-    refusal(
-      'erases-running',
-      'this erases the configuration while resources are running: stop them first, or use force',
-    ),
-  ];
+  const text = 'this erases the configuration while resources are running: stop them first';
+  return [...findings, { ...refusal('erases-running', text), isBinding: true }];
 }
 
 /** An orphan loses its own meta attributes, but the defaults still apply to it. */

@@ -71,6 +71,22 @@ t.test('pcs keeps a change that arrives after its plan has passed, and writes no
   t.match(cluster.configuration, 'name="priority" value="7"');
 });
 
+t.test('a push that erases a running configuration needs force, and then does not ask for it', async (t) => {
+  const cluster = shop(t);
+  await cluster.run('crm -w configure property dc-version=3.0.0');
+  const before = cluster.configuration;
+  const file = join(t.testdirName, 'empty.xml');
+  writeFileSync(file, (await cluster.run('cibadmin --empty')).output);
+  const line = `pcs cluster cib-push ${file} --config`;
+  for (const each of [`${line} --dry-run`, line])
+    t.match(await cluster.run(each), { status: 1, output: /Error: this erases .*, use --force to override/ }, each);
+  t.equal(cluster.configuration, before);
+  const forced = await cluster.run(`${line} --force`);
+  t.match(forced, { status: 0, output: /Warning: this erases/ });
+  t.notMatch(forced.output, /force/);
+  t.notMatch(cluster.configuration, 'primitive');
+});
+
 t.test('a push with --if-plan keeps a raised version', async (t) => {
   const cluster = shop(t);
   const file = join(t.testdirName, 'new.xml');

@@ -1,6 +1,8 @@
 /** pcs's side of a transaction. Its commands refuse by their own validation, so only binding findings refuse. */
+
 import { advisoryChecks, defaultChecks, type FindingCode } from '../../../lib/editing/checks.js';
 import type { RemovalPolicy, Reviewer, TransactionSettings } from '../../../lib/editing/transaction.js';
+import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsContext } from './context.js';
 
 /** @param changed the objects that the command has edited on purpose; by default, all that differ */
@@ -37,7 +39,7 @@ export const reviewerFor = ({ reports, isAboutCluster, world }: PcsContext): Rev
       reports.debug(`Finding: ${code}`);
       // pcs reports the stop when it begins.
       if (code === 'removes-running' || (hasWarned && OWN.has(code))) continue;
-      if (isBinding && isAboutCluster && !reports.forced) reports.fatal(text);
+      if (isBinding && isAboutCluster && !reports.forced) reports.fatal(`${text}, ${USE_FORCE}`);
       // A file may get its fence devices later.
       const isForUser = world.terminal && code !== 'fence-device-missing';
       if (isAboutCluster || isForUser || ON_FILES.has(code)) reports.warning(text);

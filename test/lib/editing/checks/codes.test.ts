@@ -170,12 +170,17 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'resource-unmonitored': staged(''),
 };
 
-t.test('each code has an example', async (t) => {
+/** Only findings have a code and a text. */
+const textsOfFindings = (json: string): string =>
+  (json.match(/\{[^{}]*\}/g) ?? []).filter((each) => /"code": ?"/.test(each) && each.includes('"text"')).join('\n');
+
+t.test('each code has an example, and leaves the advice to use force to the refusal', async (t) => {
   const codes = Object.keys(FINDING_CODES) as FindingCode[];
   const directory = t.testdir(Object.fromEntries(codes.map((code) => [code, {}])));
   for (const code of codes) {
     const output = await EXAMPLES[code](join(directory, code)).catch(String);
     t.match(output.replace(/\s+/g, ' '), new RegExp(`"code": ?"${code}"`), code);
+    t.notMatch(textsOfFindings(output), /\bforce\b/i, code);
   }
 });
 

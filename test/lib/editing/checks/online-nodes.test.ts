@@ -38,6 +38,7 @@ for (const [name, sets, state, backend, level] of CASES) {
         findings.map((each) => `${each.level} ${each.code}`),
         level ? [`${level} removes-online-node`] : [],
       );
+      t.notMatch(findings[0]?.text ?? '', /force/);
       t.equal(accepted, level !== 'error');
     }
   });
