@@ -103,6 +103,10 @@ t.test('a safeguard lets a run confirm only its own trial', async (t) => {
     t.match(await sh(`crm ${safeguard} configure confirm`), { status: 1, output: /cannot cover/ }, safeguard);
   t.match(await sh('crm configure confirm'), { status: 0 });
   t.match(await sh(`${script(8)}confirm\\n' | crm --no-interrupt`), { status: 0, output: /confirmed/ });
+  const removal = await sh(`crm -w configure primitive brief ocf:own:Server params config=good
+    id=$(crm --dry-run configure delete brief 2>&1 | sed -n 's/^Plan id: \\([0-9a-f]*\\).*/\\1/p')
+    printf 'configure\\ndelete brief\\ncommit confirm 5\\nconfirm\\n' | crm --if-plan $id`);
+  t.match(removal, { status: 0, output: /confirmed/ }, 'a removal writes its trial twice');
   t.match(await sh('crm --no-interrupt cib dismiss all'), { status: 0 }, 'there is nothing to dismiss');
 });
 
