@@ -3,9 +3,9 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
 import type { StandInRecord } from '../../../lib/agents/stand-ins/model.js';
 import type { CopyStore } from '../../../lib/agents/stand-ins/store.js';
+import { withClient } from '../../../lib/clients/with-client.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { addFaults, crash, removeFaults } from '../../../lib/lab/copy/faults.js';
 import type { Lab } from '../../../lib/lab/lab.js';
@@ -38,11 +38,9 @@ function openLabCopy(session: Session): { readonly lab: Lab; readonly store: Cop
  * @throws CibError unless it names one
  */
 async function loadResource(session: Session, lab: Lab, name: string): Promise<{ cluster: Cluster; id: string }> {
-  const { unpack } = await import('../../../cib/cluster/unpack.js');
-  const { upgradeConfigured } = await import('../../../cib/upgrade/configured.js');
-  const client = await queryingCluster(lab.layout.clientEnvironment(session.env));
-  const { output } = await client.call({ operation: 'query' }).finally(() => client.close());
-  const cluster = unpack((await upgradeConfigured(output as Element)).root, { now: session.now().getTime() });
+  const { currentState } = await import('../../../lib/editing/live.js');
+  const opening = queryingCluster(lab.layout.clientEnvironment(session.env));
+  const { cluster } = await withClient(opening, (client) => currentState(client, session.now()));
   const id = onlyResource(new Configuration(cluster.cib), name);
   if (primitivesNamed(cluster, id).length === 0) throw new CibError('ENXIO', `the lab has no resource ${id}`);
   return { cluster, id };

@@ -9,7 +9,7 @@ export const removalPolicy = (context: PcsContext): RemovalPolicy => ({
   stopping: (ids) => context.reports.info(`Stopping ${plural(ids, 'resource')} ${listed(ids)}`),
 });
 
-/** A push has no --force, and upstream never refuses one over a resource's state. */
+/** As in upstream, a resource that does not stop is no reason to refuse a push. */
 export const pushRemovalPolicy = (context: PcsContext): RemovalPolicy => ({
   ...removalPolicy(context),
   leavesNoOrphan: false,
