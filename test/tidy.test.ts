@@ -129,25 +129,20 @@ const UNVERIFIED: Readonly<Record<string, string>> = {
   'lib/setup/configure.ts': 'the configuration is still incomplete',
   'tools/cibsecret/outdated.ts': 'a low-level tool',
   'tools/cibsecret/parameter.ts': 'a low-level tool',
-  'tools/crm_resource/attributes/holds.ts': 'a low-level tool',
+  'shell/levels/configure/upgrade.ts': 'an upgrade keeps the meaning of the configuration',
+  'tools/crm_resource/job.ts': 'a low-level tool',
   'tools/crm_shadow.ts': "--commit --force replaces, as Pacemaker's does",
   'tools/pcs/quorum/unblock.ts': 'it restores the option at once',
 };
 
 t.test('front ends write through a transaction that verifies', async (t) => {
-  const writes = /\b(?:changeCib|deleteNode)\((?!await committingCib|dryRunning)|checks: 'none'|shadow, 'none'/;
+  const writes = /\b(?:changeCib|deleteNode)\(|checks: 'none'|shadow, 'none'/;
   const writers = all.filter(({ path, text }) => !path.startsWith('lib/editing/') && writes.test(text));
-  t.same(writers.map(({ path }) => path).sort(), Object.keys(UNVERIFIED));
+  t.same(writers.map(({ path }) => path).sort(), Object.keys(UNVERIFIED).sort());
 });
 
 /** The files of shell/ that open connections. This list may only shrink. */
-const CONNECTING = [
-  'shell/connection.ts',
-  'shell/levels/node/names.ts',
-  'shell/outcome/observe.ts',
-  'shell/session.ts',
-  'shell/ssh.ts',
-];
+const CONNECTING = ['shell/connection.ts', 'shell/session.ts', 'shell/ssh.ts'];
 
 t.test('a command gets its connections from the session, or ones that only query', async (t) => {
   const opener =

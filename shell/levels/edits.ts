@@ -101,6 +101,8 @@ export async function commitNow(session: Session, source: Edits | Change, option
   const reviewer: Reviewer = {
     verified({ findings }) {
       for (const each of findings) session.tell({ ...each, level: each.isBinding && !force ? 'error' : 'warning' });
+      if (!force && findings.some(({ isBinding }) => isBinding))
+        throw new CibError('schema_validation', 'verification failed; nothing was changed (--force commits anyway)');
     },
     planned: client.backend === 'live' ? confirming(session, new Consent(options.intents)) : undefined,
   };

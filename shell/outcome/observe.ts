@@ -9,7 +9,6 @@ import type { Reviewer } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { ResultLog } from '../../lib/outcome/result-log.js';
 import { whyNoTrial } from '../../lib/outcome/trial.js';
-import { connect } from '../connection.js';
 import { onCancel, throwIfInterrupted } from '../interruption.js';
 import type { Session } from '../session.js';
 import { isGuarded, type LineChange, reportingOf } from './change.js';
@@ -22,7 +21,7 @@ export async function openLog(session: Session): Promise<void> {
   if (session.options.probe !== undefined && session.env['CIB_user'])
     throw new CibError('EACCES', '--probe runs a program, so CIB_user cannot limit it');
   const open = async (): Promise<ResultLog> => {
-    const client = await connect(session, { ...session.env, CIB_shadow: undefined }, { warnsOfTrials: false });
+    const client = await session.openCib({ ...session.env, CIB_shadow: undefined }, { warnsOfTrials: false });
     return ResultLog.open(client).catch(async (error: unknown) => {
       await client.close();
       throw error;

@@ -1,7 +1,7 @@
-import { isChange } from '../../../cib/operations/table.js';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { recordedAround } from '../../../cib/merge/recorded.js';
 import { parseRevision, revisionBefore } from '../../../cib/operations/revision.js';
+import { isChange } from '../../../cib/operations/table.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
-import { controllerNodeName, localDaemons } from '../../../lib/command/daemons.js';
+import { controllerNodeName } from '../../../lib/command/daemons.js';
+import { queryingDaemons } from '../../connection.js';
 import type { Session } from '../../session.js';
 
 /** The cluster's name for a node, by default the local one. An unknown name is returned as it is. */
@@ -8,7 +9,7 @@ export async function nodeName(session: Session, given?: string): Promise<string
   if (given !== undefined) return workspace.nodeName(given) ?? given;
   return (
     workspace.nodeName(session.host) ??
-    (session.env['CIB_file'] ? undefined : await controllerNodeName(localDaemons(session.env, 'crm'))) ??
+    (session.env['CIB_file'] ? undefined : await controllerNodeName(queryingDaemons(session.env))) ??
     workspace.nodeName(hostname()) ??
     session.host
   );

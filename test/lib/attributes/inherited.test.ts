@@ -14,8 +14,8 @@ import { withCall } from '../../../lib/clients/cib/forced.js';
 import { setAttribute } from '../../../lib/editing/edits.js';
 import { changeCib } from '../../../lib/editing/workspace.js';
 import { setCommand } from '../../../tools/crm_resource/attributes/change.js';
-import { Report } from '../../../tools/crm_resource/report.js';
 import type { ResourceJob } from '../../../tools/crm_resource/job.js';
+import { Report } from '../../../tools/crm_resource/report.js';
 import { CibFile } from '../../harness/cib-file.js';
 import { runCommandLine } from '../../harness/command-line.js';
 
@@ -109,7 +109,8 @@ t.test("another client's change is not a side effect of crm_resource", async (t)
   const { output, version } = await client.call({ operation: 'query' });
   const base = output!.clone();
   await changeCib(client, (root) => {
-    for (const { id, element } of resourcesIn(root)) if (id === 'q') setAttribute(element, 'instance_attributes', ['x', '1']);
+    for (const { id, element } of resourcesIn(root))
+      if (id === 'q') setAttribute(element, 'instance_attributes', ['x', '1']);
   });
   await setCommand({
     cib: base,

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { primitive } from '../../harness/cib.js';
-import { bench } from '../harness.js';
 import { cibOf } from '../../lib/scheduler/placed.js';
+import { bench } from '../harness.js';
 
 const CIB = cibOf({
   resources: `<group id="g">${primitive('fs')}${primitive('db')}</group>${primitive('web')}<clone id="c">${primitive('ping')}</clone>`,
@@ -10,7 +10,7 @@ const CIB = cibOf({
   },
 });
 
-t.test("a cleanup is a change only if a resource that it covers has failed", async (t) => {
+t.test('a cleanup is a change only if a resource that it covers has failed', async (t) => {
   for (const [resource, force, changed] of [
     [undefined, false, true],
     ['web', false, false],
@@ -22,7 +22,11 @@ t.test("a cleanup is a change only if a resource that it covers has failed", asy
     ['ping:1', true, true],
   ] as const) {
     const directory = t.testdir({ 'shadow.copy': CIB });
-    const shell = bench(directory, { cib: CIB, options: { format: 'json' }, env: { CIB_file: '', CIB_shadow: 'copy' } });
+    const shell = bench(directory, {
+      cib: CIB,
+      options: { format: 'json' },
+      env: { CIB_file: '', CIB_shadow: 'copy' },
+    });
     await shell.run(`resource cleanup ${resource ?? ''} ${force ? 'force' : ''}`);
     t.equal(JSON.parse(shell.stdout()).changed, changed, `${resource} ${force}`);
   }

@@ -3,13 +3,7 @@ import { emptyCib } from '../../../cib/document/empty.js';
 import { documentClient } from '../../../lib/clients/cib/document.js';
 import { PreviewClient } from '../../../lib/clients/cib/preview.js';
 import { impactText } from '../../../lib/editing/impact.js';
-import {
-  admit,
-  diffLines,
-  type Plan,
-  planIdText,
-  planOfPreview,
-} from '../../../lib/editing/transaction.js';
+import { admit, diffLines, type Plan, planIdText, planOfPreview } from '../../../lib/editing/transaction.js';
 import type { Report } from '../output/reports.js';
 import type { PcsCommand, PcsResult } from './command.js';
 import type { PcsContext } from './context.js';
