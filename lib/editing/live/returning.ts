@@ -1,7 +1,7 @@
 /** Turns the hold of a restart into a return, which tells the scheduler where the resources ran. */
 import { currentRole } from '../../../cib/cluster/kinds/status.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { printableId, within } from '../../../cib/cluster/model/relations.js';
+import { isGroup, isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import {
@@ -25,7 +25,7 @@ export interface Homes {
 }
 
 function placesOf(part: Resource): string[] {
-  if (part.kind !== 'primitive' && part.kind !== 'group') return [];
+  if (!isPrimitive(part) && !isGroup(part)) return [];
   const isPromoted = currentRole(part) === Role.promoted;
   const nodes = [...within(part)].flatMap(({ activeNodes }) => activeNodes);
   return nodes.flatMap(({ name }) => [

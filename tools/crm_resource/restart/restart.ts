@@ -71,7 +71,8 @@ export async function restart(job: ResourceJob): Promise<undefined> {
 /** An instance of a cloned group or of its member, or a part of one of a bundle's replicas. */
 function namesInstance({ resource, request }: ResourceJob): boolean {
   if (cloneOf(resource)) return request.resource?.includes(':') === true;
-  return resource.parent?.kind === 'bundle' && resource.parent.replicas.length > 1;
+  const bundle = bundleOf(resource);
+  return bundle !== undefined && bundle !== resource && bundle.replicas.length > 1;
 }
 
 function targetOf({ node, request, context }: ResourceJob, part: Resource): RestartRequest {
