@@ -15,12 +15,13 @@ import { blockedMoves } from './moves.js';
 import { checkOperation, NeedsConstraint, operationOf, withOperations } from './operations.js';
 import type { PreviewedEdits, Previews } from './previews.js';
 import type { Applied, ChangeRequest, PlanView } from './request.js';
+import { type Restarter, restart } from './restart.js';
 import { commitApproved, digestOf, PlanChanged, type Requester, review } from './review.js';
 import { shadowNameOf, UserShadow } from './shadow.js';
 
 type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
 
-export interface Planner extends Requester {
+export interface Planner extends Requester, Pick<Restarter, 'waiter'> {
   readonly previews: Previews;
   /** The user has pcsd's permission to change ACLs. */
   readonly mayGrant: boolean;
@@ -87,14 +88,9 @@ export async function applyChange(
   { digest, force }: Approval,
   planner: Planner,
 ): Promise<Applied> {
-  const { previews, now, follow = (change): Promise<Written & { id?: string }> => change() } = planner;
+  const { previews, follow = (change): Promise<Written & { id?: string }> => change() } = planner;
   const request = withOperations(given);
-  if (request.kind === 'operation') {
-    const current = await planOperation(client, request, planner);
-    if (current.digest !== digest) return { plan: current };
-    const { id } = await follow(() => run(operationOf(request).words, client, now).then(() => ({ impact: current })));
-    return { revision: '', ...(id && { outcome: id }) };
-  }
+  if (request.kind === 'operation') return applyOperation(client, request, digest, { ...planner, follow });
   const previewed = previews.take(digest);
   // The shell may have edited a draft since its preview.
   const shadow = request.kind === 'draft' ? await UserShadow.open(client, planner.user) : undefined;
@@ -117,6 +113,33 @@ export async function applyChange(
     return { revision: version ? revisionOf(version) : '', ...(id && { outcome: id }) };
   } catch (error) {
     if (error instanceof PlanChanged) return { plan: await planDraft(client, draft, planner) };
+    throw error;
+  }
+}
+
+async function applyOperation(
+  client: LiveClient,
+  request: OperationRequest,
+  digest: string,
+  planner: Planner & Required<Pick<Planner, 'follow'>>,
+): Promise<Applied> {
+  let current: PlanView | undefined;
+  let problems: readonly string[] = [];
+  const approve = async (): Promise<void> => {
+    current = await planOperation(client, request, planner);
+    if (current.digest !== digest) throw new PlanChanged();
+  };
+  const operate = async (): Promise<Written> => {
+    if (request.name === 'restart') problems = await restart(client, request.subject, planner, approve);
+    else await approve().then(() => run(operationOf(request).words, client, planner.now));
+    return { impact: current };
+  };
+  try {
+    const { id } = await planner.follow(operate);
+    if (id === undefined && problems.length > 0) throw new CibError('EINVAL', problems.join('\n'));
+    return { revision: '', ...(id && { outcome: id }) };
+  } catch (error) {
+    if (error instanceof PlanChanged && current) return { plan: current };
     throw error;
   }
 }
