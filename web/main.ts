@@ -12,6 +12,7 @@ import { connectFencer } from '../lib/clients/fencer/live.js';
 import { Lab } from '../lib/lab/lab.js';
 import { consumeKey, PAGE } from '../lib/lab/page.js';
 import { systemAccounts } from '../lib/os/accounts.js';
+import { cleanUpBeforeExit } from '../lib/os/before-signal.js';
 import { runDaemon, type Start } from '../lib/os/processes/lifetime.js';
 import { commandFor } from '../lib/os/processes/subdaemon.js';
 import { writeAll } from '../lib/os/stdio.js';
@@ -165,5 +166,6 @@ export async function runOwnPage(port: number): Promise<number> {
     return 1;
   }
   await once(process.stdin.resume(), 'end');
+  await cleanUpBeforeExit();
   return 0;
 }

@@ -22,6 +22,11 @@ export const withoutSignalHandlers = <T>(action: () => T): T => isEmbedded.run(t
 
 export const isInLibrary = (): boolean => isEmbedded.getStore() === true;
 
+const cleanUps = new Set<() => Promise<unknown>>();
+
+/** Runs or awaits all clean-ups of `beforeSignal`. For a server, which decides for itself when to exit. */
+export const cleanUpBeforeExit = async (): Promise<void> => void (await Promise.all([...cleanUps].map((run) => run())));
+
 /**
  * Runs `cleanUp` before a signal terminates the process. A second signal terminates it at once, except a second SIGHUP:
  * when a terminal closes, both the shell and the kernel send one.
@@ -29,6 +34,12 @@ export const isInLibrary = (): boolean => isEmbedded.getStore() === true;
  */
 export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
   if (isEmbedded.getStore()) return ignore;
+  let cleaning: Promise<unknown> | undefined;
+  const cleanUpOnce = (): Promise<unknown> =>
+    (cleaning ??= cleanUp().catch((error: unknown) =>
+      writeAll(2, `${error instanceof Error ? error.message : error}\n`),
+    ));
+  cleanUps.add(cleanUpOnce);
   const stopListening = (): void => {
     for (const signal of SIGNALS) process.off(signal, onSignal);
   };
@@ -42,12 +53,13 @@ export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
       while (process.listeners(signal).includes(ignore)) process.off(signal, ignore);
       process.kill(process.pid, signal);
     };
-    cleanUp()
-      .catch((error: unknown) => writeAll(2, `${error instanceof Error ? error.message : error}\n`))
-      .then(resume, resume);
+    cleanUpOnce().then(resume, resume);
   };
   for (const signal of SIGNALS) if (signal !== 'SIGHUP' || !ignoresHangup()) process.on(signal, onSignal);
-  return stopListening;
+  return () => {
+    cleanUps.delete(cleanUpOnce);
+    stopListening();
+  };
 }
 
 /** Applies `beforeSignal` while `act` runs. */

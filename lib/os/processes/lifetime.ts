@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { cleanUpBeforeExit } from '../before-signal.js';
 import type { Log } from '../logging/log.js';
 import { type DaemonSettings, readDaemonSettings } from '../settings.js';
 import { writeAll } from '../stdio.js';
@@ -67,6 +68,7 @@ export async function runDaemon(name: string, args: readonly string[], start: St
     },
   );
   const status = await lifetime.ended;
+  await cleanUpBeforeExit();
   await close();
   return status;
 }
