@@ -8,7 +8,7 @@ import type { Element } from '../xml/element.js';
 export const TARGET_ROLE = 'target-role';
 
 /** Pacemaker ignores the case. No other tool writes this spelling, so any later stop changes the value. */
-const HELD = 'STOPPED';
+export const HELD = 'STOPPED';
 const HOLD_ID = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)(?:\.until-(\d+)\.(.+))?$/;
 /** Earlier releases stored a hold in a separate set, in an nvpair with this id. */
 const LEGACY_ID = /^(.+-(?:restart|stop-before-removal)(?:-\d+)?)-target-role(?:-\d+)?$/;

@@ -43,6 +43,7 @@ export const CODES = {
   'node-unclean': ['takeover', 'error'],
   'node-held': ['takeover', 'warning'],
   'corosync-only': ['takeover', 'error'],
+  'hold-abandoned': ['takeover', 'error'],
   'long-wait': ['takeover', 'warning'],
   'node-unhealthy': ['takeover', 'warning'],
   'node-standby': ['takeover', 'warning'],

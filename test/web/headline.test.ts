@@ -1,12 +1,16 @@
 /** The headline, the causes and the recent events of the status page. */
 import t from 'tap';
+import { waitsOf } from '../../cib/cluster/waits/waits.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
 import { unpackWithConstraints } from '../../lib/scheduler/dependencies/dependencies.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
+import { pendingTransition } from '../../lib/status/rows/transition.js';
 import { viewOf } from '../../web/view/cluster.js';
 import { pcsLineOf } from '../../web/view/fixes.js';
 import { headlineOf } from '../../web/view/headline.js';
 import { withServices } from '../../web/view/older.js';
+import { withWaits } from '../../web/view/waits.js';
 import { meta, pairs, primitive } from '../harness/cib.js';
 import { type Case, clusterOf, colocation, location, NODES, NOW } from '../harness/histories.js';
 
@@ -89,6 +93,24 @@ for (const [expected, each] of CASES)
     const { level, text } = headlineOf(each);
     t.equal(`${level}: ${text}`, expected);
   });
+
+t.test('a restart is not good news, and an abandoned one names the command that ends it', async (t) => {
+  const held =
+    '<meta_attributes id="m"><nvpair id="r.held-for-restart-4-was-unset" name="target-role" value="STOPPED"/></meta_attributes>';
+  const headlineAfter = async (stop: string) => {
+    const cib = parseXml(clusterOf({ resources: primitive('a', held), history: [stop, 'n1 power start old'] }));
+    const cluster = unpackWithConstraints(cib, NOW);
+    const scheduled = await pendingTransition({ backend: 'file' } as CibClient, cluster);
+    const whole = withWaits(viewOf(cluster as never, [], { scheduled }), waitsOf(cluster, { program: 'pcs' }));
+    return headlineOf({ ...whole, services: whole.services.filter(({ id }) => id !== 'power') });
+  };
+  t.match(await headlineAfter('n1 a stop'), { level: 'busy', text: /^(?:Starting|Moving) a$/ });
+  t.match(await headlineAfter('n1 a stop old'), {
+    level: 'critical',
+    text: 'Waiting for the end of an abandoned restart of a; a is down',
+    subject: { advice: /Run: pcs resource enable a$/ },
+  });
+});
 
 t.test('a service that stays down has the cause that `resource why` gives', async (t) => {
   const { services } = view({ resources: THREE, constraints: NOWHERE, history: on('n1', 'ac') });

@@ -41,7 +41,7 @@ const partlyStopped = ({ id }: ServiceView): Problem => ({
 });
 
 const waitProblem = ({ kind, ...wait }: WaitView): Problem => ({
-  level: REPORTED_WAITS.includes(kind) ? 'notice' : 'warning',
+  level: kind === 'hold' ? 'critical' : REPORTED_WAITS.includes(kind) ? 'notice' : 'warning',
   ...wait,
 });
 

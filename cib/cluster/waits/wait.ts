@@ -15,7 +15,9 @@ export interface Wait {
     | 'corosync-only'
     | 'join'
     | 'operation'
-    | 'load';
+    | 'load'
+    /** The hold of a restart or removal whose command has died. */
+    | 'hold';
   /** Completes "waiting for", e.g. `start of web on n1`. */
   readonly subject: string;
   readonly node?: string;

@@ -3,6 +3,7 @@ import { type DelayNotice, readWaits } from '../../document/blocks.js';
 import { tryInterval } from '../../time/interval.js';
 import { peerBlock } from '../blocks.js';
 import type { Cluster } from '../model/cluster.js';
+import { abandonedHolds } from './holds.js';
 import { nodeWaits } from './nodes.js';
 import { delaysOf, operationWaits } from './operations.js';
 import { timing, type Wait } from './wait.js';
@@ -37,6 +38,7 @@ export function waitsOf(cluster: Cluster, { isLive = false, program = 'crm' }: W
     ...nodeWaits(cluster, delays, program),
     ...operationWaits(cluster),
     ...delays.filter(({ kind }) => kind === 'load').map((delay) => loadWait(cluster, delay)),
+    ...abandonedHolds(cluster, program),
   ];
 }
 

@@ -131,7 +131,7 @@ export function awaitedLines(cluster: Cluster): string[] {
 
 /** The longest-running operation, or else whatever keeps operations from beginning. */
 function awaitedText(cluster: Cluster): string | undefined {
-  const waits = waitsOf(cluster);
+  const waits = waitsOf(cluster).filter(({ kind }) => kind !== 'hold');
   const operations = waits.filter(({ kind }) => kind === 'operation');
   // Actions that are runnable need neither quorum nor a pending node.
   const ignored = pendingActions(cluster).length > 0 ? ['quorum', 'corosync-only'] : [];

@@ -1,5 +1,7 @@
+import { abandonedHolds } from '../../../cib/cluster/waits/holds.js';
 import { type Wait, waitSummary } from '../../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
+import { crm } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 import type { Survey } from '../survey.js';
 
@@ -10,6 +12,11 @@ const isLong = ({ kind, elapsedSeconds = 0 }: Wait): boolean =>
   kind !== 'corosync-only' && elapsedSeconds >= LONG_WAIT_SECONDS;
 
 export function* checkWaits({ cluster }: Survey): Iterable<HealthFinding> {
+  for (const { resource = '', detail } of abandonedHolds(cluster))
+    yield finding('hold-abandoned', `${resource} is held. ${detail}`, {
+      resource,
+      fix: crm('resource', 'start', resource),
+    });
   for (const wait of waitsOf(cluster).filter(isLong)) {
     const { node, resource, detail, remedy } = wait;
     const text = `the cluster is waiting for ${waitSummary(wait)}. ${detail} ${remedy}`;

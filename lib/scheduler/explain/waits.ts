@@ -32,6 +32,8 @@ export function waitsFor({ resource, primitives }: Subject, options: WaitOptions
       case 'election':
       case 'quorum':
         return true;
+      case 'hold':
+        return own.includes(wait);
       case 'operation':
         return own.length > 0 ? own.includes(wait) : waitsForAny || isInput(wait);
       case 'fencing':

@@ -5,7 +5,9 @@ import { cloneOf, isPrimitive, within } from '../../../cib/cluster/model/relatio
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
-import { promotedOf, serviceOf, wantedRole } from '../../../cib/cluster/placement/services.js';
+import { governorsOf, promotedOf, serviceOf, wantedRole } from '../../../cib/cluster/placement/services.js';
+import { holdOn } from '../../../cib/cluster/waits/holds.js';
+import { isRemovalHold } from '../../../cib/merge/holds.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { activityOf, changesByService } from './activity.js';
 import { type Row, SERVICE_STATES } from './columns.js';
@@ -38,8 +40,14 @@ export function serviceState(primitives: readonly Primitive[]): ServiceState {
   return isIncomplete ? 'degraded' : 'running';
 }
 
-const roleWantedOf = ([first]: readonly Primitive[]): Role =>
-  !first || first.cluster.options.stopAll ? Role.stopped : wantedRole(first);
+/** What a restart holds is wanted, unlike what an operator has stopped. */
+function roleWantedOf([first]: readonly Primitive[]): Role {
+  if (!first || first.cluster.options.stopAll) return Role.stopped;
+  const role = wantedRole(first);
+  if (role !== Role.stopped) return role;
+  const holds = governorsOf(first).flatMap((each) => holdOn(each) ?? []);
+  return holds.length > 0 && !holds.some(isRemovalHold) ? Role.started : role;
+}
 
 /** @param copies a primitive, or all its instances in a clone */
 const lacksInstance = (copies: readonly Primitive[]): boolean =>

@@ -1,10 +1,9 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isPendingEntry } from '../../../cib/cluster/placement/instances.js';
+import { isStopping } from '../../../cib/cluster/waits/holds.js';
 import { delaysOf } from '../../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import { holdsIn, isHeld, isRemovalHold, withoutHolds } from '../../../cib/merge/holds.js';
-import { int } from '../../../cib/number/int.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { areAllSettled } from './services.js';
@@ -60,19 +59,8 @@ function withoutJoining(cluster: Cluster): Element {
   return cib;
 }
 
-/** A restart releases its hold as soon as the stops have ended. After this long, its command has been killed. */
-const RELEASE_MS = 15_000;
-
 /** What a restart stops is about to start again. */
-function withoutRestarts({ history, run }: Cluster, cib: Element): Element {
+function withoutRestarts(cluster: Cluster, cib: Element): Element {
   const isOfRestart = (pair: Element): boolean => isHeld(pair) && !isRemovalHold(pair);
-  if (!holdsIn(cib).some(isOfRestart)) return cib;
-  const isFresh = (entry: Element): boolean =>
-    ['stop', 'demote'].includes(entry.get('operation') ?? '') &&
-    (isPendingEntry(entry) ||
-      run.now - 1000 * int(entry.get('last-rc-change'), 0) - int(entry.get('exec-time'), 0) < RELEASE_MS);
-  const isStopping = [...history.values()].some((resources) =>
-    [...resources.values()].some((each) => each.elements('lrm_rsc_op').some(isFresh)),
-  );
-  return isStopping ? withoutHolds(cib, isOfRestart) : cib;
+  return holdsIn(cib).some(isOfRestart) && isStopping(cluster) ? withoutHolds(cib, isOfRestart) : cib;
 }

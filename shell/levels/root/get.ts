@@ -105,6 +105,11 @@ async function transitionOf(session: Session, cluster: PresentCluster): Promise<
   return pendingTransition(await session.cib(), cluster);
 }
 
+async function warnOfHolds(session: Session, cluster: Cluster): Promise<void> {
+  const { abandonedHolds } = await import('../../../cib/cluster/waits/holds.js');
+  for (const { detail, remedy } of abandonedHolds(cluster)) session.say('warning', `${detail} ${remedy}`);
+}
+
 /** Replaces each `type:KIND` by its objects. The rows resolve the other selectors, which can also match instances. */
 async function withoutKinds({ cib }: Cluster, words: readonly string[]): Promise<readonly string[]> {
   const isKind = (text: string): boolean => text.startsWith('type:');
@@ -140,6 +145,7 @@ export const GET = command<Query, Rows | string>({
     const cluster = await clusterFor(session, name === 'services');
     const scheduled = name === 'services' ? await transitionOf(session, cluster) : undefined;
     const rows: Rows = rowsOf(cluster, name, await withoutKinds(cluster, ids), { secret, scheduled });
+    if (name === 'services') await warnOfHolds(session, cluster);
     if (session.options.format !== 'text') return { value: rows };
     const { constraintsTable, rowsTable, servicesTable, tabSeparated } = await import('./rows-text.js');
     const columns = Object.keys(COLUMNS[name]);

@@ -328,6 +328,16 @@ export const BROKEN: Broken = {
     { stateOfN2: 'in_ccm="1700000000" crmd="1700000000" join="pending" expected="down"', resources: '', active: {} },
     'long-wait',
   ],
+  'an abandoned restart': [
+    {
+      resources: primitive(
+        'web',
+        '<meta_attributes id="m"><nvpair id="r.held-for-restart-4-was-unset" name="target-role" value="STOPPED"/></meta_attributes>',
+      ),
+      active: {},
+    },
+    'hold-abandoned',
+  ],
   'a node that runs only Corosync': [{ stateOfN2: COROSYNC_ONLY, resources: '', active: {} }, 'corosync-only'],
   'red health': [health('migrate-on-red', 'red'), 'node-unhealthy'],
   'an unhealthy spare node': [{ ...PAIR, ...health('only-green', 'yellow') }, 'node-unhealthy', 'recovery-blocked'],

@@ -4,7 +4,12 @@ import { CibError } from '../../../../../cib/result/error.js';
 import { PreviewClient } from '../../../../../lib/clients/cib/preview.js';
 import { effectText, type Impact } from '../../../../../lib/editing/impact.js';
 import { restartImpact, restartResources } from '../../../../../lib/editing/live.js';
+import { cleanUpBeforeExit } from '../../../../../lib/os/before-signal.js';
+import type { Written } from '../../../../../lib/outcome/expectation.js';
 import { schedule } from '../../../../../lib/scheduler/schedule.js';
+import { queryWaits } from '../../../../../lib/status/waits.js';
+import { applyChange, plan } from '../../../../../web/change/plan.js';
+import { Previews } from '../../../../../web/change/previews.js';
 import { meta, pairs, primitive, type Sections } from '../../../../harness/cib.js';
 import { NODES, onlineCib, SteppedCluster } from '../../../../harness/stepped-cluster.js';
 
@@ -182,4 +187,53 @@ t.test("an instance of a cloned group's member is refused", async (t) => {
   for (const line of ['pcs resource restart y:1', 'crm_resource --restart -r y:1', 'crm_resource --restart -r g:1'])
     t.match(await cluster.run(line), { status: /[^0]/, output: /Cannot operate on clone resource instance/ }, line);
   t.same(cluster.actions, []);
+});
+
+t.test('the status reports the hold of a killed restart, and its command ends it', async (t) => {
+  const cluster = await displaced(SHAPES['a group'] as Sections);
+  const step = async (): Promise<void> => {
+    if (cluster.configuration.includes('STOPPED')) throw new CibError('ENOTCONN');
+  };
+  await cluster.run('crm resource restart a', { step });
+  cluster.finish();
+  const { client, waiter } = cluster.direct();
+  t.same(await queryWaits(client, waiter.now().getTime()), [], 'its command may still be running');
+  await waiter.sleep?.(60_000);
+  t.match(await queryWaits(client, waiter.now().getTime()), [{ kind: 'hold', remedy: 'Run: crm resource start a' }]);
+  const { output } = await cluster.run('crm get services');
+  t.match(output, /^a\tdown\t/m);
+  await cluster.run(/Run: (.*)/.exec(output)?.[1] ?? '');
+  cluster.finish();
+  t.equal(cluster.running.size, 2);
+  t.same(await queryWaits(client, waiter.now().getTime()), []);
+});
+
+t.test('a server that exits releases its hold first', async (t) => {
+  const cluster = await displaced({ resources: primitive('a') });
+  let atExit: Promise<string> | undefined;
+  const step = async (kind: string): Promise<void> => {
+    if (kind === 'sleep') await (atExit ??= cleanUpBeforeExit().then(() => cluster.configuration));
+  };
+  t.match(await cluster.run('pcs resource restart a', { step }), { status: 1 });
+  t.notMatch(await atExit, 'target-role"');
+});
+
+t.test('the page follows a restart that fails, and refuses one whose plan has changed', async (t) => {
+  const cluster = await displaced({ resources: primitive('a') });
+  const { client: restricted, waiter } = cluster.direct();
+  // A user who may subscribe is not subject to ACLs.
+  const client = { ...restricted, subscribe: async () => () => {} };
+  const planner = { previews: new Previews(), now: () => waiter.now().getTime(), mayGrant: true, waiter };
+  const follow = async (change: () => Promise<Written>) => ({ ...(await change()), id: 'followed' });
+  const request = { kind: 'operation', name: 'restart', subject: 'a' } as const;
+  const { digest, problem } = await plan(client, request, planner);
+  t.equal(problem, undefined);
+  t.match(await applyChange(client, request, { digest: 'other' }, planner), { plan: { digest } });
+  t.same(cluster.actions, []);
+  cluster.failing.add('start a');
+  t.same(await applyChange(client, request, { digest }, { ...planner, follow }), { revision: '', outcome: 'followed' });
+  t.same(placesIn(cluster), []);
+  await t.rejects(applyChange(client, request, await plan(client, request, planner), planner), {
+    message: /not running/,
+  });
 });
