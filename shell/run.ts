@@ -155,6 +155,25 @@ async function dispatch(session: Session, line: Line): Promise<CommandResult | u
   return runCommand(session, command, given, typed);
 }
 
+/** Dispatch a line and report its error. If it fails or is cancelled, the edits that it has staged are dropped. */
+async function dispatchAtomically(session: Session, line: Line): Promise<CommandResult | undefined> {
+  const { change, openWorkspace: before } = session;
+  let result: CommandResult | undefined = { failed: true };
+  try {
+    result = await dispatch(session, line);
+  } catch (error) {
+    // File errors are expected failures too.
+    report(session, fromFileError(error));
+  } finally {
+    const { openWorkspace: after } = session;
+    // Edits that the line has only carried over to another CIB are those of earlier lines.
+    const isCarriedOver = after !== before && after?.isResumed;
+    // A cancelled line can end after the next one has begun.
+    if (result?.failed && !isCarriedOver && session.change === change) after?.discard();
+  }
+  return result;
+}
+
 async function executeWords(session: Session, line: Line): Promise<LineResult> {
   const { line: text, command } = line;
   const { level, isConfiguring } = session;
@@ -165,14 +184,7 @@ async function executeWords(session: Session, line: Line): Promise<LineResult> {
   session.wasConfiguring = isConfiguring;
   session.dropStaleWorkspace();
   session.mayBeStale = true;
-  let result: CommandResult | undefined;
-  try {
-    result = await dispatch(session, line);
-  } catch (error) {
-    // File errors are expected failures too.
-    report(session, fromFileError(error));
-    result = { failed: true };
-  }
+  let result = await dispatchAtomically(session, line);
   session.mayBeStale = false;
   if (result?.failed && /:\d+(\s|$)/.test(text))
     await (await import('./complete/correct.js')).explainInstance(session, text);

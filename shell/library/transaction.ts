@@ -228,7 +228,10 @@ class StagedEdits implements Transaction {
     const { messages, findings } = await this.#call({ signal }, async (session) => {
       if (session.env['CIB_shadow']) markEditAttempt(session.env);
       const workspace = await session.workspace();
-      await workspace.atomically(() => edit(session, workspace));
+      await edit(session, workspace).catch((error) => {
+        workspace.discard();
+        throw error;
+      });
       // Only then does the undo data expire.
       workspace.checkpoint('');
       return undefined;

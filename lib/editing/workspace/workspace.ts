@@ -57,8 +57,6 @@ export class Workspace extends Configuration {
   private baseConfiguration: Configuration | undefined;
   /** The edits since the last checkpoint, and the report before them. */
   private pending: Reversal[] = [];
-  /** Where the edits of the innermost `atomically` begin in `pending`. */
-  private atomicStart = 0;
   private checkpointed: Report | undefined;
   private readonly checkpoints: Checkpoint[] = [];
   /** A revision without unfinished copies, which saves a search of all constraints for each edit of a script. */
@@ -168,15 +166,15 @@ export class Workspace extends Configuration {
     if (unfinished) requireFinished(unfinished, new Configuration(lookup), editor.renamed);
     this.lookup = lookup;
     this.record(before.cib, editor, renamesOfRewrite(before, this, editor));
-    this.pending.length = this.firstReplacement(this.atomicStart) + 1;
+    this.pending.length = this.firstReplacement() + 1;
   }
 
   /**
    * The position in `pending` of the first replaced tree since the last rebase, or -1. That tree alone undoes all later
    * edits.
    */
-  private firstReplacement(from: number): number {
-    const start = Math.max(from, this.pending.findLastIndex(isRebase) + 1);
+  private firstReplacement(): number {
+    const start = this.pending.findLastIndex(isRebase) + 1;
     return this.pending.findIndex((reversal, at) => at >= start && reversal instanceof Element);
   }
 
@@ -206,22 +204,13 @@ export class Workspace extends Configuration {
     if (!unfinished && ![...editor.changed].some(isGuardId)) this.finishedRevision = this.revision;
   }
 
-  /** Make several edits, or none if one of them fails. */
-  async atomically(edits: () => Promise<void>): Promise<void> {
-    const { report, atomicStart } = this;
-    const count = this.pending.length;
-    this.atomicStart = count;
-    try {
-      await edits();
-    } catch (error) {
-      this.reverse(this.pending.splice(count));
-      this.report = report;
-      this.edited = undefined;
-      this.touched = undefined;
-      throw error;
-    } finally {
-      this.atomicStart = atomicStart;
-    }
+  /** Drop the edits since the last checkpoint. */
+  discard(): void {
+    if (this.pending.length === 0) return;
+    this.reverse(this.pending.splice(0));
+    this.report = this.checkpointed;
+    this.edited = undefined;
+    this.touched = undefined;
   }
 
   private record(
@@ -263,7 +252,7 @@ export class Workspace extends Configuration {
 
   /** Carries the edits of copies over to the tree that they replaced, so that undo keeps steps instead of that tree. */
   private compactPending(): void {
-    const at = this.firstReplacement(0);
+    const at = this.firstReplacement();
     const replaced = this.pending[at];
     if (!(replaced instanceof Element)) return;
     this.pending.length = at + 1;

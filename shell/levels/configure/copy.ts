@@ -46,22 +46,16 @@ export const COPY = command({
     const { stage } = await import('./paths/stage.js');
     const messages: Message[] = [];
     let ids: string[] = [];
-    let copied: string[] = [];
-    await workspace.atomically(async () => {
-      workspace.editInPlace((editor) => {
-        ids = stageCopies(editor, pairs, (level, text) => messages.push({ level, text }));
-        messages.unshift({ level: 'info', text: `new objects: ${ids.join(', ')}` });
-        // A slip must not reconfigure the original.
-        if (assignments.some(([path, value]) => value === undefined || !ids.some((id) => path.startsWith(`${id}.`))))
-          throw new CibError(
-            'EINVAL',
-            `Expected <path>=<value>, with a path that starts with one of ${ids.join(', ')}`,
-          );
-        return ids;
-      });
-      copied = sharedLinks(workspace, pairs, ids);
-      if (assignments.length > 0) await stage(session, workspace, { selectors: [], assignments });
+    workspace.editInPlace((editor) => {
+      ids = stageCopies(editor, pairs, (level, text) => messages.push({ level, text }));
+      messages.unshift({ level: 'info', text: `new objects: ${ids.join(', ')}` });
+      // A slip must not reconfigure the original.
+      if (assignments.some(([path, value]) => value === undefined || !ids.some((id) => path.startsWith(`${id}.`))))
+        throw new CibError('EINVAL', `Expected <path>=<value>, with a path that starts with one of ${ids.join(', ')}`);
+      return ids;
     });
+    const copied = sharedLinks(workspace, pairs, ids);
+    if (assignments.length > 0) await stage(session, workspace, { selectors: [], assignments });
     for (const pair of pairs) messages.push(...(await sharedValues(session, workspace, pair)));
     const links = sharedLinks(workspace, pairs, ids).filter((link) => copied.includes(link));
     if (links.length > 0) messages.push({ level: 'info', text: `links shared with the original: ${links.join(', ')}` });

@@ -40,13 +40,12 @@ export const DEFAULT_TIMEOUTS = command({
         else messages.push({ level: 'error', text: `${agentText(agent)}: no resource agent found for ${id}` });
       }
     }
-    if (advice.size > 0) {
-      const remark = (text: string): void => session.say('info', text);
-      workspace.edit((editor) =>
-        [...advice].flatMap(([id, metadata]) => (setTimeouts(editor, id, metadata, remark) ? [id] : [])),
-      );
-    }
-    return { messages, failed: messages.length > 0, reason: 'not-found' };
+    if (messages.length > 0) return { messages, failed: true, reason: 'not-found' };
+    const remark = (text: string): void => session.say('info', text);
+    workspace.edit((editor) =>
+      [...advice].flatMap(([id, metadata]) => (setTimeouts(editor, id, metadata, remark) ? [id] : [])),
+    );
+    return undefined;
   },
 });
 

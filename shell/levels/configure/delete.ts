@@ -9,6 +9,7 @@ import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { command, type Message } from '../../level.js';
+import { rejection } from '../../result.js';
 import { isSelector, objectsOf, resourceIds, SELECTOR_SYNTAX } from '../selector.js';
 import { SELECTOR } from './selection.js';
 
@@ -70,25 +71,24 @@ export const DELETE = command({
     const ids = force ? names : names.map((name) => noteActualId(session, name, workspace.actualId(name)));
     const known = ids.filter((id) => workspace.find(id));
     const unknown = ids.filter((id) => !workspace.find(id));
-    const messages: Message[] = force
-      ? []
-      : unknown.map((id) => ({ level: 'error' as const, text: `object ${id} does not exist` }));
+    if (!force && unknown.length > 0)
+      return rejection('not-found', ...unknown.map((id) => `object ${id} does not exist`));
+    if (known.length === 0) return { acceptsInterruption: force };
+    const messages: Message[] = [];
     const { remove, removeLoneSets, removeWithMembers } = await import('../../../lib/editing/edits.js');
-    if (known.length > 0) {
-      const hasSelector = ignored.length === 0 && given.some(isSelector);
-      if (hasSelector || tags.length > 0) messages.push({ level: 'info', text: `deleting ${known.join(', ')}` });
-      const remark = (text: string): unknown => messages.push({ level: 'info', text });
-      const levels = () => sectionEntries(workspace.cib, 'fencing-topology');
-      const levelCount = levels().length;
-      workspace.editInPlace((editor) => {
-        (isRecursive ? removeWithMembers : remove)(editor, known, remark);
-        // A plain deletion keeps these, as in crmsh: a script may go on to delete them by id.
-        if (isRecursive || hasSelector) removeLoneSets(editor, remark);
-        return [];
-      });
-      const advice = levels().length < levelCount && (await import('./level-gaps.js')).gapAdvice(levels());
-      if (advice) remark(advice);
-    }
-    return { messages, failed: !force && unknown.length > 0, reason: 'not-found', acceptsInterruption: force };
+    const hasSelector = ignored.length === 0 && given.some(isSelector);
+    if (hasSelector || tags.length > 0) messages.push({ level: 'info', text: `deleting ${known.join(', ')}` });
+    const remark = (text: string): unknown => messages.push({ level: 'info', text });
+    const levels = () => sectionEntries(workspace.cib, 'fencing-topology');
+    const levelCount = levels().length;
+    workspace.editInPlace((editor) => {
+      (isRecursive ? removeWithMembers : remove)(editor, known, remark);
+      // A plain deletion keeps these, as in crmsh: a script may go on to delete them by id.
+      if (isRecursive || hasSelector) removeLoneSets(editor, remark);
+      return [];
+    });
+    const advice = levels().length < levelCount && (await import('./level-gaps.js')).gapAdvice(levels());
+    if (advice) remark(advice);
+    return { messages, acceptsInterruption: force };
   },
 });

@@ -63,15 +63,12 @@ t.test('undo keeps no tree for each edit of a copy', async (t) => {
     });
     describe(`r${at}`);
     describe(`new${at}`);
-    const failing = workspace.atomically(async () => {
-      describe('r4');
-      throw new Error('refused');
-    });
-    await t.rejects(failing, /refused/);
+    workspace.checkpoint(`step ${at}`);
+    describe('r4');
+    workspace.discard();
     t.notOk(workspace.findResource('r4')?.element.has('description'));
     t.ok(workspace.findResource(`new${at}`)?.element.has('description'));
     states.push(serialize(workspace.cib));
-    workspace.checkpoint(`step ${at}`);
     trees.add(workspace.cib);
   }
   for (const state of states.toReversed()) {
