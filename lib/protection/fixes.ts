@@ -4,7 +4,8 @@ import { shellLine } from '../os/processes/shell-line.js';
 
 export const crm = (...words: readonly string[]): string => shellLine(['crm', ...words]);
 
-export const pcs = (...words: readonly string[]): string => shellLine(['pcs', ...words]);
+/** The commands of a fix. The prompt of crm does not know `&&`, so a person gets one on each line. */
+export const commandsOf = (fix: string): string[] => fix.match(/(?<=^| && )(?:'[^']*'|\\'|(?! && ).)+/g) ?? [];
 
 export const onNode = (node: string, ...argv: readonly string[]): string =>
   crm('cluster', 'run', shellLine(argv), node);

@@ -30,7 +30,7 @@ export async function correct(session: Session, level: Level, line: string): Pro
   const errors = session.messages.errors.join('\n');
   const args = words.slice(1).map(({ start, end }) => line.slice(start, end));
   // A command that has started can fail for a reason that has nothing to do with its words.
-  const isAboutWords = session.change.effect === undefined || args.some((word) => errors.includes(word));
+  const isAboutWords = session.change.effect === undefined || words.slice(1).some(({ text }) => errors.includes(text));
   const better = isAboutWords ? await reworded(session, level, line) : undefined;
   if (better) return session.say('info', `did you mean \`${better}\`?`);
   if (await correctSpelling(session, level, line)) return;

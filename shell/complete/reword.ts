@@ -25,7 +25,9 @@ function replaced(line: string, args: readonly Word[], others: readonly Word[]):
   let text = line;
   for (const [at, { start, end }] of [...args.entries()].toReversed()) {
     const other = others[at];
-    text = other ? text.slice(0, start) + other.text + text.slice(end) : text.slice(0, start - 1) + text.slice(end);
+    text = other
+      ? text.slice(0, start) + line.slice(other.start, other.end) + text.slice(end)
+      : text.slice(0, start - 1) + text.slice(end);
   }
   return text;
 }

@@ -5,9 +5,7 @@ import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../../cib/cluster/operations/meta.js';
 import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { shellLine } from '../../os/processes/shell-line.js';
-import { crm, pcs, setParameter } from '../../protection/fixes.js';
+import { crm, setParameter } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
 import { configuredId, guestContainerOf, type Survey } from '../survey.js';
@@ -42,7 +40,7 @@ function* checkOperation(primitive: Primitive, recorded: RecordedDuration): Iter
   yield finding(
     ms >= timeoutMs ? 'operation-timeout-short' : 'operation-timeout-tight',
     `${action} of ${resource} took ${(ms / 1000).toFixed(1)}s, and its timeout is ${timeoutMs / 1000}s`,
-    { node, resource, fix: timeoutFix(primitive, recorded, config?.xml, `${Math.ceil((2 * ms) / 1000)}s`) },
+    { node, resource, fix: timeoutFix(primitive, recorded, `${Math.ceil((2 * ms) / 1000)}s`) },
   );
 }
 
@@ -50,7 +48,6 @@ function* checkOperation(primitive: Primitive, recorded: RecordedDuration): Iter
 function timeoutFix(
   primitive: Primitive,
   { action, intervalMs }: RecordedDuration,
-  op: Element | undefined,
   timeout: string,
 ): string | undefined {
   const id = configuredId(primitive);
@@ -68,8 +65,7 @@ function timeoutFix(
     return setParameter(id, 'pcmk_monitor_timeout', timeout);
   // The resources that a bundle generates have no operations to edit.
   if (bundleOf(primitive) && !cloneOf(primitive)) return crm('configure', 'op_defaults', `timeout=${timeout}`);
-  if (op) return shellLine(['cibadmin', '--modify', '--xml-text', `<op id="${op.id}" timeout="${timeout}"/>`]);
-  const level = primitive.fenceDevice ? 'stonith' : 'resource';
-  // pcs needs --force to add a second monitor.
-  return pcs(level, 'op', 'add', id, action, 'interval=0s', `timeout=${timeout}`, ...(isProbe ? ['--force'] : []));
+  const interval =
+    action === 'monitor' ? `.${intervalMs % 1000 === 0 ? `${intervalMs / 1000}s` : `${intervalMs}ms`}` : '';
+  return crm('configure', 'set', `${id}.${action}${interval}.timeout`, timeout);
 }

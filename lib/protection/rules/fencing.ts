@@ -1,10 +1,12 @@
 /** Checks that every node can be fenced by the surviving nodes. */
 import { canFence, type FencingPlan, heuristicLevels, total, whyImpossible } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
-import { fencingProperty, pcs, setParameter, setProperty } from '../fixes.js';
+import { crm, fencingProperty, setParameter, setProperty } from '../fixes.js';
 import { membersOf, type Protection } from '../protection.js';
 
 const RACE_DELAY_SECONDS = 15;
+
+const SHOW_FENCING = crm('configure', 'show', 'related:stonith', 'type:fencing_topology');
 
 export function* checkFencing(protection: Protection, plans: readonly FencingPlan[]): Iterable<ProtectionFinding> {
   const { cluster, fencers } = protection;
@@ -17,7 +19,7 @@ export function* checkFencing(protection: Protection, plans: readonly FencingPla
     if (canFence(plan) || [...fencers.keys()].every((node) => node === plan.target)) continue;
     const consequence = heuristicLevels(plan).length > 0 ? 'could run twice' : 'would not be recovered';
     const text = `cannot be fenced, so its resources ${consequence}: ${whyImpossible(protection, plan)}`;
-    yield finding('fencing-impossible', text, { node: plan.target, inspect: 'pcs stonith config' });
+    yield finding('fencing-impossible', text, { node: plan.target, inspect: SHOW_FENCING });
   }
   yield* checkRace(protection, plans);
 }
@@ -29,8 +31,8 @@ function* checkHeuristics(plan: FencingPlan): Iterable<ProtectionFinding> {
     const text = `${ids.join(', ')} only tests a condition, and shares no topology level with a device that fences: resources can run twice`;
     const partners = hasTopology ? undefined : effective?.map(({ device }) => device.id);
     const remedy = partners
-      ? { fix: pcs('stonith', 'level', 'add', '1', target, ...ids, ...partners) }
-      : { inspect: 'pcs stonith config' };
+      ? { fix: crm('configure', 'modgroup', 'fencing_topology', 'add', `${target}:`, [...ids, ...partners].join(',')) }
+      : { inspect: SHOW_FENCING };
     yield finding('fencing-heuristics-alone', text, { node: target, ...remedy });
   }
 }

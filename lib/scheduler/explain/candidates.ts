@@ -1,6 +1,7 @@
 /** The changes that might alter a resource's placement. */
 import { confinesClone } from '../../../cib/cluster/confined-clone.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import {
   cloneOf,
@@ -11,7 +12,6 @@ import {
   within,
 } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { Role } from '../../../cib/cluster/model/role.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
@@ -98,14 +98,19 @@ export function* configurationEdits(cluster: Cluster, findings: Findings): Itera
   yield* optionEdits(cluster, findings);
   yield* cloneMaxEdits(findings);
   if (findings.node === undefined) return;
-  const move = moveTo(outermostId(findings.subject.resource), findings.node);
+  const move = moveOf(topResource(findings.subject.resource), findings.node);
+  if (!move) return;
   yield move;
   // A move cannot override a ban, and removing the ban may not suffice, so try both.
   const there = { ...findings, accounts: findings.accounts.filter(({ node }) => node === findings.node) };
   for (const edit of constraintRemovals(cluster.cib, there, (score) => score < 0)) yield together([edit, move]);
 }
 
-const outermostId = (resource: Resource): string => topResource(resource).xml.id ?? resource.id;
+/** `crm resource move` moves the primary of a promotable clone, and refuses other resources with several instances. */
+function moveOf(resource: Resource, node: string): Edit | undefined {
+  const { xml, id, promotable } = resource;
+  return promotable || whereActive(resource).all < 2 ? moveTo(xml.id ?? id, node, promotable) : undefined;
+}
 
 /** Edits that make the resources managed again. */
 function* manageEdits(resources: Iterable<Resource>): IterableIterator<Edit> {
@@ -194,10 +199,11 @@ function* movePrimaries({ primitives }: Subject, node: string): IterableIterator
   const reached = new Set(primitives.flatMap((each) => [...withAncestors(each)]));
   for (const { thisWithColocations } of reached) {
     for (const colocation of thisWithColocations) {
-      const { id, primary, primaryRole, score } = colocation;
+      const { id, primary, score } = colocation;
       if (score < INFINITY_SCORE) continue;
+      const move = id.startsWith('#') ? undefined : moveOf(outermost(primary), node);
       if (confinesClone(colocation)) yield reverseColocation(colocation);
-      else if (!id.startsWith('#')) yield moveTo(outermost(primary).id, node, primaryRole === Role.promoted);
+      else if (move) yield move;
       for (const each of withAncestors(primary)) reached.add(each);
     }
   }

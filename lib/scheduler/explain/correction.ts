@@ -14,36 +14,38 @@ export type Correction =
   | { readonly kind: 'start-nodes'; readonly nodes: readonly string[] }
   | { readonly kind: 'grant'; readonly ticket: string };
 
-export function crmCommand(correction: Correction): string {
+export const crmCommand = (correction: Correction): string => shellLine(['crm', ...crmWords(correction)]);
+
+function crmWords(correction: Correction): string[] {
   switch (correction.kind) {
     case 'delete-constraint':
-      return `crm configure delete ${correction.id}`;
+      return ['configure', 'delete', correction.id];
     case 'option':
-      return `crm configure property ${correction.name}=${correction.value}`;
+      return ['configure', 'property', `${correction.name}=${correction.value}`];
     case 'start':
     case 'manage':
     case 'clear':
-      return `crm resource ${correction.kind} ${correction.resource}`;
+      return ['resource', correction.kind, correction.resource];
     case 'end-maintenance':
-      return `crm resource maintenance ${correction.resource} off`;
+      return ['resource', 'maintenance', correction.resource, 'off'];
     case 'meta':
-      return `crm resource meta ${correction.resource} set ${correction.name} ${correction.value}`;
+      return ['resource', 'meta', correction.resource, 'set', correction.name, correction.value];
     case 'cleanup':
+      return ['resource', 'cleanup', correction.resource, ...(correction.node ? [correction.node] : [])];
     case 'move':
-      return `crm resource ${correction.kind} ${correction.resource}${correction.node ? ` ${correction.node}` : ''}`;
     case 'move-promoted':
-      return `crm_resource --move --promoted --resource ${correction.resource} --node ${correction.node}`;
+      return ['resource', 'move', correction.resource, correction.node];
     case 'set-attribute':
-      return `crm node attribute ${correction.node} set ${correction.name} ${correction.value}`;
+      return ['node', 'attribute', correction.node, 'set', correction.name, correction.value];
     case 'end-standby':
-      return `crm node online ${correction.node}`;
+      return ['node', 'online', correction.node];
     case 'end-node-maintenance':
-      return `crm node ready ${correction.node}`;
+      return ['node', 'ready', correction.node];
     case 'delete-attribute':
-      return `crm node attribute ${correction.node} delete ${shellLine([correction.name])}`;
+      return ['node', 'attribute', correction.node, 'delete', correction.name];
     case 'start-nodes':
-      return `crm cluster start ${correction.nodes.join(' ')}`;
+      return ['cluster', 'start', ...correction.nodes];
     case 'grant':
-      return `crm site ticket grant ${correction.ticket}`;
+      return ['site', 'ticket', 'grant', correction.ticket];
   }
 }

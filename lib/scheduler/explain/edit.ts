@@ -192,7 +192,7 @@ export const enableTicket = ({ id: ticket, granted, standby }: Ticket): Edit => 
 });
 
 /** Bind a resource to a node, as `crm_resource --move` does. */
-export const moveTo = (resource: string, node: string, isPromoted = false): Edit => ({
+export const moveTo = (resource: string, node: string, isPromoted: boolean): Edit => ({
   text: `move ${isPromoted ? 'the promoted role of ' : ''}${resource} to ${node}`,
   corrections: [{ kind: isPromoted ? 'move-promoted' : 'move', resource, node }],
   apply(cib) {

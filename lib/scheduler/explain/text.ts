@@ -62,7 +62,7 @@ function remedyLines({ remedy, runs, obstacles, waits }: Explanation, options: T
   }
   return [
     `Suggested change: ${remedy.change}. Then ${remedy.result}.`,
-    ...(remedy.command ? [`  ${remedy.command}`] : []),
+    ...remedy.commands.map((command) => `  ${command}`),
     ...(remedy.cost.length > 0 ? [`Cost: ${remedy.cost.join('; ')}.`] : []),
   ];
 }

@@ -1,6 +1,7 @@
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { groupIndex } from '../../../cib/view/view.js';
 import { CODES, type HealthFinding } from '../../../lib/health/codes.js';
+import { commandsOf } from '../../../lib/protection/fixes.js';
 import { flag, list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import type { Console } from '../../console.js';
 import { oneOf as oneWordOf } from '../../grammar/expectation.js';
@@ -89,7 +90,7 @@ function findingText({ node, state, text, code, fix, inspect }: HealthFinding, {
   const mark = paint.state[state === 'warning' ? 'warn' : state](state.toUpperCase().padEnd(7));
   return [
     `${mark} ${node ?? 'cluster'}: ${text}${code ? ` [${code}]` : ''}\n`,
-    fix ? `        fix: ${fix}\n` : '',
+    ...commandsOf(fix ?? '').map((command) => `        fix: ${command}\n`),
     inspect ? `        inspect: ${inspect}\n` : '',
   ].join('');
 }

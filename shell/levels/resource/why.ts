@@ -100,7 +100,7 @@ const EXPLANATION = object({
   remedy: maybe(
     object({
       change: text('The smallest single change found that alters the placement'),
-      command: text('The command that applies the change'),
+      command: text('A line for sh that applies the change'),
       commands: list('command', text(), 'The same, one command each'),
       result: text('The expected result'),
       cost: list('effect', text(), 'What the change would do to other resources'),

@@ -15,6 +15,6 @@ t.test("a disabled stop's timeout still applies, so the fix edits that operation
       .filter(({ code }) => code?.startsWith('operation-timeout'))
       .map(({ fix }) => fix);
   };
-  t.same(fixes('30s'), [`cibadmin --modify --xml-text '<op id="web-stop" timeout="90s"/>'`]);
+  t.same(fixes('30s'), ['crm configure set web.stop.timeout 90s']);
   t.same(fixes('90s'), []);
 });

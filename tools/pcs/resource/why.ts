@@ -6,40 +6,42 @@ import { CommandLineError } from '../cli/errors.js';
 export const pcsCommand = (correction: Correction): string => `pcs ${pcsArguments(correction)}`;
 
 /** The command line for a correction, without the program name. */
-export function pcsArguments(correction: Correction): string {
+export const pcsArguments = (correction: Correction): string => shellLine(pcsWords(correction));
+
+function pcsWords(correction: Correction): string[] {
   switch (correction.kind) {
     case 'delete-constraint':
-      return `constraint delete ${correction.id}`;
+      return ['constraint', 'delete', correction.id];
     case 'option':
-      return `property set ${correction.name}=${correction.value}`;
+      return ['property', 'set', `${correction.name}=${correction.value}`];
     case 'start':
-      return `resource enable ${correction.resource}`;
+      return ['resource', 'enable', correction.resource];
     case 'manage':
-      return `resource manage ${correction.resource}`;
+      return ['resource', 'manage', correction.resource];
     case 'clear':
-      return `resource clear ${correction.resource}`;
+      return ['resource', 'clear', correction.resource];
     case 'end-maintenance':
-      return `resource meta ${correction.resource} maintenance=false`;
+      return ['resource', 'meta', correction.resource, 'maintenance=false'];
     case 'meta':
-      return `resource meta ${correction.resource} ${correction.name}=${correction.value}`;
+      return ['resource', 'meta', correction.resource, `${correction.name}=${correction.value}`];
     case 'cleanup':
-      return `resource cleanup ${correction.resource}${correction.node ? ` node=${correction.node}` : ''}`;
+      return ['resource', 'cleanup', correction.resource, ...(correction.node ? [`node=${correction.node}`] : [])];
     case 'move':
-      return `resource move ${correction.resource} ${correction.node}`;
+      return ['resource', 'move', correction.resource, correction.node];
     case 'move-promoted':
-      return `resource move-with-constraint ${correction.resource} ${correction.node} --promoted`;
+      return ['resource', 'move-with-constraint', correction.resource, correction.node, '--promoted'];
     case 'set-attribute':
-      return `node attribute ${correction.node} ${correction.name}=${correction.value}`;
+      return ['node', 'attribute', correction.node, `${correction.name}=${correction.value}`];
     case 'end-standby':
-      return `node unstandby ${correction.node}`;
+      return ['node', 'unstandby', correction.node];
     case 'end-node-maintenance':
-      return `node unmaintenance ${correction.node}`;
+      return ['node', 'unmaintenance', correction.node];
     case 'delete-attribute':
-      return `node attribute ${correction.node} ${shellLine([correction.name])}=`;
+      return ['node', 'attribute', correction.node, `${correction.name}=`];
     case 'start-nodes':
-      return `cluster start ${correction.nodes.join(' ')}`;
+      return ['cluster', 'start', ...correction.nodes];
     case 'grant':
-      return `booth ticket grant ${correction.ticket}`;
+      return ['booth', 'ticket', 'grant', correction.ticket];
   }
 }
 

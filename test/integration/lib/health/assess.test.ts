@@ -40,7 +40,7 @@ t.test('broken clusters get their codes and no others', async (t) => {
   }
 });
 
-const PROGRAMS = ['crm', 'pcs', 'cibadmin'];
+const PROGRAMS = ['crm'];
 /** As shell functions, since PATH may lead to upstream's programs. */
 const DEFINITIONS = PROGRAMS.map((name) => `${name}() { ${shellLine(built(name))} "$@"; }`).join('; ');
 
