@@ -68,14 +68,33 @@ export function withMembers(
   return [...found.values()];
 }
 
+/** Whether the words name this tag. A pattern that happens to match its id does not. */
+const isNamedTag = (configuration: Configuration, words: readonly string[], { element }: ConfiguredObject): boolean =>
+  words.some((word) => !patternOf(word) && objectsOf(configuration, word).some((each) => each.element === element));
+
+/**
+ * As `withMembers`, for what some words select. A tag is expanded only if they name it.
+ * @param objects those that the words select
+ */
+export function withSelectedMembers(
+  configuration: Configuration,
+  words: readonly string[],
+  isExpanded: (object: ConfiguredObject) => boolean = () => true,
+  objects: readonly ConfiguredObject[] = words.flatMap((word) => objectsOf(configuration, word)),
+): ConfiguredObject[] {
+  const matched = objects.filter((object) => object.kind === TAG && !isNamedTag(configuration, words, object));
+  const others = objects.filter((object) => !matched.includes(object));
+  return [...withMembers(configuration, others, isExpanded), ...matched];
+}
+
 /** The resources and templates that an id, a tag or a selector names. */
 export const resourcesOf = (configuration: Configuration, word: string): ConfiguredObject[] =>
-  withMembers(configuration, objectsOf(configuration, word), ({ kind }) => kind === TAG).filter(({ element }) =>
+  withSelectedMembers(configuration, [word], ({ kind }) => kind === TAG).filter(({ element }) =>
     RESOURCES_AND_TEMPLATES.has(element.name),
   );
 
 export const primitivesOf = (configuration: Configuration, word: string): ConfiguredObject[] =>
-  withMembers(configuration, objectsOf(configuration, word)).filter(({ element }) => element.name === 'primitive');
+  withSelectedMembers(configuration, [word]).filter(({ element }) => element.name === 'primitive');
 
 /**
  * How a command takes containers and templates:

@@ -23,7 +23,7 @@ import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { loadTables } from '../../terminal/table.js';
 import { secretNames } from '../secrets.js';
-import { isSelection, objectsOf, patternOf, withMembers } from '../selector.js';
+import { isSelection, patternOf, withSelectedMembers } from '../selector.js';
 import { DEFAULT_COUNT, isSelected, SELECTION, type Selection } from './log-selection.js';
 import { logText } from './log-text.js';
 
@@ -129,8 +129,10 @@ async function linesOf(change: PastChange, session: Session): Promise<string[]> 
 async function subjectsOf(session: Session, journal: Journal, word: string): Promise<ChangeSubject[]> {
   const { cib, entries } = journal;
   const configuration = new Configuration(cib);
-  const objects = isSelection(configuration, word) ? objectsOf(configuration, word) : [];
-  const ids = withMembers(configuration, objects, ({ kind }) => kind === TAG).map(({ id }) => id);
+  const objects = isSelection(configuration, word)
+    ? withSelectedMembers(configuration, [word], ({ kind }) => kind === TAG)
+    : [];
+  const ids = objects.map(({ id }) => id);
   const subject = patternOf(word) ?? word;
   const isKnown =
     ids.length > 0 ||

@@ -23,7 +23,7 @@ import {
 } from '../description.js';
 import { wholeCib } from '../schedule.js';
 import { secretNames } from '../secrets.js';
-import { objectsOf, withMembers } from '../selector.js';
+import { objectsOf, withSelectedMembers } from '../selector.js';
 import {
   COPY_PREFIX,
   configurationInUse,
@@ -81,7 +81,7 @@ function selection(words: readonly string[], ...cibs: Element[]): (object: { id?
   if (words.length === 0) return () => true;
   const configurations = cibs.map((cib) => new Configuration(cib));
   const objects = words.flatMap((text) => {
-    const found = configurations.flatMap((each) => withMembers(each, objectsOf(each, text)));
+    const found = configurations.flatMap((each) => withSelectedMembers(each, [text]));
     if (found.length === 0) throw noSuchObject(text);
     return found;
   });

@@ -15,7 +15,7 @@ import {
   describeObjects,
 } from '../description.js';
 import { secretNames } from '../secrets.js';
-import { withMembers } from '../selector.js';
+import { withSelectedMembers } from '../selector.js';
 import { stagedDiff } from './changes.js';
 import { FLAT_VALUES, type FlatConfiguration, flatElements, flatText, flatValues } from './flat.js';
 import { SELECTOR, selectShown } from './selection.js';
@@ -102,7 +102,7 @@ export const SHOW = command({
       const isFilter = selectors.length === 1 || selectors.some((text) => /^(type:|related:|changed$|and$)/.test(text));
       const values = flatValues(
         workspace,
-        inDisplayOrder(isFilter ? selected : withMembers(workspace, selected)),
+        inDisplayOrder(isFilter ? selected : withSelectedMembers(workspace, selectors.slice(1), undefined, selected)),
         secret,
       );
       return { value: session.answer ? { values } : flatText(values, session.console.paint) };

@@ -41,6 +41,31 @@ t.test('a final node stays the node', async (t) => {
   }
 });
 
+t.test('a pattern does not expand a tag whose id it matches', async (t) => {
+  const cib = CIB.replace('</tags>', '<tag id="vital"><obj_ref id="c"/></tag></tags>');
+  const cases: [line: string, stopped: string[]][] = [
+    ["resource stop 'vi*'", ['vip']],
+    ["configure set 'vi*' meta.target-role Stopped", ['vip']],
+    ["resource stop 'vi*' vital", ['vip', 'c']],
+    ["configure set 'vi*' tag:vital meta.target-role Stopped", ['vip', 'c']],
+  ];
+  for (const [line, stopped] of cases) {
+    const { run, saved, output } = clusterBench(t.testdir(), { cib });
+    t.ok(await run(line), `${line}: ${output()}`);
+    const roles = found(saved(), 'nvpair', { value: 'Stopped' }).filter(
+      ({ id = '' }) => !cib.includes(`id="${id}" name="target-role" value="Stopped"`),
+    );
+    t.same(
+      roles.map(({ id }) => id?.split('-')[0]),
+      stopped,
+      line,
+    );
+  }
+  const { run, output } = clusterBench(t.testdir(), { cib });
+  await run("configure show flat 'vi*' g");
+  t.notMatch(output(), /^d\./m);
+});
+
 t.test('one refusal leaves all unchanged', async (t) => {
   const cases: [line: string, message: RegExp][] = [
     ['resource ban vip g', /'g' not moved: active in 0 locations/],

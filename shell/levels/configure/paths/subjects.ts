@@ -7,7 +7,7 @@ import { isPlain, loadEngine } from '../../../../cib/xpath/select.js';
 import { elementOfMatch, matchesOf } from '../../../../lib/editing/edits.js';
 import { type ConfiguredObject, enclosingObject, objectAt, scopesOf } from '../../../../lib/editing/objects.js';
 import type { Workspace } from '../../../../lib/editing/workspace.js';
-import { withMembers } from '../../selector.js';
+import { withSelectedMembers } from '../../selector.js';
 import { select } from '../selection.js';
 
 /** A selected object, or a part of one, such as an operation. */
@@ -65,11 +65,10 @@ export function subjectsFor(
   const isForResources = isOperation || /^(meta|params|utilization)\./.test(path);
   const isSkipped = ({ id, kind }: ConfiguredObject): boolean =>
     isForResources && kind.section === 'constraints' && !selectors.includes(id);
-  const objects = withMembers(
-    workspace,
-    subjects.map(({ object }) => object),
-    isExpanded,
-  ).filter((object) => !isExpanded(object) && !isSkipped(object));
+  const selected = subjects.map(({ object }) => object);
+  const objects = withSelectedMembers(workspace, selectors, isExpanded, selected).filter(
+    (object) => !isExpanded(object) && !isSkipped(object),
+  );
   return objects.length > 0 ? objects.map((object) => ({ object, prefix: '' })) : subjects;
 }
 
