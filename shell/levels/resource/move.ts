@@ -48,7 +48,10 @@ const targetAfter = (words: readonly string[]): Expectation => ({
     const last = words.slice(1).findLast((text) => text !== 'force');
     const nodes = sources.nodes();
     const next = last !== undefined && nodes.includes(last) ? LIFETIMES : isLifetime(last ?? '') ? [] : nodes;
-    return [...next, ...(words.includes('force') ? [] : ['force'])].map((text) => ({ text }));
+    return [
+      ...next.map((text) => ({ text, rank: 'required' as const })),
+      ...(words.includes('force') ? [] : [{ text: 'force' }]),
+    ];
   },
 });
 

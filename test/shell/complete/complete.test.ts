@@ -157,3 +157,9 @@ t.test('without a CIB there are still commands', async (t) => {
   t.same(candidates, []);
   t.ok((await complete(session, 'configure ')).candidates.length > 20);
 });
+
+t.test('after the resource of a move, the nodes are ranked before further resources', async (t) => {
+  const { candidates } = await complete(bench(t.testdir()).session, 'resource move vip ');
+  const ranked = candidates.filter(({ rank }) => rank === 'required').map(({ text }) => text);
+  t.same(ranked, ['alpha', 'beta']);
+});
