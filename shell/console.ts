@@ -32,6 +32,7 @@ export interface Console {
   runInTerminal?(program: string, args: readonly string[], input?: string): Promise<number>;
   /** The height of the terminal, if there is one. */
   readonly rows?: number;
+  readonly columns?: number;
   /**
    * Show a text in a pager.
    * @returns false if the pager fails

@@ -38,6 +38,9 @@ export function processConsole(env: Environment, display: Display | undefined): 
     get rows() {
       return process.stdout.rows;
     },
+    get columns() {
+      return process.stdout.columns;
+    },
   };
 }
 

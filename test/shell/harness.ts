@@ -64,6 +64,7 @@ export interface BenchOptions {
   readonly outside?: Outside;
   /** The output goes to a terminal of this height. */
   readonly rows?: number;
+  readonly columns?: number;
 }
 
 /** What is kept is kept there. What agents there are here must not make a difference, nor that there are none. */
@@ -75,7 +76,7 @@ function settingsFor(directory: string, given: ShellOptions['settings']): NonNul
 /** A session on a CIB in a file of a directory. */
 export function bench(
   directory: string,
-  { cib = SMALL, options, env, answers, edit, now = 0, clock, outside, rows }: BenchOptions = {},
+  { cib = SMALL, options, env, answers, edit, now = 0, clock, outside, rows, columns }: BenchOptions = {},
 ): Bench {
   const file = join(directory, 'cib.xml');
   let passed = 0;
@@ -109,6 +110,7 @@ export function bench(
       paint: PLAIN,
       color: false,
       ...(rows ? { rows } : {}),
+      ...(columns ? { columns } : {}),
       ...(answers ? { ask } : {}),
       ...(edit
         ? {

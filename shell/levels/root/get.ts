@@ -78,7 +78,7 @@ export const tableShape = (name: TableName): Shape =>
 
 const HELP = `Prints flat rows. A resource has a row for each instance. A service is a top-level resource; its one row says where it runs and what holds it, such as a ban, a stop or maintenance mode. Services with problems come first. The activity tells a service that is moving or recovering from one that stays down; a terminal shows it as the state. \`operations\` lists the configured operations, also those of templates; \`resource operations\` has their results. Staged edits are not included.
 
-In a pipe, the fields are separated by tabs, and there is no header unless --header is given. A missing or empty value is \`-\`. A tab, newline or backslash in a value is written as \\t, \\n or \\\\. With \`crm -o json\`, the values are booleans, numbers, text or null. \`schema get\` describes the columns:
+A terminal shows durations with units, and omits minor columns that do not fit. In a pipe, all columns are present, the fields are separated by tabs, and there is no header unless --header is given. A missing or empty value is \`-\`. A tab, newline or backslash in a value is written as \\t, \\n or \\\\. With \`crm -o json\`, the values are booleans, numbers, text or null. \`schema get\` describes the columns:
 
 ${TABLE_NAMES.map((name) => `  ${name}\n      ${Object.keys(COLUMNS[name]).join(' ')}`).join('\n')}
 
@@ -147,13 +147,13 @@ export const GET = command<Query, Rows | string>({
     const rows: Rows = rowsOf(cluster, name, await withoutKinds(cluster, ids), { secret, scheduled });
     if (name === 'services') await warnOfHolds(session, cluster);
     if (session.options.format !== 'text') return { value: rows };
-    const { constraintsTable, rowsTable, servicesTable, tabSeparated } = await import('./rows-text.js');
+    const { constraintsTable, EXPENDABLE, rowsTable, servicesTable, tabSeparated } = await import('./rows-text.js');
     const columns = Object.keys(COLUMNS[name]);
     if (!session.isOnTerminal) return { value: tabSeparated(columns, rows, hasHeader) };
     if (rows.length === 0) return { value: `No ${name}\n` };
-    const { paint } = session.console;
-    if (name === 'constraints') return { value: constraintsTable(rows as Row<'constraints'>[], paint) };
-    if (name === 'services') return { value: servicesTable(rows as Row<'services'>[], paint) };
-    return { value: rowsTable(columns, rows, paint) };
+    const { console } = session;
+    if (name === 'constraints') return { value: constraintsTable(rows as Row<'constraints'>[], console) };
+    if (name === 'services') return { value: servicesTable(rows as Row<'services'>[], console) };
+    return { value: rowsTable(columns, rows, console, EXPENDABLE[name]) };
   },
 });

@@ -1,8 +1,10 @@
 /** The rows of `get` as text. */
 import { scoreText } from '../../../cib/number/score.js';
-import { type Cell, type Row, shownState } from '../../../lib/status/rows/columns.js';
+import { formatInterval } from '../../../cib/time/interval.js';
+import { type Cell, type Row, shownState, type TableName } from '../../../lib/status/rows/columns.js';
 import { holdsInColumn, summarisedHolds } from '../../../lib/status/rows/hold.js';
-import type { Paint } from '../../syntax/paint.js';
+import type { Console } from '../../console.js';
+import { linesText } from '../../result.js';
 
 export type Rows = readonly Readonly<Record<string, Cell>>[];
 
@@ -12,40 +14,74 @@ const ESCAPES: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\
 const fieldText = (cell: Cell | undefined): string =>
   String(cell ?? '').replace(/[\t\n\r\\]/g, (char) => ESCAPES[char] ?? char) || '-';
 
-const fieldsOf = (columns: readonly string[], rows: Rows): string[][] =>
-  rows.map((row) => columns.map((name) => fieldText(row[name])));
-
 export const tabSeparated = (columns: readonly string[], rows: Rows, hasHeader: boolean): string =>
-  [...(hasHeader ? [columns] : []), ...fieldsOf(columns, rows)].map((fields) => `${fields.join('\t')}\n`).join('');
+  linesText(
+    [...(hasHeader ? [columns] : []), ...rows.map((row) => columns.map((name) => fieldText(row[name])))].map((fields) =>
+      fields.join('\t'),
+    ),
+  );
 
 const ALARMING_STATE = /^(?:failed|unreachable|unclean|down|degraded)\b/;
 
-/** For a terminal. To save width, it omits the columns that are empty in every row. */
-export function rowsTable(all: readonly string[], rows: Rows, paint: Paint): string {
-  const columns = all.filter((name) => rows.some((row) => row[name] !== null));
-  const headings = columns.map((name) => name.toUpperCase());
-  const body = fieldsOf(columns, rows);
-  const widths = headings.map(({ length }, at) =>
-    body.reduce((most, row) => Math.max(most, row[at]?.length ?? 0), length),
-  );
-  const lineOf = (fields: readonly string[]): string =>
-    fields
-      .map((field, at) => field.padEnd(widths[at] ?? 0))
-      .join('  ')
-      .trimEnd();
-  const lines = body
-    .map(lineOf)
-    .map((line, at) => (ALARMING_STATE.test(String(rows[at]?.['state'])) ? paint.state.error(line) : line));
-  return `${[lineOf(headings), ...lines].join('\n')}\n`;
+type Terminal = Pick<Console, 'paint' | 'columns'>;
+
+/** The columns that a narrow terminal omits, in this order. Others imply them, or `describe` shows them. */
+export const EXPENDABLE: Partial<Record<TableName, readonly string[]>> = {
+  nodes: ['online', 'id', 'quorate'],
+  resources: ['failed', 'agent', 'target_role'],
+  failures: ['exit_code'],
+  operations: ['id'],
+};
+
+function shownText(name: string, cell: Cell | undefined): string {
+  if (typeof cell !== 'number') return fieldText(cell);
+  return name.endsWith('_ms') ? formatInterval(cell) : name === 'fail_count' ? scoreText(cell) : String(cell);
 }
 
-export function servicesTable(rows: readonly Row<'services'>[], paint: Paint): string {
+const GAP = '  ';
+
+/**
+ * For a terminal. To save width, it omits the columns that are empty in every row, and then the expendable ones. The last
+ * columns, if they still do not fit, go below their row.
+ */
+export function rowsTable(
+  all: readonly string[],
+  rows: Rows,
+  terminal: Terminal,
+  expendable: readonly string[] = [],
+): string {
+  const room = terminal.columns || Infinity;
+  let columns = all
+    .filter((name) => rows.some((row) => row[name] !== null))
+    .map((name) => {
+      const heading = name.replace(/_ms$/, '').toUpperCase();
+      const width = rows.reduce((most, row) => Math.max(most, shownText(name, row[name]).length), heading.length);
+      return { name, heading, width };
+    });
+  const isTooWide = (): boolean => columns.reduce((sum, { width }) => sum + GAP.length + width, -GAP.length) > room;
+  for (const each of expendable) if (isTooWide()) columns = columns.filter(({ name }) => name !== each);
+  const below: string[] = [];
+  while (columns.length > 2 && isTooWide()) below.unshift(columns.pop()?.name as string);
+  const lineOf = (textOf: (column: (typeof columns)[number]) => string): string =>
+    columns
+      .map((column) => textOf(column).padEnd(column.width))
+      .join(GAP)
+      .trimEnd();
+  const lines = rows.flatMap((row) => {
+    const line = lineOf(({ name }) => shownText(name, row[name]));
+    const more = below.flatMap((name) => (row[name] === null ? [] : `${GAP}${name}: ${shownText(name, row[name])}`));
+    return [ALARMING_STATE.test(String(row['state'])) ? terminal.paint.state.error(line) : line, ...more];
+  });
+  return linesText([lineOf(({ heading }) => heading), ...lines]);
+}
+
+export function servicesTable(rows: readonly Row<'services'>[], terminal: Terminal): string {
   const compact = rows.map((row) => ({
     ...row,
     state: shownState(row, holdsInColumn(row.holds)),
     holds: row.holds && summarisedHolds(holdsInColumn(row.holds)).join(','),
   }));
-  return rowsTable(['id', 'state', 'nodes', 'promoted', 'failures', 'holds'], compact, paint);
+  return rowsTable(['id', 'state', 'nodes', 'promoted', 'failures', 'holds'], compact, terminal);
 }
 
 const withRole = (id: string, role: string | null): string => (role === null ? id : `${id}:${role}`);
@@ -71,9 +107,9 @@ function constraintPhrase(row: Row<'constraints'>): string {
 }
 
 /** The eleven columns of constraints are too wide for a terminal. */
-export function constraintsTable(rows: readonly Row<'constraints'>[], paint: Paint): string {
+export function constraintsTable(rows: readonly Row<'constraints'>[], terminal: Terminal): string {
   const scoreOf = ({ type, kind, score }: Row<'constraints'>): string | null =>
     (type === 'order' && kind) || (score === null ? null : scoreText(score));
   const compact = rows.map((row) => ({ id: row.id, score: scoreOf(row), constraint: constraintPhrase(row) }));
-  return rowsTable(['id', 'score', 'constraint'], compact, paint);
+  return rowsTable(['id', 'score', 'constraint'], compact, terminal);
 }

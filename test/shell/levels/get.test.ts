@@ -122,6 +122,22 @@ t.test('a terminal gets a table', async (t) => {
   t.equal(stdout(), 'ID     GRANTED  STANDBY\nnever  false    false\nNo failures\n');
 });
 
+t.test('tables fit a narrow terminal', async (t) => {
+  const monitor = '<operations><op id="idle-monitor" name="monitor" interval="10s"/></operations>';
+  const cib = CIB.replace(primitive('idle'), primitive('idle', monitor));
+  const textAt = async (columns: number, table: string): Promise<string> => {
+    const { run, stdout } = bench(t.testdir(), { cib, now, rows: 24, columns });
+    await run(`get ${table}`);
+    return stdout();
+  };
+  for (const table of ['nodes', 'resources', 'failures', 'operations'])
+    t.notMatch(await textAt(80, table), /.{81}/, table);
+  t.match(await textAt(200, 'resources'), / AGENT\n/, 'a wide one has all columns');
+  t.match(await textAt(50, 'failures'), /\n {2}result: /, 'what no other column implies moves below its row');
+  t.match(await textAt(80, 'operations'), / INTERVAL +TIMEOUT .* monitor .* 10s +20s /s);
+  t.notMatch(await textAt(80, 'failures'), /1000000|_MS/);
+});
+
 t.test('a terminal gets each constraint as a phrase', async (t) => {
   const { run, stdout } = bench(t.testdir(), { cib: CIB, now, rows: 24 });
   await run('get constraints');
