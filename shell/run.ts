@@ -226,9 +226,10 @@ function keepsStaged(session: Session, isLeftStaged: boolean): boolean {
   return true;
 }
 
-/** Completes the document of a line that has failed, perhaps only in the commit after its command. */
+/** Completes the messages and the document of a line that has failed, perhaps only in the commit after its command. */
 async function completeFailure(session: Session, command: Command | undefined): Promise<void> {
-  const { answer, change } = session;
+  const { answer, change, env } = session;
+  if (env['CIB_shadow']) (await import('./levels/cib/shadow.js')).warnOfMissingCopy(session);
   answer?.failWith(reasonOfExit(change.toolStatus));
   if (command?.ifRejected && answer?.value !== undefined)
     await show(session, command, { value: command.ifRejected(answer.value) });

@@ -1,4 +1,4 @@
-import { accessSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { emptyCib } from '../../../cib/document/empty.js';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { EXIT } from '../../../cib/result/codes.js';
@@ -75,11 +75,14 @@ async function deleteTemporary(session: Session, name: string): Promise<void> {
 }
 
 export function requireShadow(name: string, { env }: Session): void {
-  try {
-    accessSync(shadowFile(name, env));
-  } catch {
-    throw new CibError('ENXIO', `${name}: no such shadow CIB`);
-  }
+  if (!existsSync(shadowFile(name, env))) throw new CibError('ENXIO', `${name}: no such shadow CIB`);
+}
+
+/** A colleague may have deleted the copy in use, which the tools report as a missing device. */
+export function warnOfMissingCopy(session: Session): void {
+  const { cibName, env } = session;
+  if (existsSync(shadowFile(env['CIB_shadow'] ?? '', env))) return;
+  session.say('warning', `the shadow copy ${cibName} does not exist: \`cib use live\` returns to the cluster`);
 }
 
 /**

@@ -19,6 +19,7 @@ import {
   switchCib,
   withCluster,
 } from './shadow.js';
+import { authorText } from './status.js';
 
 const info = ({ command }: Session, text: string): CommandResult<never> => remarks(`${command}: ${text}`);
 
@@ -93,7 +94,9 @@ async function confirmDiscard(session: Session, name: string): Promise<void> {
   // The edits of a trial that the cluster has rolled back are uncommitted again.
   const branch = await withCluster(session, (client) => Branch.open(copy, client)).catch(ignoreCibError);
   if (!(branch?.hasEdits ?? hasEdits(copy))) return;
-  if (await session.ask(`Shadow copy ${name} has uncommitted edits. Discard them?`)) return;
+  const { author, sudoUser } = copy.base ?? {};
+  const title = author === undefined ? name : `${name}, ${authorText(author, sudoUser)},`;
+  if (await session.ask(`Shadow copy ${title} has uncommitted edits. Discard them?`)) return;
   throw new CibError('ECANCELED', `shadow copy ${name} was kept: \`cib status ${name}\` shows its edits`);
 }
 

@@ -57,7 +57,7 @@ async function statusOf(session: Session, name: string | undefined): Promise<Sta
 }
 
 /** An imported copy can have any text here, which must not control the terminal. */
-const authorText = (author: string, sudoUser: string | undefined): string =>
+export const authorText = (author: string, sudoUser: string | undefined): string =>
   `by ${author}${sudoUser ? ` (sudo: ${sudoUser}, unverified)` : ''}`.replace(/\p{C}/gu, ' ');
 
 function statusText(status: Status, { console, isOnTerminal }: Session): string {

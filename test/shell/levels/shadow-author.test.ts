@@ -15,6 +15,23 @@ t.test('only a terminal and JSON name the author of a copy', async (t) => {
   t.match(JSON.parse(json.stdout()).result, { author: String, unverifiedSudoUser: 'alice' });
 });
 
+t.test('the question names the author of a copy, and its user learns that it is gone', async (t) => {
+  const directory = t.testdir();
+  const alice = bench(directory, { env: { SUDO_USER: 'alice' } });
+  await alice.run('cib new draft', 'configure delete web');
+  const colleague = bench(directory);
+  const questions: string[] = [];
+  colleague.session.prompter = async (question) => (questions.push(question) ? 'y' : '');
+  t.ok(await colleague.run('cib delete draft'));
+  t.match(questions, [/^Shadow copy draft, by \S+ \(sudo: alice, unverified\), has uncommitted edits/]);
+  for (const line of ['status', 'configure show', 'resource stop vip']) {
+    alice.output();
+    t.notOk(await alice.run(line), line);
+    t.match(alice.output(), 'the shadow copy draft does not exist: `cib use live` returns to the cluster', line);
+  }
+  t.ok(await alice.run('cib use live', 'configure show'));
+});
+
 t.test('the stored form of the author stays readable', async (t) => {
   const stored = '<shadow-base format="1" author="root" sudo-user="alice"><cib/></shadow-base>';
   t.match(parseBase(stored, 'base'), { author: 'root', sudoUser: 'alice' });
