@@ -8,7 +8,7 @@ import { writeDurably } from '../../../lib/os/fs/write.js';
 import { ELEMENT, Elements, elements } from '../../answer/elements.js';
 import { either, flag, list, object, text } from '../../answer/shape.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
-import { choice, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
+import { choice, type Grammar, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, FILE, fromSources, oneOf } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 import { isBoolean } from '../../preferences/preference.js';
@@ -186,6 +186,18 @@ const STATUS_CODES: Readonly<Record<string, string>> = {
 };
 const OPERATIONS = ['probe', 'monitor', 'start', 'stop', 'migrate_to', 'migrate_from', 'promote', 'demote', 'notify'];
 
+const STATUS = oneOf('<op status>', Object.keys(STATUS_CODES));
+
+/** A last word that is no status is left for the node. */
+const OP_STATUS: Grammar<string | undefined> = {
+  usage: STATUS.title,
+  read(reader) {
+    const { next = '', left } = reader;
+    if (left !== 1 || Object.hasOwn(STATUS_CODES, next) || /^-?\d+$/.test(next)) return reader.any(STATUS);
+    return undefined;
+  },
+};
+
 const OP = command({
   name: 'op',
   summary: 'Set the simulated result of an operation',
@@ -196,7 +208,7 @@ const OP = command({
     operation: word(oneOf('<operation>', OPERATIONS)),
     subject: resource,
     code: word(oneOf('<exit code>', Object.keys(EXIT_CODES))),
-    state: optional(word(oneOf('<op status>', Object.keys(STATUS_CODES)))),
+    state: optional(OP_STATUS),
     name: optional(node),
   }),
   skill: 'expert',

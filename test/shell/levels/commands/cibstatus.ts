@@ -44,6 +44,10 @@ export const CIBSTATUS_ROWS: LevelRows = {
         prints: /vip_last_failure_0[^>]*rc-code="7"/,
       },
       {
+        run: ['cibstatus op monitor:10000 vip not_running alpha', 'cibstatus show'],
+        prints: /vip_last_failure_0[^>]*rc-code="7"/,
+      },
+      {
         run: 'cibstatus op monitor vip not_running',
         fails: true,
         prints: 'ERROR: cibstatus.op: need interval for the monitor op\n',
