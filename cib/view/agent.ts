@@ -16,3 +16,6 @@ export const agentName = (standard: string, provider: string | undefined, type: 
 /** Splits `class:provider:type` at its colons, except those in a unit's instance, as in `systemd:getty@tty1:2`. */
 export const agentParts = (text: string): string[] =>
   /^(systemd|service):([^:@]+@.*)$/.exec(text)?.slice(1) ?? text.split(':');
+
+/** The class of an agent that is named by its type alone. */
+export const impliedClass = (type: string): string => (/^(fence_|external\/)/.test(type) ? 'stonith' : 'ocf');

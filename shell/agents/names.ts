@@ -1,4 +1,4 @@
-import { type AgentName, agentName, agentParts } from '../../cib/view/agent.js';
+import { type AgentName, agentName, agentParts, impliedClass } from '../../cib/view/agent.js';
 import { providersOf } from '../../lib/agents/list.js';
 import type { Environment } from '../../lib/os/environment.js';
 
@@ -14,6 +14,6 @@ export function resolveAgent(text: string, env: Environment): AgentName | undefi
   if (parts.length > 3 || parts.some((part) => part === '')) return undefined;
   const type = parts.at(-1) as string;
   if (parts.length === 3) return agentName(parts[0] as string, parts[1], type);
-  const standard = parts.length === 2 ? (parts[0] as string) : /^(fence_|external\/)/.test(type) ? 'stonith' : 'ocf';
+  const standard = parts.length === 2 ? (parts[0] as string) : impliedClass(type);
   return agentName(standard, standard === 'ocf' ? pickProvider(providersOf(type, env)) : undefined, type);
 }

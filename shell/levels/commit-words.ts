@@ -61,7 +61,7 @@ export const COMMIT_OPTIONS = {
     type: TIMER,
     summary: 'roll back unless `confirm` follows in time (default: 10)',
   },
-  comment: { flags: ['--comment'], keyword: 'comment', value: 'TEXT', summary: 'for `cib log`' },
+  comment: { flags: ['-m', '--comment'], keyword: 'comment', value: 'TEXT', summary: 'for `cib log`' },
   test: {
     flags: ['--test'],
     keyword: 'test',

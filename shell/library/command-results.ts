@@ -3119,7 +3119,7 @@ export interface Results {
     remedy?: {
       /** The smallest single change found that alters the placement */
       change: string;
-      /** The command that applies the change */
+      /** A line for sh that applies the change */
       command: string;
       /** The same, one command each */
       commands: Array<string>;
@@ -3247,7 +3247,7 @@ export interface Results {
     remedy?: {
       /** The smallest single change found that alters the placement */
       change: string;
-      /** The command that applies the change */
+      /** A line for sh that applies the change */
       command: string;
       /** The same, one command each */
       commands: Array<string>;

@@ -46,16 +46,22 @@ function countOf(given: string): number {
 
 const USER = { flags: ['--user'], keyword: 'user', value: 'NAME', summary: 'only the changes of this user' } as const;
 
-export const SELECTION: Grammar<Selection> = mapGrammar(withRange(IDS_AND_COUNT, { user: USER }), (given) => {
-  const { input, options, range } = given;
-  const limit = range.since === undefined ? DEFAULT_COUNT : Infinity;
-  return {
-    words: input.words,
-    count: input.count === undefined ? limit : countOf(input.count),
-    user: options.user,
-    range,
-  };
-});
+const COUNT = { flags: ['-n', '--count'], value: 'COUNT', summary: 'only this many changes' } as const;
+
+export const SELECTION: Grammar<Selection> = mapGrammar(
+  withRange(IDS_AND_COUNT, { user: USER, count: COUNT }),
+  (given) => {
+    const { input, options, range } = given;
+    const count = input.count ?? options.count;
+    const limit = range.since === undefined ? DEFAULT_COUNT : Infinity;
+    return {
+      words: input.words,
+      count: count === undefined ? limit : countOf(count),
+      user: options.user,
+      range,
+    };
+  },
+);
 
 export const isSelected = ({ time, user, sudoUser }: JournalEntry, { range, user: name }: Selection): boolean =>
   isWithin(time, range) && (name === undefined || name === user || name === sudoUser);

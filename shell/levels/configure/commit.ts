@@ -58,7 +58,11 @@ export async function commitEdits(session: Session, request: ReviewOptions): Pro
 
 async function reportFailure(session: Session, error: CibError): Promise<void> {
   session.answer?.failWith(error);
-  if (error instanceof Declined) return;
+  if (error instanceof Declined) {
+    // Warnings can refuse a commit too, and a script has seen no question.
+    if (!session.canAsk && session.messages.errors.length === 0) session.say('error', error.message);
+    return;
+  }
   const { Conflicting } = await import('../../../lib/editing/workspace.js');
   if (!(error instanceof Conflicting)) {
     report(session, error);

@@ -19,6 +19,9 @@ export interface MemberEdit {
 const missing = (text: string): CibError => new CibError('ENXIO', text);
 const invalid = (text: string): CibError => new CibError('EINVAL', text);
 
+/** The edit is not needed, which is no failure. */
+const holds = (text: string): CibError => new CibError('already', text);
+
 /** Inserts or moves a member next to a sibling, or to the end. */
 export function placeMember(
   editor: ConfigurationEditor,
@@ -68,7 +71,8 @@ export function editReferences(
     lists.flatMap((list) => list.elements(name)).filter((each) => each.id === id);
   if (action === 'remove') {
     const references = referencesTo(item);
-    if (references.length === 0) throw missing(`${item} is not member of ${owner.id}`);
+    if (references.length === 0)
+      throw (editor.findResource(item) ? holds : missing)(`${item} is not member of ${owner.id}`);
     for (const reference of references) {
       if (isTag) editor.detach(reference);
       else dropReference(editor, reference);
@@ -87,7 +91,8 @@ export function editReferences(
   const [sibling, second] = place ? referencesTo(place.member) : [];
   if (place && !sibling) throw missing(`${place.member} is not member of ${owner.id}`);
   const [present] = referencesTo(item);
-  if (present && present.parent !== sibling?.parent) throw invalid(`${item} is already a member of ${owner.id}`);
+  if (present && present.parent !== sibling?.parent)
+    throw (place ? invalid : holds)(`${item} is already a member of ${owner.id}`);
   if (second || (!sibling && lists.length > 1))
     throw invalid(`${owner.id} has several sets: add \`after\` or \`before\` and a member that is in only one of them`);
   const reference = present ?? new Element(name, { id: item });
@@ -101,7 +106,8 @@ const indexOf = (level: Element | undefined): number => Number(level?.get('index
 export function editLevels(editor: ConfigurationEditor, given: string, { action, item, place }: MemberEdit): void {
   const node = editor.nodeName(given.replace(/:$/, ''));
   const attributes = node === undefined ? parseTarget(given) : { target: node };
-  if (!attributes || (action === 'add' && node === undefined && 'target' in attributes))
+  const isUnknownNode = node === undefined && attributes !== undefined && 'target' in attributes;
+  if (!attributes || (action === 'add' && isUnknownNode))
     throw invalid(`invalid target '${given}': expected a node, pattern:<regex> or attr:<name>=<value>`);
   const level = new Element('fencing-level', attributes);
   const keyOf = (each: Element): string | undefined => each.get('target')?.toLowerCase() ?? targetOf(each);
@@ -109,12 +115,16 @@ export function editLevels(editor: ConfigurationEditor, given: string, { action,
   const levels = topology.elements().filter((each) => keyOf(each) === keyOf(level));
   levels.sort((a, b) => indexOf(a) - indexOf(b));
   const devices = levels.map((each) => each.get('devices'));
-  const rankOf = (wanted: string): number => {
+  const rankOf = (wanted: string, problem = missing): number => {
     if (devices.includes(wanted)) return devices.indexOf(wanted);
-    throw missing(`${node ?? given} has no fencing level ${wanted} (its levels: ${devices.join(' ') || 'none'})`);
+    throw problem(`${node ?? given} has no fencing level ${wanted} (its levels: ${devices.join(' ') || 'none'})`);
   };
+  const stranger = item.split(',').find((id) => {
+    const device = editor.findResource(id)?.element;
+    return device?.name !== 'primitive' || !resourceView(device).isFenceDevice;
+  });
   if (action === 'remove') {
-    const removed = rankOf(item);
+    const removed = rankOf(item, isUnknownNode || stranger !== undefined ? missing : holds);
     if (levels.every((each, at) => indexOf(each) === at + 1))
       for (const later of levels.slice(removed + 1)) editor.set(later, 'index', String(indexOf(later) - 1));
     editor.detach(levels[removed] as Element);
@@ -123,13 +133,12 @@ export function editLevels(editor: ConfigurationEditor, given: string, { action,
     editor.markRemoved(FENCING_TOPOLOGY.name);
     return;
   }
-  if (devices.includes(item)) throw invalid(`${node ?? given} already has the fencing level ${item}`);
-  for (const id of item.split(',')) {
-    const device = editor.findResource(id)?.element;
-    if (device?.name !== 'primitive' || !resourceView(device).isFenceDevice)
-      throw invalid(`'${id}' is not a fence device`);
-  }
   const rank = place ? rankOf(place.member) + (place.where === 'after' ? 1 : 0) : levels.length;
+  if (devices.includes(item)) {
+    const isInPlace = !place || devices[place.where === 'after' ? rank : rank - 1] === item;
+    throw (isInPlace ? holds : invalid)(`${node ?? given} already has the fencing level ${item}`);
+  }
+  if (stranger !== undefined) throw invalid(`'${stranger}' is not a fence device`);
   const previous = levels[rank - 1];
   const next = levels[rank];
   let index = indexOf(previous) + 1;

@@ -7,6 +7,7 @@ import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import { remarks } from '../../result.js';
 import { DEVICES, TARGET } from '../../syntax/kinds/fencing_topology.js';
 import { editLevels, editReferences, type MemberEdit, placeMember } from './members.js';
 
@@ -102,44 +103,50 @@ function addToGroup(
   return { isMove };
 }
 
+/** @returns the ids of the changed objects */
+function editMembers(editor: ConfigurationEditor, input: Input, warn: (text: string) => void): string[] {
+  const { group, action, target, item: primitive } = input;
+  if (target !== undefined) {
+    editLevels(editor, target, input);
+    return editor.removed.has(group) ? [] : [group];
+  }
+  const found = editor.findResource(group);
+  if (found && hasReferences(found.element)) {
+    for (const text of editReferences(editor, found.element, input)) warn(text);
+    return [group];
+  }
+  if (!found) throw new CibError('ENXIO', `group ${group} does not exist`);
+  if (found.element.name !== 'group') throw new CibError('EINVAL', `element ${group} is not a group`);
+  if (action === 'remove') {
+    removeFromGroup(editor, found.element, input);
+    return [group, primitive];
+  }
+  const { isMove } = addToGroup(editor, found.element, input);
+  if (isMove) return [group];
+  for (const { id } of constraintsOn(editor, primitive)) {
+    warn(`${id}: resource ${primitive} is grouped, constraints should apply to the group`);
+  }
+  return [group, primitive];
+}
+
 export const MODGROUP = command({
   name: 'modgroup',
   summary: 'Add or remove a member of a group, tag or set, or a fencing level',
   help: [
-    'The <id> is a group, a tag, a constraint with resource sets, or `fencing_topology`. A new member comes last by default. With a position, `add` also moves a member within its group, tag or set. In a constraint, it joins the set of the member that follows `after` or `before`, and takes the role or action of that set.',
+    'The <id> is a group, a tag, a constraint with resource sets, or `fencing_topology`. A new member comes last by default. With a position, `add` also moves a member within its group, tag or set. In a constraint, it joins the set of the member that follows `after` or `before`, and takes the role or action of that set. Adding a present member, or removing an absent one, succeeds without a change, except in a group. An unknown name is an error.',
     'Only `fencing_topology` takes a <target>: a node, pattern:<regex> or attr:<name>=<value>. Its members are levels, each written as its devices with commas, as in `modgroup fencing_topology add node1: pdu1,pdu2 after ipmi`.',
   ].join('\n\n'),
   examples: ['modgroup web add fs before apache', 'modgroup web remove fs'],
   effect: 'edits',
   grammar: GRAMMAR,
   async run(input, session) {
-    const { group, action, target, item: primitive } = input;
     const workspace = await session.workspace();
-    const warnings: string[] = [];
-    workspace.editInPlace((editor) => {
-      if (target !== undefined) {
-        editLevels(editor, target, input);
-        return editor.removed.has(group) ? [] : [group];
-      }
-      const found = editor.findResource(group);
-      if (found && hasReferences(found.element)) {
-        for (const text of editReferences(editor, found.element, input)) session.say('warning', text);
-        return [group];
-      }
-      if (!found) throw new CibError('ENXIO', `group ${group} does not exist`);
-      if (found.element.name !== 'group') throw new CibError('EINVAL', `element ${group} is not a group`);
-      if (action === 'remove') {
-        removeFromGroup(editor, found.element, input);
-        return [group, primitive];
-      }
-      const { isMove } = addToGroup(editor, found.element, input);
-      if (isMove) return [group];
-      for (const { id } of constraintsOn(editor, primitive)) {
-        warnings.push(`${id}: resource ${primitive} is grouped, constraints should apply to the group`);
-      }
-      return [group, primitive];
-    });
-    for (const text of warnings) session.say('warning', text);
-    return undefined;
+    try {
+      workspace.editInPlace((editor) => editMembers(editor, input, (text) => session.say('warning', text)));
+      return undefined;
+    } catch (error) {
+      if (error instanceof CibError && error.code === 'already') return remarks(error.message);
+      throw error;
+    }
   },
 });

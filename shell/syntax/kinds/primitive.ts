@@ -1,4 +1,4 @@
-import { agentParts } from '../../../cib/view/agent.js';
+import { agentParts, impliedClass } from '../../../cib/view/agent.js';
 import { Element } from '../../../cib/xml/element.js';
 import { PRIMITIVE, TEMPLATE } from '../../../lib/editing/objects.js';
 import { type Expectation, free } from '../../grammar/expectation.js';
@@ -13,8 +13,8 @@ import { description, type PrintOptions } from '../text.js';
 /** The agent in crm syntax, without the default class and provider. */
 function agentOf(resource: Element): string {
   const [standard, provider, type = ''] = ['class', 'provider', 'type'].map((name) => resource.get(name));
-  if ((standard === undefined && provider === undefined) || provider === 'heartbeat') return type;
-  if (standard === 'ocf' && provider === undefined) return type;
+  const hasDefaults = provider === 'heartbeat' || (provider === undefined && (standard ?? 'ocf') === 'ocf');
+  if (hasDefaults && impliedClass(type) === 'ocf') return type;
   return [standard, provider, type].filter(Boolean).join(':');
 }
 
@@ -57,7 +57,7 @@ function readAgent(reader: Reader, context: ParseContext, into: Element): void {
   const parts = agentParts(reader.next);
   const type = parts.at(-1);
   if (!type || parts.length > 3) reader.fail('Unknown resource type');
-  const standard = parts.length > 1 ? (parts[0] as string) : 'ocf';
+  const standard = parts.length > 1 ? (parts[0] as string) : impliedClass(type);
   const explicitProvider = parts.length === 3 ? (parts[1] as string) : '';
   const provider =
     explicitProvider || (standard === 'ocf' && parts.length < 3 ? impliedProvider(context, into, type) : '');

@@ -72,6 +72,7 @@ t.test('the log lists a change of the schema, and other commands see past it', a
   const before = await last();
   await crm('configure schema pacemaker-3.9');
   t.match(await crm('cib log 1'), '(schema pacemaker-3.9)');
+  t.equal(await crm('cib log -n 1'), await crm('cib log 1'));
   const skipped = `skipping ${await last()}, which selected the schema pacemaker-3.9`;
   t.match(await refused('cib undo'), new RegExp(`${skipped}.*the last change is ${before}`, 's'));
   t.match(await crm('cib undo --dry-run'), skipped);
