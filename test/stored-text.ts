@@ -85,7 +85,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'lib/editing/journal/blame.ts',
     'lib/editing/workspace/merge-conflict.ts',
     'lib/simulation/causes/',
-    'tools/crm_resource/attributes/search.ts',
+    'lib/editing/operations/attribute-targets.ts',
   ],
   [
     'looks for a name anywhere in the CIB, whichever object it applies to',

@@ -13,7 +13,7 @@ import { assign, holderOf, plainPairs } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { clonedIn, freeId, isImplied, membersWith, setAttribute } from '../editing/edits.js';
 import { withStatus } from '../editing/impact.js';
-import { planBan, planClear, planMove } from '../editing/locations.js';
+import { planBan, planClear, planMove } from '../editing/operations.js';
 import { Configuration } from '../editing/workspace.js';
 import type { OperatorEvent, ResourceReference } from './scenario.js';
 import { StepFailure } from './step-failure.js';

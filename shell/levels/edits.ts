@@ -3,7 +3,7 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import { firstOf } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import type { Operation, Remark } from '../../lib/editing/operation.js';
+import type { Operation, Remark } from '../../lib/editing/operations.js';
 import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
 import { isGuarded, trialTime } from '../outcome/change.js';
@@ -100,6 +100,7 @@ export async function commitNow(session: Session, source: Edits | Change, option
   };
   const reviewer: Reviewer = {
     verified({ findings }) {
+      session.change.findings = findings.map(({ code }) => code);
       for (const each of findings) session.tell({ ...each, level: each.isBinding && !force ? 'error' : 'warning' });
       if (!force && findings.some(({ isBinding }) => isBinding))
         throw new CibError('schema_validation', 'verification failed; nothing was changed (--force commits anyway)');

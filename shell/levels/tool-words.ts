@@ -1,7 +1,7 @@
 /** The commands that crmsh passes to one of Pacemaker's tools answer in the words of that tool. */
 import { CibError } from '../../cib/result/error.js';
-import { OperationFailed, type Remark } from '../../lib/editing/operation.js';
-import { Report } from '../../tools/crm_resource/report.js';
+import type { PairPlace } from '../../lib/command/option-values.js';
+import { OperationFailed, type Remark, remarkOutput } from '../../lib/editing/operations.js';
 import type { CommandResult } from '../level.js';
 import type { Session } from '../session.js';
 import { showOutput } from '../tool.js';
@@ -13,10 +13,28 @@ class ToolFailure extends Error {
   }
 }
 
+/** The commit's checks report only a value that is new. */
+export async function warnOfValue(
+  session: Session,
+  program: string,
+  place: PairPlace,
+  name: string,
+  value: string,
+): Promise<void> {
+  if (session.change.findings?.includes('value-invalid')) return;
+  const { warnOfInvalidValue } = await import('../../lib/command/option-values.js');
+  warnOfInvalidValue(
+    { program, warn: (text) => showOutput(session, true, { errors: [text.trimEnd()] }) },
+    place,
+    name,
+    value,
+  );
+}
+
 /** Marks the errors of a step as the tool's. */
-export async function asTool<T>(step: () => Promise<T> | T): Promise<T> {
+export function asTool<T>(step: () => T): T {
   try {
-    return await step();
+    return step();
   } catch (error) {
     throw error instanceof CibError ? new ToolFailure(error) : error;
   }
@@ -31,13 +49,8 @@ export async function inWordsOf(
   const remarks: Remark[] = [];
   const show = (hasFailed: boolean, errors: readonly string[] = []): void => {
     const isAtPrompt = session.prompter !== undefined && session.isOnTerminal;
-    const report = new Report(false);
-    report.add(isAtPrompt ? remarks.filter(({ code }) => code !== 'done') : remarks, hasFailed);
-    showOutput(session, !hasFailed, {
-      text: report.text,
-      elements: report.elements,
-      errors: [...report.errors, ...errors],
-    });
+    const output = remarkOutput(isAtPrompt ? remarks.filter(({ code }) => code !== 'done') : remarks, { hasFailed });
+    showOutput(session, !hasFailed, { ...output, errors: [...output.errors, ...errors] });
   };
   try {
     await act(remarks);

@@ -18,6 +18,8 @@ export interface LineChange {
   isAdmitted?: boolean;
   /** The exit status of its last tool, which explains a failure that has no other cause. */
   toolStatus?: number;
+  /** The codes of the findings of a command that writes at once. */
+  findings?: readonly string[];
   /** The level of its command, if that was a successful edit, even one without effect. */
   editedLevel?: string;
   /** It has warned that this CIB records no comment. */

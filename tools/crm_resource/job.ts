@@ -8,8 +8,8 @@ import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { requireVisibleRoot } from '../../lib/clients/cib/find.js';
 import type { Context } from '../../lib/command/context.js';
-import type { State } from '../../lib/editing/locations.js';
-import type { Operation, Remark } from '../../lib/editing/operation.js';
+import type { State } from '../../lib/editing/operations.js';
+import { type Operation, type Remark, remarkOutput } from '../../lib/editing/operations.js';
 import type { Report } from './report.js';
 import type { Request } from './request.js';
 
@@ -94,9 +94,9 @@ export async function operate(
   try {
     const change = await changeBy(client, operation, remarks, { output: cib, version });
     await new Transaction(client, change, { now: () => context.now(), checks: 'none' }).commit();
-    report.add(remarks);
+    report.add(remarkOutput(remarks, { quiet: report.quiet }));
   } catch (error) {
-    report.add(remarks, true);
+    report.add(remarkOutput(remarks, { quiet: report.quiet, hasFailed: true }));
     throw error;
   }
 }

@@ -8,7 +8,7 @@ import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import { exitCode } from '../../lib/command/run.js';
 import { lookup, type Match } from '../../lib/editing/live.js';
-import { OperationFailed } from '../../lib/editing/operation.js';
+import { OperationFailed } from '../../lib/editing/operations.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { withCheckedWrites } from '../checked-writes.js';
 import { type Command, type Exit, TABLE } from './commands.js';

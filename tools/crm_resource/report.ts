@@ -2,7 +2,7 @@ import type { ExitName } from '../../cib/result/codes.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Context } from '../../lib/command/context.js';
 import { asData } from '../../lib/command/data.js';
-import type { Remark } from '../../lib/editing/operation.js';
+import type { RemarkOutput } from '../../lib/editing/operations.js';
 
 /** A piece of output that can be rendered as text or XML. */
 export interface View {
@@ -44,16 +44,9 @@ export class Report {
     this.entries.push(view);
   }
 
-  /** @param hasFailed leave out what the operation would have done */
-  add(remarks: readonly Remark[], hasFailed = false): void {
-    for (const { code, text, xml = [] } of remarks) {
-      if (hasFailed && (code === 'done' || code === 'overridden')) continue;
-      if (this.quiet && (code === 'needs-force' || code === 'stays-down')) continue;
-      if (code === 'overridden') this.error(`warning: ${text}`);
-      else if (code === 'needs-force' || code === 'skipped') this.error(text);
-      else this.show({ text: () => (this.quiet || text === '' ? '' : `${text}\n`), xml: () => xml });
-      if (code === 'several-matches') this.blank();
-    }
+  add({ text, errors, elements }: RemarkOutput): void {
+    this.errors.push(...errors);
+    this.show({ text: () => text, xml: () => elements });
   }
 
   get text(): string {

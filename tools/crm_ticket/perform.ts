@@ -1,4 +1,3 @@
-import { isTrue } from '../../cib/options/boolean.js';
 import type { ExitName } from '../../cib/result/codes.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
@@ -9,27 +8,10 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import { findElements } from '../../lib/clients/cib/find.js';
 import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
-import { cleanUpTicket, setTicket, statesOf, Unsafe, unsetTicket } from './change.js';
+import { changeTicket, cleanUpTicket, revokeAdvice, statesOf } from '../../lib/editing/operations.js';
 import { loadTickets, ticketsInFile } from './load.js';
 import type { TicketStyle } from './render.js';
 import type { Ticket } from './ticket.js';
-
-const grantAdvice = (ticket: string): string =>
-  `This command cannot help you verify whether '${ticket}' has been already granted elsewhere.
-If you really want to grant '${ticket}' to this site now, and you know what you are doing,
-please specify --force.`;
-
-const revokeAdvice = (ticket: string): string =>
-  `Revoking '${ticket}' can trigger the specified 'loss-policy'(s) relating to '${ticket}'.
-
-You can check that with:
-crm_ticket --ticket ${ticket} --constraints
-
-Otherwise before revoking '${ticket}', you may want to make '${ticket}'standby with:
-crm_ticket --ticket ${ticket} --standby
-
-If you really want to revoke '${ticket}' from this site now, and you know what you are doing,
-please specify --force.`;
 
 export interface TicketRequest {
   /** Absent for a change of ticket attributes. */
@@ -139,11 +121,12 @@ async function cleanUp(job: Job): Promise<CommandResult<TicketOutput>> {
   const { client, tickets, fail } = job;
   const { ticket, force } = job.request;
   if (ticket === undefined) throw fail('USAGE', 'Must supply ticket ID with -t');
+  const known = tickets.get(ticket);
+  if (!force && known?.granted) return { exit: 'INSUFFICIENT_PRIV', errors: [revokeAdvice(ticket)] };
   try {
-    const cleaned = await cleanUpTicket(client, ticket, tickets.get(ticket), force);
-    return cleaned ? { value: { shows: 'note', note: `Cleaned up ${ticket}` } } : {};
+    if (!force && !known) throw new CibError('ENXIO');
+    return (await cleanUpTicket(client, ticket)) ? { value: { shows: 'note', note: `Cleaned up ${ticket}` } } : {};
   } catch (error) {
-    if (error instanceof Unsafe) return { exit: 'INSUFFICIENT_PRIV', errors: [revokeAdvice(ticket)] };
     if (!(error instanceof CibError)) throw error;
     const message =
       error.code === 'ENXIO' ? `No such ticket '${ticket}'` : `Could not clean up ticket: ${error.message}`;
@@ -167,22 +150,6 @@ async function change(job: Job): Promise<CommandResult<TicketOutput>> {
     throw error instanceof CibError ? fail(error.rc.exit, `Could not modify ticket: ${error.rc.description}`) : error;
   });
   return refusal ? { exit: 'UNSAFE', errors: refusal } : {};
-}
-
-/** @returns the lines of the refusal, if the change needs force */
-export async function changeTicket(
-  client: CibClient,
-  { ticket, set, unset, force }: Pick<TicketRequest, 'set' | 'unset' | 'force'> & { readonly ticket: string },
-  now: Date,
-): Promise<string[] | undefined> {
-  if (!force && (set.has('granted') || unset.includes('granted'))) {
-    const advice = isTrue(set.get('granted')) ? grantAdvice(ticket) : revokeAdvice(ticket);
-    return [advice, 'crm_ticket: Ticket modification not allowed without --force'];
-  }
-  if (set.size > 0) await setTicket(client, ticket, set, Math.floor(now.getTime() / 1000));
-  const deleted = unset.filter((name) => !set.has(name));
-  if (deleted.length > 0) await unsetTicket(client, ticket, deleted);
-  return undefined;
 }
 
 /** The usage error for a command line without a complete command. */

@@ -19,7 +19,7 @@ import {
 import { PreviewClient } from '../../lib/clients/cib/preview.js';
 import { quoteWords } from '../../lib/command/quote.js';
 import { predict } from '../../lib/editing/impact.js';
-import { foresee, heldCopy, missedGoal, placementOf, unmanagedPart } from '../../lib/editing/live.js';
+import { foresee, missedGoal, placementOf, restartImpact, unmanagedPart } from '../../lib/editing/live.js';
 import { errorOf, type Plan, planOfPreview } from '../../lib/editing/transaction.js';
 import { run, wordsOf } from './commands.js';
 import { blockedMoves, endedRelocations } from './moves.js';
@@ -112,8 +112,7 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string, node: string 
     words: ['resource', 'restart', resource],
     async plan(client, cib, requester) {
       requireManaged(await clusterOf(cib, requester), resource);
-      const stop = { ids: [resource], cib: heldCopy(cib, [resource]), cause: `${resource} is restarted` };
-      return { impact: await predict(cib, cib, requester.now(), await client.installedScheduler?.(), undefined, stop) };
+      return { impact: await restartImpact(client, cib, [resource], new Date(requester.now())) };
     },
   }),
 };

@@ -5,8 +5,6 @@ import { within } from '../../../cib/cluster/model/relations.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { predictTransition } from '../impact/predict.js';
-import { foresee } from '../live/foresee.js';
 import { isSamePlacement, type MoveGoal, missedGoal, placementOf, servingNodes } from '../live/goals.js';
 import { currentState, instancesNamed, unmanagedPart } from '../live/state.js';
 import type { CommitEdits, Edits } from '../workspace/merge.js';
@@ -44,14 +42,14 @@ export interface CheckedMove extends Edits {
  * @throws MoveRefused, and as `relocateAll`
  */
 export async function checkMove(move: MoveAndClear, state: State): Promise<CheckedMove> {
-  const { client, id, node, strict } = move;
+  const { id, node, strict } = move;
   const goal: MoveGoal = { kind: 'move', id, node, before: placementOf(state.cluster, id) };
   if (unmanagedPart(state.cluster, id) !== undefined) throw new MoveRefused('unmanaged');
   if (servingNodes(goal.before).length === 0) throw new MoveRefused('not-running');
   const { cib } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
   const others = strict ? await othersAffected(move, state, cib) : [];
   if (others.length > 0) throw new MoveRefused('affects-others', others);
-  const moved = await foresee(client, cib, move.now().getTime());
+  const moved = await foreseen(move, cib);
   if (missedGoal(moved.cluster, goal) !== undefined) throw new MoveRefused('not-moved');
   if (!(await clearedCib(move, goal, moved))) throw new MoveRefused('moves-back');
   return { base: state.cib, cib, goal };
@@ -78,16 +76,19 @@ export async function clearMove(
 
 /** @returns undefined if the resource would not stay without its constraint */
 async function clearedCib(move: MoveAndClear, goal: MoveGoal, moved: State): Promise<Relocations | undefined> {
-  const now = move.now();
-  const cleared = await relocateAll(moved, [{ ...move, action: 'clear' }], now);
+  const cleared = await relocateAll(moved, [{ ...move, action: 'clear' }], move.now());
   if (move.strict && (await othersAffected(move, moved, cleared.cib)).length > 0) return undefined;
   // Agents change promotion scores after a switchover, so a simulation cannot predict whether the primary stays.
   if (!move.strict && goal.before.promoted.length > 0) return cleared;
-  const { cluster } = await foresee(move.client, cleared.cib, now.getTime());
+  const { cluster } = await foreseen(move, cleared.cib);
   return isSamePlacement(placementOf(moved.cluster, goal.id), placementOf(cluster, goal.id)) ? cleared : undefined;
 }
 
+const foreseen = async ({ client, now }: MoveAndClear, cib: Element): Promise<State> =>
+  (await import('../live/foresee.js')).foresee(client, cib, now().getTime());
+
 async function othersAffected({ client, id, now }: MoveAndClear, state: State, changed: Element): Promise<string[]> {
+  const { predictTransition } = await import('../impact/predict.js');
   const { effects } = await predictTransition(state.cib, changed, now().getTime(), await client.installedScheduler?.());
   const parts = instancesNamed(state.cluster, id).flatMap((each) => [...within(each)]);
   const own = new Set(parts.map((part) => withoutInstance(part.id)));

@@ -4,8 +4,8 @@ import { bundleOf, isClone, isPrimitive } from '../../../cib/cluster/model/relat
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { needsAssign, removableDefinition } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Remark } from '../operation.js';
 import type { Configuration } from '../workspace/configuration.js';
+import type { Remark } from './operation.js';
 
 /** Selects pairs. Without `set`, also those of members. */
 export interface PairQuery {

@@ -17,10 +17,10 @@ import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { createPair } from '../../clients/cib/create-pair.js';
-import type { Remark } from '../operation.js';
 import { Configuration } from '../workspace/configuration.js';
 import { freeId, setAttribute } from '../workspace/meta.js';
 import { type AttributeTarget, Pairs } from './attribute-targets.js';
+import type { Remark } from './operation.js';
 
 /** Where a value is stored. The set is named if the user has named it, or the pair is new. */
 export interface PairIds {

@@ -4,7 +4,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { lookup, type Match } from '../live/resource-lookup.js';
-import { OperationFailed } from '../operation.js';
+import { OperationFailed } from './operation.js';
 
 /** @throws OperationFailed `ENXIO` */
 export function resourceNamed(cluster: Cluster, id: string, match: Match): Resource {

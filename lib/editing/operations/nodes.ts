@@ -10,10 +10,10 @@ import {
 } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { dryRunning } from '../../clients/cib/forced.js';
-import type { Operation, OperationEdits, Remark } from '../operation.js';
 import { changeCib, deleteNode, withoutNode, writeEdits } from '../workspace/change.js';
 import { setAttribute } from '../workspace/meta.js';
 import { nodeNamed } from '../workspace/nodes.js';
+import type { Operation, OperationEdits, Remark } from './operation.js';
 import { type AttributeManager, stateOf, transientOf } from './transient.js';
 
 const KIND = 'instance_attributes';

@@ -7,9 +7,9 @@ import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { overridesOf, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { withStatus } from '../impact/edits.js';
-import type { OperationEdits, Remark } from '../operation.js';
 import type { AttributeTarget } from './attribute-targets.js';
 import { AttributeWriter, type PairIds } from './attribute-writer.js';
+import type { OperationEdits, Remark } from './operation.js';
 
 export type { AttributeTarget };
 

@@ -6,8 +6,8 @@ import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
 import type { Attributes, AttributeUpdate } from '../../clients/attributes/attributes.js';
 import type { Daemons } from '../../command/daemons.js';
-import type { OperationEdits, Remark } from '../operation.js';
 import { writeEdits } from '../workspace/change.js';
+import type { OperationEdits, Remark } from './operation.js';
 
 /** Undefined for a copy of the CIB. */
 export type AttributeManager = Daemons['attributes'] | undefined;

@@ -9,7 +9,7 @@ import type { CibClient, Reply } from '../../clients/cib/client.js';
 import { fileEnvironment } from '../../clients/cib/file-environment.js';
 import type { PreviewClient } from '../../clients/cib/preview.js';
 import { withStatus } from '../impact/edits.js';
-import type { Operation, OperationEdits, Remark } from '../operation.js';
+import type { Operation, OperationEdits, Remark } from '../operations/operation.js';
 import type { Edits } from '../workspace/merge.js';
 import type { TransactionSettings } from './settings.js';
 
@@ -58,7 +58,8 @@ export async function changeBy(
   if (!base) throw new CibError('ENXIO', 'No CIB!');
   remarks.length = 0;
   const { cib, erased = [], restarted = [], send } = await operation(base, remarks);
-  const [before, after] = [base.child('status'), cib.child('status')];
+  const before = base.child('status');
+  const after = cib.child('status');
   const hasStatus =
     erased.length + restarted.length > 0 || (before !== after && !(before && after && equal(before, after)));
   const again = () => changeBy(client, operation, remarks);

@@ -8,7 +8,7 @@ import type { Intent } from '../../outcome/consent.js';
 import type { Session } from '../../session.js';
 import { showOutput } from '../../tool.js';
 import { committingCib, operate } from '../edits.js';
-import { inWordsOf } from '../tool-words.js';
+import { inWordsOf, warnOfValue } from '../tool-words.js';
 
 type Result = Promise<CommandResult<never> | undefined>;
 
@@ -40,15 +40,16 @@ export async function changePermanent(
   const { deleteAttribute, updateAttribute } = await import('../../../lib/attributes/edit.js');
   const client = await committingCib(session, { intents: setType ? [] : intentsOf(node, name, value) });
   const place = { section: 'nodes', nodeId: id, remote, setType };
-  return inWordsOf(session, 'crm_attribute', (remarks) => {
+  return inWordsOf(session, 'crm_attribute', async (remarks) => {
     const log = {
       note: (text: string) => remarks.push({ code: 'note', text }),
       warn: (text: string) => remarks.push({ code: 'overridden', text }),
       // The commit reports its failure.
       error() {},
     };
-    if (value !== undefined) return updateAttribute(client, place, { name, value }, log);
-    return deleteAttribute(client, place, { name }, log).catch(ignoreCode('ENXIO'));
+    if (value === undefined) return deleteAttribute(client, place, { name }, log).catch(ignoreCode('ENXIO'));
+    await updateAttribute(client, place, { name, value }, log);
+    return warnOfValue(session, 'crm_attribute', { set: setType ?? 'instance_attributes', owner: 'node' }, name, value);
   });
 }
 
@@ -65,9 +66,12 @@ export async function changeTransient(
   const manager = await attributeManager(session);
   const target = { id, remote, name: remote ? id : node };
   const intents = [...values].flatMap(([name, value]) => intentsOf(node, name, value));
-  return inWordsOf(session, 'crm_attribute', (remarks) =>
-    operate(session, (cib) => setTransient(cib, target, values, manager, remarks), { intents }, remarks),
-  );
+  return inWordsOf(session, 'crm_attribute', async (remarks) => {
+    await operate(session, (cib) => setTransient(cib, target, values, manager, remarks), { intents }, remarks);
+    const place = { set: 'instance_attributes', owner: 'transient_attributes' };
+    for (const [name, value] of values)
+      if (value !== undefined) await warnOfValue(session, 'crm_attribute', place, name, value);
+  });
 }
 
 export const attributeManager = async (session: Session): Promise<Daemons['attributes'] | undefined> =>

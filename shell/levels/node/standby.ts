@@ -2,7 +2,7 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { mayBe, nodeAttributes } from '../../../cib/view/view.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
 import { nodeNamesIn, nodesOf, spelledAsIn } from '../../../lib/editing/edits.js';
-import type { Remark } from '../../../lib/editing/operation.js';
+import type { Remark } from '../../../lib/editing/operations.js';
 import { found } from '../../grammar/expectation.js';
 import type { GivenOptions } from '../../grammar/options.js';
 import { withOptions } from '../../grammar/options.js';

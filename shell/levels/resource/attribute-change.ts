@@ -1,8 +1,8 @@
-import { type Operation, OperationFailed } from '../../../lib/editing/operation.js';
+import { editAttributes, type Operation, OperationFailed, resourceNamed } from '../../../lib/editing/operations.js';
 import type { CommandResult } from '../../level.js';
 import type { Session } from '../../session.js';
 import { operate } from '../edits.js';
-import { asTool, inWordsOf } from '../tool-words.js';
+import { asTool, inWordsOf, warnOfValue } from '../tool-words.js';
 import { intentsOf } from './meta.js';
 
 /**
@@ -15,28 +15,26 @@ export async function changeAttribute(
   { set, name }: { readonly set: string; readonly name: string },
   values: ReadonlyMap<string, string | undefined>,
 ): Promise<CommandResult<never> | undefined> {
-  const [{ stateIn }, { editAttributes, resourceNamed }] = await Promise.all([
-    import('../../../lib/editing/live.js'),
-    import('../../../lib/editing/operations.js'),
-  ]);
+  const { stateIn } = await import('../../../lib/editing/live.js');
   const client = await session.cib();
-  const operation: Operation = (cib, remarks) =>
-    asTool(async () => {
-      if ([...values.values()].includes('')) throw new OperationFailed('EINVAL', 'You need to supply a value');
-      const { cluster } = await stateIn(cib, client, session.now());
-      const targets = [...values].map(([id, value]) => ({
-        set,
-        name,
-        id,
-        value,
-        resource: resourceNamed(cluster, id, 'basename'),
-      }));
-      return editAttributes(cib, targets, {}, remarks);
-    });
+  const operation: Operation = async (cib, remarks) => {
+    if ([...values.values()].includes('')) throw new OperationFailed('EINVAL', 'You need to supply a value');
+    const { cluster } = await stateIn(cib, client, session.now());
+    const targets = [...values].map(([id, value]) => ({
+      set,
+      name,
+      id,
+      value,
+      resource: resourceNamed(cluster, id, 'basename'),
+    }));
+    return asTool(() => editAttributes(cib, targets, {}, remarks));
+  };
   const intents = set === 'meta_attributes' ? [...values].flatMap(([id, value]) => intentsOf([id], name, value)) : [];
   const result = await inWordsOf(session, 'crm_resource', (remarks) =>
     operate(session, operation, { intents }, remarks),
   );
+  const [value] = values.values();
+  if (!result && value) await warnOfValue(session, 'crm_resource', { set, owner: 'primitive' }, name, value);
   // A document would repeat each new value, which may be a password.
   if (session.answer && values.size > 1) session.answer.elements = [];
   return result;

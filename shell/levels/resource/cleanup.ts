@@ -1,4 +1,4 @@
-import type { Operation } from '../../../lib/editing/operation.js';
+import { cleanup, nodeNamedIn, type Operation, resourceNamed } from '../../../lib/editing/operations.js';
 import { CHECK_OUTPUT } from '../../answer/tools.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { literal } from '../../grammar/expectation.js';
@@ -29,10 +29,7 @@ interface CleanupRequest {
 
 export async function clean(session: Session, request: CleanupRequest): Promise<CommandResult<never> | undefined> {
   const { ids, force = false, isRefresh } = request;
-  const [{ stateIn }, { cleanup, resourceNamed, nodeNamedIn }] = await Promise.all([
-    import('../../../lib/editing/live.js'),
-    import('../../../lib/editing/operations.js'),
-  ]);
+  const { stateIn } = await import('../../../lib/editing/live.js');
   const client = await session.cib();
   const target = {
     backend: client.backend,

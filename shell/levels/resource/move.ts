@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseSpan } from '../../../cib/time/span.js';
+import type { Operation } from '../../../lib/editing/operations.js';
 import {
   banLines,
   lifetimeLines,
@@ -7,8 +8,7 @@ import {
   type Relocations,
   relocateAll,
   relocatedRelatives,
-} from '../../../lib/editing/locations.js';
-import type { Operation } from '../../../lib/editing/operation.js';
+} from '../../../lib/editing/operations.js';
 import type { Configuration } from '../../../lib/editing/workspace.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';

@@ -24,7 +24,7 @@ async function change(
   name: string,
   value?: string,
 ): Promise<CommandResult<never> | undefined> {
-  const { changeTicket } = await import('../../../tools/crm_ticket/perform.js');
+  const { changeTicket } = await import('../../../lib/editing/operations.js');
   const { force } = session.options;
   const request = {
     ticket,

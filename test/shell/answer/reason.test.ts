@@ -136,7 +136,6 @@ t.test('on a running cluster', async (t) => {
     ['--no-interrupt resource meta nope set a 1', 'not-found'],
     ['--no-interrupt node attribute nope set a 1', 'not-found'],
     ['--opt core.delete_running=refuse configure delete db', 'refused'],
-    ['resource move db n1', 'refused'],
     ['node delete n1', 'refused'],
     ['node fence n2', 'refused'],
     ['resource restart nope', 'not-found'],

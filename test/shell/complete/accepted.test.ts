@@ -30,12 +30,14 @@ t.test('every completion of these commands runs', async (t) => {
   ];
   for (const line of lines) {
     for (const word of await offered(line)) {
+      // It waits for a running cluster.
+      if (word === '--clear') continue;
       const { run, output } = clusterBench(directory);
       // A further resource is tried once, and may need a node.
       const isFurther = line.includes(' vip') && RESOURCES.includes(word);
       const ok = await run(`${line} ${word}${isFurther && /move|ban/.test(line) ? ' beta' : ''}`);
       const text = output();
-      t.ok(ok || text.includes('already runs on'), `${line} ${word}: ${text}`);
+      t.ok(ok, `${line} ${word}: ${text}`);
       if (isFurther) continue;
       if (!/^resource (cleanup|refresh)$/.test(line) || word === 'vip') lines.push(`${line} ${word}`);
     }

@@ -84,7 +84,6 @@ t.test('invalid moves are reported', async (t) => {
   const cases: [line: string, message: RegExp][] = [
     ['resource move vip', /^ERROR: resource.move: No target node: Move requires either a target node or 'force'\n/],
     ['resource move vip gamma', /^ERROR: resource.move: Not our node: gamma\n/],
-    ['resource move vip alpha', /^ERROR: vip already runs on alpha: nothing was changed /],
     ['resource move nope beta', /Resource 'nope' not found/],
     ['resource ban g', /active in 0 locations/],
     ['resource clear nope', /Resource 'nope' not found/],

@@ -156,7 +156,9 @@ t.test('an attribute is deleted from those resources that have it', async (t) =>
   const { run, output, saved } = clusterBench(t.testdir());
   t.ok(await run('resource param a vip d delete ip'), output());
   t.notMatch(saved(), 'name="ip"');
-  t.notOk(await run('resource param a vip delete ip'));
+  const deleted = saved();
+  t.ok(await run('resource param a vip delete ip', 'resource param vip delete ip'), 'the goal already holds');
+  t.equal(saved(), deleted);
 });
 
 t.test("a guest's machine is not taken for a second resource", async (t) => {

@@ -42,9 +42,10 @@ t.test('a removal keeps its approval if another change arrives while it stops th
 
 t.test('--no-interrupt refuses what maintenance mode defers, and what has no plan', async (t) => {
   const cluster = shop(t);
-  for (const line of ['resource restart web', 'node fence n2', 'cluster stop'])
+  for (const line of ['node fence n2', 'cluster stop'])
     t.match(await cluster.run(`crm -F --no-interrupt ${line}`), { status: 1, output: /cannot cover/ }, line);
-  t.match(await cluster.run('crm --no-interrupt node standby n1 reboot'), { status: 1, output: /would interrupt/ });
+  for (const line of ['resource restart web', 'node standby n1 reboot'])
+    t.match(await cluster.run(`crm --no-interrupt ${line}`), { status: 1, output: /would interrupt/ }, line);
   t.match(await cluster.run('crm --no-interrupt --dry-run resource stop db'), { status: 1, output: /be refused/ });
   t.match(await cluster.run('crm --no-interrupt maintenance on'), { status: 0 });
   const { output } = await cluster.run('crm -o json --no-interrupt configure set db.params.fake 1');

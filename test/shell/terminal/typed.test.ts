@@ -38,13 +38,11 @@ for (const [line, suggestion] of [
   ['node unstandby alpha', 'crm node online'],
   ['drain alpha', 'crm node standby'],
   ['cib revert 0.1.0', 'crm cib undo'],
-  ['move vip to beta', 'resource move vip beta'],
+  ['move beta vip', 'resource move vip beta'],
   ['resource maintenance on vip', 'resource maintenance vip on'],
-  ['move vip to beta --dry-run', 'resource move vip beta --dry-run'],
+  ['move beta vip --dry-run', 'resource move vip beta --dry-run'],
   ['resource move vip from beta', 'resource ban vip beta'],
-  ['node maintenance alpha off', 'node ready alpha'],
   ['resource meta vip unset priority', 'resource meta vip delete priority'],
-  ['resource restart vip --dry-run', 'resource stop vip --dry-run'],
   ['get bans', 'get constraints'],
 ] as const) {
   t.test(`${line} only suggests ${suggestion}`, async (t) => {

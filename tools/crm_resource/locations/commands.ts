@@ -13,7 +13,7 @@ import {
   planMove,
   type RelocationPlan,
   removedConstraints,
-} from '../../../lib/editing/locations.js';
+} from '../../../lib/editing/operations.js';
 import type { ClusterJob, ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
 

@@ -4,7 +4,7 @@ import { HELD_SCORE, isHoldingBan } from '../../../cib/merge/holds.js';
 import { banIds } from '../../../cib/references/relocation.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import type { HoldMethod } from '../../../lib/editing/live.js';
-import { constraintFor, locationsIn, type Preference } from '../../../lib/editing/locations.js';
+import { constraintFor, locationsIn, type Preference } from '../../../lib/editing/operations.js';
 
 export function byBan(ban: Preference): HoldMethod {
   const ids = banIds(ban.resource, ban.node);

@@ -11,7 +11,7 @@ import {
   restartResources,
   WaitTimeout,
 } from '../../../lib/editing/live.js';
-import { endOf } from '../../../lib/editing/locations.js';
+import { endOf } from '../../../lib/editing/operations.js';
 import type { ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
 import { isRunningOn } from '../why/why.js';

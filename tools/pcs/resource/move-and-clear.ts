@@ -1,7 +1,7 @@
 /** `pcs resource move`. */
 
 import { currentState } from '../../../lib/editing/live.js';
-import { checkMove, clearMove, type MoveObstacle, MoveRefused } from '../../../lib/editing/locations.js';
+import { checkMove, clearMove, type MoveObstacle, MoveRefused } from '../../../lib/editing/operations.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';

@@ -3,7 +3,7 @@ import { Refused } from '../cli/errors.js';
 
 /** Rethrows a failure to plan a move, ban or clear with pcs's message. */
 export async function refuseRelocation(error: unknown, action: string, id: string): Promise<never> {
-  const { NodeRequired } = await import('../../../lib/editing/locations.js');
+  const { NodeRequired } = await import('../../../lib/editing/operations.js');
   if (!(error instanceof CibError)) throw error;
   if (!(error instanceof NodeRequired)) {
     throw new Refused([`cannot ${action} resource '${id}'`, error.message, ...error.details].join('\n'));

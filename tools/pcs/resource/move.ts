@@ -2,7 +2,7 @@ import { RESOURCES } from '../../../cib/document/elements.js';
 import { resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { currentState, type Placement } from '../../../lib/editing/live.js';
-import { banLines, lifetimeLines, type Relocated, relocateAll } from '../../../lib/editing/locations.js';
+import { banLines, lifetimeLines, type Relocated, relocateAll } from '../../../lib/editing/operations.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';

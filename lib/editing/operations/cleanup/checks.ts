@@ -5,7 +5,7 @@ import { parseRole, Role } from '../../../../cib/cluster/model/role.js';
 import { isTrue } from '../../../../cib/options/boolean.js';
 import { healthOf } from '../../../status/node-state.js';
 import { element } from '../../../status/xml/make.js';
-import type { Remark } from '../../operation.js';
+import type { Remark } from '../operation.js';
 
 /** Conditions that may keep a resource from being started, promoted or managed. */
 export interface Checks {

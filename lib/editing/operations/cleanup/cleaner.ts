@@ -7,7 +7,7 @@ import { xpathLiteral } from '../../../../cib/xpath/literal.js';
 import type { Attributes } from '../../../clients/attributes/attributes.js';
 import type { CibClient } from '../../../clients/cib/client.js';
 import type { ControllerClient } from '../../../clients/controller/controller.js';
-import { OperationFailed, type Remark } from '../../operation.js';
+import { OperationFailed, type Remark } from '../operation.js';
 import { historyName, routeTo } from './route.js';
 
 /** The daemons that hold resource history and fail counts. */

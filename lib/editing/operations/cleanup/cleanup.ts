@@ -6,7 +6,7 @@ import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import type { CibClient } from '../../../clients/cib/client.js';
 import type { Daemons } from '../../../command/daemons.js';
 import type { State } from '../../locations/plan.js';
-import type { OperationEdits, Remark } from '../../operation.js';
+import type { OperationEdits, Remark } from '../operation.js';
 import { checksOf, checksRemark } from './checks.js';
 import { Cleaner, type FailureFilter, type HistoryDaemons, keepsNodeOnline } from './cleaner.js';
 import { routeTo, unreachable } from './route.js';
@@ -36,18 +36,17 @@ export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, re
   // Throws if the remote node has no connection through which to probe it.
   if (!failures && !resources && node && isRemoteNode(node)) routeTo(node);
   const skip = (text: string): number => remarks.push({ code: 'skipped', text });
-  if (backend === 'file') {
-    const send = async (): Promise<void> => {
-      if (resources) return cleanEach(wanted, remarks, undefined);
-      remarks.push({
-        code: 'note',
-        text: `Dry run: skipping clean-up of ${node?.name ?? 'all nodes'} due to CIB_file`,
-      });
-    };
-    return { cib: state.cib, send };
-  }
   const roots = resources && [...resources.values()].map((each) => rootOf(each, wanted));
   const edits = cleanedStatus(state, roots, wanted, backend !== 'shadow');
+  if (backend === 'file') {
+    const send = async (): Promise<false> => {
+      const text = `Dry run: skipping clean-up of ${node?.name ?? 'all nodes'} due to CIB_file`;
+      if (resources) await cleanEach(wanted, remarks, undefined);
+      else remarks.push({ code: 'note', text });
+      return false;
+    };
+    return { ...edits, send };
+  }
   if (backend === 'preview') skip('The resources would be probed again; this assumes that the probes find no change');
   if (backend === 'shadow') {
     for (const name of resources?.keys() ?? ['all resources'])

@@ -5,7 +5,7 @@ import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../../cib/result/error.js';
 import type { ResourceRoute } from '../../../clients/controller/controller.js';
 import { findRoute } from '../../../clients/controller/route.js';
-import { OperationFailed } from '../../operation.js';
+import { OperationFailed } from '../operation.js';
 
 /**
  * The route of controller requests for a node.

@@ -7,7 +7,7 @@ import type { Element } from '../../../../cib/xml/element.js';
 import type { ErasedHistory } from '../../../clients/cib/client.js';
 import { withStatus } from '../../impact/edits.js';
 import type { State } from '../../locations/plan.js';
-import type { OperationEdits } from '../../operation.js';
+import type { OperationEdits } from '../operation.js';
 import { failuresOn, keepsNodeOnline } from './cleaner.js';
 import type { Cleanup } from './cleanup.js';
 import { historyName } from './route.js';

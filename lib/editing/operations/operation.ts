@@ -1,9 +1,9 @@
 /** What operations such as `cleanup` and `param` have in common. See docs/design/transaction.md. */
 
-import { CibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
-import type { CibClient } from '../clients/cib/client.js';
-import type { Edits } from './workspace/merge.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import type { Edits } from '../workspace/merge.js';
 
 export type RemarkCode =
   /** It only repeats the request. */
@@ -46,3 +46,28 @@ export type Operation = (base: Element, remarks: Remark[]) => Promise<OperationE
 
 /** An error whose message says more than its code. */
 export class OperationFailed extends CibError {}
+
+export interface RemarkOutput {
+  readonly text: string;
+  readonly errors: readonly string[];
+  readonly elements: readonly Element[];
+}
+
+/** @param hasFailed leave out what the operation would have done */
+export function remarkOutput(remarks: readonly Remark[], { quiet = false, hasFailed = false }): RemarkOutput {
+  const hidden: RemarkCode[] = [];
+  if (hasFailed) hidden.push('done', 'overridden');
+  if (quiet) hidden.push('needs-force', 'stays-down');
+  const shown = remarks.filter(({ code }) => !hidden.includes(code));
+  const isError = ({ code }: Remark): boolean => ['overridden', 'needs-force', 'skipped'].includes(code);
+  const linesOf = ({ code, text }: Remark): string =>
+    (quiet || text === '' ? '' : `${text}\n`) + (code === 'several-matches' ? '\n' : '');
+  return {
+    text: shown
+      .filter((each) => !isError(each))
+      .map(linesOf)
+      .join(''),
+    errors: shown.filter(isError).map(({ code, text }) => (code === 'overridden' ? `warning: ${text}` : text)),
+    elements: shown.flatMap(({ xml = [] }) => xml),
+  };
+}
