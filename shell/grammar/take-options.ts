@@ -145,9 +145,11 @@ function matchesIn(table: OptionTable, flag: string): [string, OptionRow][] {
   return older.length === 1 ? older : abbreviated;
 }
 
+const isUnquoted = ({ text, start, end }: Word): boolean => end - start === text.length;
+
 /** `--dry-run` or a safeguard, in full and without quotes. */
-const isProtection = ({ text, start, end }: Word): boolean =>
-  end - start === text.length && PROTECTIONS.includes(text.split('=')[0] as string);
+const isProtection = (word: Word): boolean =>
+  isUnquoted(word) && PROTECTIONS.includes(word.text.split('=')[0] as string);
 
 /**
  * The arguments that a grammar would accept next.
@@ -170,7 +172,10 @@ function isArgument(session: Session, command: Syntax, words: readonly Word[], r
   const isFinalHelp = isHelp(word.text) && !next;
   const kinds = expectationsAfter(session, command, words).map(({ dashes }) => dashes);
   if (kinds.includes('foreign')) return !isFinalHelp || words.length > 1;
-  if (isFinalHelp || isProtection(word)) return false;
+  // `-h` can be a value, such as a program's flag, unless it is the only argument.
+  const isValue = kinds.includes('value') && words.length > 1 && (word.text === '-h' || !isUnquoted(word));
+  if (isFinalHelp) return isValue;
+  if (isProtection(word)) return false;
   if (!kinds.includes('tool')) return kinds.includes('value');
   // crm_mon has an option -o, and a script may follow it with the keyword `xml`.
   if (word.text === '-o') return next?.text !== 'json' && next?.text !== 'text';

@@ -55,6 +55,9 @@ t.test('no command takes an unknown option for a name', async (t) => {
 
 for (const [line, stored] of [
   ['resource param vip set ip -w', '-w'],
+  ['resource param vip set ip -h', '-h'],
+  ['resource param vip set ip "--help"', '--help'],
+  ['configure set vip.ip -h', '-h'],
   ["resource param vip set ip '--dry-run'", '--dry-run'],
   ['resource param vip set -- ip --dry-run', '--dry-run'],
   ['resource param vip set ip=1 --force', '1'],
@@ -89,6 +92,15 @@ for (const [line, error] of [
     t.equal(saved(), SMALL);
   });
 }
+
+t.test('--help in the place of a value, and -h as the only argument, print help', async (t) => {
+  const { run, output, saved } = bench(t.testdir());
+  for (const line of ['resource param vip set ip --help', 'history exclude -h']) {
+    t.ok(await run(line), line);
+    t.match(output(), /Usage/, line);
+  }
+  t.equal(saved(), SMALL);
+});
 
 t.test('an option holds for its line only', async (t) => {
   const { run, stdout, session } = bench(t.testdir());
