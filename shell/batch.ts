@@ -3,6 +3,7 @@ import { fromFileError } from '../cib/result/error.js';
 import { STANDARD_INPUT } from '../lib/os/fs/text.js';
 import { onlyReports } from './effect.js';
 import { type LogicalLine, logicalLines } from './grammar/words.js';
+import { maskLine } from './line-mask.js';
 import { goUp } from './navigate.js';
 import { answer, concluded, type LineResult, runLine } from './run.js';
 import { type ScriptPart, scriptParts } from './script-input.js';
@@ -96,8 +97,8 @@ async function isHarmless(session: Session, line: string): Promise<boolean> {
 }
 
 async function stopOnWrongCib(session: Session, line: string): Promise<number> {
-  session.mask.add(line);
-  const { status } = await runImplicit(session, `crm ${line}`, async () => {
+  const masked = maskLine(session, await targetOf(session.level, line));
+  const { status } = await runImplicit(session, `crm ${masked()}`, async () => {
     session.answer?.failWith('refused');
     session.say('error', 'script stopped: the switch to a shadow copy failed, so this line would act on the live CIB');
     return { ok: false, status: 1 };

@@ -53,8 +53,8 @@ function rewordMissingFile(error: unknown): never {
   throw isMissing ? new CibError('ENXIO', 'No such file or directory', error.place) : error;
 }
 
-function subcommandOf({ prompter, line, command, commandArguments }: Session): string | undefined {
+function subcommandOf({ prompter, line, command, commandArguments, outside }: Session): string | undefined {
+  if (!prompter && line === 0) return outside.restOfCommandLine?.();
   // The event log keeps only two words, so strip `configure` from `configure cib undo` to keep the verb.
-  const words = [...command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...commandArguments];
-  return prompter || line > 0 ? words.join(' ') : undefined;
+  return [...command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...commandArguments()].join(' ');
 }

@@ -44,6 +44,15 @@ export interface Render<Value> {
   xml?(value: Value, session: Session): readonly Element[];
 }
 
+/** A value that no output or record may show. Neither do they show the words after it. */
+export interface SecretArgument {
+  readonly name: string;
+  /** Absent if the command asks for it. */
+  readonly value: string | undefined;
+  /** `NAME`, or `NAME=VALUE`. */
+  readonly nameWord: Word;
+}
+
 /** A command's table entry. */
 // biome-ignore lint/suspicious/noExplicitAny: a table holds commands of every input and value
 export interface Command<Input = any, Value = any> {
@@ -65,6 +74,10 @@ export interface Command<Input = any, Value = any> {
   readonly alwaysHasChanged?: true;
   /** Its argument is XML, JSON or a command, in which crm colours nothing and finds no pipe. */
   readonly raw?: boolean;
+  /** The secret among its arguments. A faulty line then shows none of them, so the grammar's problems must quote none. */
+  secretIn?(input: Input): SecretArgument | undefined;
+  /** The journal has only its name if it runs in a script or at the prompt. */
+  readonly recordsNoArguments?: true;
   /** Split the arguments again, where shell quoting does not fit their syntax. */
   split?(words: readonly Word[], line: string): readonly Word[];
   /** Works on a running cluster only. */

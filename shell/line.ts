@@ -2,11 +2,13 @@
 
 import { ignoreCibError } from '../cib/result/error.js';
 import { type Arguments, looksLikeOption } from './grammar/take-options.js';
+import { type MaskedText, maskLine } from './line-mask.js';
 import { type LineOptions, lineOptionsOf } from './options.js';
 import type { Session } from './session.js';
 import { argumentsOf, type Target, targetOf } from './target.js';
 
 export interface Line extends Target {
+  readonly masked: MaskedText;
   /** Present with the command. */
   readonly given?: Arguments;
   /** crm's own options, which hold for this line. */
@@ -14,7 +16,8 @@ export interface Line extends Target {
 }
 
 export async function readLine(session: Session, text: string): Promise<Line> {
-  const target = await targetOf(session.level, text, session.stack[0]);
+  const found = await targetOf(session.level, text, session.stack[0]);
+  const target = { ...found, masked: maskLine(session, found) };
   const { command, words } = target;
   if (!command) return target;
   // Only the configuration tells whether such a word stands in the position of a value.

@@ -4,6 +4,7 @@ import { shellLine } from '../lib/os/processes/shell-line.js';
 import { isTerminal, writeAll } from '../lib/os/stdio.js';
 import { useSystemZone } from '../lib/os/time/zone.js';
 import { isLevel } from './level.js';
+import { recordedLine } from './line-mask.js';
 import { type CommandLine, parseCommandLine, USAGE } from './options.js';
 import { startupFile } from './preferences/startup.js';
 import { report } from './report.js';
@@ -47,6 +48,7 @@ export async function runShell(args: readonly string[]): Promise<number> {
   const startup = startupFile(env);
   try {
     await session.applyPreferences();
+    await describeForJournal(session, args, line);
     if (startup !== undefined) await (await import('./batch.js')).runStartup(session, startup);
     const execute = () => (line.options.dryRun ? dryRun(session, line) : run(session, line));
     return line.profile === undefined
@@ -60,6 +62,15 @@ export async function runShell(args: readonly string[]): Promise<number> {
   } finally {
     await session.close();
   }
+}
+
+/** The daemon gets the command line with the connection, and so before `apply` knows whether a `--var` is a secret. */
+async function describeForJournal(session: Session, args: readonly string[], { words }: CommandLine): Promise<void> {
+  if (words.length === 0) return;
+  const text = await recordedLine(session, session.level, await lineFor(session, words), words);
+  const parts = (): string[] => text().split(/ (?=--var[ =])/i);
+  session.outside.commandLine = ['crm', ...args.slice(0, -words.length), parts()[0]].join(' ');
+  if (parts().length > 1) session.outside.restOfCommandLine = () => parts().slice(1).join(' ');
 }
 
 /** A script's preview follows its last line. */
@@ -82,13 +93,11 @@ async function run(session: Session, { words, file, cib }: CommandLine): Promise
     if (quits || !ok || session.stack.length === 1) return status;
   }
   if (file === undefined && isTerminal(0) && isTerminal(1)) {
-    const [{ runRepl }, { openHistory }, { secretNames }] = await Promise.all([
+    const [{ runRepl }, { openHistory }] = await Promise.all([
       import('./terminal/repl.js'),
       import('./terminal/history.js'),
-      import('./levels/secrets.js'),
     ]);
-    const history = openHistory(session.env, await secretNames(session));
-    return runRepl(session, { input: process.stdin, output: process.stdout }, history);
+    return runRepl(session, { input: process.stdin, output: process.stdout }, openHistory(session.env));
   }
   if (file === undefined && isTerminal(0)) return (await import('./plain-prompt.js')).runPlainPrompt(session);
   const { runScript } = await import('./batch.js');

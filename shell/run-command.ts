@@ -10,6 +10,7 @@ import type { Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, effectOf } from './level.js';
 import { COMMON, UP } from './levels/common.js';
+import { usageError } from './line-mask.js';
 import { report } from './report.js';
 import type { Session } from './session.js';
 import { show, storeResult } from './show.js';
@@ -49,14 +50,14 @@ export async function runCommand(
     input = readArguments(session, command, resolved);
   } catch (error) {
     if (mayEdit) await noteEditAttempt(session);
-    report(session, fromFileError(error));
+    report(session, usageError(command, given, fromFileError(error)));
     return { failed: true, ...(command.usageExitStatus !== undefined && { status: command.usageExitStatus }) };
   }
   const effect = effectOf(command, input);
   // Only the arguments show that a line such as `resource param ID show NAME` is a query.
   if (session.answer && onlyReports(effect) && !command.alwaysHasChanged) session.answer.changed = changedBefore;
   admit(session, effect);
-  await prepare(session, command, effect, typed);
+  await prepare(session, command, effect);
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];
   const { change } = session;
@@ -114,12 +115,10 @@ async function withoutPreviews(session: Session, command: Command, input: unknow
 }
 
 /** The warnings and records that precede a command. */
-async function prepare(session: Session, command: Command, effect: Effect, typed: readonly Word[]): Promise<void> {
+async function prepare(session: Session, command: Command, effect: Effect): Promise<void> {
   if (effect === 'edits') await noteEditAttempt(session);
   if (session.options.force && !onlyReports(effect) && effect !== 'session')
     await (await import('./preferences/saved-force.js')).warnOfSavedForce(session);
-  if ((session.prompter || session.line > 0) && !command.isStatement)
-    session.commandArguments = await recordedArguments(session, command, typed);
   const notice = effect === 'acts' || ownDryRunOf(command) ? await liveNotice(session.env, 'crm') : undefined;
   if (notice !== undefined) session.say('warning', notice);
   if (command.readsStatus && session.env['CIB_shadow'])
@@ -130,22 +129,6 @@ async function prepare(session: Session, command: Command, effect: Effect, typed
 export async function noteEditAttempt({ env, level, previews }: Session): Promise<void> {
   if (env['CIB_shadow'] && level.edits && !previews)
     (await import('../lib/clients/cib/shadow.js')).markEditAttempt(env);
-}
-
-/**
- * The arguments to record in the journal, cut off at the first that names a secret. `commit` records no arguments,
- * because its comment is stored separately.
- */
-async function recordedArguments(session: Session, { name }: Command, words: readonly Word[]): Promise<string[]> {
-  // A probe of `test` can hold a password in any form.
-  if (name === 'commit' || name === 'test' || words.length === 0) return [];
-  const texts = words.map(({ text }) => text);
-  if (name === 'secret') return texts.slice(0, 3);
-  const secret = await (await import('./levels/secrets.js')).secretNames(session);
-  const { maskedLine } = await import('../lib/editing/objects.js');
-  // The value may be the next argument.
-  const at = texts.map((text) => `${text} value`).findIndex((text) => maskedLine(text, secret) !== text);
-  return at < 0 ? texts : [...texts.slice(0, at), '...'];
 }
 
 async function help(session: Session, command: Command, words: readonly Word[]): Promise<void> {

@@ -7,6 +7,7 @@ import { checkWords, hasLostBackslash, LOST_BACKSLASH, typographicQuote, type Wo
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
 import { type Line, readLine } from './line.js';
+import { recordedArguments } from './line-mask.js';
 import { entryAt, namesItself, unknownCommand } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { type LineChange, reportingOf, safeguardOf } from './outcome/change.js';
@@ -43,13 +44,12 @@ type PrintWhen = 'always' | 'failure' | 'never';
 export async function runLine(session: Session, typed: string, printWhen: PrintWhen = 'always'): Promise<LineResult> {
   const text = typed.trim();
   if (text === '' || text.startsWith('#')) return DONE;
-  session.mask.add(text);
   session.effect = 'edits';
   session.lineOptions = undefined;
   const line = await readLine(session, text);
   const { options, given, path } = line;
   // An option can stand between the name of a secret and its value.
-  if (options && given) session.mask.add([...path, ...given.words].map((word) => word.text).join(' '));
+  if (options && given) session.mask.addLine([...path, ...given.words].map((word) => word.text).join(' '));
   session.lineOptions = options;
   try {
     return await printing(session, line, printWhen);
@@ -63,7 +63,7 @@ function printing(session: Session, line: Line, printWhen: PrintWhen): Promise<L
   const execute = () => (printWhen === 'always' ? executeOrPreview(session, line) : executeLine(session, line));
   if (session.options.format === 'text') return execute();
   const path = session.stack.slice(1).map(({ name }) => name);
-  const print = () => answer(session, ['crm', ...path, line.line].join(' '), execute, printWhen);
+  const print = () => answer(session, ['crm', ...path, line.masked()].join(' '), execute, printWhen);
   return line.options?.format ? redirected({ ...session.unmaskedConsole, paint: PLAIN, color: false }, print) : print();
 }
 
@@ -179,7 +179,7 @@ async function executeWords(session: Session, line: Line): Promise<LineResult> {
   const { level, isConfiguring } = session;
   const depth = session.stack.length;
   session.messages.command = '';
-  session.commandArguments = [];
+  session.commandArguments = () => recordedArguments(line);
   session.messages.errors = [];
   session.wasConfiguring = isConfiguring;
   session.dropStaleWorkspace();

@@ -69,7 +69,9 @@ export interface ShellOptions {
 /** Replacements for external dependencies, for the library and for tests. */
 export interface Outside {
   /** For the journal. */
-  readonly commandLine?: string;
+  commandLine?: string;
+  /** The end of that line, if it can be masked only when the command writes. */
+  restOfCommandLine?(): string;
   readonly cib?: () => Promise<CibClient>;
   readonly runner?: Runner;
   readonly sleep?: Sleep;
@@ -101,7 +103,7 @@ export class Session implements SetupContext {
   /** The current line was given inside `configure`, as opposed to entering it. */
   wasConfiguring = false;
   /** The arguments of the command being run, as the cluster's journal records them. */
-  commandArguments: readonly string[] = [];
+  commandArguments = (): readonly string[] => [];
   /** The command-line options, combined with the user's preferences. */
   private processOptions: ShellOptions;
   /** crm's options that the current line gives. */

@@ -44,6 +44,8 @@ export interface Command<Value = unknown, Options extends OptionTable = OptionTa
   /** Formats of --output-as; none if the tool has no such option. */
   readonly formats?: readonly Format[];
   readonly positional?: { readonly title: string; readonly complete?: ValueKind; readonly many?: boolean };
+  /** The positional arguments that no output or record may show. An error in the options then quotes no argument. */
+  secretsIn?(positional: readonly string[]): readonly string[];
   readonly examples?: readonly Example[];
   /** The least severe log level that is shown without further -V options. Default: `error`. */
   readonly logs?: LogLevel;

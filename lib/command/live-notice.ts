@@ -9,7 +9,7 @@ export async function copyInUse(env: ClientEnvironment, program: string): Promis
   if (env.CIB_shadow) return `shadow copy ${env.CIB_shadow}`;
   if (!env.CIB_file) return undefined;
   const { openLive } = await import('../clients/cib/live.js');
-  const live = await openLive({ ...env, CIB_file: undefined }, program).catch(ignoreCibError);
+  const live = await openLive({ ...env, CIB_file: undefined }, program, { command: program }).catch(ignoreCibError);
   await live?.close();
   return live && `CIB file ${env.CIB_file}`;
 }

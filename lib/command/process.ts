@@ -67,7 +67,10 @@ export const processContext: MakeContext = (invocation, streams = processStreams
     log,
     cib: () =>
       (client ??= import('../clients/cib/open.js').then(({ openCib }) =>
-        openCib(process.env, invocation.program, log, { warn: (text) => context.warn(text) }),
+        openCib(process.env, invocation.program, log, {
+          warn: (text) => context.warn(text),
+          commandLine: invocation.commandLine,
+        }),
       )),
   };
   return context;

@@ -1,3 +1,4 @@
+import { HIDDEN } from '../../cib/options/secrets.js';
 import { EXIT, type ExitCode, type ExitName } from '../../cib/result/codes.js';
 import { CibError } from '../../cib/result/error.js';
 import { forced } from '../clients/cib/forced.js';
@@ -30,6 +31,8 @@ export interface ResultReceiver {
 /** The part of the context that depends on the command and its arguments. */
 export type Invocation = Pick<Context, 'program' | 'argv' | 'format' | 'verbosity'> & {
   readonly logs?: LogLevel | undefined;
+  /** For the journal, instead of the arguments of this process. */
+  readonly commandLine?: string | undefined;
 };
 
 /**
@@ -62,6 +65,10 @@ export async function runCommand(
     });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
+    if (command.secretsIn) {
+      streams.stderr(`${program}: Invalid option; write -- before a value that begins with a dash\n`);
+      return EXIT.USAGE.number;
+    }
     if (command.script) return reportScriptUsageError(command, `${program}: ${getoptMessage(error)}`, streams);
     streams.stderr(`${deprecations.join('')}${program}: ${error.message}${suggest(error, allOptions(command))}\n`);
     return EXIT.USAGE.number;
@@ -76,7 +83,8 @@ export async function runCommand(
     streams.stderr(`${program}: Error creating output format ${format}: Unknown output format\n`);
     return EXIT.ERROR.number;
   }
-  const invocation = { program, argv, format, verbosity: args.count('verbose'), logs: command.logs };
+  const shown = withoutSecrets(command, program, argv, args);
+  const invocation = { program, ...shown, format, verbosity: args.count('verbose'), logs: command.logs };
   const context = output.contextFor(command, args, makeContext, invocation);
   const to = args.value('output-to') ?? '-';
   // With --output-to, crm_mon may never end, and must be able to report that it cannot write the file.
@@ -109,6 +117,18 @@ export async function runCommand(
       return reportScriptUsageError(command, `error: ${error.message}`, streams);
     throw error;
   }
+}
+
+/** The arguments for `request` and the journal. A secret follows any name that is spelt like it. */
+function withoutSecrets(
+  { secretsIn }: Command,
+  program: string,
+  argv: readonly string[],
+  { positional }: Args,
+): Pick<Invocation, 'argv' | 'commandLine'> {
+  if (!secretsIn) return { argv };
+  const shown = secretsIn(positional).reduce((words, secret) => words.with(words.lastIndexOf(secret), HIDDEN), argv);
+  return { argv: shown, commandLine: [program, ...shown].join(' ') };
 }
 
 const isStructured = (format: Format): boolean => format === 'xml' || format === 'json';

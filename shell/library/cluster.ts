@@ -114,8 +114,8 @@ const handleOf = (calls: Calls, source: Source): Cluster => ({
     const { dryRun, ...options } = given;
     if (!Array.isArray(words)) throw invalid("expected an array of words, such as ['node', 'standby', name]");
     const texts = words.map((word, at) => textOf(word, `word ${at + 1}`));
-    const { commandOf } = await import('./command.js');
-    const session = calls.session(texts.join(' '));
+    const { commandOf, recordedCommand } = await import('./command.js');
+    const session = calls.session(await recordedCommand(calls.session(), texts));
     const action = await commandOf(session, texts, source, dryRun);
     return (await calls.run(action, options, session)) as Answer<Result>;
   },

@@ -3,6 +3,7 @@
 import { shellLine } from '../../lib/os/processes/shell-line.js';
 import type { Effect } from '../effect.js';
 import { ROOT } from '../levels/root/root.js';
+import { recordedLine } from '../line-mask.js';
 import { runLine } from '../run.js';
 import type { Session } from '../session.js';
 import { argumentsOf, effectOfLine, targetOf } from '../target.js';
@@ -60,3 +61,7 @@ export async function commandOf(
     return runLine(session, isDryRun ? `--dry-run ${line}` : line);
   };
 }
+
+/** The words as the journal records them. */
+export const recordedCommand = async (session: Session, words: readonly string[]): Promise<string> =>
+  (await recordedLine(session, ROOT, shellLine(words), words))();

@@ -33,11 +33,11 @@ export async function checkFiles(
 }
 
 export async function checkSources(session: Session, sources: readonly Source[]): Promise<SourceFinding[]> {
+  const masking = new Masking(sources, await secretNames(session), session.mask);
   const { diagnostics, entries } = await diagnose(sources, await emptySurroundings(session));
   const first = sources.find(({ file }) => !isTestFile(file));
   const isEmpty = first && entries.all.length === 0 && entries.errors.length === 0;
   const empty = isEmpty ? [diagnosticOf(new CibError('EINVAL', 'no statements', { file: first.file }))] : [];
-  const masking = new Masking(sources, await secretNames(session));
   return [...empty, ...diagnostics].sort(byPlace).map((diagnostic) => {
     const source = masking.sourceOf(diagnostic);
     return { ...diagnostic, message: masking.messageOf(diagnostic), ...(source !== undefined && { source }) };

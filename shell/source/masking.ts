@@ -10,12 +10,15 @@ const MAX_SOURCE_LENGTH = 500;
 
 export class Masking {
   private readonly lines = new Map<string, readonly string[]>();
-  private readonly mask = new InputMask(() => this.secret);
 
-  /** @param secret the names whose values are masked; undefined turns masking off */
+  /**
+   * @param secret the names whose values are masked; undefined turns masking off
+   * @param mask learns the secrets of the sources
+   */
   constructor(
     private readonly sources: readonly Source[],
     private readonly secret: RegExp | undefined,
+    private readonly mask = new InputMask(() => secret),
   ) {
     for (const { text, variables } of sources) this.mask.add(text, variables);
   }

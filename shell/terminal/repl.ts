@@ -20,6 +20,7 @@ import { outputFor, pipelineOf } from './pipeline.js';
 import { promptText } from './prompt.js';
 import { runRouted } from './route.js';
 import { withScriptLevel } from './script-alias.js';
+import { secretTestOf } from './secret-lines.js';
 
 export interface Streams {
   readonly input: Input;
@@ -57,6 +58,7 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
   });
   session.editor = editor;
   const lines = [...history.lines];
+  const saved = [...history.lines];
   session.prompter = async (question, isAnswer) => {
     throwIfInterrupted();
     editor.holdBack(isAnswer);
@@ -69,7 +71,7 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
     for (let before = ''; !last.quits; ) {
       if (before === '') await observer.beforePrompt();
       const prompt = before === '' ? promptOf(session, observer, editor) : CONTINUATION_PROMPT;
-      const decorator = await decoratorFor(session, names, before, lines);
+      const decorator = await decoratorFor(session, names, before, saved);
       const answer = await editor.read(prompt, { ...assist(session, before, lines), decorator });
       observer.afterPrompt();
       if (answer === 'end' && editor.ended) return await saveAndHangUp(session);
@@ -80,8 +82,12 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
         const whole = before + answer.line;
         before = '';
         addToHistory(lines, whole);
-        history.add(whole);
-        last = await runCancellable(session, editor, output, whole);
+        const hasSecret = await secretTestOf(session, whole);
+        last = await runCancellable(session, editor, output, whole).finally(() => {
+          if (hasSecret()) return;
+          addToHistory(saved, whole);
+          history.add(whole);
+        });
         if (!last.ok) stopPaste(session, editor);
       }
     }

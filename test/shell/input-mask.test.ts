@@ -14,6 +14,7 @@ t.test('a line without a secret stays as it is', async (t) => {
     'resource param website show passwd',
     'resource secret website show delay',
     'resource meta st set target-role Stopped',
+    'constraint order set a b set c d',
     'corosync set totem.token 5000',
     'cluster config update totem token=5000',
     'configure set secret-store.meta.priority 1000',

@@ -143,8 +143,8 @@ t.test('usage errors', async (t) => {
     ['constructor', `cibsecret: Invalid subcommand given; valid subcommands: ${subcommands}\n`],
     ['get bare', 'cibsecret: Usage: get <resource-id> <resource-parameter>\n'],
     ['sync now', 'cibsecret: Usage: sync\n'],
-    ['get ../x y', "cibsecret: Invalid name '../x'\n"],
-    ['get bare ..', "cibsecret: Invalid name '..'\n"],
+    ['get ../x y', 'cibsecret: Invalid name of the resource: it must be usable as a file name\n'],
+    ['get bare ..', 'cibsecret: Invalid name of the parameter: it must be usable as a file name\n'],
   ];
   for (const [line, stderr] of cases) t.match(await run(line), { code: 64, stdout: '', stderr }, line);
 });

@@ -19,7 +19,7 @@ export interface Job {
 
 type Handler = (job: Job, resource: string, parameter: string, value?: string) => Promise<string | undefined>;
 
-interface SubCommand {
+export interface SubCommand {
   readonly arguments: string;
   /** The allowed numbers of arguments. */
   readonly counts: readonly number[];

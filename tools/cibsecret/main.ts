@@ -15,7 +15,7 @@ import { isLab } from '../../lib/os/lab.js';
 import { addressOf } from '../../lib/patching/nodes.js';
 import { listNodes } from '../../lib/status/node-list.js';
 import type { Embedder } from '../embedded.js';
-import { type Job, SUBCOMMANDS } from './commands.js';
+import { type Job, SUBCOMMANDS, type SubCommand } from './commands.js';
 import { type Peer, Peers } from './peers.js';
 
 interface Value {
@@ -46,6 +46,8 @@ Sub-commands:
   unstash <resource-id> <resource-parameter>      put the secret back into the CIB`,
   formats: ['text', 'xml', 'json', 'none'],
   positional: { title: 'subcommand', many: true },
+  // Any word of a faulty line may have been meant as the value.
+  secretsIn: (words) => words.slice(problemOf(words) === undefined ? 3 : 0),
   options: {
     'no-cib': flag("Don't read or write the CIB, and change only this node; sync still uses the CIB", {
       short: 'C',
@@ -55,14 +57,9 @@ Sub-commands:
   async run(args, context): Promise<CommandResult<Value>> {
     const [name, ...words] = args.positional;
     if (name === undefined) throw new UsageError(`Must specify a command option\n\n${helpText(cibsecret, 'main')}`);
-    const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
-    if (!subcommand) {
-      throw new UsageError(`Invalid subcommand given; valid subcommands: ${Object.keys(SUBCOMMANDS).join(', ')}`);
-    }
-    if (!subcommand.counts.includes(words.length)) {
-      throw new UsageError(`Usage: ${name}${subcommand.arguments && ` ${subcommand.arguments}`}`);
-    }
-    for (const word of words.slice(0, 2)) checkName(word);
+    const problem = problemOf(args.positional);
+    if (problem !== undefined) throw new UsageError(problem);
+    const subcommand = SUBCOMMANDS[name] as SubCommand;
     if (subcommand.needsCib && args.has('no-cib')) {
       return { exit: 'USAGE', errors: [`No access to Pacemaker, ${name} not supported`] };
     }
@@ -87,9 +84,18 @@ Sub-commands:
 const exitOf = (error: CibError) => (error.code === 'ENOPKG' ? 'NOT_INSTALLED' : error.rc.exit);
 
 /** The names become parts of a path. */
-function checkName(name: string): void {
-  if (name === '' || name === '.' || name === '..' || name.includes('/'))
-    throw new UsageError(`Invalid name '${name}'`);
+const isInvalidName = (name: string): boolean => name === '' || name === '.' || name === '..' || name.includes('/');
+
+/** It quotes no argument, which could be the value. */
+function problemOf([name = '', ...words]: readonly string[]): string | undefined {
+  const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
+  if (!subcommand) return `Invalid subcommand given; valid subcommands: ${Object.keys(SUBCOMMANDS).join(', ')}`;
+  // `crm resource secret` also takes NAME=VALUE.
+  if (!subcommand.counts.includes(words.length) || (name === 'set' && words[1]?.includes('=')))
+    return `Usage: ${name}${subcommand.arguments && ` ${subcommand.arguments}`}`;
+  const invalid = words.slice(0, 2).findIndex(isInvalidName);
+  if (invalid < 0) return undefined;
+  return `Invalid name of the ${invalid === 0 ? 'resource' : 'parameter'}: it must be usable as a file name`;
 }
 
 async function prepare(noCib: boolean, context: Context, note: (line: string) => void): Promise<Job> {

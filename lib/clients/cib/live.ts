@@ -52,15 +52,13 @@ async function openOurs(env: ClientEnvironment, program: string, about: About): 
   return client;
 }
 
-/** `cibsecret set` and `crm resource secret ID set`, whose words may be abbreviated, or have options between them. */
-const SETS_SECRET = /(?:\bcibsecret(?: \S+)*?|\br[a-z]*(?: -\S+(?: \S+)*?)? se[cret]*(?: \S+)+?) set(?= )/;
 /** The shell commands of `crm test --live` can hold a password in any form. */
 const RUNS_CHECK = /\btes?t? (?:\S+ )*?--(?:p[robe]*|rea[dy]*)(?=[ =])/;
 
-/** A command line as the journal records it. A secret is meant to stay out of the CIB, and so out of its history. */
+/** A command line as the journal records it. The caller has masked its secret arguments. */
 function redactCommand(command: string): string {
   const line = command.slice(0, MAX_COMMAND_LENGTH);
-  const match = SETS_SECRET.exec(line) ?? RUNS_CHECK.exec(line);
+  const match = RUNS_CHECK.exec(line);
   return match ? line.slice(0, match.index + match[0].length) : line;
 }
 

@@ -45,6 +45,8 @@ export function nameAndOptions(options: readonly CommitOption[]): Grammar<Commit
 
 export const COMMIT = command({
   name: 'commit',
+  // The comment is stored separately.
+  recordsNoArguments: true,
   summary: 'Commit a shadow copy to the cluster',
   help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact (on a terminal also its diff) and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy on which no edit was made or attempted is a backup: committing it restores it, on a terminal after a question if that overwrites newer changes. A backup, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
   examples: [

@@ -74,6 +74,8 @@ async function reportFailure(session: Session, error: CibError): Promise<void> {
 
 export const COMMIT = command({
   name: 'commit',
+  // The comment is stored separately.
+  recordsNoArguments: true,
   summary: 'Commit the staged edits to the CIB',
   help: 'Merges the edits with concurrent changes and verifies the result: new errors stop the commit unless `force` is given, warnings do not. On a terminal, shows the impact and asks for confirmation if a running resource would be interrupted.\n\nA conflict shows the base and both versions, with the other author. On a terminal you keep one of them or edit the object; a script writes nothing. `mine` or `theirs` resolves all conflicts.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default: 10), even if this host fails. All edits become one change, which `cib log` shows with its `comment`.',
   examples: [

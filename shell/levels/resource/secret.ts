@@ -3,7 +3,8 @@ import { CibError } from '../../../cib/result/error.js';
 import { object, text } from '../../answer/shape.js';
 import { type Grammar, optional, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf, verbatim } from '../../grammar/expectation.js';
-import { type CommandResult, command } from '../../level.js';
+import type { Word } from '../../grammar/words.js';
+import { type CommandResult, command, type SecretArgument } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { askTool, showTool } from '../../tool.js';
@@ -15,13 +16,10 @@ const ACTIONS = ['set', 'stash', 'unstash', 'delete', 'show', 'check'];
 const ACTION = oneOf(`{${ACTIONS.join('|')}}`, ACTIONS);
 const PARAMETER: Expectation = { title: '<param>', complete: (sources) => sources.attributes('instance_attributes') };
 
-interface Request {
+interface Request extends SecretArgument {
   readonly resource: string;
   /** The subcommand of cibsecret. */
   readonly action: string;
-  readonly name: string;
-  /** Without it, `set` asks. */
-  readonly value: string | undefined;
 }
 
 const isQuery = ({ action }: Request): boolean => action === 'get' || action === 'check';
@@ -32,13 +30,14 @@ const GRAMMAR: Grammar<Request> = {
     const resource = word(RESOURCE).read(reader, session);
     const [action] = reader.need(new RegExp([...ACTIONS, 'get'].join('|')), `Expected ${ACTION.title}`, ACTION);
     const parameter = word(PARAMETER).read(reader, session);
+    const nameWord = reader.words[reader.at - 1] as Word;
     const [, name = parameter, assigned] = /^([\w.#-]+)=(.+)$/s.exec(parameter) ?? [];
     const expectation = action === 'set' && !parameter.includes('=') ? verbatim('<value>') : free('<value>');
     const value = assigned ?? optional(word(expectation)).read(reader, session);
     if (!reader.done || (action !== 'set' && value !== undefined)) reader.fail(`Too many arguments to ${action}`);
     const canAsk = session.console.askHidden !== undefined && !session.options.no;
     if (action === 'set' && value === undefined && !canAsk) reader.fail('Missing value argument to set');
-    return { resource, action: action === 'show' ? 'get' : action, name, value };
+    return { resource, action: action === 'show' ? 'get' : action, name, value, nameWord };
   },
 };
 
@@ -74,5 +73,6 @@ export const SECRET = command({
   printsData: isQuery,
   output: object({ name: text(), value: text() }, 'The requested attribute'),
   grammar: GRAMMAR,
+  secretIn: (request) => (request.action === 'set' ? request : undefined),
   run,
 });

@@ -150,6 +150,8 @@ A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`al
 
 export const TEST = command({
   name: 'test',
+  // A probe can hold a password in any form.
+  recordsNoArguments: true,
   readsStatus: true,
   summary: 'Test failover scenarios from a file, by simulation, in a lab or live',
   help: HELP,

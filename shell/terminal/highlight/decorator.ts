@@ -1,7 +1,7 @@
 import { secretNames } from '../../levels/secrets.js';
 import type { Session } from '../../session.js';
 import type { Decorator } from '../editor/decoration.js';
-import { hasSecret } from '../history.js';
+import { namesSecret } from '../secret-lines.js';
 import { Highlighter } from './highlighter.js';
 import type { NameCache } from './names.js';
 
@@ -33,7 +33,7 @@ export async function decoratorFor(
     },
     suggest(text) {
       const typed = before + text;
-      const found = history.find((line) => line.startsWith(typed) && !hasSecret(line, secret));
+      const found = history.find((line) => line.startsWith(typed) && !namesSecret(line, secret));
       return found?.trimEnd().slice(before.length);
     },
   };

@@ -1,12 +1,12 @@
 /** Plants a password by every route on a lab, and searches every output that `configure show` is a model for. */
 
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { SECRET_NAMES } from '../../../cib/options/secrets.js';
 import { readText } from '../../../lib/os/fs/text.js';
-import { openHistory } from '../../../shell/terminal/history.js';
+import { secretTestOf } from '../../../shell/terminal/secret-lines.js';
 import { startLab } from '../../harness/lab-shell.js';
+import { bench } from '../../shell/harness.js';
 
 const PASSWORD = /hunter/;
 const PAIR = 'a-instance_attributes-password';
@@ -109,14 +109,14 @@ t.test('no output has a password', async (t) => {
 });
 
 t.test("the shell's history file leaves out lines with a password", async (t) => {
-  const home = t.testdir();
-  const history = openHistory({ XDG_DATA_HOME: home }, SECRET_NAMES);
+  const { session } = bench(t.testdir());
+  const saved: string[] = [];
   for (const line of [
     ...ROUTES.filter((route) => PASSWORD.test(route) && !route.includes('hunter6')),
     'secret a set key hunter',
     'status',
   ]) {
-    history.add(line);
+    if (!(await secretTestOf(session, line))()) saved.push(line);
   }
-  t.equal(readFileSync(join(home, 'crmsh/history'), 'utf8'), 'status\n');
+  t.same(saved, ['status']);
 });

@@ -1,6 +1,5 @@
 import { symlinkSync, writeFileSync } from 'node:fs';
 import t from 'tap';
-import { openHistory } from '../../../shell/terminal/history.js';
 import { bench, SMALL } from '../harness.js';
 
 const CIB = SMALL.replace(
@@ -53,12 +52,6 @@ t.test('a snapshot does not overwrite the CIB through a symbolic link', async (t
   symlinkSync(file, `${directory}/link.xml`);
   t.notOk(await run(`snapshot ${file} configured`));
   t.equal(saved(), SMALL);
-});
-
-t.test('an abbreviated secret command stays out of the history file', async (t) => {
-  const env = { HOME: t.testdir() };
-  for (const name of ['se', 'secr', 'Secret', 'param']) openHistory(env).add(`resource ${name} vip set pin 1234`);
-  t.same(openHistory(env).lines, ['resource param vip set pin 1234']);
 });
 
 t.test('a pasted mask does not replace a value', async (t) => {
