@@ -7,7 +7,8 @@ import { expanded, expandsTooFar, mayUseVariables, usesIn, type Variables } from
 import { logicalLines, scanWords } from './grammar/words.js';
 
 /** `secret` or `cibsecret` before a `set`. Directly before it, a short word such as `st` is an ID. */
-const SECRET_COMMAND = /(?<![\w.-])(?!set\s)((?:cib)?secr?e?t?|se?c?r?e?t?(?!\s+set\s))(?=\s(?:.{0,256}\s)?set\s).*/is;
+const SECRET_COMMAND =
+  /(?<![\w.-])(?!set\s)((?:cib)?secr?e?t?|(?:secr\w*|se?c?r?e?t?)(?!\s+set\s))(?=\s(?:.{0,256}\s)?set\s).*/is;
 
 /** For such a command where no grammar reads it: in a mistyped line, after `lab sh`, or in a configuration file. */
 export const cutAtSecretCommand = (line: string): string => line.replace(SECRET_COMMAND, `$1 ${HIDDEN}`);
