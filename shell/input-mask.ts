@@ -9,9 +9,12 @@ import { logicalLines, scanWords } from './grammar/words.js';
 /** `secret` or `cibsecret` before a `set`. Directly before it, a short word such as `st` is an ID. */
 const SECRET_COMMAND =
   /(?<![\w.-])(?!set\s)((?:cib)?secr?e?t?|(?:secr\w*|se?c?r?e?t?)(?!\s+set\s))(?=\s(?:.{0,256}\s)?set\s).*/is;
+/** These need no `set`, which may have been forgotten. */
+const WHOLE_SECRET_COMMAND = /\b(resource\s+secret|cibsecret)\s.*/s;
 
 /** For such a command where no grammar reads it: in a mistyped line, after `lab sh`, or in a configuration file. */
-export const cutAtSecretCommand = (line: string): string => line.replace(SECRET_COMMAND, `$1 ${HIDDEN}`);
+export const cutAtSecretCommand = (line: string): string =>
+  line.replace(SECRET_COMMAND, `$1 ${HIDDEN}`).replace(WHOLE_SECRET_COMMAND, `$1 ${HIDDEN}`);
 
 /** Of other lines, such as a long group, only the command and the ID matter. */
 const MAY_HAVE_SECRET = /[=:"'<>\\]|set|pass/i;

@@ -8,6 +8,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { foreign } from '../../grammar/expectation.js';
 import { isAtBound, withRange } from '../../grammar/time-range.js';
+import { cutAtSecretCommand } from '../../input-mask.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -78,7 +79,10 @@ export const SH = command({
       : spawnSync(env, args, { stdio: [input, 'inherit', 'inherit'] }).status;
     return status === 0
       ? undefined
-      : { ...failure(`lab: ${program.join(' ')} exited with status ${status}`), status: status ?? 1 };
+      : {
+          ...failure(`lab: ${cutAtSecretCommand(program.join(' '))} exited with status ${status}`),
+          status: status ?? 1,
+        };
   },
 });
 

@@ -95,7 +95,7 @@ const sample = (lines: Words, count: number): string[] =>
 const leaksIn = (text: string): string[] => text.split('\n').filter((line) => LEAK.test(line));
 
 t.test(`the console, the documents and the journal (SEED=${seed})`, async (t) => {
-  const { directory, sh } = await startLab(t, 1);
+  const { directory, lab, sh } = await startLab(t, 1);
   await sh('crm configure property fencing-enabled=false');
   await sh('crm configure primitive vip ocf:metronome:Dummy meta target-role=Stopped');
   // Only a secret that is new changes the CIB.
@@ -119,6 +119,8 @@ t.test(`the console, the documents and the journal (SEED=${seed})`, async (t) =>
     t.match(output, '******', command);
     t.strictSame(leaksIn(output), [], command);
   }
+  for (const line of ['crm resource secret vip pin Zq1x', 'cibsecret vip pin Zq1x'])
+    t.strictSame(leaksIn((await lab('sh', 'node1', ...line.split(' '))).output), [], `lab sh ${line}`);
   const files = readdirSync(join(directory, 'lab/node1'), { recursive: true }).map(
     (name) => `${directory}/lab/node1/${name}`,
   );
