@@ -2,6 +2,7 @@
 
 import { COLUMNS, type TableName } from '../lib/status/rows/columns.js';
 import { flag, LINES, maybe, object, type Shape, text } from '../shell/answer/shape.js';
+import { OUTCOME_OUTPUT } from '../shell/change/shape.js';
 import { isLevel } from '../shell/level.js';
 import { EFFECT_OUTPUT } from '../shell/levels/configure/impact.js';
 import { EVENT_MEMBERS } from '../shell/levels/history/events.js';
@@ -10,7 +11,6 @@ import { tableShape } from '../shell/levels/root/get.js';
 import { ROOT } from '../shell/levels/root/root.js';
 import { isRunnable } from '../shell/library/command.js';
 import { allEntries } from '../shell/lookup.js';
-import { OUTCOME_OUTPUT } from '../shell/outcome/shape.js';
 import { PLANNED_CHANGE } from '../shell/plan/plan.js';
 import { PREVIEW } from '../shell/plan/preview.js';
 

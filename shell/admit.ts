@@ -1,8 +1,8 @@
 /** Decides from a command's effect whether a dry run or a safeguard lets it start. */
 
 import { CibError } from '../cib/result/error.js';
+import { safeguardOf } from './change/options.js';
 import { allowanceOf, type Effect } from './effect.js';
-import { safeguardOf } from './outcome/change.js';
 import type { Session } from './session.js';
 
 const cannotGuard = (session: Session): CibError =>

@@ -4,8 +4,8 @@ import type { Element } from '../cib/xml/element.js';
 import type { CibClient } from '../lib/clients/cib/client.js';
 import { revisionIn } from '../lib/editing/journal.js';
 import { Conflicting, type Edits, editable, Reconciler, readCurrent, Workspace } from '../lib/editing/workspace.js';
+import { conflictPolicy } from './change/settings.js';
 import type { Message } from './level.js';
-import { conflictPolicy } from './levels/review.js';
 import type { Session } from './session.js';
 
 /** A conflict that prevents the staged edits from being rebased. */

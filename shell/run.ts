@@ -1,5 +1,6 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { reasonOfExit } from './answer/reason.js';
+import { type LineChange, reportingOf, safeguardOf } from './change/options.js';
 import { redirected } from './console.js';
 import { onlyReports } from './effect.js';
 import { looksLikeOption, OptionScanner } from './grammar/take-options.js';
@@ -10,7 +11,6 @@ import { type Line, readLine } from './line.js';
 import { recordedArguments } from './line-mask.js';
 import { entryAt, namesItself, unknownCommand } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
-import { type LineChange, reportingOf, safeguardOf } from './outcome/change.js';
 import { report } from './report.js';
 import { noteStaged } from './result.js';
 import { noteEditAttempt, runCommand } from './run-command.js';
@@ -116,9 +116,9 @@ export async function concluded(session: Session, action: () => Promise<LineResu
     const result = await action();
     if (!change.hasCommitted || reportingOf(session) === undefined) return result;
     throwIfInterrupted();
-    return await (await import('./outcome/conclude.js')).conclude(session, result);
+    return await (await import('./change/conclude.js')).conclude(session, result);
   } finally {
-    if (change.log) await (await import('./outcome/observe.js')).closeLog(change);
+    if (change.log) await (await import('./change/log.js')).closeLog(change);
   }
 }
 
@@ -141,7 +141,7 @@ async function dispatch(session: Session, line: Line): Promise<CommandResult | u
     (queue || (rollbackOnFailure && !(command?.isStatement && session.line > 0))) &&
     effectOfLine(session, line) === 'edits'
   )
-    await (await import('./outcome/other-trial.js')).awaitTurn(session);
+    await (await import('./change/other-trial.js')).awaitTurn(session);
   const [name, ...typed] = words;
   if (!name && leading.length > 0) throw new CibError('EINVAL', `${leading[0]?.text} needs a command`);
   for (const word of [...path, ...(name ? [name] : [])]) {

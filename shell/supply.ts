@@ -4,8 +4,8 @@ import type { CibClient } from '../lib/clients/cib/client.js';
 import { withCall } from '../lib/clients/cib/forced.js';
 import type { Daemons } from '../lib/command/daemons.js';
 import type { Runner } from '../lib/hosts/runner.js';
+import { asTrialOfLine, needsAdmission, safeguardOf } from './change/options.js';
 import { allowanceOf } from './effect.js';
-import { asTrialOfLine, needsAdmission, safeguardOf } from './outcome/change.js';
 import type { Session } from './session.js';
 
 const QUERIES: readonly Request['operation'][] = ['query', 'trial', 'follow', 'ping', 'noop'];

@@ -1,4 +1,4 @@
-import { OUTCOME_OUTPUT } from '../outcome/shape.js';
+import { OUTCOME_OUTPUT } from '../change/shape.js';
 import { PREVIEW } from '../plan/preview.js';
 import { REASONS } from './reason.js';
 import type { Shape } from './shape.js';

@@ -2990,6 +2990,12 @@ export interface Results {
     resource: string;
     name: string;
     value: string;
+  }> | Array<{
+    resource: string;
+    node: string;
+    count: number;
+    /** The migration-threshold; 0 or 1000000 if there is none */
+    threshold: number;
   }>;
   'resource locate': {
     nodes?: Array<{

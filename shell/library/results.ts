@@ -218,6 +218,8 @@ export interface Outcome {
   problems: Array<string>;
   /** Other differences from the plan, and what else happened meanwhile */
   deviations: Array<string>;
+  /** After a cleanup or refresh: what the probes found, if the cluster had recorded otherwise */
+  found?: Array<string>;
   /** If the change itself has worked: what `apply` wants running, and is down */
   outages?: Array<string>;
   /** Not counted */

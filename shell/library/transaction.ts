@@ -6,8 +6,8 @@ import { markEditAttempt } from '../../lib/clients/cib/shadow.js';
 import { checkPreconditions, type Preconditions, revisionText } from '../../lib/editing/transaction.js';
 import { readCurrent, type Workspace } from '../../lib/editing/workspace.js';
 import { shellLine } from '../../lib/os/processes/shell-line.js';
+import type { ReviewOptions } from '../change/settings.js';
 import type { Request } from '../levels/configure/paths/stage.js';
-import type { ReviewOptions } from '../levels/review.js';
 import type { Session } from '../session.js';
 import type {
   Answer,
@@ -180,7 +180,7 @@ class StagedEdits implements Transaction {
   async plan(options: Pick<CommitOptions, 'force' | 'signal'> = {}): ReturnType<Transaction['plan']> {
     checkOptions(options, { force: 'flag', signal: 'signal' });
     const { result, messages, findings } = await this.#call(options, async (session) => {
-      const { planOfCommit, planResult } = await import('../levels/plans.js');
+      const { planOfCommit, planResult } = await import('../change/plans.js');
       return planResult(session, await planOfCommit(session, await session.workspace(), this.#review()));
     });
     return { ...(result as Awaited<ReturnType<Transaction['plan']>>), messages, findings };
@@ -251,7 +251,7 @@ class StagedEdits implements Transaction {
 
 /** The decision to change nothing rests on the program's assumptions too. */
 async function commitUnchanged(session: Session, preconditions: Preconditions): Promise<void> {
-  const { commitNothing } = await import('../levels/review.js');
+  const { commitNothing } = await import('../change/commit.js');
   const client = await session.cib();
   if (preconditions.ifRevision || preconditions.ifAbsent?.length)
     checkPreconditions(preconditions, await readCurrent(client));

@@ -1,9 +1,10 @@
 /** Restarts a resource for the page. A restart that fails has a verdict like any other change. */
 import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { retrying } from '../../lib/clients/cib/retry.js';
 import { localDaemons } from '../../lib/command/daemons.js';
-import type { Impact } from '../../lib/editing/impact.js';
-import { restartResources, type Waiter } from '../../lib/editing/live.js';
+import { activeResources, restartResources, stateIn, type Waiter } from '../../lib/editing/live.js';
 
 export interface Restarter {
   now(): number;
@@ -21,12 +22,16 @@ export async function restart(
   { now, waiter }: Restarter,
   approve: () => Promise<void>,
 ): Promise<string[]> {
-  const review = async (planned: Impact): Promise<void> => {
-    await approve();
-    if (planned.effects.length === 0 && planned.unknown === undefined)
-      throw new CibError('ENXIO', `${id} is not running anywhere and so cannot be restarted`);
-  };
-  waiter ??= { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) };
-  const { problems } = await restartResources(client, waiter, { ids: [id], review });
+  const waiting = waiter ?? { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) };
+  const { problems } = await retrying(
+    () => client.call({ operation: 'query' }),
+    async ({ output }) => {
+      await approve();
+      const { cib, cluster } = await stateIn(output as Element, client, waiting.now());
+      if (!activeResources(cluster).has(id))
+        throw new CibError('ENXIO', `${id} is not running anywhere and so cannot be restarted`);
+      return () => restartResources(client, waiting, { ids: [id], reviewed: cib });
+    },
+  );
   return problems.map(({ text }) => text);
 }

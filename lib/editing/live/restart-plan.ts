@@ -23,15 +23,11 @@ export interface RestartRequest {
    * @returns a timeout instead of the waiter's
    */
   announce?(phase: Phase, affected: readonly string[]): number;
-  /**
-   * Called before anything is written, and again if the plan has changed by then. The hold is written only on a
-   * configuration that has the plan which was reviewed last. It throws to cancel the restart.
-   */
-  review?(impact: Impact): Promise<void>;
+  /** The CIB whose plan was reviewed. On another configuration, the restart fails with `old_data` before it writes. */
+  readonly reviewed?: Element;
 }
 
 export interface RestartPlan extends RestartRequest {
-  readonly cib: Element;
   readonly version: Version;
   readonly heldCib: Element;
   readonly before: Cluster;
@@ -69,21 +65,19 @@ export async function planRestart(
   const canReturn = !request.on && !dcPrecedes(cib, '0.8') && !(await client.installedScheduler?.());
   const homes = canReturn ? { before, ids: affected } : undefined;
   const [adminEpoch, epoch, numUpdates] = versionOf(cib, [0, 0, 0]);
-  return { ...request, cib, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected, homes };
-}
-
-export async function impactOfRestart(client: CibClient, plan: RestartPlan, now: Date): Promise<Impact> {
-  const { predict } = await import('../impact/predict.js');
-  const { ids, cib, heldCib, affected, homes } = plan;
-  const stop = { ids: affected, cib: heldCib, cause: `${ids.join(', ')} ${ids.length > 1 ? 'are' : 'is'} restarted` };
-  const released = homes ? returningCopy(heldCib, new Set([TOKEN]), homes, now) : cib;
-  return predict(cib, released, now.getTime(), await client.installedScheduler?.(), undefined, stop);
+  return { ...request, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected, homes };
 }
 
 /** The stops and the starts of a restart, as their net effects. It writes nothing. */
-export const restartImpact = async (
+export async function restartImpact(
   client: CibClient,
   cib: Element,
   ids: readonly string[],
   now: Date,
-): Promise<Impact> => impactOfRestart(client, await planRestart(client, { ids }, now, cib), now);
+): Promise<Impact> {
+  const { predict } = await import('../impact/predict.js');
+  const { heldCib, affected, homes } = await planRestart(client, { ids }, now, cib);
+  const stop = { ids: affected, cib: heldCib, cause: `${ids.join(', ')} ${ids.length > 1 ? 'are' : 'is'} restarted` };
+  const released = homes ? returningCopy(heldCib, new Set([TOKEN]), homes, now) : cib;
+  return predict(cib, released, now.getTime(), await client.installedScheduler?.(), undefined, stop);
+}

@@ -7,21 +7,13 @@ import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { retrying } from '../../clients/cib/retry.js';
 import { delaysRestart } from '../impact/awaited.js';
 import { type Placement, placementOf } from './goals.js';
 import { holdersIn } from './held.js';
 import { Hold } from './hold.js';
 import { busyAmong, historyOf } from './pending.js';
 import type { Phase } from './phase-timeout.js';
-import {
-  impactOfRestart,
-  planRestart,
-  primariesOf,
-  promotableIn,
-  type RestartPlan,
-  type RestartRequest,
-} from './restart-plan.js';
+import { planRestart, primariesOf, promotableIn, type RestartPlan, type RestartRequest } from './restart-plan.js';
 import { activeResources, instancesNamed, partsOf } from './state.js';
 import { type Waiter, WaitTimeout, waitForIdle, waitUntil } from './wait.js';
 
@@ -49,38 +41,19 @@ export async function restartResources(
   waiter: Waiter,
   request: RestartRequest,
 ): Promise<RestartResult> {
+  let plan = await planRestart(client, request, waiter.now(), request.reviewed);
+  const only = request.reviewed && plan.version;
+  const names = new Set(partsOf(plan.before, plan.affected).map(({ id }) => withoutInstance(id)));
+  // The hold would stop the resources at once, and leave them down until their starts can run.
+  if (delaysRestart(plan.before, names)) {
+    await waitUntil(client, waiter, async (read) => !delaysRestart(await read(), names));
+    plan = await planRestart(client, request, waiter.now());
+  }
   const hold = new Hold(client, 'restart', request.on?.method);
-  const nextPlan = planner(client, waiter, request);
   return hold.during(waiter, async () => {
-    const held = await retrying(nextPlan, async (plan) => async () => {
-      await hold.apply(request.ids, undefined, request.review && plan.version);
-      return plan;
-    });
-    return stopAndStart(client, waiter, held, hold);
+    await hold.apply(request.ids, undefined, only);
+    return stopAndStart(client, waiter, plan, hold);
   });
-}
-
-/** @returns a function that gives the present plan, once it is reviewed and no running action would delay its starts */
-function planner(client: CibClient, waiter: Waiter, request: RestartRequest): () => Promise<RestartPlan> {
-  let reviewed: string | undefined;
-  let hasWaited = false;
-  return async () => {
-    for (;;) {
-      const plan = await planRestart(client, request, waiter.now());
-      const impact = request.review && (await impactOfRestart(client, plan, waiter.now()));
-      const essence = impact && JSON.stringify([impact.effects, impact.unknown, impact.stalled]);
-      const parts = partsOf(plan.before, plan.affected);
-      const names = new Set(parts.map(({ id }) => withoutInstance(id)));
-      if (impact && essence !== reviewed) {
-        reviewed = essence;
-        await request.review?.(impact);
-      } else if (!hasWaited && delaysRestart(plan.before, names)) {
-        // The hold would stop the resources at once, and leave them down until their starts can run.
-        hasWaited = true;
-        await waitUntil(client, waiter, async (read) => !delaysRestart(await read(), names));
-      } else return plan;
-    }
-  };
 }
 
 async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan, hold: Hold): Promise<RestartResult> {

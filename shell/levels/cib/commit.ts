@@ -10,6 +10,9 @@ import {
 } from '../../../lib/editing/shadow.js';
 import type { Change } from '../../../lib/editing/transaction.js';
 import type { Edits } from '../../../lib/editing/workspace.js';
+import { commitNothing } from '../../change/commit.js';
+import { cancelled, commitReviewed, isInteractive } from '../../change/review.js';
+import { conflictPolicy, transactionSettings } from '../../change/settings.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -17,14 +20,6 @@ import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import type { CommitOption } from '../commit-words.js';
 import { type CommitWords, reportDeadline, withCommitWords } from '../commit-words.js';
-import {
-  cancelled,
-  commitNothing,
-  commitReviewed,
-  conflictPolicy,
-  isInteractive,
-  transactionSettings,
-} from '../review.js';
 import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
 
 /** An optional shadow name, then options. A word that matches both an existing shadow and an option is the name. */

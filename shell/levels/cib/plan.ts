@@ -15,7 +15,7 @@ export const PLAN = command({
   effect: 'reads',
   grammar: nameAndOptions(['merge', 'replace', 'mine', 'theirs', 'force', 'test', 'at']),
   async run(words, session) {
-    const { planOfCopy, planResult, planStaged } = await import('../plans.js');
+    const { planOfCopy, planResult, planStaged } = await import('../../change/plans.js');
     if (!words.name && !session.env['CIB_shadow'] && session.openWorkspace?.isChanged)
       return planStaged(session, words);
     const shadow = await readShadow(session, words.name);

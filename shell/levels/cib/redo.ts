@@ -1,9 +1,9 @@
+import { historyCommit } from '../../change/review.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { withCommitWords } from '../commit-words.js';
-import { historyCommit } from '../review.js';
 import { journalOf } from './log.js';
 import { REVISION } from './revision.js';
 import { REVERSAL_OPTIONS } from './undo.js';

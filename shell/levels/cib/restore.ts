@@ -4,6 +4,7 @@ import { revisionOf } from '../../../lib/editing/journal.js';
 import { TAG } from '../../../lib/editing/objects.js';
 import { Configuration, restoreObjects, Workspace } from '../../../lib/editing/workspace.js';
 import { isTime } from '../../../lib/history/moment.js';
+import { historyCommit } from '../../change/review.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
@@ -11,7 +12,6 @@ import { type Restored, restored } from '../../plan/restored.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { reportDeadline, withCommitWords } from '../commit-words.js';
-import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { idsAcross } from '../selector.js';
 import {

@@ -1,11 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { schemaSetBy } from '../../../lib/store/entry.js';
+import { committingCib } from '../../change/immediate.js';
+import { historyCommit } from '../../change/review.js';
 import { optional, sequence, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { withCommitWords } from '../commit-words.js';
-import { committingCib } from '../edits.js';
-import { historyCommit } from '../review.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 import { changeText, REVISION } from './revision.js';

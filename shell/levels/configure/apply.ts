@@ -5,9 +5,13 @@ import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { EMPTY_PLAN_ID } from '../../../lib/editing/transaction.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
+import { commitNothing } from '../../change/commit.js';
+import { isAtPrompt } from '../../change/immediate.js';
+import { declare } from '../../change/options.js';
+import { admitDeploy, inTurn } from '../../change/other-trial.js';
+import { commitReviewed, Declined, isInteractive } from '../../change/review.js';
+import { type ReviewOptions, testGateFor, transactionSettings } from '../../change/settings.js';
 import { type CommandResult, command } from '../../level.js';
-import { declare } from '../../outcome/change.js';
-import { admitDeploy, inTurn } from '../../outcome/other-trial.js';
 import { impactTextFor } from '../../plan/impact-text.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
@@ -16,16 +20,6 @@ import { sourceFiles } from '../../source/paths.js';
 import { unreplacedVariables } from '../../source/unreplaced.js';
 import { readVariables } from '../../source/variable-files.js';
 import { reportDeadline } from '../commit-words.js';
-import { isAtPrompt } from '../edits.js';
-import {
-  commitNothing,
-  commitReviewed,
-  Declined,
-  isInteractive,
-  type ReviewOptions,
-  testGateFor,
-  transactionSettings,
-} from '../review.js';
 import { secretNames } from '../secrets.js';
 import { APPLY_GRAMMAR, type Apply, mistakenOptions, pathsAndSelectors, unknownWord } from './apply-words.js';
 import { readDesired, selectDeletable, stageDesired } from './desired.js';
@@ -208,7 +202,7 @@ async function planChanges(
   changes: PlannedChange[],
   options: ReviewOptions,
 ): Promise<Result> {
-  const { planOfCommit, planResult } = await import('../plans.js');
+  const { planOfCommit, planResult } = await import('../../change/plans.js');
   const plan = await planOfCommit(session, workspace, options);
   // A job that looks for drift often runs as a user who may only read.
   const isOnlyDenied = plan.refusal?.code === 'EACCES' && (plan.verdict.accepted || options.force);

@@ -1,19 +1,14 @@
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { TransactionSettings } from '../../../lib/editing/transaction.js';
+import { commitNothing } from '../../change/commit.js';
+import { commitReviewed, Declined, isInteractive } from '../../change/review.js';
+import { type ReviewOptions, transactionSettings } from '../../change/settings.js';
 import { sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import { reportDeadline, withCommitWords } from '../commit-words.js';
-import {
-  commitNothing,
-  commitReviewed,
-  Declined,
-  isInteractive,
-  type ReviewOptions,
-  transactionSettings,
-} from '../review.js';
 
 /**
  * Verify and commit the edits. Errors stop the commit unless it is forced, or confirmed on a terminal.

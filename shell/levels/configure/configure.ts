@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import { reportingOf } from '../../outcome/change.js';
+import { commitNothing } from '../../change/commit.js';
+import { reportingOf } from '../../change/options.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
-import { commitNothing } from '../review.js';
 import { AUDIT } from '../root/audit.js';
 import { TEST } from '../root/test.js';
 import { secretNames } from '../secrets.js';
@@ -134,7 +134,7 @@ async function concludeIdleEdit(session: Session): Promise<void> {
   const client = await session.cib();
   if (options.ifPlan !== undefined || reportingOf(session) === 'follow') await commitNothing(session, client);
   else if (client.backend === 'live' && !change.hasCommitted)
-    await (await import('../../outcome/other-trial.js')).relyOnCluster(session, client);
+    await (await import('../../change/other-trial.js')).relyOnCluster(session, client);
 }
 
 async function leave(session: Session, isSingleCommand: boolean, acceptsInterruption = false): Promise<boolean> {

@@ -4,10 +4,10 @@ import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { confirmTrial, pendingTrial, pendingTrialContent } from '../../../lib/clients/cib/trial.js';
 import { withClient } from '../../../lib/clients/with-client.js';
+import { EXIT_FAILED_CHANGE } from '../../change/options.js';
 import { optional, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
-import { EXIT_FAILED_CHANGE } from '../../outcome/change.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { withCluster } from '../cib/shadow.js';
@@ -75,7 +75,7 @@ async function rollBackPending(session: Session, client: CibClient, revision: st
   const [{ rollBackNow }, { trialLines }, { followerContext }] = await Promise.all([
     import('../../../lib/outcome/adopt.js'),
     import('../../../lib/outcome/outcome.js'),
-    import('../../outcome/reporting.js'),
+    import('../../change/reporting.js'),
   ]);
   const subject = `commit ${trial.revision} by ${trial.user}`;
   const end = await rollBackNow(client, trial, await followerContext(session, { client }));

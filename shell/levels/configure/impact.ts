@@ -2,11 +2,11 @@ import { liveSource } from '../../../lib/clients/cib/client.js';
 import { findElements } from '../../../lib/clients/cib/find.js';
 import type { Plan } from '../../../lib/editing/transaction.js';
 import { flag, list, maybe, number, object, oneOf, type Shape, text } from '../../answer/shape.js';
+import { checkSettings } from '../../change/settings.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { impactTextFor } from '../../plan/impact-text.js';
 import type { Session } from '../../session.js';
-import { checkSettings } from '../review.js';
 
 export const EFFECT_OUTPUT: Shape = object({
   what: text('Start, Stop, Move, Restart, Promote, Fence (reboot) …'),
@@ -82,7 +82,7 @@ export const IMPACT = command({
   grammar: nothing,
   async run(_, session) {
     const [{ planOfStaged }, { pendingCommit }] = await Promise.all([
-      import('../plans.js'),
+      import('../../change/plans.js'),
       import('../../rebasing.js'),
     ]);
     const staged = await pendingCommit(session);

@@ -22,9 +22,9 @@ import {
   Reconciler,
   Workspace,
 } from '../../../lib/editing/workspace.js';
+import { conflictPolicy } from '../../change/settings.js';
 import { rememberSaved, type SavedFile } from '../../drafts/saved.js';
 import type { Session } from '../../session.js';
-import { conflictPolicy } from '../review.js';
 
 interface SavedLoad {
   readonly file: string;

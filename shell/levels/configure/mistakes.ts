@@ -11,8 +11,8 @@ import {
 } from '../../../lib/editing/checks.js';
 import { type ConfiguredObject, NODE } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { checkSettings } from '../../change/settings.js';
 import type { Session } from '../../session.js';
-import { checkSettings } from '../review.js';
 
 /** Whether no later statement can fix the finding. */
 const isMistake = ({ level, hint, isIncomplete }: CheckFinding): boolean =>

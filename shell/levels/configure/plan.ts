@@ -15,7 +15,7 @@ export const PLAN = command({
   grammar: PLAN_OF_COPY.grammar,
   async run(words, session) {
     if (words.name) return PLAN_OF_COPY.run(words, session);
-    return (await import('../plans.js')).planStaged(session, words);
+    return (await import('../../change/plans.js')).planStaged(session, words);
   },
   ...PREVIEW,
 });

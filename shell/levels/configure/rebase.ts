@@ -1,7 +1,7 @@
+import { conflictPolicy } from '../../change/settings.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
-import { conflictPolicy } from '../review.js';
 
 export const REBASE = command({
   name: 'rebase',

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
+import { committingCib, isAtPrompt } from '../../change/immediate.js';
+import { cancelled } from '../../change/review.js';
 import { withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
-import { committingCib, isAtPrompt } from '../edits.js';
-import { cancelled } from '../review.js';
 import { forceOption } from '../shared-options.js';
 
 /** Schemas whose configurations have to be upgraded before anything else can be done. */

@@ -1,7 +1,7 @@
 import { ignoredAdvice } from '../../../lib/command/crm-conf.js';
+import { checkSettings } from '../../change/settings.js';
 import { nothing } from '../../grammar/argument.js';
 import { command, type Message } from '../../level.js';
-import { checkSettings } from '../review.js';
 
 export const VERIFY = command({
   name: 'verify',

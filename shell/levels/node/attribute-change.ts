@@ -3,12 +3,12 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { ignoreCode } from '../../../cib/result/error.js';
 import type { NodeId } from '../../../lib/attributes/node.js';
 import type { Daemons } from '../../../lib/command/daemons.js';
+import type { Intent } from '../../change/consent.js';
+import { committingCib, operate } from '../../change/immediate.js';
+import { inWordsOf, warnOfValue } from '../../change/tool-words.js';
 import type { CommandResult } from '../../level.js';
-import type { Intent } from '../../outcome/consent.js';
 import type { Session } from '../../session.js';
 import { showOutput } from '../../tool.js';
-import { committingCib, operate } from '../edits.js';
-import { inWordsOf, warnOfValue } from '../tool-words.js';
 
 type Result = Promise<CommandResult<never> | undefined>;
 

@@ -1,14 +1,14 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { overridesIn } from '../../../lib/attributes/overrides.js';
 import { nodeNamed, remoteNodesIn, setAttribute } from '../../../lib/editing/edits.js';
+import { editNow, operate } from '../../change/immediate.js';
+import { inWordsOf } from '../../change/tool-words.js';
 import { many, word } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { NODE, node } from '../arguments.js';
-import { editNow, operate } from '../edits.js';
 import { clearRedundant, redundantMaintenance } from '../redundant-settings.js';
-import { inWordsOf } from '../tool-words.js';
 import { nodeIdOf, UNKNOWN_NODE } from './attribute-change.js';
 import { nodeName, splitSwitch } from './names.js';
 

@@ -1,8 +1,8 @@
 import { editAttributes, type Operation, OperationFailed, resourceNamed } from '../../../lib/editing/operations.js';
+import { operate } from '../../change/immediate.js';
+import { asTool, inWordsOf, warnOfValue } from '../../change/tool-words.js';
 import type { CommandResult } from '../../level.js';
 import type { Session } from '../../session.js';
-import { operate } from '../edits.js';
-import { asTool, inWordsOf, warnOfValue } from '../tool-words.js';
 import { intentsOf } from './meta.js';
 
 /**

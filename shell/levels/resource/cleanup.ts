@@ -1,12 +1,12 @@
 import { cleanup, nodeNamedIn, type Operation, resourceNamed } from '../../../lib/editing/operations.js';
 import { CHECK_OUTPUT } from '../../answer/tools.js';
+import { operate } from '../../change/immediate.js';
+import { inWordsOf } from '../../change/tool-words.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { literal } from '../../grammar/expectation.js';
 import { type Command, type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { operate } from '../edits.js';
 import { selectedOn, selectionAndNode } from '../resource-selection.js';
-import { inWordsOf } from '../tool-words.js';
 
 const SELECTION = selectionAndNode({ isOptional: true });
 

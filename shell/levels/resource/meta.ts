@@ -21,9 +21,9 @@ import {
   unshareMeta,
 } from '../../../lib/editing/edits.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import type { Intent } from '../../outcome/consent.js';
+import type { Intent } from '../../change/consent.js';
+import { editNow } from '../../change/immediate.js';
 import type { Session } from '../../session.js';
-import { editNow } from '../edits.js';
 import { coveredIn, metaTargets, resourceNotFound, resourcesOf, selectResources } from '../selector.js';
 
 interface Assignment {

@@ -13,12 +13,12 @@ import {
 } from '../../../lib/editing/operations.js';
 import type { CommitEdits } from '../../../lib/editing/workspace.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
+import { commitNow, operate } from '../../change/immediate.js';
 import { onCancel } from '../../interruption.js';
 import type { CommandResult } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idleCluster } from '../../wait.js';
-import { commitNow, operate } from '../edits.js';
 
 const OBSTACLES: Readonly<Record<MoveObstacle, string>> = {
   unmanaged: 'is unmanaged',

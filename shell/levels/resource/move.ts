@@ -10,13 +10,13 @@ import {
   relocatedRelatives,
 } from '../../../lib/editing/operations.js';
 import type { Configuration } from '../../../lib/editing/workspace.js';
+import { operate } from '../../change/immediate.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { operate } from '../edits.js';
 import {
   isNodeIn,
   namesResources,

@@ -1,12 +1,13 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
+import { operate } from '../../change/immediate.js';
+import { reportingOf } from '../../change/options.js';
 import { command } from '../../level.js';
-import { reportingOf } from '../../outcome/change.js';
 import { failure, rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idleCluster, waiterOf } from '../../wait.js';
-import { operate } from '../edits.js';
 import { selected, selection } from '../resource-selection.js';
 import { resourcesOf } from '../selector.js';
 import { setMeta } from './meta.js';
@@ -57,14 +58,14 @@ async function restart(session: Session, ids: readonly string[]): Promise<string
   const { restartResources } = await import('../../../lib/editing/live.js');
   const client = await session.cib();
   const problems: string[] = [];
-  const send = async (): Promise<void> => {
+  const send = async (reviewed: Element): Promise<void> => {
     if (session.previews) return;
     session.say('info', `ordering ${ids.join(', ')} to restart`);
-    const result = await restartResources(client, await waiterOf(session), { ids });
+    const result = await restartResources(client, await waiterOf(session), { ids, reviewed });
     for (const text of result.warnings) session.say('warning', text);
     problems.push(...result.problems.map(({ text }) => text));
   };
-  await operate(session, (cib) => ({ cib, restarted: ids, send }), {
+  await operate(session, (cib) => ({ cib, restarted: ids, send: () => send(cib) }), {
     intents: ids.map((id) => ({ kind: 'restart', id })),
   });
   return problems;

@@ -1,7 +1,7 @@
 import { resourceView } from '../../../cib/view/view.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
+import { reportingOf } from '../../change/options.js';
 import { type CommandResult, command } from '../../level.js';
-import { reportingOf } from '../../outcome/change.js';
 import { rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';

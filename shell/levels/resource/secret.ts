@@ -1,6 +1,7 @@
 import { HIDDEN, MASK } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { object, text } from '../../answer/shape.js';
+import { committingCib } from '../../change/immediate.js';
 import { type Grammar, optional, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf, verbatim } from '../../grammar/expectation.js';
 import type { Word } from '../../grammar/words.js';
@@ -9,7 +10,6 @@ import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { askTool, showTool } from '../../tool.js';
 import { RESOURCE } from '../arguments.js';
-import { committingCib } from '../edits.js';
 import { selectedOne } from '../resource-selection.js';
 
 const ACTIONS = ['set', 'stash', 'unstash', 'delete', 'show', 'check'];

@@ -5,12 +5,12 @@ import { dropTemplateCopies, ownOperations, templateOperations } from '../../../
 import { activeResources, currentState } from '../../../lib/editing/live.js';
 import { assignIds, isInterval, makeId, sameInterval } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
+import { editNow } from '../../change/immediate.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { editNow } from '../edits.js';
 import { configurationFor, namesResources, selected, selection } from '../resource-selection.js';
 
 const OPERATIONS = [

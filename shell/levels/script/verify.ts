@@ -1,11 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { list, object, text } from '../../answer/shape.js';
+import { checkSettings } from '../../change/settings.js';
 import { type Action, actionsOf, commandsOf } from '../../cluster-scripts/actions.js';
 import type { Script, UserValues } from '../../cluster-scripts/model.js';
 import { parseAssignments, resolve } from '../../cluster-scripts/parameters.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { checkSettings } from '../review.js';
 import { SCRIPT_ARGUMENTS } from './arguments.js';
 import { catalogOf } from './catalog.js';
 

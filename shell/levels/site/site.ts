@@ -2,13 +2,13 @@ import { booleanValue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { ctime } from '../../../cib/time/ctime.js';
 import { flag, maybe, object, text } from '../../answer/shape.js';
+import { committingCib } from '../../change/immediate.js';
 import { choice, sequence, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { runTool, showOutput } from '../../tool.js';
 import { level } from '../define.js';
-import { committingCib } from '../edits.js';
 
 const CHANGES = {
   grant: ['granted', 'true'],

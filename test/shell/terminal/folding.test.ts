@@ -2,7 +2,7 @@ import t from 'tap';
 import { type Effect, foldedImpactText, GROUPS, type Impact } from '../../../lib/editing/impact.js';
 import { finding } from '../../../lib/health/codes.js';
 import { foldFindings } from '../../../lib/health/fold.js';
-import { ActionLines } from '../../../shell/outcome/action-lines.js';
+import { ActionLines } from '../../../shell/change/action-lines.js';
 import { bench, SMALL } from '../harness.js';
 
 const SHOP = { id: 'shop', members: ['a', 'b', 'c'] };

@@ -3,7 +3,7 @@ import t from 'tap';
 import { CibError } from '../../../../../cib/result/error.js';
 import { PreviewClient } from '../../../../../lib/clients/cib/preview.js';
 import { effectText, type Impact } from '../../../../../lib/editing/impact.js';
-import { restartImpact, restartResources } from '../../../../../lib/editing/live.js';
+import { restartImpact } from '../../../../../lib/editing/live.js';
 import { cleanUpBeforeExit } from '../../../../../lib/os/before-signal.js';
 import type { Written } from '../../../../../lib/outcome/expectation.js';
 import { schedule } from '../../../../../lib/scheduler/schedule.js';
@@ -148,37 +148,31 @@ t.test('the return of a killed restart works, and then lapses', async (t) => {
   t.notMatch(cluster.configuration, /held-for|STARTED/);
 });
 
-t.test('the hold is written only under the plan that was reviewed last', async (t) => {
-  const dependant = `cibadmin -C -o constraints -X <rsc_order\tid="o"\tfirst="a"\tthen="b"/>`;
-  const both = [['Restart a on n2'], ['Restart a on n2', 'Restart b on n2']];
+t.test('the hold is written only under the plan that was approved last', async (t) => {
+  const dependant = (id: string) => `cibadmin -C -o constraints -X <rsc_order\tid="o${id}"\tfirst="a"\tthen="${id}"/>`;
   for (const [line, moment, expected] of [
-    [dependant, 'question', both],
-    [dependant, 'write', both],
-    ['crm_attribute -n batch-limit -v 9', 'write', both.slice(0, 1)],
+    [dependant('b'), 'question', ['c', 'b']],
+    [dependant('b'), 'write', ['c', 'b']],
+    ['crm_attribute -n batch-limit -v 9', 'write', ['c']],
   ] as const) {
-    const cluster = await displaced({ resources: primitive('a') + primitive('b') });
-    const reviews: string[][] = [];
+    const cluster = await displaced({ resources: primitive('a') + primitive('b') + primitive('c') });
+    await cluster.run(dependant('c'));
+    const asked: string[] = [];
     let other: Promise<unknown> | undefined;
-    const { client, waiter } = cluster.direct(async ({ operation }) => {
-      if (operation === 'patch') await (other ??= cluster.run(line));
-    });
-    const review = async (impact: Impact): Promise<void> => {
+    const prompter = async (question: string): Promise<string> => {
       t.notMatch(cluster.configuration, 'STOPPED');
-      reviews.push(linesOf(impact));
+      asked.push(/interrupts (.*)\. Do/.exec(question)![1]!);
       if (moment === 'question') await (other ??= cluster.run(line));
+      return 'y';
     };
-    t.match(await restartResources(client, waiter, { ids: ['a'], review }), { problems: { length: 0 } });
-    t.same(reviews, expected, `${line} at the ${moment}`);
+    // The first request after the question only asks for the version.
+    let requests = 0;
+    const step = async (): Promise<void> => {
+      if (asked.length > 0 && ++requests === 2) await (other ??= cluster.run(line));
+    };
+    t.match(await cluster.run('crm resource restart a', { prompter, step }), { status: 0 });
+    t.same(asked, expected, `${line} at the ${moment}`);
   }
-});
-
-t.test('a declined review changes nothing', async (t) => {
-  const cluster = await displaced({ resources: primitive('a') });
-  const epoch = cluster.root.get('epoch');
-  const { client, waiter } = cluster.direct();
-  const review = () => Promise.reject(new CibError('ECANCELED'));
-  await t.rejects(restartResources(client, waiter, { ids: ['a'], review }), { code: 'ECANCELED' });
-  t.equal(cluster.root.get('epoch'), epoch);
 });
 
 t.test("an instance of a cloned group's member is refused", async (t) => {

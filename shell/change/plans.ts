@@ -8,14 +8,15 @@ import { type Change, errorOf, type Plan, Transaction } from '../../lib/editing/
 import type { Edits } from '../../lib/editing/workspace.js';
 import { momentText } from '../../lib/history/moment.js';
 import type { CommandResult } from '../level.js';
+import { branchToMerge, changeOfCopy } from '../levels/cib/commit.js';
+import { withStaged } from '../levels/cib/present.js';
+import { openCluster, readShadow, withCluster } from '../levels/cib/shadow.js';
+import type { CommitWords } from '../levels/commit-words.js';
 import { type Preview, previewOf } from '../plan/preview.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
-import { branchToMerge, changeOfCopy } from './cib/commit.js';
-import { withStaged } from './cib/present.js';
-import { openCluster, readShadow, withCluster } from './cib/shadow.js';
-import type { CommitWords } from './commit-words.js';
-import { isOnlyRunning, type ReviewOptions, showVerdict, transactionSettings } from './review.js';
+import { isOnlyRunning, showVerdict } from './review.js';
+import { type ReviewOptions, transactionSettings } from './settings.js';
 
 /** @param line as for `transactionSettings` */
 async function planFor(

@@ -6,13 +6,15 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Operation, Remark } from '../../lib/editing/operations.js';
 import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
-import { isGuarded, trialTime } from '../outcome/change.js';
-import { Consent, type Intent } from '../outcome/consent.js';
+import { secretNames } from '../levels/secrets.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
-import { cancelled, checkSettings, commitObserved, impactInShadow } from './review.js';
-import { secretNames } from './secrets.js';
+import { commitObserved } from './commit.js';
+import { Consent, type Intent } from './consent.js';
+import { isGuarded, trialTime } from './options.js';
+import { cancelled } from './review.js';
+import { checkSettings, impactInShadow } from './settings.js';
 
 const MAX_NAMED_SERVICES = 10;
 

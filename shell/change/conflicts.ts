@@ -10,11 +10,11 @@ import {
   Workspace,
   withAuthor,
 } from '../../lib/editing/workspace.js';
+import { excerptOf } from '../levels/configure/excerpt.js';
+import { editExcerpt } from '../levels/external-editor.js';
 import { choose } from '../questions.js';
 import type { Session } from '../session.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
-import { excerptOf } from './configure/excerpt.js';
-import { editExcerpt } from './external-editor.js';
 
 const VERSIONS = ['base', 'mine', 'theirs'] as const;
 type Version = (typeof VERSIONS)[number];

@@ -1,17 +1,12 @@
-/** What happens just before a change: the safeguards see its plan, and the log of results opens. */
+/** The log of results, which opens just before a change that is followed. */
 
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
-import type { CibClient } from '../../lib/clients/cib/client.js';
 import { HiddenRoot } from '../../lib/clients/cib/find.js';
 import { ownerName } from '../../lib/clients/cib/trial.js';
-import type { Impact } from '../../lib/editing/impact.js';
-import type { Reviewer } from '../../lib/editing/transaction.js';
-import type { Edits } from '../../lib/editing/workspace.js';
 import { ResultLog } from '../../lib/outcome/result-log.js';
-import { whyNoTrial } from '../../lib/outcome/trial.js';
 import { onCancel, throwIfInterrupted } from '../interruption.js';
 import type { Session } from '../session.js';
-import { isGuarded, type LineChange, reportingOf } from './change.js';
+import { type LineChange, reportingOf } from './options.js';
 
 /** @throws CibError if the user has asked to follow the change or to wait for it, and that is not possible */
 export async function openLog(session: Session): Promise<void> {
@@ -40,32 +35,4 @@ export async function openLog(session: Session): Promise<void> {
 export async function closeLog({ log }: LineChange): Promise<void> {
   log?.close();
   await log?.client.close();
-}
-
-/** Adds to a commit's reviewer what its trial and its verdict need. */
-export function observed(session: Session, { backend }: CibClient, reviewer: Reviewer): Reviewer {
-  const { change, options } = session;
-  const isTrial = options.rollbackOnFailure && isGuarded(session, backend === 'shadow');
-  const plannedTrial: Reviewer['planned'] = (impact, edits) => {
-    admitTrial(edits, impact);
-    return reviewer.planned?.(impact, edits);
-  };
-  return {
-    ...reviewer,
-    planned: isTrial ? plannedTrial : reviewer.planned,
-    async approved(edits, impact) {
-      await reviewer.approved?.(edits, impact);
-      if (backend === 'live') await openLog(session);
-      change.written = { ...change.written, edits, impact: change.written?.version ? change.written.impact : impact };
-    },
-    written(version) {
-      change.written = { ...change.written, version };
-    },
-  };
-}
-
-function admitTrial(edits: Edits, impact: Impact | undefined): void {
-  const reason = whyNoTrial(edits, impact);
-  const refusal = `--rollback-on-failure cannot cover this change: ${reason}; nothing was changed (use --follow)`;
-  if (reason) throw new CibError('ENOTSUP', refusal);
 }

@@ -7,7 +7,7 @@ import type { Checks } from '../../lib/outcome/verdict.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
-import type { LineChange } from './change.js';
+import type { LineChange } from './options.js';
 
 export async function followerContext(
   session: Session,

@@ -8,7 +8,7 @@ import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import { withCluster } from '../levels/cib/shadow.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
-import { reportingOf } from './change.js';
+import { reportingOf } from './options.js';
 
 const POLL_MS = 500;
 /** For a command that was just cancelled to begin its rollback. */
@@ -51,7 +51,7 @@ export async function inTurn<T>(session: Session, deploy: () => Promise<T>): Pro
       if (!session.options.queue || session.previews || !isTrialPending(error)) throw error;
     }
     const { change } = session;
-    await (await import('./observe.js')).closeLog(change);
+    await (await import('./log.js')).closeLog(change);
     change.log = undefined;
     change.isAdmitted = false;
     change.written = {};

@@ -2,7 +2,6 @@
 
 import type { Request } from '../../cib/operations/request.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Safeguards } from '../../lib/editing/transaction.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
@@ -88,8 +87,3 @@ export function reportingOf({ options, editor }: Session): 'follow' | 'wait' | '
   if (options.wait) return 'wait';
   return editor && options.format === 'text' ? 'prompt' : undefined;
 }
-
-/** Whether a commit needs more than to be written. A dry run applies the safeguards at its end. */
-export const isObserved = (session: Session, { backend }: Pick<CibClient, 'backend'>): boolean =>
-  !session.previews &&
-  (isGuarded(session, backend === 'shadow') || (backend === 'live' && reportingOf(session) !== undefined));

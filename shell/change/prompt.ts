@@ -7,8 +7,8 @@ import { type Outcome, verdictLines } from '../../lib/outcome/outcome.js';
 import type { Session } from '../session.js';
 import type { Editor } from '../terminal/editor/editor.js';
 import { ActionLines } from './action-lines.js';
-import type { LineChange } from './change.js';
-import { closeLog } from './observe.js';
+import { closeLog } from './log.js';
+import type { LineChange } from './options.js';
 import { followerContext, paintedLines, showPlan } from './reporting.js';
 
 const FOREGROUND_MS = 5000;

@@ -1,0 +1,97 @@
+/** Every change of crm ends here: it passes the safeguards, is written, and is noted for its verdict. */
+
+import { CibError } from '../../cib/result/error.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
+import type { Edits } from '../../lib/editing/workspace.js';
+import { warnOfLostComment } from '../levels/commit-words.js';
+import { impactTextFor } from '../plan/impact-text.js';
+import type { Session } from '../session.js';
+import { isGuarded, reportingOf, safeguardsOf } from './options.js';
+
+/** What the constructor of a transaction takes. */
+export interface Commit {
+  readonly client: CibClient;
+  readonly source: Edits | Change;
+  readonly settings: TransactionSettings;
+}
+
+export async function commitObserved(
+  session: Session,
+  { client, source, settings }: Commit,
+  reviewer: Reviewer,
+): Promise<Committed> {
+  const { Transaction } = await import('../../lib/editing/transaction.js');
+  warnOfLostComment(session, client);
+  session.change.hasCommitted ||= client.backend === 'live';
+  const committed = await new Transaction(client, source, {
+    ...safeguardsOf(session, client.backend === 'shadow'),
+    ...settings,
+  })
+    .commit(observing(session, client, reviewer))
+    .catch((error: unknown) => showRefusedPlan(session, error));
+  if (committed.changesStatus && session.answer) session.answer.changed = true;
+  if (!committed.version && !committed.changesStatus) await commitNothing(session, client);
+  return committed;
+}
+
+/** Adds to a reviewer what the trial and the verdict need. A dry run applies the safeguards at its end. */
+function observing(session: Session, { backend }: CibClient, reviewer: Reviewer): Reviewer {
+  const { change, options, previews } = session;
+  const isTrial = options.rollbackOnFailure && !previews && isGuarded(session, backend === 'shadow');
+  const plannedTrial: Reviewer['planned'] = async (impact, edits) => {
+    const reason = (await import('../../lib/outcome/trial.js')).whyNoTrial(edits, impact);
+    const refusal = `--rollback-on-failure cannot cover this change: ${reason}; nothing was changed (use --follow)`;
+    if (reason) throw new CibError('ENOTSUP', refusal);
+    return reviewer.planned?.(impact, edits);
+  };
+  return {
+    ...reviewer,
+    planned: isTrial ? plannedTrial : reviewer.planned,
+    async approved(edits, impact) {
+      change.isAdmitted = true;
+      await reviewer.approved?.(edits, impact);
+      if (backend !== 'live' || !reportingOf(session)) return;
+      await (await import('./log.js')).openLog(session);
+      // A line that commits twice is judged by its first plan.
+      change.written = { ...change.written, edits, impact: change.written?.version ? change.written.impact : impact };
+    },
+    written(version) {
+      if (backend === 'live') change.written = { ...change.written, version };
+    },
+  };
+}
+
+/** Call it before a request to the fencer, which has no plan. */
+export async function followUnplanned(session: Session): Promise<void> {
+  session.change.hasCommitted = true;
+  await (await import('./log.js')).openLog(session);
+}
+
+/**
+ * A commit that finds nothing to write is still awaited.
+ * @throws CibError if --if-plan names a change
+ */
+export async function commitNothing(session: Session, client: CibClient): Promise<void> {
+  session.change.hasCommitted ||= client.backend === 'live';
+  if (client.backend === 'live') await (await import('./other-trial.js')).relyOnCluster(session, client);
+  const safeguards = safeguardsOf(session, client.backend === 'shadow');
+  if (safeguards.ifPlan === undefined || session.change.isAdmitted) return;
+  const { admit, emptyPlan } = await import('../../lib/editing/transaction.js');
+  await emptyPlan(safeguards)
+    .then(admit)
+    .catch((error: unknown) => showRefusedPlan(session, error));
+  session.change.isAdmitted = true;
+}
+
+/** Shows the plan that --if-plan or --no-interrupt has refused, and rethrows the error. */
+async function showRefusedPlan(session: Session, error: unknown): Promise<never> {
+  if (!(error instanceof (await import('../../lib/editing/transaction.js')).PlanRefused)) throw error;
+  const { PREVIEW, previewOf } = await import('../plan/preview.js');
+  const { change, answer } = session;
+  const { plan } = error;
+  if (answer) answer.attach('plan', await previewOf(plan), PREVIEW.output);
+  else if (change.isDiffShown && plan.impact) session.narrate(impactTextFor(session, plan.impact));
+  else session.narrate(PREVIEW.render.text(await previewOf(plan), session));
+  throw error;
+}
