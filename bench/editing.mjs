@@ -31,7 +31,7 @@ const REPEATS = 100;
 
 /**
  * The CIB that each starts from, and the command. In `full`, each resource has a location constraint. In `groups`,
- * each group has one, and all resources are running.
+ * each group has one, and all resources are running. `banned` adds a ban of each group.
  */
 const CASES = [
   ['full', 'crm configure show'],
@@ -50,6 +50,11 @@ const CASES = [
   ['full', 'pcs -f cib.xml resource disable $(cat ids)'],
   ['full', 'pcs -f cib.xml resource delete $(cat ids)'],
   ['groups', 'crm resource stop "g*"'],
+  ['groups', 'crm resource ban "g*" n1'],
+  ['banned', 'crm resource clear "g*"'],
+  ['groups', 'crm resource meta "g*" set priority 1'],
+  ['groups', 'crm resource param "g*" set fake b'],
+  ['groups', 'crm resource param "r*" set fake b'],
   ['groups', 'crm configure set "g*" meta.target-role Stopped'],
   ['groups', 'crm --dry-run node standby n1'],
   ['groups', 'crm -f copy.crm'],
@@ -101,6 +106,7 @@ function prepareGroups(ids) {
   ]);
   sh(`crm_simulate -x groups.xml -q true ${NODES.map((name) => `-u ${name}`).join(' ')} -S -O running.xml`);
   sh('mv running.xml groups.xml');
+  sh('cp groups.xml banned.xml; CIB_file=banned.xml crm resource ban "g*" n1');
   const edited = range(Math.min(REPEATS, groups.length));
   write('copy.crm', ['configure', ...edited.map((i) => `copy g${i} c${i}`)]);
   write('set.crm', ['configure', ...edited.map((i) => `set r${i}.params.fake b`)]);
@@ -116,8 +122,8 @@ function costOf([start, command]) {
 function measure(count) {
   const ids = range(count).map((i) => `r${i}`);
   sh('cibadmin --empty >empty.xml');
-  if (CASES.some(([start]) => start !== 'groups')) prepareFull(ids);
-  if (CASES.some(([start]) => start === 'groups')) prepareGroups(ids);
+  if (CASES.some(([start]) => start === 'full' || start === 'empty')) prepareFull(ids);
+  if (CASES.some(([start]) => start === 'groups' || start === 'banned')) prepareGroups(ids);
   return CASES.map(costOf);
 }
 

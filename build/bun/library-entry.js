@@ -11,7 +11,7 @@ import '../../lib/prediction/infrastructure.js';
 import '../../lib/scheduler/schedule.js';
 import '../../shell/answer/answer.js';
 import '../../shell/levels/configure/paths/stage.js';
-import '../../shell/levels/plans.js';
+import '../../shell/change/plans.js';
 import '../../shell/library/transaction.js';
 import '../../shell/preferences/preferences.js';
 
