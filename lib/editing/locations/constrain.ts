@@ -31,17 +31,20 @@ export function banRequests(cib: Element, ban: Preference): Request[] {
  * @param options with `force`, a move is removed whichever node it names
  */
 export function clearRequests(
+  cib: Element,
   resource: string,
   nodes: readonly string[],
   { force = false, keepBans = false } = {},
 ): Request[] {
   const { constraint, rule } = moveIds(resource);
+  // An XPath costs time in proportion to the CIB.
+  const hasRule = cib.child('configuration')?.child('constraints')?.child('rsc_location', constraint)?.child('rule');
   return nodes.flatMap((node): Request[] => {
     const expression = `expression[@attribute='#uname' and @value=${xpathLiteral(node)}]`;
     const xpath = `/cib/configuration/constraints/rsc_location[@id=${xpathLiteral(constraint)}][rule[@id=${xpathLiteral(rule)}]/${expression}]`;
     const preference = new Element('rsc_location', force ? { id: constraint } : { id: constraint, node });
     const bans = keepBans ? [] : [new Element('rsc_location', { id: banIds(resource, node).constraint })];
-    return [{ operation: 'delete', xpath }, change('delete', ...bans, preference)];
+    return [...(hasRule ? [{ operation: 'delete', xpath } as const] : []), change('delete', ...bans, preference)];
   });
 }
 

@@ -108,12 +108,13 @@ const relocationsOf = ({ cib }: State, id: string): Element[] =>
 function clearOwn(state: State, id: string, nodes: readonly string[], { force = false, keepBans = false }): Request[] {
   const others = relocationsOf(state, id).flatMap((own) => {
     const moved = movedResource(own);
-    if (moved !== undefined) return moved === id ? [] : clearRequests(moved, nodes, { force, keepBans: true });
+    if (moved !== undefined)
+      return moved === id ? [] : clearRequests(state.cib, moved, nodes, { force, keepBans: true });
     const node = nodeOfLocation(own) ?? '';
     if (keepBans || !nodes.includes(node) || own.id === banIds(id, node).constraint || !isBanOnNode(own)) return [];
     return change('delete', new Element('rsc_location', { id: own.id as string }));
   });
-  return [...clearRequests(id, nodes, { force, keepBans }), ...others];
+  return [...clearRequests(state.cib, id, nodes, { force, keepBans }), ...others];
 }
 
 /** The cluster's nodes, and any deleted ones that a move or ban of the resource still names. */
