@@ -2,7 +2,6 @@ import type { Request } from '../../../cib/operations/request.js';
 import { banIds, isRelocation, moveIds, type RelocationIds } from '../../../cib/references/relocation.js';
 import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import { Element } from '../../../cib/xml/element.js';
-import { xpathLiteral } from '../../../cib/xpath/literal.js';
 
 /** The location constraints of moves and bans. */
 
@@ -37,14 +36,13 @@ export function clearRequests(
   { force = false, keepBans = false } = {},
 ): Request[] {
   const { constraint, rule } = moveIds(resource);
-  // An XPath costs time in proportion to the CIB.
-  const hasRule = cib.child('configuration')?.child('constraints')?.child('rsc_location', constraint)?.child('rule');
-  return nodes.flatMap((node): Request[] => {
-    const expression = `expression[@attribute='#uname' and @value=${xpathLiteral(node)}]`;
-    const xpath = `/cib/configuration/constraints/rsc_location[@id=${xpathLiteral(constraint)}][rule[@id=${xpathLiteral(rule)}]/${expression}]`;
-    const preference = new Element('rsc_location', force ? { id: constraint } : { id: constraint, node });
+  const move = cib.child('configuration')?.child('constraints')?.child('rsc_location', constraint);
+  const expressions = move?.child('rule', rule)?.elements('expression') ?? [];
+  return nodes.map((node) => {
+    const isInRule = expressions.some((each) => each.get('attribute') === '#uname' && each.get('value') === node);
+    const preference = new Element('rsc_location', force || isInRule ? { id: constraint } : { id: constraint, node });
     const bans = keepBans ? [] : [new Element('rsc_location', { id: banIds(resource, node).constraint })];
-    return [...(hasRule ? [{ operation: 'delete', xpath } as const] : []), change('delete', ...bans, preference)];
+    return change('delete', ...bans, preference);
   });
 }
 
