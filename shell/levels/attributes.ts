@@ -55,7 +55,7 @@ export function attributeCommand({ owners, attribute, set, query, change, ...abo
     ...about,
     effect: (given: AttributeArguments) => (isQuery(given) ? 'reads' : 'edits'),
     printsData: isQuery,
-    output: owners.isSingle ? ATTRIBUTE_OUTPUT : ATTRIBUTES_OUTPUT,
+    output: owners.isSingle ? ATTRIBUTE_OUTPUT : either(ATTRIBUTE_OUTPUT, ATTRIBUTES),
     grammar: {
       usage: `${subjects.usage} set ${attribute.title} <value> | ${subjects.usage} {delete|show} ${attribute.title}`,
       read(reader, session) {
@@ -102,11 +102,12 @@ interface OwnedValue {
   readonly value: string;
 }
 
-const ATTRIBUTE_OUTPUT: Shape = object({ name: text(), value: text() }, 'The requested attribute');
+export const ATTRIBUTE_OUTPUT: Shape = object({ name: text(), value: text() }, 'The requested attribute');
 
-export const ATTRIBUTES_OUTPUT: Shape = either(
-  ATTRIBUTE_OUTPUT,
-  list('attribute', object({ resource: text(), name: text(), value: text() }), 'If several resources are selected'),
+export const ATTRIBUTES: Shape = list(
+  'attribute',
+  object({ resource: text(), name: text(), value: text() }),
+  'If several resources are selected',
 );
 
 /**

@@ -56,7 +56,7 @@ export interface RemarkOutput {
 /** @param hasFailed leave out what the operation would have done */
 export function remarkOutput(remarks: readonly Remark[], { quiet = false, hasFailed = false }): RemarkOutput {
   const hidden: RemarkCode[] = [];
-  if (hasFailed) hidden.push('done', 'overridden');
+  if (hasFailed && remarks.some(({ code }) => code === 'done')) hidden.push('done', 'overridden');
   if (quiet) hidden.push('needs-force', 'stays-down');
   const shown = remarks.filter(({ code }) => !hidden.includes(code));
   const isError = ({ code }: Remark): boolean => ['overridden', 'needs-force', 'skipped'].includes(code);

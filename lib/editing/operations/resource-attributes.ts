@@ -9,7 +9,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { withStatus } from '../impact/edits.js';
 import type { AttributeTarget } from './attribute-targets.js';
 import { AttributeWriter, type PairIds } from './attribute-writer.js';
-import type { OperationEdits, Remark } from './operation.js';
+import type { OperationEdits, Remark, RemarkCode } from './operation.js';
 
 export type { AttributeTarget };
 
@@ -47,7 +47,9 @@ export function editAttributes(
   }
   const { requests } = writer;
   const refuses = isAbsent && edit.asPacemaker;
-  if (refuses && !requests?.length) throw new CibError('ENXIO');
+  const has = (wanted: RemarkCode): boolean => remarks.some(({ code }) => code === wanted);
+  // A value from a template or a shared set is not the resource's to delete.
+  if (isAbsent && !has('done') && (refuses || has('overridden'))) throw new CibError('ENXIO');
   const edits = { cib: withStatus(cib, base.child('status')) };
   if (!requests || (requests.length > 1 && !edit.asPacemaker)) return edits;
   return {

@@ -13,7 +13,7 @@ import { linesText, succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
 import { showEach } from '../../tool.js';
 import { node } from '../arguments.js';
-import { ATTRIBUTES_OUTPUT, showAttributes } from '../attributes.js';
+import { ATTRIBUTE_OUTPUT, ATTRIBUTES, showAttributes } from '../attributes.js';
 import { changeTransient } from '../node/attribute-change.js';
 import { selected, selection } from '../resource-selection.js';
 import { resourceNotFound } from '../selector.js';
@@ -83,7 +83,7 @@ export const FAILCOUNT = command({
       ...optional(ON_NODE).read(reader, session),
     }),
   },
-  output: either(ATTRIBUTES_OUTPUT, COUNTS),
+  output: either(ATTRIBUTE_OUTPUT, ATTRIBUTES, COUNTS),
   async run(given: FailcountArguments, session) {
     const workspace = await session.workspace();
     const ids = await selected(session, given.words, 'outermost', workspace);

@@ -63,3 +63,12 @@ t.test('--no-interrupt refuses such a restart', async (t) => {
   t.notOk(await passes(ON_PACEMAKER));
   t.ok(await passes(ON_METRONOME));
 });
+
+t.test('a resource that an earlier refresh has found running is still planned as running', async (t) => {
+  const probed = ON_METRONOME.replace(
+    '<lrm_rsc_op id="ip_last_0"',
+    `<lrm_rsc_op id="ip_last_failure_0" operation_key="ip_monitor_0" operation="monitor" call-id="99" rc-code="0"
+      op-status="0" interval="0" transition-key="1:0:7:x" transition-magic="0:0;1:0:7:x"/>$&`,
+  );
+  t.same(actionsIn(await plan(probed, 'resource refresh ip')), []);
+});

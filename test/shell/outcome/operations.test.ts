@@ -1,0 +1,64 @@
+import t from 'tap';
+import { clusterBench } from '../levels/cluster.js';
+import { shop } from './cluster.js';
+
+t.test('move --clear leaves no constraint, and changes nothing if the resource would move back', async (t) => {
+  const cluster = shop(t);
+  const before = cluster.configuration;
+  t.match(await cluster.run('crm resource move other n2 --clear'), { status: 1, output: 'other would move back' });
+  t.equal(cluster.configuration, before);
+  await cluster.run('crm resource meta other set resource-stickiness 100');
+  const sticky = cluster.configuration;
+  t.match(await cluster.run('crm --dry-run resource move other to n2 --clear'), {
+    output: /Move +other from n1 to n2/,
+  });
+  t.match(await cluster.run('crm --follow resource move other to n2 --clear'), { status: 0, output: 'as planned' });
+  t.ok(cluster.running.has('other@n2'));
+  t.equal(cluster.configuration, sticky);
+  t.match(await cluster.run('crm resource move other n2 --clear'), { status: 0, output: 'already runs on n2' });
+  t.equal(cluster.configuration, sticky);
+});
+
+t.test('a move to the present node creates its constraint, and only force adds a ban, with a warning', async (t) => {
+  const cluster = shop(t);
+  for (const line of ['move other n1', 'move other n1', 'move other n1 force'])
+    t.match(await cluster.run(`crm resource ${line}`), { status: 0 }, line);
+  t.match(cluster.configuration, 'cli-prefer-other');
+  t.notMatch(cluster.configuration, 'cli-ban');
+  t.match(await cluster.run('crm resource move other n2 force'), { output: 'force also bans other from n1' });
+});
+
+t.test('a restart has a plan with an id', async (t) => {
+  const cluster = shop(t);
+  const { output } = await cluster.run('crm --dry-run resource restart db');
+  t.match(output, /Restart +db on n1.*Restart +web on n1/s);
+  t.match(await cluster.run('crm --if-plan 000000000000 resource restart db'), { status: 1 });
+  t.same(cluster.actions, []);
+  const id = /Plan id: (\w+)/.exec(output)![1];
+  t.match(await cluster.run(`crm --if-plan ${id} resource restart db`), { status: 0 });
+  t.same(cluster.actions, ['stop web', 'stop db', 'start db', 'start web']);
+});
+
+t.test('failcount shows each count beside the threshold', async (t) => {
+  const { run, stdout } = clusterBench(t.testdir());
+  await run('resource meta vip set migration-threshold 5');
+  stdout();
+  t.ok(await run('resource failcount vip'));
+  t.equal(stdout(), 'vip on alpha: 3 of 5\nvip on beta: 0 of 5\n');
+  t.notOk(await run('resource failcount nope'));
+});
+
+t.test('on and off after a node mean the same as the verbs', async (t) => {
+  for (const [begin, end, plainBegin, plainEnd] of [
+    ['standby alpha on', 'standby alpha off', 'standby alpha', 'online alpha'],
+    ['maintenance alpha on', 'maintenance alpha off', 'maintenance alpha', 'ready alpha'],
+  ]) {
+    const statesAfter = async (...lines: unknown[]): Promise<string[]> => {
+      const { run, saved } = clusterBench(t.testdir());
+      const states: string[] = [];
+      for (const line of lines) states.push(String(await run(`node ${line}`)), saved().replace(/<cib [^>]*>/, ''));
+      return states;
+    };
+    t.same(await statesAfter(begin, end), await statesAfter(plainBegin, plainEnd));
+  }
+});
