@@ -85,14 +85,19 @@ export async function reportGoals({ reports }: PcsContext, cluster: Cluster, goa
 
 /**
  * Wait until the cluster is idle.
+ * @param orUntil ends the wait earlier
  * @throws Refused on a timeout
  */
-export async function waitUntilIdle(context: PcsContext, seconds = 0): Promise<Cluster> {
+export async function waitUntilIdle(
+  context: PcsContext,
+  seconds = 0,
+  orUntil = (_: Cluster) => false,
+): Promise<Cluster> {
   const limit = seconds === 0 ? '' : ` (timeout: ${seconds} ${plural(seconds, 'second')})`;
   context.reports.info(`Waiting for the cluster to apply configuration changes${limit}...`);
   const { WaitTimeout, waitForIdle } = await import('../../../lib/editing/live.js');
   try {
-    return await waitForIdle(await context.cib(), { ...context.world, timeoutMs: seconds * 1000 });
+    return await waitForIdle(await context.cib(), { ...context.world, timeoutMs: seconds * 1000 }, { orUntil });
   } catch (error) {
     if (!(error instanceof WaitTimeout)) throw error;
     throw new Refused(['waiting timeout', '', ...error.details].join('\n'));

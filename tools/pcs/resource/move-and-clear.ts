@@ -1,6 +1,7 @@
 /** `pcs resource move`. */
 
-import { currentState } from '../../../lib/editing/live.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { busyAmong, currentState, missedGoal } from '../../../lib/editing/live.js';
 import { checkMove, clearMove, type MoveObstacle, MoveRefused } from '../../../lib/editing/operations.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { PcsContext } from '../cli/context.js';
@@ -24,7 +25,10 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
   if (context.copy) return reports.info('The constraint would be removed after the move');
   reports.info(`Location constraint to move resource '${id}' has been created`);
   const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
-  await withSignalCleanup(() => waitUntilIdle(context, seconds), warnOfLeftover).catch(async (error: unknown) => {
+  const hasMoved = (cluster: Cluster): boolean =>
+    !missedGoal(cluster, checked.goal) && busyAmong(cluster, [id]).length === 0;
+  const wait = (): Promise<Cluster> => waitUntilIdle(context, seconds, context.has('wait') ? undefined : hasMoved);
+  await withSignalCleanup(wait, warnOfLeftover).catch(async (error: unknown) => {
     await warnOfLeftover();
     throw error;
   });
@@ -35,7 +39,7 @@ export async function moveAndClear(context: PcsContext, id: string, node: string
   if (!removed) reports.error(obstacleText('not-moved', id, strict));
   for (const constraint of removed ?? []) reports.info(`Removing constraint: ${constraint}`);
   reports.info(`Location constraint created to move resource '${id}' has been removed`);
-  await reportGoals(context, await waitUntilIdle(context, seconds), [checked.goal]);
+  await reportGoals(context, await wait(), [checked.goal]);
 }
 
 const obstacleText = (obstacle: MoveObstacle, id: string, strict: boolean, others: readonly string[] = []): string =>

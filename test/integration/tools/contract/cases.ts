@@ -33,6 +33,18 @@ const MOVES: readonly Case[] = [
     actions: A_MOVES,
   },
   {
+    given: `${STICKY}; gated b.start`,
+    run: 'timeout 30 pcs resource move a node2',
+    status: 0,
+    output: /is running on node 'node2'/,
+    actions: A_MOVES,
+  },
+  {
+    ...refused('pcs resource move a node2 --wait=3', /waiting timeout/, `${STICKY}; gated b.start`),
+    actions: A_MOVES,
+    has: /cli-prefer-a/,
+  },
+  {
     given: STICKY,
     run: 'pcs resource move g node1 --strict',
     status: 0,
