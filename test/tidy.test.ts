@@ -121,7 +121,7 @@ t.test('lib/editing is used through the entry files at its top', async (t) => {
 
 /** Why these write the configuration without verifying it. */
 const UNVERIFIED: Readonly<Record<string, string>> = {
-  'lib/attributes/write.ts': 'agents call crm_attribute',
+  'lib/attributes/edit.ts': 'agents call crm_attribute',
   'lib/hosts/steps/cib.ts': 'the host driver checks its own steps',
   'lib/live-test/changes.ts': "a scenario's edits are its faults",
   'lib/outcome/rollback.ts': 'a rollback restores the earlier problems too',

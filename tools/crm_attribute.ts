@@ -1,6 +1,7 @@
 import type { OptionList } from '../cib/options/option.js';
-import { attributeText, attributeXml } from '../lib/attributes/attribute.js';
+import { attributeXml } from '../lib/attributes/attribute.js';
 import { type AttributeReport, type AttributeRequest, performAttribute } from '../lib/attributes/perform.js';
+import { reportText } from '../lib/attributes/script.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import { withDisplayOptions } from '../lib/command/display-options.js';
 import { lastWins } from '../lib/command/exclusive.js';
@@ -172,11 +173,8 @@ export const crmAttribute = command({
     return report ? { ...rest, value: withDisplayOptions({ ...report }, display) } : rest;
   },
   render: {
-    text({ options, all, quiet, attributes = [], notes = [] }) {
-      if (options) return optionListText(options, all, quiet);
-      const messages = quiet ? '' : notes.map((note) => `${note}\n`).join('');
-      return messages + attributes.map((attribute) => attributeText(attribute, quiet)).join('');
-    },
+    text: ({ options, all, quiet, attributes = [], notes = [] }) =>
+      options ? optionListText(options, all, quiet) : reportText({ attributes, notes, quiet }),
     xml: ({ options, attributes = [] }) => (options ? [optionListXml(options)] : attributes.map(attributeXml)),
   },
 });

@@ -26,7 +26,6 @@ import {
   sectionOf,
   setElement,
 } from './place.js';
-import { writeSetting } from './write.js';
 
 /** Receives the messages of an attribute change. */
 export interface Log {
@@ -95,6 +94,10 @@ const otherPairs = async (client: CibClient, place: AttributeLocation, name: str
 const isAssigned = (owner: Element, place: AttributeLocation, name: string, found: readonly Element[]): boolean =>
   needsAssign(owner, setElement(place), name) && (found.length < 2 || place.section !== 'crm_config');
 
+/**
+ * Writes a setting for which one `modify` or `delete` request is not enough (see `needsAssign`).
+ * @throws CibError `ENXIO` if the owner does not exist
+ */
 async function assignAttribute(
   client: CibClient,
   place: AttributeLocation,
@@ -102,10 +105,15 @@ async function assignAttribute(
   value: string | undefined,
   log: Log,
 ): Promise<void> {
+  const { changeCib } = await import('../editing/workspace.js');
+  const { setAttribute } = await import('../editing/edits.js');
   const kind = setElement(place);
-  const find = (cib: Element): Element | undefined => ownerIn(cib, place);
-  const writer = optionsFor(place).withoutQuorum ? forced(client) : client;
-  const { owner } = await writeSetting(writer, { owner: find, kind, name, value, setId: defaultSetId(place) });
+  let owner: Element | undefined;
+  await changeCib(optionsFor(place).withoutQuorum ? forced(client) : client, (cib) => {
+    owner = ownerIn(cib, place);
+    if (owner) setAttribute(owner, kind, [name, value], undefined, defaultSetId(place));
+  });
+  if (!owner) throw new CibError('ENXIO');
   for (const text of await overridesIn(client, { owner, kind, name, value })) log.warn(text);
 }
 

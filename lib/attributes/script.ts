@@ -8,33 +8,24 @@ export interface ScriptReport extends AttributeReport {
   readonly quiet: boolean;
 }
 
-export const EMPTY_REPORT: AttributeReport = { attributes: [], notes: [] };
-
 /** Concatenate the output of several requests. The exit status is that of the last one. */
 export function combineResults(
   outcomes: readonly CommandResult<AttributeReport>[],
   quiet: boolean,
 ): CommandResult<ScriptReport> {
-  const values = outcomes.map(({ value }) => value ?? EMPTY_REPORT);
+  const attributes = outcomes.flatMap(({ value }) => value?.attributes ?? []);
+  const notes = outcomes.flatMap(({ value }) => value?.notes ?? []);
   const exit = outcomes.at(-1)?.exit;
   return {
     ...(exit === undefined ? {} : { exit }),
     errors: outcomes.flatMap(({ errors }) => errors ?? []),
-    value: withDisplayOptions(
-      {
-        attributes: values.flatMap(({ attributes }) => attributes),
-        notes: values.flatMap(({ notes }) => notes),
-      },
-      { quiet },
-    ),
+    value: withDisplayOptions({ attributes, notes }, { quiet }),
   };
 }
 
-export const renderScript = {
-  text: ({ attributes, notes, quiet }: ScriptReport): string =>
-    [
-      ...(quiet ? [] : notes.map((note) => `${note}\n`)),
-      ...attributes.map((attribute) => attributeText(attribute, quiet)),
-    ].join(''),
-  xml: () => [],
-};
+export function reportText({ attributes, notes, quiet }: ScriptReport): string {
+  const messages = quiet ? '' : notes.map((note) => `${note}\n`).join('');
+  return messages + attributes.map((attribute) => attributeText(attribute, quiet)).join('');
+}
+
+export const renderScript = { text: reportText, xml: () => [] };

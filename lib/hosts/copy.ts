@@ -3,16 +3,11 @@ import { CibError } from '../../cib/result/error.js';
 import { isLab } from '../os/lab.js';
 import type { SetupContext } from './context.js';
 import { type NodeResult, onEach } from './fanout.js';
-import type { Host, Runner } from './runner.js';
 import { runOrThrow } from './setup.js';
 
-/** Prints the archive as base64, because the runner returns a command's output as text. */
+/** Archives files with their owners and permissions, as base64, because the runner returns output as text. */
 const PACK = 'set -e; file=$(mktemp); trap \'rm -f "$file"\' EXIT; tar -C "$1" -cf "$file" .; base64 "$file"';
 const MERGE = 'mkdir -p "$1" && base64 -d | tar -C "$1" -xpf -';
-
-/** Archives a directory's files, with their owners and permissions. */
-const packDirectory = (runner: Runner, host: Host, path: string): Promise<string> =>
-  runOrThrow({ runner }, host, ['sh', '-c', PACK, 'pack', path]);
 
 /** Copies a local file or directory to the same absolute path on nodes. */
 export async function pushFile(
@@ -24,6 +19,6 @@ export async function pushFile(
   if (!existsSync(path) || !statSync(path).isDirectory()) return onEach(nodes, (node) => runner.copy(node, path, path));
   if (isLab(context.env))
     throw new CibError('ENOTSUP', `Cannot copy the directory ${path}: the nodes of this lab share it`);
-  const archive = await packDirectory(runner, undefined, path);
+  const archive = await runOrThrow({ runner }, undefined, ['sh', '-c', PACK, 'pack', path]);
   return onEach(nodes, (node) => runOrThrow({ runner }, node, ['sh', '-c', MERGE, 'unpack', path], archive));
 }

@@ -31,15 +31,8 @@ async function changeAttribute(job: ResourceJob, value: string | undefined): Pro
 }
 
 /** Other resources can share an attribute only by a template or `id-ref`. */
-async function warnOfSideEffects({
-  cib: base,
-  client,
-  context,
-  report,
-  request,
-  resource,
-}: ResourceJob): Promise<void> {
-  if (client.verifies) return;
+async function warnOfSideEffects(job: ResourceJob): Promise<void> {
+  const { cib: base, client, context, report, request, resource } = job;
   if (!base.child('configuration')?.some((element) => element.name === 'template' || element.has('id-ref'))) return;
   const { readCurrent } = await import('../../../lib/editing/workspace.js');
   const { sideEffectWarnings } = await import('../../../lib/editing/edits.js');

@@ -17,7 +17,7 @@ import {
 import type { ClusterJob, ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
 
-export async function sendAll(client: CibClient, requests: readonly Request[]): Promise<void> {
+async function sendAll(client: CibClient, requests: readonly Request[]): Promise<void> {
   for (const request of requests) await client.call(request);
 }
 

@@ -56,14 +56,15 @@ export function isRunningOn(resource: Resource, host: string | undefined): boole
   return nodes.some(({ name, id }) => name.toLowerCase() === wanted || id.toLowerCase() === wanted);
 }
 
+const stateText = ({ id }: Resource, node: Node | undefined, running: boolean, checks: string): string =>
+  `Resource ${id} is ${running ? '' : 'not '}running${node ? ` on host ${node.name}` : ''}\n${checks && `${checks}\n`}`;
+
 function resourceView(resource: Resource, node: Node | undefined): View {
   const checks = checksRemark(checksOf(resource, node));
   const running = isRunningOn(resource, node?.name);
-  const place = node ? ` on host ${node.name}` : '';
   const attributes = node ? { running_on: running ? node.name : undefined } : { running };
   return {
-    text: () =>
-      `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text && `${checks.text}\n`}`,
+    text: () => stateText(resource, node, running, checks.text),
     xml: () => [element('reason', attributes, checks.xml)],
   };
 }
@@ -75,10 +76,8 @@ const onNode = (node: Node): View => list(node.running.map((resource) => entry(r
 function entry(resource: Resource, node: Node | undefined): View {
   const checks = checksRemark(checksOf(resource, node));
   const running = isRunningOn(resource, undefined);
-  const place = node ? ` on host ${node.name}` : '';
   return {
-    text: () =>
-      `Resource ${resource.id} is ${running ? '' : 'not '}running${place}\n${checks.text && `${checks.text}\n`}`,
+    text: () => stateText(resource, node, running, checks.text),
     xml: () => [element('resource', { id: resource.id, running, host: node?.name }, checks.xml)],
   };
 }

@@ -9,7 +9,7 @@ import { type SetData, setLines, setsOf } from '../editing/nvset-text.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { indented, shellPairs, shellWord } from '../output/text.js';
 import { checkUtilization, warnIfUnused } from '../resource/utilization.js';
-import { nodeIn, setAttributes, setUtilization } from './edit.js';
+import { nodeIn, setNodeValues } from './edit.js';
 
 /** A node as in the JSON output. */
 interface NodeData {
@@ -101,7 +101,7 @@ export const attribute: PcsCommand = {
         if (value !== '' || context.has('force') || known.includes(name)) continue;
         throw new Refused(`attribute: '${name}' doesn't exist for node: '${node}'`, EXIT_NO_ATTRIBUTE);
       }
-      setAttributes(editor, node, values);
+      setNodeValues(editor, element, 'instance_attributes', values);
       return [element.id ?? ''];
     });
     await warnOfOverrides(context, [workspace.findNode(node)], 'instance_attributes', values);
@@ -124,7 +124,7 @@ export const utilization: PcsCommand = {
     await context.commitEdit(workspace, (editor) => {
       const element = nodeIn(editor, node, `Unable to find a node: ${node}`);
       checkUtilization(values);
-      setUtilization(editor, element, values);
+      setNodeValues(editor, element, 'utilization', values);
       return [element.id ?? ''];
     });
     await warnOfOverrides(context, [workspace.findNode(node)], 'utilization', values);

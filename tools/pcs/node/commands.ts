@@ -8,7 +8,7 @@ import { warnOfOverrides } from '../editing/overrides.js';
 import { runLocalRoute } from '../pcsd/local.js';
 import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
-import { missingNode, nodeIn, setAttributes } from './edit.js';
+import { missingNode, nodeIn, setNodeValues } from './edit.js';
 
 /** The selected nodes. The default is the local node. */
 async function selectedNodes(context: PcsContext, names: readonly string[], all: readonly string[]): Promise<string[]> {
@@ -39,19 +39,14 @@ const modeCommand = (name: 'standby' | 'maintenance', on: boolean, help: string)
     const wait = checkedWait(context, false);
     const workspace = await context.workspace();
     const nodes = await selectedNodes(context, words, nodeNamesIn(workspace.cib));
-    const values = new Map([[name, on ? 'on' : '']]);
     await context.commitEdit(workspace, (editor) => {
-      for (const node of nodes) {
-        const value = on ? 'on' : offValue(nodeIn(editor, node), 'instance_attributes', name);
-        setAttributes(editor, node, new Map([[name, value ?? '']]));
+      for (const node of nodes.map((each) => nodeIn(editor, each))) {
+        const value = on ? 'on' : offValue(node, 'instance_attributes', name);
+        setNodeValues(editor, node, 'instance_attributes', new Map([[name, value ?? '']]));
       }
     });
-    await warnOfOverrides(
-      context,
-      nodes.map((node) => workspace.findNode(node)),
-      'instance_attributes',
-      values,
-    );
+    const owners = nodes.map((node) => workspace.findNode(node));
+    await warnOfOverrides(context, owners, 'instance_attributes', [[name, on ? 'on' : '']]);
     await wait.reached(name === 'standby' && on ? [...nodes].map((node) => ({ kind: name, node })) : []);
   },
 });

@@ -36,7 +36,6 @@ async function changeProperties(context: PcsContext, changes: ReadonlyMap<string
   workspace.edit((editor) => setProperties(editor, changes));
   for (const text of watchdogProblems(workspace.cib, now))
     if (!known.includes(text)) context.reports.forceableError(text);
-  context.reports.check();
   await context.commit(workspace);
   await warnOfOverrides(context, [{ element: propertySet(workspace.cib)?.parent }], 'cluster_property_set', changes);
 }

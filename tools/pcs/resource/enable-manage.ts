@@ -1,9 +1,9 @@
-import { withoutInstance } from '../../../cib/cluster/find.js';
+import { within } from '../../../cib/cluster/model/relations.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
-import { addTo } from '../../../cib/order/lists.js';
 import { offValue, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { ownOperations } from '../../../lib/editing/edits.js';
+import { currentState, instancesNamed } from '../../../lib/editing/live.js';
 import { assignIds } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor, Workspace } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
@@ -12,7 +12,6 @@ import { checkedWait } from '../cli/wait.js';
 import { notFound } from '../editing/elements.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
-import { askTool } from '../system/tool.js';
 import { isSchemaTrue } from '../validation/values.js';
 import { containerOf, findResources, isClone, namedResources, primitivesIn, warnOfFenceDevices } from './find.js';
 import { setDisabled, setMeta } from './primitive.js';
@@ -58,28 +57,22 @@ export async function stageEnabled(
 ): Promise<string[]> {
   const { reports } = context;
   let found: string[] = [];
-  const status = instancesIn((await askTool(context, 'crm_mon', ['-1', '-r'])).elements);
+  const { cluster } = await currentState(await context.cib(), context.world.now());
   workspace.edit((editor) => {
     const named = namedResources(context, editor.cib, ids);
     const all = on ? new Set(named.flatMap(elementsToEnable)) : named;
     for (const resource of all) {
-      const instances = status.get(resource.id ?? '') ?? [];
-      if (instances.length === 0) reports.error(notFound(resource.id ?? '', ...RESOURCES));
-      else {
-        if (instances.some((each) => each.get('managed') === 'false')) reports.warning(`'${resource.id}' is unmanaged`);
-        setDisabled(editor, resource, !on);
-      }
+      const parts = instancesNamed(cluster, resource.id ?? '').flatMap((instance) => [...within(instance)]);
+      if (parts.length === 0) reports.error(notFound(resource.id ?? '', ...RESOURCES));
+      if (parts.some(({ managed }) => !managed)) reports.warning(`'${resource.id}' is unmanaged`);
+      setDisabled(editor, resource, !on);
     }
     reports.check();
     found = named.flatMap(({ id }) => id ?? []);
     return found;
   });
-  await warnOfOverrides(
-    context,
-    found.map((id) => workspace.findResource(id)),
-    'meta_attributes',
-    [['target-role', on ? '' : 'Stopped']],
-  );
+  const owners = found.map((id) => workspace.findResource(id));
+  await warnOfOverrides(context, owners, 'meta_attributes', [['target-role', on ? '' : 'Stopped']]);
   return found;
 }
 
@@ -89,20 +82,6 @@ function elementsToEnable(resource: Element): Element[] {
   if (resource.name === 'bundle' || isClone(resource)) return [resource, ...inside];
   const container = containerOf(resource);
   return container && container.name !== 'group' ? [resource, container] : [resource];
-}
-
-/** crm_mon's elements for each resource, by its id without the instance number. */
-function instancesIn(status: readonly Element[]): Map<string, Element[]> {
-  const instances = new Map<string, Element[]>();
-  for (const element of status.flatMap((section) => [...section.walk()])) {
-    if (!['resource', 'group', 'clone', 'bundle'].includes(element.name)) continue;
-    const { id = '' } = element;
-    for (const inner of element.walk()) {
-      if (inner.name !== 'resource' && inner.name !== element.name) continue;
-      for (const key of new Set([id, withoutInstance(id)])) addTo(instances, key, inner);
-    }
-  }
-  return instances;
 }
 
 /** `pcs resource manage` */
@@ -154,12 +133,8 @@ async function changeManaged(
     return named.flatMap(({ id }) => id ?? []);
   });
   const changed = findResources(workspace.cib, ids).flatMap(elementsToUnmanage);
-  await warnOfOverrides(
-    context,
-    changed.map(({ id = '' }) => workspace.findResource(id)),
-    'meta_attributes',
-    [['is-managed', value]],
-  );
+  const owners = changed.map(({ id = '' }) => workspace.findResource(id));
+  await warnOfOverrides(context, owners, 'meta_attributes', [['is-managed', value]]);
 }
 
 const byId = (a: Element, b: Element): number => byCharacters(a.id ?? '', b.id ?? '');

@@ -1,8 +1,8 @@
 import { CONTAINERS, RESOURCES } from '../../../cib/document/elements.js';
+import { repeated } from '../../../cib/order/lists.js';
 import { referrersIn } from '../../../cib/references/tree.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
-import { checkMemberChange } from '../editing/containers.js';
 import { findElement, notFound, notOfType, typeName, typeWithArticle } from '../editing/elements.js';
 import { idProblems } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
@@ -46,16 +46,30 @@ export function checkMembers(
     reports.error(notOfType(group.id ?? '', 'group'));
     return;
   }
-  checkMemberChange(reports, {
-    container: 'group',
-    id: group.id ?? '',
-    item: 'resource',
-    added: resources.map(({ id = '' }) => id),
-    removed: [],
-    present: group.elements('primitive').map(({ id = '' }) => id),
-    adjacent: after ?? before,
-    mayBeEmpty: true,
-  });
+  const added = resources.map(({ id = '' }) => id);
+  checkAddition(reports, group, added, after ?? before);
+}
+
+/** @param adjacent the member next to which the new ones are inserted */
+function checkAddition(reports: Reports, group: Element, added: readonly string[], adjacent: string | undefined): void {
+  const where = `group '${group.id}'`;
+  const isPresent = (id: string): boolean => group.child('primitive', id) !== undefined;
+  if (added.length === 0) reports.error(`Cannot modify ${where}, no resources to add or remove specified`);
+  const duplicates = new Set(repeated(added));
+  if (duplicates.size > 0) {
+    reports.error(`Resources to add or remove must be unique, duplicate resources: ${listed(duplicates)}`);
+  }
+  const known = [...new Set(added)].filter(isPresent);
+  if (adjacent === undefined && known.length > 0) {
+    const subject = `${plural(known, 'resource')} ${listed(known)}, ${plural(known, 'it')} ${plural(known, 'is')}`;
+    reports.error(`Cannot add ${subject} already present in ${where}`);
+  }
+  if (adjacent === undefined) return;
+  if (!isPresent(adjacent)) {
+    reports.error(`There is no resource '${adjacent}' in the ${where}, cannot add resources next to it`);
+  }
+  if (added.includes(adjacent)) reports.error(`Cannot put resource '${adjacent}' next to itself`);
+  if (added.length === 0) reports.error(`Cannot specify adjacent resource '${adjacent}' without resources to add`);
 }
 
 function membershipProblem(resource: Element): string | undefined {

@@ -3,7 +3,7 @@ import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { guestSettings } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { intendedMeta } from '../../../lib/editing/checks.js';
-import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
+import type { ConfigurationEditor, Workspace } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { exclusive } from '../cli/parse.js';
@@ -15,7 +15,7 @@ import { warnOfOverrides } from '../editing/overrides.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
-import { checkValue, PORT, TIME } from '../validation/checks.js';
+import { checkValue, type Options, PORT, TIME } from '../validation/checks.js';
 import { roleIn } from '../validation/schema.js';
 import { isClone, warnOfFenceDevices } from './find.js';
 import { checkGuestConflicts, knownNodes } from './remote.js';
@@ -94,13 +94,16 @@ export async function changeMeta(context: PcsContext, id: string, meta: Readonly
   if (!isFencing) await checkGuestMeta(context, cib, meta, guestSettings(resource));
   if (isClone(resource)) await checkCloneMeta(context, resource, meta);
   reports.check();
+  await commitMeta(context, workspace, id, meta);
+  await wait.done([id]);
+}
+
+export async function commitMeta(context: PcsContext, workspace: Workspace, id: string, meta: Options): Promise<void> {
   await context.commitEdit(workspace, (editor) => {
-    const element = asClone(editor, findElement(editor.cib, id) as Element);
-    setValues(editor, element, 'meta_attributes', meta);
+    setValues(editor, asClone(editor, findElement(editor.cib, id) as Element), 'meta_attributes', meta);
     return [id];
   });
   await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
-  await wait.done([id]);
 }
 
 async function checkCloneMeta(context: PcsContext, clone: Element, meta: ReadonlyMap<string, string>): Promise<void> {

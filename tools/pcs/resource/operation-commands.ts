@@ -29,14 +29,13 @@ export async function addOperation([id, name, ...words]: readonly string[], cont
   const known = await operationsOf(context, resource);
   if (name === undefined) throw new CommandLineError();
   const operation = checkedOperation(context, name, options, known);
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const primitive = primitiveOf(editor.cib, id);
     changeOperations(context, editor, primitive, () =>
       putOperation(editor, primitive, operation, { strict: !context.has('force') }),
     );
     return [id];
   });
-  await context.commit(workspace);
   warnOfIgnored(context, words);
 }
 
@@ -191,7 +190,7 @@ function operationLine(op: Element): string {
 export async function deleteOperation([id, ...words]: readonly string[], context: PcsContext): Promise<void> {
   if (id === undefined) throw new CommandLineError();
   const workspace = await context.workspace();
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const [name, ...rest] = words;
     if (name === undefined) {
       const operation = findElement(editor.cib, id);
@@ -221,7 +220,6 @@ export async function deleteOperation([id, ...words]: readonly string[], context
     for (const op of found) op.remove();
     return [id];
   });
-  await context.commit(workspace);
 }
 
 const remove: PcsCommand = {

@@ -60,7 +60,6 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
     );
     if (!brief) reports.info(`\nSimulation result:\n${await simulation(context, workspace.cib)}`);
   }
-  reports.check();
   await context.commit(workspace);
   await wait.done(disabled, false);
 }

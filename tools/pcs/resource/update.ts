@@ -16,7 +16,7 @@ import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.
 import { operationSeconds } from '../validation/values.js';
 import { checkAgents, parseCloneArguments } from './clone.js';
 import { isClone, warnOfFenceDevices } from './find.js';
-import { asClone, warnOfTypos, warnUnchecked } from './meta.js';
+import { commitMeta, warnOfTypos, warnUnchecked } from './meta.js';
 import { changeOperations, checkedOperation, looseOptions, putOperation, warnOfIgnored } from './operation-commands.js';
 import type { Operation } from './operations.js';
 import { checkGuest, knownNodes } from './remote.js';
@@ -88,7 +88,7 @@ export async function updateResource([id, ...words]: readonly string[], context:
     const given = looseOptions(options);
     return [{ operation: checkedOperation(context, name, given, known), hasInterval: Boolean(given.get('interval')) }];
   });
-  workspace.edit((editor) => {
+  await context.commitEdit(workspace, (editor) => {
     const element = findElement(editor.cib, id) as Element;
     setValues(editor, element, 'instance_attributes', parameters);
     setValues(editor, element, 'meta_attributes', meta);
@@ -99,7 +99,6 @@ export async function updateResource([id, ...words]: readonly string[], context:
     });
     return [id];
   });
-  await context.commit(workspace);
   warnOfIgnored(context, [...wanted.parameters, ...wanted.meta]);
   await warnOfOverrides(context, [workspace.findResource(id)], 'instance_attributes', parameters);
   await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
@@ -178,12 +177,5 @@ async function updateClone(context: PcsContext, clone: Element, wanted: UpdateAr
   const inner = clone.child('primitive') ?? clone.child('group');
   if (inner) await checkAgents(context, inner, meta);
   warnUnchecked(context.reports, meta, 'clone');
-  const workspace = await context.workspace();
-  workspace.edit((editor) => {
-    const element = asClone(editor, findElement(editor.cib, clone.id ?? '') as Element);
-    setValues(editor, element, 'meta_attributes', meta);
-    return [clone.id ?? ''];
-  });
-  await context.commit(workspace);
-  await warnOfOverrides(context, [workspace.findResource(clone.id ?? '')], 'meta_attributes', meta);
+  await commitMeta(context, await context.workspace(), clone.id ?? '', meta);
 }

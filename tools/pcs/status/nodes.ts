@@ -4,8 +4,7 @@ import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { localNodeNames } from '../corosync/file.js';
 import { byCharacters } from '../output/text.js';
-import { runTool } from '../system/tool.js';
-import { statusSection } from './section.js';
+import { runTool, statusSection } from '../system/tool.js';
 
 /** `pcs status nodes [corosync|both|config]` */
 export async function nodeStatus(words: readonly string[], context: PcsContext): Promise<PcsResult> {

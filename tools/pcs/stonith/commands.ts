@@ -88,14 +88,10 @@ const remove: PcsCommand = {
  * @param instead the command to suggest for other resources
  */
 const forDevices =
-  (
-    instead: string,
-    run: (words: readonly string[], context: PcsContext) => Promise<void>,
-    named: (words: readonly string[]) => readonly string[] = (words) => words.slice(0, 1),
-  ): PcsCommand['run'] =>
+  (instead: string, run: (words: readonly string[], context: PcsContext) => Promise<void>): PcsCommand['run'] =>
   async (words, context) => {
     if (words.length === 0) throw new CommandLineError();
-    warnOfResources(context, (await context.workspace()).cib, named(words), `pcs resource ${instead}`);
+    warnOfResources(context, (await context.workspace()).cib, words.slice(0, 1), `pcs resource ${instead}`);
     await run(words, context);
   };
 

@@ -1,8 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
 import type { ToolRun } from '../../../lib/hosts/context.js';
 import { labRestriction } from '../../../lib/os/lab.js';
-import type { Embedder, ToolAnswer } from '../../embedded.js';
+import type { Embedder } from '../../embedded.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { joinOutputs } from '../output/text.js';
@@ -32,10 +33,15 @@ export async function runTool(
   return runEmbedded(embedder(context, input, removal), name, args);
 }
 
-/** Runs a cluster tool in this process, and returns the children of its `<pacemaker-result>`. */
-export async function askTool(context: PcsContext, name: string, args: readonly string[]): Promise<ToolAnswer> {
+/**
+ * The entries in a section of crm_mon's XML.
+ * @throws Refused if the status cannot be read
+ */
+export async function statusSection(context: PcsContext, name: 'nodes' | 'resources'): Promise<Element[]> {
   const { askEmbedded } = await import('../../embedded.js');
-  return askEmbedded(embedder(context), name, args);
+  const { status, elements } = await askEmbedded(embedder(context), 'crm_mon', ['--one-shot', '--inactive']);
+  if (status !== 0 || elements.length === 0) throw new Refused('error running crm_mon, is pacemaker running?');
+  return elements.find((element) => element.name === name)?.elements() ?? [];
 }
 
 const embedder = (context: PcsContext, input?: string, removal?: RemovalPolicy): Embedder => ({

@@ -2,8 +2,8 @@ import { isTrue } from '../../../../cib/options/boolean.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import type { PcsContext } from '../../cli/context.js';
 import { isImplicitIn } from '../../resource/find.js';
+import { statusSection } from '../../system/tool.js';
 import { currentRole } from '../../validation/schema.js';
-import { statusSection } from '../section.js';
 
 export const TYPES = ['primitive', 'group', 'clone', 'bundle'] as const;
 export type ResourceType = (typeof TYPES)[number];
