@@ -8,6 +8,7 @@ import { handleCertificate } from '../clients/node/certificates.js';
 import { installSharedFiles } from '../clients/node/shared-files.js';
 import { wipe } from '../clients/node/wipe.js';
 import { skipStartDelay } from '../clients/sbd/node.js';
+import { whileBusy } from '../corosync/busy.js';
 import { logDirectories, parseLeniently } from '../corosync/document.js';
 import { COMPONENTS, QDEVICE, unitsToStart, unitsToStop } from '../corosync/stack.js';
 import { mayBeRunning, processCommand, swapCommand } from '../os/cluster-lock.js';
@@ -15,13 +16,12 @@ import { HostError } from '../os/processes/host-error.js';
 import { isActive, isStopped, type Services } from '../os/processes/services.js';
 import type { SetupContext } from './context.js';
 import { configurationFile } from './corosync/file.js';
-import { reload } from './corosync/reload.js';
 import { checkChange } from './corosync/validate.js';
 import { everywhere, onEach } from './fanout.js';
 import { closeFirewall } from './firewall.js';
 import type { Hosts } from './hosts.js';
 import type { LockOwner } from './lock.js';
-import { type Runner, sshCommand } from './runner.js';
+import { type Host, type Runner, sshCommand } from './runner.js';
 import { sshSbd } from './sbd/ssh.js';
 import { runOrThrow } from './setup.js';
 import { accessTo } from './ssh-access.js';
@@ -106,4 +106,21 @@ async function isRunning(
   // Two joining nodes have no keys for each other, but a member has keys for both.
   const { status } = await runner.run(via, sshCommand(host, command));
   return mayBeRunning(status);
+}
+
+/**
+ * Reloads corosync.conf on all members.
+ * @param host the node that sends the request
+ * @throws CibError `EIO`
+ */
+export async function reload(context: SetupContext, host: Host): Promise<void> {
+  const runner = await context.runner();
+  const { status, stdout, stderr } = await whileBusy(
+    () => runner.run(host, ['corosync-cfgtool', '-R']),
+    (done) => done.stdout + done.stderr,
+    (milliseconds) => context.sleep(milliseconds),
+  );
+  if (status === 0) return;
+  const reason = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
+  throw new HostError('EIO', host, `Corosync cannot reload its configuration: ${reason}`);
 }

@@ -9,7 +9,7 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { settingsOf } from '../../cib/view/view.js';
 import { isYes } from '../command/boolean.js';
 import { isSettled } from '../editing/live.js';
-import { absentMembers, isUp, obstacle, standbyIn } from './nodes.js';
+import { absentMembers, attributeOf, isUp, obstacle } from './nodes.js';
 import { simulateTurn } from './plan.js';
 import type { FormerState } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
@@ -185,7 +185,7 @@ function decide(state: TurnState, observation: Observation): Decision {
 }
 
 const standbyOf = ({ cluster, node }: View, lifetime: 'forever' | 'reboot'): string | null =>
-  standbyIn(cluster.cib, node.name, lifetime) ?? null;
+  attributeOf(cluster.cib, node.name, 'standby', lifetime) ?? null;
 
 function check(view: View): Decision {
   const { cluster, node, essential } = view;

@@ -59,12 +59,20 @@ function lossOfQuorum({ options, quorate }: Cluster, node: string, essential: re
   return !quorate || essential.includes(node) ? 'the other nodes would not have quorum' : undefined;
 }
 
-/** @param lifetime as `crm_attribute` names it */
-export function standbyIn(cib: Element, node: string, lifetime: 'forever' | 'reboot'): string | undefined {
+/**
+ * The value of a node attribute.
+ * @param lifetime as `crm_attribute` names it
+ */
+export function attributeOf(
+  cib: Element,
+  node: string,
+  name: string,
+  lifetime: 'forever' | 'reboot',
+): string | undefined {
   const isNode = (element: Element) => element.get('uname') === node;
   const owner =
     lifetime === 'forever'
       ? nodesOf(cib).find(isNode)
       : cib.child('status')?.elements('node_state').find(isNode)?.child('transient_attributes');
-  return owner && settingsOf(owner, 'instance_attributes').usual('standby');
+  return owner && settingsOf(owner, 'instance_attributes').usual(name);
 }

@@ -11,7 +11,7 @@ import type { ClusterAccess } from './cluster.js';
 import { reboot, stackState, startStack, stopStack } from './host.js';
 import { JOB_DIRECTORY, Job } from './jobs.js';
 import { type Action, advance, type Effect, type Observation, type TurnState } from './machine.js';
-import { addressOf, obstacleInVotes, onlineMembers, standbyIn } from './nodes.js';
+import { addressOf, attributeOf, obstacleInVotes, onlineMembers } from './nodes.js';
 import type { FormerState, Patch, PatchRecord } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
 import { probeReplicas } from './replicas/probe.js';
@@ -164,7 +164,8 @@ async function perform(
     case 'drain':
       await access.setStandby(name, 'forever', 'on');
       // A transient standby attribute would override the permanent attribute.
-      if (standbyIn(cluster.cib, name, 'reboot') !== undefined) await access.setStandby(name, 'reboot', null);
+      if (attributeOf(cluster.cib, name, 'standby', 'reboot') !== undefined)
+        await access.setStandby(name, 'reboot', null);
       return;
     case 'disconnect':
       return access.setTargetRole(name, 'Stopped');

@@ -43,7 +43,7 @@ export const TABLE = {
   ban: resource('anonymous', async () => (await import('./locations/commands.js')).banCommand, {
     rejectsInstance: true,
   }),
-  cleanup: cluster(async () => (await import('./history/cleanup.js')).cleanup, {
+  cleanup: cluster(async () => (await import('./history.js')).cleanup, {
     match: 'anonymous',
   }),
   clear: cluster(async () => (await import('./locations/commands.js')).clearCommand, {
@@ -51,19 +51,19 @@ export const TABLE = {
     requiresResource: true,
     rejectsInstance: true,
   }),
-  constraints: resource('anonymous', async () => (await import('./constraints/constraints.js')).showConstraints),
+  constraints: resource('anonymous', async () => (await import('./constraints.js')).showConstraints),
   'list-cts': cluster(async () => (await import('./list/cts.js')).listForTests),
   delete: cib(async () => (await import('./configuration/delete.js')).deleteResource, { requiresResource: true }),
   'delete-parameter': resource('basename', async () => (await import('./attributes/change.js')).deleteCommand),
-  digests: resource('anonymous', async () => (await import('./digests/digests.js')).showDigests, { node: true }),
+  digests: resource('anonymous', async () => (await import('./digests.js')).showDigests, { node: true }),
   execute: resource('anonymous', async () => (await import('./agents/execute.js')).executeResource),
-  fail: resource('history', async () => (await import('./history/fail.js')).fail, { node: true }),
+  fail: resource('history', async () => (await import('./history.js')).fail, { node: true }),
   'get-parameter': resource('basename', async () => (await import('./attributes/get.js')).getAttribute),
-  'list-operations': cluster(async () => (await import('./operations/operations.js')).listOperations),
+  'list-operations': cluster(async () => (await import('./operations.js')).listOperations),
   'list-agents': nothing(async () => (await agents()).listAgents),
-  'list-all-operations': cluster(async () => (await import('./operations/operations.js')).listOperations),
+  'list-all-operations': cluster(async () => (await import('./operations.js')).listOperations),
   'list-ocf-alternatives': nothing(async () => (await agents()).listAlternatives),
-  'list-raw': cluster(async () => (await import('./list/names.js')).listNames),
+  'list-raw': cluster(async () => (await import('./list/list.js')).listNames),
   'list-options': nothing(async () => (await import('./list/options.js')).listOptions),
   'list-ocf-providers': nothing(async () => (await agents()).listProviders),
   list: cluster(async () => (await import('./list/list.js')).listResources),
@@ -75,7 +75,7 @@ export const TABLE = {
   }),
   'query-xml': resource('basename', async () => (await import('./configuration/query.js')).queryXml),
   'query-xml-raw': resource('basename', async () => (await import('./configuration/query.js')).queryXml),
-  refresh: cluster(async () => (await import('./history/cleanup.js')).cleanup, {
+  refresh: cluster(async () => (await import('./history.js')).cleanup, {
     match: 'anonymous',
   }),
   restart: resource('anonymous', async () => (await import('./restart/restart.js')).restart, { rejectsInstance: true }),

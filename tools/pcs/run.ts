@@ -15,8 +15,7 @@ import {
 } from './cli/command.js';
 import { PcsContext } from './cli/context.js';
 import { CommandLineError, Refused } from './cli/errors.js';
-import { warnOfOlderWords } from './cli/older.js';
-import { withActualIds } from './cli/older-ids.js';
+import { warnOfOlderWords, withActualIds } from './cli/older.js';
 import { translateLegacyLine } from './cli/older-lines.js';
 import { type OptionName, withDashes } from './cli/options.js';
 import { type GivenOptions, type Line, parseLine } from './cli/parse.js';

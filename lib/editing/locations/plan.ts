@@ -1,18 +1,18 @@
 /** Plans the CIB requests of move, ban and clear, for crm_resource, crm and pcs. */
 
+import { currentRole, whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isClone } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { nodeOfLocation } from '../../../cib/references/names.js';
 import { banIds, isBanOnNode, isRelocation, movedResource } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { activityOf, promotedOf } from './active.js';
 import { banRequests, change, clearRequests, locationsIn, type Preference, preferRequests } from './constrain.js';
-import { expiryRequests } from './expiry.js';
-import { endOf } from './lifetime.js';
+import { endOf, expiryRequests } from './lifetime.js';
 
 export interface State {
   readonly cluster: Cluster;
@@ -147,4 +147,25 @@ function currentLocation(resource: Resource, promotedOnly: boolean): { current: 
   // An unmanaged group lists its node once for each member.
   if (resource.promotable || new Set(instance.activeNodes).size > 1) throw new CibError('multiple');
   return { current: node, count: 1 };
+}
+
+interface Activity {
+  /** The node to report, if any. */
+  readonly node: Node | undefined;
+  readonly count: number;
+}
+
+/** Where a resource is active. Unclean nodes count only if the resource requires fencing. */
+function activityOf(resource: Resource): Activity {
+  const { node, all, clean } = whereActive(resource);
+  const fenced = resource.requires === 'fencing' || resource.requires === 'unfencing';
+  return { node, count: fenced ? all : clean };
+}
+
+/** The instances of a resource that are promoted, and the node of the last of them. */
+function promotedOf({ children }: Resource): Activity & { readonly instance: Resource | undefined } {
+  const promoted = children.filter((child) => currentRole(child) === Role.promoted);
+  const instance = promoted.at(-1);
+  const node = instance && whereActive(instance).node;
+  return { node, count: promoted.length, instance };
 }

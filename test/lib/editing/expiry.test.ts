@@ -1,6 +1,6 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { expiryRequests } from '../../../lib/editing/locations/expiry.js';
+import { expiryRequests } from '../../../lib/editing/locations/lifetime.js';
 import { cibWith } from '../../harness/cib.js';
 
 const END = Date.UTC(2026, 0, 1);

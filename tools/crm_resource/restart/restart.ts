@@ -2,20 +2,23 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { toSeconds } from '../../../cib/cluster/interval.js';
 import { bundleOf, cloneOf, isCollective, isGroup, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { HELD_SCORE, isHoldingBan } from '../../../cib/merge/holds.js';
+import { banIds } from '../../../cib/references/relocation.js';
 import { CibError } from '../../../cib/result/error.js';
+import { type Element, positionOf } from '../../../cib/xml/element.js';
 import {
   busyAmong,
+  type HoldMethod,
   type Phase,
   phaseTimeout,
   type RestartRequest,
   restartResources,
   WaitTimeout,
 } from '../../../lib/editing/live.js';
-import { endOf } from '../../../lib/editing/operations.js';
+import { constraintFor, endOf, locationsIn, type Preference } from '../../../lib/editing/operations.js';
 import type { ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
 import { isRunningOn } from '../why/why.js';
-import { byBan } from './ban.js';
 
 /**
  * `crm_resource --restart`.
@@ -81,6 +84,31 @@ function targetOf({ node, request, context }: ResourceJob, part: Resource): Rest
   const { promoted, lifetime } = request;
   const method = byBan({ resource: collective.id, node: node.name, until: endOf(lifetime, context.now()), promoted });
   return { ids: [collective.id], on: { node: node.name, method, promoted } };
+}
+
+/** Stops the instances of a clone or bundle on one node, by a ban that `crm resource clear` also removes. */
+function byBan(ban: Preference): HoldMethod {
+  const ids = banIds(ban.resource, ban.node);
+  const banIn = (cib: Element): Element | undefined => locationsIn(cib).find(({ id }) => id === ids.constraint);
+  const withBan = (cib: Element, constraint: Element | undefined): Element => {
+    const copy = cib.clone();
+    const old = banIn(copy);
+    const section = copy.child('configuration')?.child('constraints');
+    if (constraint) section?.insert(constraint.clone(), old ? positionOf(old) : section.children.length);
+    old?.remove();
+    return copy;
+  };
+  /** An existing constraint with the same id, such as a promoted-role ban, to restore afterwards. */
+  let replaced: Element | undefined;
+  return {
+    add(cib) {
+      replaced = isHoldingBan(banIn(cib)) ? undefined : banIn(cib);
+      return withBan(cib, constraintFor(cib, ban, ids, HELD_SCORE));
+    },
+    isInForce: (cib) => banIn(cib) !== undefined,
+    remove: (cib) => (isHoldingBan(banIn(cib)) ? withBan(cib, replaced) : cib),
+    remedy: () => `crm resource clear ${ban.resource}`,
+  };
 }
 
 /** Pacemaker lists the members of a group, but a clone or bundle as a whole. */

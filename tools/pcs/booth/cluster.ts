@@ -11,7 +11,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { freeId } from '../editing/nvset.js';
 import { checkedPrimitive, primitiveElement } from '../resource/primitive.js';
-import { remove } from '../resource/remove.js';
+import { remove } from '../resource/removal.js';
 import { localServices } from '../system/services.js';
 import { placeOf } from '../system/settings.js';
 import { installedName } from './configure.js';

@@ -17,7 +17,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
 import { reasonOf } from '../corosync/file.js';
-import { pushRemovalPolicy } from '../resource/stop-before-removal.js';
+import { pushRemovalPolicy } from '../resource/removal.js';
 import { verification } from '../status/cluster.js';
 import { verifyLevels } from '../stonith/levels.js';
 import { runTool } from '../system/tool.js';

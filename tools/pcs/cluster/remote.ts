@@ -14,8 +14,7 @@ import { parsePrimitive } from '../resource/create-words.js';
 import { checkedPrimitive, primitiveElement, setMeta } from '../resource/primitive.js';
 import { checkGuestConflicts, knownNodes } from '../resource/remote.js';
 import { checkResourcesStop, purgeNodes } from '../resource/remote-removal.js';
-import { checkStopped } from '../resource/removal.js';
-import { removalPolicy } from '../resource/stop-before-removal.js';
+import { checkStopped, removalPolicy } from '../resource/removal.js';
 import { checkNames, checkValue, type Options, PORT, TIME } from '../validation/checks.js';
 import { addressOf, prepareHost, releaseHosts, reportSkippedConflictCheck } from './remote-hosts.js';
 

@@ -8,9 +8,8 @@ import { freeId, sanitizeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
 import { idProblems } from '../output/messages.js';
 import { listed } from '../output/text.js';
-import { invalidScore, isScore } from '../validation/forms.js';
+import { invalidScore, isScore, warnIfInvalidPattern } from '../validation/forms.js';
 import { fullPair, STANDALONE_SCORE } from '../validation/ids.js';
-import { warnIfInvalidPattern } from '../validation/patterns.js';
 import { checkResource, parseTarget, type Target } from './resources.js';
 
 export const DISCOVERIES = ['always', 'exclusive', 'never'];

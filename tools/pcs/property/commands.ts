@@ -16,9 +16,8 @@ import type { Reports } from '../output/reports.js';
 import { byCharacters, indented, listed, pairText, plural, shellWord, sortedPairs } from '../output/text.js';
 import { skipEvaluation } from '../rules/data.js';
 import { checkProperties } from './check.js';
-import { definition } from './definition.js';
 import { OPTIONS, propertySet, propertySets, setProperties } from './edit.js';
-import { PROPERTIES, READ_ONLY } from './parameters.js';
+import { definition, PROPERTIES, READ_ONLY } from './parameters.js';
 
 async function changeProperties(context: PcsContext, changes: ReadonlyMap<string, string>): Promise<void> {
   const workspace = await context.workspace();

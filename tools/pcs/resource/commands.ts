@@ -18,7 +18,7 @@ import { cleanup, DEBUG_COMMANDS, refresh, restart } from './operate.js';
 import { OPERATIONS } from './operation-commands.js';
 import { relations } from './relations.js';
 import { RELOCATE } from './relocate.js';
-import { remove } from './remove.js';
+import { remove } from './removal.js';
 import { disableCommand, safeDisable } from './safe-disable.js';
 import { update } from './update.js';
 import { utilization } from './utilization.js';

@@ -1,15 +1,28 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
+import { CibError } from '../../../cib/result/error.js';
 import { resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { currentState, type Placement } from '../../../lib/editing/live.js';
-import { banLines, lifetimeLines, type Relocated, relocateAll } from '../../../lib/editing/operations.js';
+import { busyAmong, currentState, missedGoal, type Placement } from '../../../lib/editing/live.js';
+import {
+  banLines,
+  checkMove,
+  clearMove,
+  lifetimeLines,
+  type MoveObstacle,
+  MoveRefused,
+  NodeRequired,
+  type Relocated,
+  relocateAll,
+} from '../../../lib/editing/operations.js';
+import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError } from '../cli/errors.js';
-import { checkedWait } from '../cli/wait.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { checkedWait, reportGoals, waitSeconds, waitUntilIdle } from '../cli/wait.js';
 import { findElement, notFound, notOfType } from '../editing/elements.js';
+import { listed, plural } from '../output/text.js';
 import { cloneOrBundleOf, isClone, warnOfFenceDevices } from './find.js';
-import { constraintLeft, refuseRelocation } from './move-messages.js';
 import { knownNodes } from './remote.js';
 
 type Action = 'move' | 'ban' | 'clear';
@@ -167,6 +180,62 @@ export const move: PcsCommand = {
     if (id === undefined) throw new CommandLineError('must specify a resource to move');
     if (more.length > 0) throw new CommandLineError();
     await check(context, { id, node }, 'move');
-    await (await import('./move-and-clear.js')).moveAndClear(context, id, node);
+    await moveAndClear(context, id, node);
   },
 };
+
+/** @throws Refused on failure. If a check or the simulation fails, the CIB is unchanged. */
+async function moveAndClear(context: PcsContext, id: string, node: string | undefined): Promise<void> {
+  const { reports, world } = context;
+  const client = await context.cib();
+  const seconds = waitSeconds(context);
+  const strict = context.has('strict');
+  const move = { client, id, node, strict, promoted: context.has('promoted'), now: () => world.now() };
+  const checked = await checkMove(move, await currentState(client, world.now())).catch((error: unknown) => {
+    if (error instanceof MoveRefused) throw new Refused(obstacleText(error.obstacle, id, strict, error.others));
+    return refuseRelocation(error, 'move', id);
+  });
+  await context.write(checked);
+  if (context.copy) return reports.info('The constraint would be removed after the move');
+  reports.info(`Location constraint to move resource '${id}' has been created`);
+  const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
+  const hasMoved = (cluster: Cluster): boolean =>
+    !missedGoal(cluster, checked.goal) && busyAmong(cluster, [id]).length === 0;
+  const wait = (): Promise<Cluster> => waitUntilIdle(context, seconds, context.has('wait') ? undefined : hasMoved);
+  await withSignalCleanup(wait, warnOfLeftover).catch(async (error: unknown) => {
+    await warnOfLeftover();
+    throw error;
+  });
+  const removed = await clearMove(move, checked, context.write).catch((error: unknown) => {
+    if (!(error instanceof MoveRefused)) throw error;
+    throw new Refused(`${obstacleText(error.obstacle, id, strict)} ${constraintLeft(id, node)}`);
+  });
+  if (!removed) reports.error(obstacleText('not-moved', id, strict));
+  for (const constraint of removed ?? []) reports.info(`Removing constraint: ${constraint}`);
+  reports.info(`Location constraint created to move resource '${id}' has been removed`);
+  await reportGoals(context, await wait(), [checked.goal]);
+}
+
+const obstacleText = (obstacle: MoveObstacle, id: string, strict: boolean, others: readonly string[] = []): string =>
+  ({
+    unmanaged: `'${id}' is unmanaged`,
+    'not-running': `It is not possible to move resource '${id}' as it is not running at the moment, use 'pcs resource move-with-constraint' or 'pcs constraint location' commands instead`,
+    'affects-others': `Moving resource '${id}' affects ${plural(others, 'resource')}: ${listed(others)}`,
+    'not-moved': `Unable to move resource '${id}' using a location constraint. Current location of the resource may be affected by some other constraint.`,
+    'moves-back': `Unable to ensure that moved resource '${id}'${strict ? ' or other resources' : ''} will stay on the same node after a constraint used for moving it is removed.`,
+  })[obstacle];
+
+/** Rethrows a failure to plan a move, ban or clear with pcs's message. */
+function refuseRelocation(error: unknown, action: string, id: string): never {
+  if (!(error instanceof CibError)) throw error;
+  if (!(error instanceof NodeRequired)) {
+    throw new Refused([`cannot ${action} resource '${id}'`, error.message, ...error.details].join('\n'));
+  }
+  if (error.activeCount === 0) throw new Refused('You must specify a node when moving/banning a stopped resource');
+  throw new Refused(
+    `more than one instance of resource '${id}' is running, thus the resource cannot be ${action === 'ban' ? 'banned' : 'moved'}, please specify a node`,
+  );
+}
+
+const constraintLeft = (id: string, node: string | undefined): string =>
+  `The constraint to move the resource has not been removed from configuration. Consider removing it manually. Be aware that removing the constraint may cause resources to move to other nodes. Run 'pcs resource clear ${id}${node === undefined ? '' : ` ${node}`}' to remove the constraint.`;

@@ -2,12 +2,41 @@ import { RESOURCES } from '../../../cib/document/elements.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { areLastFenceDevices } from '../../../lib/editing/checks.js';
+import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
 import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { rejectDuplicates } from '../cli/words.js';
+import { finderIn } from '../editing/elements.js';
 import { type Removal, removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, listed, plural } from '../output/text.js';
 import { isFenceDevice } from '../stonith/find.js';
-import { primitivesIn } from './find.js';
-import { removalPolicy } from './stop-before-removal.js';
+import { primitivesIn, resourcesBy, warnOfFenceDevices } from './find.js';
+
+/** `pcs resource remove`: stops the resources first, so that they do not become orphans. */
+export async function remove(ids: readonly string[], context: PcsContext): Promise<void> {
+  if (!context.isAboutCluster && context.has('no-stop')) {
+    throw new CommandLineError("Only one of '--no-stop', '-f' can be used");
+  }
+  if (ids.length === 0) throw new CommandLineError();
+  rejectDuplicates(ids);
+  const { cib } = await context.workspace();
+  const find = finderIn(cib);
+  const unknown = ids.filter((id) => resourcesBy(find, [id]).length === 0);
+  if (unknown.length > 0) {
+    throw new CommandLineError(`Unable to find ${plural(unknown, 'resource')}: ${listed(unknown)}`);
+  }
+  warnOfFenceDevices(context, cib, ids, 'pcs stonith remove');
+  if (!context.isAboutCluster) {
+    context.warnOfUnchecked(
+      'Resources are not going to be stopped before deletion because the command does not run on a live cluster',
+    );
+  } else if (context.has('force') && !context.has('future') && !context.has('no-stop')) {
+    context.reports.deprecation(
+      "Using '--force' to skip resource stopping is deprecated and will be removed in a future release. Specify '--future' to switch to the future behavior and use '--no-stop' to skip resource stopping.",
+    );
+  } else if (!context.has('no-stop')) return removeResources(context, ids, { stopsFirst: true });
+  await removeResources(context, ids);
+}
 
 /**
  * Remove resources or fence devices with their dependants, and commit.
@@ -88,3 +117,17 @@ export async function checkStopped(context: PcsContext, ids: readonly string[], 
     `${plural(running, 'Resource')} ${listed(running)} ${plural(running, 'is')} not stopped, removing unstopped resources can lead to orphaned resources being present in the cluster.`,
   );
 }
+
+export const removalPolicy = (context: PcsContext): RemovalPolicy => ({
+  waiter: context.world,
+  force: context.has('force'),
+  leavesNoOrphan: true,
+  stopping: (ids) => context.reports.info(`Stopping ${plural(ids, 'resource')} ${listed(ids)}`),
+});
+
+/** As in upstream, a resource that does not stop is no reason to refuse a push. */
+export const pushRemovalPolicy = (context: PcsContext): RemovalPolicy => ({
+  ...removalPolicy(context),
+  leavesNoOrphan: false,
+  force: true,
+});

@@ -12,7 +12,7 @@ import { missingNode } from '../node/edit.js';
 import { alreadyExists, idProblems, missingOptions, wrongValue } from '../output/messages.js';
 import { listed } from '../output/text.js';
 import { findResources } from '../resource/find.js';
-import { warnIfInvalidPattern } from '../validation/patterns.js';
+import { warnIfInvalidPattern } from '../validation/forms.js';
 import { isInteger } from '../validation/values.js';
 import { isFenceDevice } from './find.js';
 import { levelCommands, levelLines, levelsData } from './topology.js';

@@ -1,4 +1,5 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
+import { posixPattern } from '../../../cib/posix/pattern.js';
 import { tryOrUndefined } from '../../../cib/result/error.js';
 import { parseDuration } from '../../../cib/time/duration.js';
 import type { Reports } from '../output/reports.js';
@@ -40,3 +41,10 @@ export function checkScore(reports: Reports, score: string | undefined): void {
 }
 
 export const invalidScore = (score: string): string => `invalid score '${score}', use integer or INFINITY or -INFINITY`;
+
+/** The schema accepts any text as a pattern, and an invalid one matches nothing. */
+export function warnIfInvalidPattern(reports: Reports, pattern: string | undefined): void {
+  if (pattern !== undefined && !posixPattern(pattern)) {
+    reports.warning(`Invalid pattern '${pattern}' matches nothing: expected a POSIX extended regular expression`);
+  }
+}

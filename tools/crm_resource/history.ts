@@ -1,6 +1,20 @@
-import { CibError } from '../../../cib/result/error.js';
-import { historyName, routeTo, unreachable } from '../../../lib/editing/operations.js';
-import type { ResourceJob } from '../job.js';
+import { CibError } from '../../cib/result/error.js';
+import { cleanup as cleanupOf, historyName, routeTo, unreachable } from '../../lib/editing/operations.js';
+import { type ClusterJob, operate, type ResourceJob } from './job.js';
+
+/** `--cleanup` and `--refresh`. */
+export function cleanup(job: ClusterJob): Promise<undefined> {
+  const { request, resource, node, cluster, client, context } = job;
+  const { command, operation, interval, force } = request;
+  const wanted = {
+    resources: resource && new Map([[request.resource ?? '', resource]]),
+    node,
+    force,
+    failures: command === 'refresh' ? undefined : { operation, interval },
+  };
+  const target = { backend: client.backend, daemons: context, shadow: context.env['CIB_shadow'] };
+  return operate(job, (cib, remarks) => cleanupOf({ cib, cluster }, wanted, target, remarks));
+}
 
 /** Inject a resource failure. On a CIB file or shadow copy this is a dry run. */
 export async function fail({ request, node, report, resource, context, client }: ResourceJob): Promise<undefined> {
