@@ -113,7 +113,7 @@ async function isRunning(
  * @param host the node that sends the request
  * @throws CibError `EIO`
  */
-export async function reload(context: SetupContext, host: Host): Promise<void> {
+async function reload(context: SetupContext, host: Host): Promise<void> {
   const runner = await context.runner();
   const { status, stdout, stderr } = await whileBusy(
     () => runner.run(host, ['corosync-cfgtool', '-R']),
