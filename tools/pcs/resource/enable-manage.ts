@@ -1,4 +1,4 @@
-import { within } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { offValue, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -64,7 +64,8 @@ export async function stageEnabled(
     for (const resource of all) {
       const parts = instancesNamed(cluster, resource.id ?? '').flatMap((instance) => [...within(instance)]);
       if (parts.length === 0) reports.error(notFound(resource.id ?? '', ...RESOURCES));
-      if (parts.some(({ managed }) => !managed)) reports.warning(`'${resource.id}' is unmanaged`);
+      const counted = parts.filter((part) => isPrimitive(part) || part.xml.id === resource.id);
+      if (counted.some(({ managed }) => !managed)) reports.warning(`'${resource.id}' is unmanaged`);
       setDisabled(editor, resource, !on);
     }
     reports.check();
