@@ -1,7 +1,17 @@
+/** Turns lines of pcs into edits of the configuration. */
+
+import { MASK } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
-import type { CibClient } from '../../lib/clients/cib/client.js';
-import { localDaemons } from '../../lib/command/daemons.js';
+import { isKnown } from '../../cib/schema/versions.js';
+import type { Element } from '../../cib/xml/element.js';
+import { configuredSecrets } from '../../lib/command/crm-conf.js';
+import { NO_DAEMONS } from '../../lib/command/daemons.js';
 import { quoteWords } from '../../lib/command/quote.js';
+import { validate } from '../../lib/editing/checks.js';
+import { restoreSecrets } from '../../lib/editing/edits.js';
+import { editedCopy } from '../../lib/editing/impact.js';
+import { maskedLine } from '../../lib/editing/objects.js';
+import { Configuration } from '../../lib/editing/workspace.js';
 import { ON_BEHALF } from '../../lib/pcsd/host.js';
 import { splitWords } from '../../shell/grammar/words.js';
 import { capture, type Embedder } from '../../tools/embedded.js';
@@ -38,47 +48,19 @@ export interface CommandOutput {
 }
 
 /**
- * Runs a `pcs` command on a CIB file. Commands that accept `-f` change nothing else.
- * @throws CibError with its messages if it fails, or `EPERM` if the web UI does not allow it
- */
-export async function runOn(file: string, words: readonly string[], now: () => number): Promise<CommandOutput> {
-  await assertAllowed(words).catch((error: unknown) => {
-    throw error instanceof CommandLineError ? new CibError('EINVAL', error.message) : error;
-  });
-  return run(['-f', file, ...words], undefined, now);
-}
-
-/**
- * Runs a `pcs` command on the cluster.
+ * Runs a `pcs` command that needs no cluster. Commands that accept `-f` change nothing but that file.
  * @throws CibError with its messages if it fails
  */
-export async function run(
-  words: readonly string[],
-  client: CibClient | undefined,
-  now: () => number,
-): Promise<CommandOutput> {
-  const env = { ...process.env, CIB_user: undefined, CIB_shadow: undefined, [ON_BEHALF]: 'true' };
-  const daemons = localDaemons(env, 'pcs');
-  // Some tools leave their connections open until the process exits.
-  const connections: { close(): unknown }[] = [];
-  const track = <Connection extends { close(): unknown }>(connection: Connection): Connection => {
-    connections.push(connection);
-    return connection;
-  };
+export async function run(words: readonly string[], now: () => number): Promise<CommandOutput> {
   const embedder: Embedder = {
-    ...daemons,
-    attributes: () => daemons.attributes().then(track),
-    controller: () => daemons.controller().then(track),
-    env,
+    ...NO_DAEMONS,
+    env: { ...process.env, CIB_user: undefined, CIB_shadow: undefined, [ON_BEHALF]: 'true' },
     now: () => new Date(now()),
-    async cib() {
-      if (client) return client;
-      throw new CibError('ENOTCONN');
-    },
+    cib: () => Promise.reject(new CibError('ENOTCONN')),
   };
   const { status, output, errorOutput } = await capture(embedder, (make, streams) =>
     runLine(NOUNS, words, make, streams, ({ text }) => `${text}\n`),
-  ).finally(() => Promise.all(connections.map((connection) => connection.close())));
+  );
   const errorLines = errorOutput
     .split('\n')
     .map((line) => line.trim())
@@ -87,6 +69,7 @@ export async function run(
   return { output, remarks: errorLines };
 }
 
+/** @throws CibError `EPERM` if the web UI does not allow the command, or CommandLineError */
 async function assertAllowed(words: readonly string[]): Promise<void> {
   const line = parseLine(translateLegacyLine(words) ?? words);
   const { command } = await routeOf(NOUNS, line.words);
@@ -96,4 +79,39 @@ async function assertAllowed(words: readonly string[]): Promise<void> {
   const isEditing = ALLOWED_NOUNS.has(line.words[0] ?? '') && (!command || command.options?.includes('f'));
   if (isEditing && options.every((name) => ALLOWED_OPTIONS.has(name))) return;
   throw new CibError('EPERM', `pcs ${quoteWords(words)}: not available in the web UI; run it on a node`);
+}
+
+/**
+ * A CIB after pcs has run these lines on it, and their output and warnings.
+ * @throws CibError if one fails
+ */
+export async function editedBy(
+  lines: readonly string[],
+  base: Element,
+  now: () => number,
+): Promise<{ cib: Element; remarks: string[] }> {
+  const remarks: string[] = [];
+  if (lines.length === 0) return { cib: base, remarks };
+  const secret = configuredSecrets();
+  const cib = await editedView(base, async (file) => {
+    for (const line of lines) {
+      const words = wordsOf(line);
+      await assertAllowed(words).catch((error: unknown) => {
+        throw error instanceof CommandLineError ? new CibError('EINVAL', error.message) : error;
+      });
+      const printed = await run(['-f', file, ...words], now);
+      const output = printed.output.split('\n').filter(Boolean);
+      remarks.push(...printed.remarks, ...output.map((each) => maskedLine(each, secret)));
+    }
+  });
+  // Forms send secrets back masked, possibly inside a longer value, so restore the originals.
+  if (lines.some((line) => MASK.test(line))) restoreSecrets(new Configuration(base), cib.child('configuration') ?? cib);
+  return { cib, remarks };
+}
+
+/** ACLs can hide an element that a visible one names. Such a view is invalid, so only the daemon can validate edits. */
+async function editedView(base: Element, edit: (file: string) => Promise<void>): Promise<Element> {
+  const schema = base.get('validate-with');
+  if (!isKnown(schema) || (await validate({ cib: base })).length === 0) return editedCopy(base, edit);
+  return (await editedCopy(base.clone().set('validate-with', 'none'), edit)).set('validate-with', schema);
 }

@@ -1,15 +1,27 @@
-/** Why a resource would not move. */
+/** A move that leaves no constraint, and why a resource would not move. */
 import { MOVE_PREFIX, movedResource } from '../../cib/references/relocation.js';
+import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
-import { sectionEntries } from '../../cib/view/view.js';
-import { type Element, equal } from '../../cib/xml/element.js';
+import { equal } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { foresee, instancesNamed, missedGoal, placementOf } from '../../lib/editing/live.js';
+import { quoteWords } from '../../lib/command/quote.js';
+import { foresee, instancesNamed, missedGoal, placementOf, waitForIdle } from '../../lib/editing/live.js';
+import {
+  type CheckedMove,
+  checkMove,
+  clearMove,
+  locationsIn,
+  MoveRefused,
+  relocateAll,
+  type State,
+} from '../../lib/editing/operations.js';
+import { Transaction } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { explain } from '../../lib/scheduler/explain/explain.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
+import { operationSettings, type Requester, waiterOf } from './review.js';
 
-const locationsIn = (cib: Element): Element[] => sectionEntries(cib, 'constraints', 'rsc_location');
+type Move = Parameters<typeof checkMove>[0];
 
 /** One text for each move that the edits ask for, but that would not happen. Both of their CIBs have the status. */
 export async function blockedMoves(client: CibClient, { base, cib }: Edits, now: number): Promise<string[]> {
@@ -33,11 +45,49 @@ export async function blockedMoves(client: CibClient, { base, cib }: Edits, now:
   });
 }
 
-/**
- * The pin and the bans that a passing move ends.
- * @param moved the CIB with the move's own constraint
- */
-export function endedRelocations(cib: Element, moved: Element, resource: string): string[] {
-  const kept = new Set(locationsIn(moved).flatMap((each) => (movedResource(each) === resource ? [] : each.id)));
-  return locationsIn(cib).flatMap(({ id }) => (id === undefined || kept.has(id) ? [] : id));
+/** The pin and the bans that a passing move ends. */
+export function endedRelocations({ base, cib }: Edits, resource: string): string[] {
+  const kept = new Set(locationsIn(cib).flatMap((each) => (movedResource(each) === resource ? [] : each.id)));
+  return locationsIn(base).flatMap(({ id }) => (id === undefined || kept.has(id) ? [] : id));
+}
+
+/** A move that only a lasting constraint can make. */
+export class NeedsConstraint extends CibError {
+  readonly line: string;
+
+  constructor(message: string, { id, node }: Move) {
+    super('EINVAL', message);
+    this.line = quoteWords(['resource', 'move-with-constraint', id, ...(node === undefined ? [] : [node])]);
+  }
+}
+
+const mayReturn = (id: string): string =>
+  `Unable to ensure that ${id} will stay on the same node after the constraint of its move is removed.`;
+
+/** @throws CibError with the reasons if it would not move, or NeedsConstraint */
+export async function startMove(move: Move, state: State): Promise<CheckedMove> {
+  const { client, id } = move;
+  return checkMove(move, state).catch(async (error: unknown) => {
+    if (!(error instanceof MoveRefused)) throw error;
+    const { cib } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
+    if (error.obstacle === 'moves-back') throw new NeedsConstraint(mayReturn(id), move);
+    if (error.obstacle === 'not-running') throw new NeedsConstraint(`${id} is not running.`, move);
+    const blocked = await blockedMoves(client, { base: state.cib, cib }, move.now().getTime());
+    throw new CibError('EINVAL', blocked.join('\n') || `Unable to move ${id}, because of other constraints.`);
+  });
+}
+
+/** Waits for the move, and removes its constraint. */
+export async function finishMove(move: Move, checked: CheckedMove, requester: Requester): Promise<void> {
+  const { client, id } = move;
+  const removed = await waitForIdle(client, waiterOf(requester))
+    .then(() =>
+      clearMove(move, checked, (edits) => new Transaction(client, edits, operationSettings(requester)).commit()),
+    )
+    .catch((error: unknown) => {
+      if (!(error instanceof CibError)) throw error;
+      const left = `The constraint stays until \`pcs resource clear ${id}\`.`;
+      throw new CibError(error.code, error instanceof MoveRefused ? mayReturn(id) : error.message, {}, [left]);
+    });
+  if (!removed) throw new CibError('EINVAL', `${id} did not move, and its constraint was removed.`);
 }

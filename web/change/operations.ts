@@ -1,13 +1,11 @@
-import { findResource } from '../../cib/cluster/find.js';
+/** The actions on the cluster that leave its configuration as it was. A transaction plans and commits each. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
-import { findNode } from '../../cib/cluster/nodes.js';
-import { unpack } from '../../cib/cluster/unpack.js';
+import { isRemoteNode } from '../../cib/cluster/model/relations.js';
 import { CibError } from '../../cib/result/error.js';
-import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { sectionEntries } from '../../cib/view/view.js';
-import { Element } from '../../cib/xml/element.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { requireVisibleRoot } from '../../lib/clients/cib/find.js';
 import { dryRunning } from '../../lib/clients/cib/forced.js';
 import {
   isSubjectToAcls,
@@ -16,117 +14,150 @@ import {
   writingAllStates,
   writingState,
 } from '../../lib/clients/cib/guard.js';
-import { PreviewClient } from '../../lib/clients/cib/preview.js';
-import { quoteWords } from '../../lib/command/quote.js';
-import { predict } from '../../lib/editing/impact.js';
-import { foresee, missedGoal, placementOf, restartImpact, unmanagedPart } from '../../lib/editing/live.js';
-import { errorOf, type Plan, planOfPreview } from '../../lib/editing/transaction.js';
-import { run, wordsOf } from './commands.js';
-import { blockedMoves, endedRelocations } from './moves.js';
-import { type ChangeRequest, isName, type OperationName } from './request.js';
-import { type Requester, settingsFor } from './review.js';
-
-type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
+import { withClient } from '../../lib/clients/with-client.js';
+import { localDaemons } from '../../lib/command/daemons.js';
+import type { Impact } from '../../lib/editing/impact.js';
+import { activeResources, restartResources, stateIn, unmanagedPart } from '../../lib/editing/live.js';
+import {
+  cleanup,
+  nodeNamedIn,
+  type Operation,
+  resourceNamed,
+  type State,
+  setTransient,
+} from '../../lib/editing/operations.js';
+import { changeBy, errorOf, Transaction } from '../../lib/editing/transaction.js';
+import { wordsOf } from './commands.js';
+import { endedRelocations, finishMove, startMove } from './moves.js';
+import { type ChangeRequest, isName, type OperationName, type OperationRequest } from './request.js';
+import { operationSettings, type Requester, waiterOf } from './review.js';
 
 /** The subject of a cleanup of all resources. */
 const ALL = '';
 
-/** A move that only a lasting constraint can make. */
-export class NeedsConstraint extends CibError {
-  constructor(
-    message: string,
-    readonly line: string,
-  ) {
-    super('EINVAL', message);
-  }
-}
+/** As in `pcs stonith fence`. */
+const FENCING_TIMEOUT_MS = 120_000;
 
-/** An action on the cluster that leaves its configuration as it was. */
-interface Operation {
-  /** The arguments of `pcs`. */
-  readonly words: readonly string[];
-  /** Only an operation that crm and pcs can preview has an id. */
-  plan(
-    client: LiveClient,
-    cib: Element,
-    requester: Requester,
-  ): Promise<
-    Partial<Pick<Plan, 'impact' | 'id'>> & { readonly remarks?: readonly string[]; readonly notes?: readonly string[] }
-  >;
-}
-
-const OPERATIONS: Readonly<Record<OperationName, (subject: string, node: string | undefined) => Operation>> = {
-  cleanup: (resource, node) => ({
-    words: [
-      'resource',
-      'cleanup',
-      ...(resource === ALL ? [] : [resource]),
-      ...(node === undefined ? [] : [`node=${node}`]),
-    ],
-    async plan(client, cib, requester) {
-      if (resource !== ALL) requireResource(await clusterOf(cib, requester), resource);
-      return (await rehearse(this.words, client, requester)).plan;
-    },
-  }),
-  move: (resource, node) => ({
-    words: ['resource', 'move', resource, ...(node === undefined ? [] : [node])],
-    async plan(client, cib, requester) {
-      const cluster = await clusterOf(cib, requester);
-      requireManaged(cluster, resource);
-      const lasting = ['resource', 'move-with-constraint', ...this.words.slice(2)];
-      const { cib: moved, plan } = await rehearse(lasting, client, requester);
-      const blocked = await blockedMoves(client, { base: cib, cib: moved }, requester.now());
-      if (blocked.length > 0) throw new CibError('EINVAL', blocked.join('\n'));
-      if (plan.refusal) throw errorOf(plan.refusal);
-      await run([...this.words, '--dry-run'], client, requester.now).catch(async (error: unknown) => {
-        const { cluster: settled } = await foresee(client, moved, requester.now());
-        const missed = missedGoal(settled, {
-          kind: 'move',
-          id: resource,
-          node,
-          before: placementOf(cluster, resource),
-        });
-        if (missed !== undefined || !(error instanceof CibError)) throw error;
-        throw new NeedsConstraint(error.message, quoteWords(lasting));
-      });
-      const remarks = ['A location constraint makes the move, and is then removed.'];
-      const notes = endedRelocations(cib, moved, resource).map((id) => `the move also deletes the constraint ${id}`);
-      return { ...plan, remarks, notes };
-    },
-  }),
-  fence: (node) => ({
-    words: ['stonith', 'fence', node],
-    async plan(client, cib, requester) {
-      const copy = cib.clone();
-      requestFencing(copy, findNode(await clusterOf(cib, requester), node)?.name ?? notFound(`node ${node}`));
-      const impact = await predict(cib, copy, requester.now(), await client.installedScheduler?.());
-      if (impact.effects.some(({ what }) => what.startsWith('Fence'))) return { impact };
-      // The fencer acts even if the scheduler would not, as when fencing is disabled.
-      const effects = [{ what: 'Fence', subject: node, interrupts: true, blocked: false }, ...impact.effects];
-      return {
-        impact: { unknown: 'the scheduler cannot simulate this fencing', ...impact, effects, interrupts: true },
-      };
-    },
-  }),
-  restart: (resource) => ({
-    words: ['resource', 'restart', resource],
-    async plan(client, cib, requester) {
-      requireManaged(await clusterOf(cib, requester), resource);
-      return { impact: await restartImpact(client, cib, [resource], new Date(requester.now())) };
-    },
-  }),
+type Prepared = Awaited<ReturnType<Operation>> & {
+  readonly notes?: readonly string[];
+  /** Runs after the commit. */
+  finish?(): Promise<void>;
+  /** What has gone wrong after the write, which a verdict explains better. */
+  readonly problems?: readonly string[];
 };
 
-/** Runs a pcs command on a copy of the CIB. */
-async function rehearse(
-  words: readonly string[],
+type Prepare = (state: State, request: OperationRequest, client: LiveClient, requester: Requester) => Promise<Prepared>;
+
+const OPERATIONS: Readonly<Record<OperationName, Prepare>> = {
+  async cleanup(state, { subject, node }, { backend }) {
+    const { cluster } = state;
+    const wanted = {
+      resources: subject === ALL ? undefined : new Map([[subject, resourceNamed(cluster, subject, 'anonymous')]]),
+      node: node === undefined ? undefined : nodeNamedIn(cluster, node),
+      force: false,
+      failures: {},
+    };
+    return cleanup(state, wanted, { backend, daemons: localDaemons(process.env, 'pcsd'), shadow: undefined }, []);
+  },
+  async move(state, { subject: id, node }, client, requester) {
+    requireManaged(state.cluster, id);
+    const move = { client, id, node, promoted: false, strict: false, now: () => new Date(requester.now()) };
+    const checked = await startMove(move, state);
+    const notes = endedRelocations(checked, id).map((each) => `the move also deletes the constraint ${each}`);
+    return { cib: checked.cib, notes, finish: () => finishMove(move, checked, requester) };
+  },
+  async fence({ cib, cluster }, { subject }) {
+    const node = nodeNamedIn(cluster, subject);
+    const target = { id: node.id, name: node.name, remote: isRemoteNode(node) };
+    // The attribute only shows the scheduler what the fencer will do.
+    const predicted = setTransient(cib, target, new Map([['terminate', 'true']]), undefined, []);
+    return { ...predicted, send: () => fence(node.name) };
+  },
+  async restart({ cib, cluster }, { subject: id }, client, requester) {
+    requireManaged(cluster, id);
+    if (!activeResources(cluster).has(id))
+      throw new CibError('ENXIO', `${id} is not running anywhere and so cannot be restarted`);
+    const texts: string[] = [];
+    const send = async (): Promise<void> => {
+      const { problems } = await restartResources(client, waiterOf(requester), { ids: [id], reviewed: cib });
+      texts.push(...problems.map(({ text }) => text));
+    };
+    return { cib, restarted: [id], send, problems: texts };
+  },
+};
+
+function requireManaged(cluster: Cluster, id: string): void {
+  resourceNamed(cluster, id, 'basename');
+  const part = unmanagedPart(cluster, id);
+  if (part === undefined) return;
+  const reason = cluster.options.maintenanceMode ? 'the cluster is in maintenance mode' : `${part} is unmanaged`;
+  throw new CibError('EAGAIN', `The cluster does not stop or start ${id} now: ${reason}.`);
+}
+
+async function fence(target: string): Promise<void> {
+  const { state, status, reason } = await withClient(localDaemons(process.env, 'pcs').fencer(), (fencer) =>
+    fencer.fence({ target, action: 'reboot', timeout: FENCING_TIMEOUT_MS }),
+  );
+  if (state !== 'success') throw new CibError('EINVAL', `unable to fence '${target}': ${reason ?? status}`);
+}
+
+async function prepare(
   client: LiveClient,
+  cib: Element,
+  request: OperationRequest,
   requester: Requester,
-): Promise<{ cib: Element; plan: Plan }> {
-  const settings = settingsFor(requester);
-  const copy = await PreviewClient.of(client, settings.now);
-  await run(words, copy, requester.now);
-  return { cib: copy.cib, plan: await planOfPreview(copy, { ...settings, removal: undefined }) };
+): Promise<Prepared> {
+  await checkOperation(client, requireVisibleRoot(cib), request);
+  return OPERATIONS[request.name](await stateIn(cib, client, new Date(requester.now())), request, client, requester);
+}
+
+/** Only an operation that crm can preview has an id. */
+export async function planOfOperation(
+  client: LiveClient,
+  request: OperationRequest,
+  requester: Requester,
+): Promise<{ impact: Impact | undefined; id?: string | undefined; notes: readonly string[] }> {
+  let notes: readonly string[] = [];
+  const change = await changeBy(client, async (cib) => {
+    const { send, ...prepared } = await prepare(client, cib, request, requester);
+    notes = prepared.notes ?? [];
+    // Only the CIB manager has a dry run.
+    return { ...prepared, send: send && (async () => {}) };
+  });
+  const { impact, id, refusal } = await new Transaction(client, change, operationSettings(requester)).plan();
+  if (refusal) throw errorOf(refusal);
+  return request.name === 'fence' ? { impact: withFencing(impact, request.subject), notes } : { impact, id, notes };
+}
+
+/**
+ * @returns the problems
+ * @throws PlanRefused with nothing changed
+ */
+export async function commitOperation(
+  client: LiveClient,
+  request: OperationRequest,
+  requester: Requester,
+  ifPlan: string | undefined,
+): Promise<readonly string[]> {
+  let prepared: Prepared | undefined;
+  const change = await changeBy(client, async (cib) => (prepared = await prepare(client, cib, request, requester)));
+  await new Transaction(client, change, { ...operationSettings(requester), ifPlan }).commit();
+  await prepared?.finish?.();
+  return prepared?.problems ?? [];
+}
+
+/** The fencer acts even if the scheduler would not, as when fencing is disabled. */
+function withFencing(impact: Impact | undefined, node: string): Impact {
+  if (impact?.effects.some(({ what }) => what.startsWith('Fence'))) return impact;
+  const effects = [{ what: 'Fence', subject: node, interrupts: true, blocked: false }, ...(impact?.effects ?? [])];
+  return { unknown: 'the scheduler cannot simulate this fencing', ...impact, effects, interrupts: true };
+}
+
+/** The arguments of `pcs` that do the same. */
+export function pcsWordsOf({ name, subject, node }: OperationRequest): string[] {
+  const words = [name === 'fence' ? 'stonith' : 'resource', name, ...(subject === ALL ? [] : [subject])];
+  if (node !== undefined && name === 'cleanup') return [...words, `node=${node}`];
+  return node !== undefined && name === 'move' ? [...words, node] : words;
 }
 
 /** A typed line that is one of the operations becomes that operation. */
@@ -149,40 +180,6 @@ export function withOperations(request: ChangeRequest): ChangeRequest {
   const resources = rest.filter((word) => !word.includes('='));
   const isPlain = nodes.length <= 1 && resources.length <= 1 && nodes.length + resources.length === rest.length;
   return isPlain ? operation('cleanup', resources[0], nodes[0]) : request;
-}
-
-const clusterOf = async (cib: Element, { now }: Requester): Promise<Cluster> =>
-  unpack((await upgradeConfigured(cib.clone())).root, { now: now() });
-
-export const operationOf = ({ name, subject, node }: OperationRequest): Operation => OPERATIONS[name](subject, node);
-
-function notFound(subject: string): never {
-  throw new CibError('ENXIO', `${subject} not found`);
-}
-
-/** A cloned primitive is found by its first instance. */
-const requireResource = (cluster: Cluster, id: string): Resource =>
-  findResource(cluster, id) ?? findResource(cluster, `${id}:0`) ?? notFound(`resource ${id}`);
-
-function requireManaged(cluster: Cluster, id: string): void {
-  requireResource(cluster, id);
-  const part = unmanagedPart(cluster, id);
-  if (part === undefined) return;
-  const reason = cluster.options.maintenanceMode ? 'the cluster is in maintenance mode' : `${part} is unmanaged`;
-  throw new CibError('EAGAIN', `The cluster does not stop or start ${id} now: ${reason}.`);
-}
-
-/** Sets the transient attribute `terminate`, which makes the scheduler fence the node. */
-function requestFencing(cib: Element, node: string): void {
-  const state = cib
-    .child('status')
-    ?.elements('node_state')
-    .find((each) => each.get('uname') === node);
-  const pair = new Element('nvpair', { id: 'terminate', name: 'terminate', value: 'true' });
-  const block = new Element('instance_attributes', { id: 'terminate-set' }, [pair]);
-  const attributes = state?.child('transient_attributes');
-  if (attributes) attributes.append(block);
-  else state?.append(new Element('transient_attributes', { id: state.id ?? '' }, [block]));
 }
 
 /**

@@ -5,23 +5,20 @@ import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { quoteWords } from '../../lib/command/quote.js';
 import { impactWarnings, sectionsOf } from '../../lib/editing/impact.js';
 import { readJournal, revisionOf, undoEdits } from '../../lib/editing/journal.js';
+import { PlanRefused } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import { readCib } from '../access.js';
-import { run } from './commands.js';
-import { editedBy } from './edits.js';
+import { editedBy } from './commands.js';
 import { refuseAclChanges } from './grant.js';
-import { blockedMoves } from './moves.js';
-import { checkOperation, NeedsConstraint, operationOf, withOperations } from './operations.js';
+import { blockedMoves, NeedsConstraint } from './moves.js';
+import { commitOperation, pcsWordsOf, planOfOperation, withOperations } from './operations.js';
 import type { PreviewedEdits, Previews } from './previews.js';
-import type { Applied, ChangeRequest, PlanView } from './request.js';
-import { type Restarter, restart } from './restart.js';
+import type { Applied, ChangeRequest, OperationRequest, PlanView } from './request.js';
 import { commitApproved, digestOf, PlanChanged, type Requester, review } from './review.js';
 import { shadowNameOf, UserShadow } from './shadow.js';
 
-type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
-
-export interface Planner extends Requester, Pick<Restarter, 'waiter'> {
+export interface Planner extends Requester {
   readonly previews: Previews;
   /** The user has pcsd's permission to change ACLs. */
   readonly mayGrant: boolean;
@@ -42,7 +39,7 @@ const EMPTY_PLAN = { remarks: [], changes: [], effects: [], interrupts: false, d
 /** @param user whose draft is meant */
 export function commandsOf(request: ChangeRequest, user?: string): string[] {
   if (request.kind === 'undo') return [`crm cib undo ${request.revision}`];
-  const lines = request.kind === 'operation' ? [quoteWords(operationOf(request).words)] : request.lines;
+  const lines = request.kind === 'operation' ? [quoteWords(pcsWordsOf(request))] : request.lines;
   return lines.length === 0 ? [`crm cib commit ${shadowNameOf(user)}`] : lines.map((line) => `pcs ${line}`);
 }
 
@@ -123,23 +120,18 @@ async function applyOperation(
   digest: string,
   planner: Planner & Required<Pick<Planner, 'follow'>>,
 ): Promise<Applied> {
-  let current: PlanView | undefined;
+  const current = await planOperation(client, request, planner);
+  if (current.digest !== digest) return { plan: current };
   let problems: readonly string[] = [];
-  const approve = async (): Promise<void> => {
-    current = await planOperation(client, request, planner);
-    if (current.digest !== digest) throw new PlanChanged();
-  };
-  const operate = async (): Promise<Written> => {
-    if (request.name === 'restart') problems = await restart(client, request.subject, planner, approve);
-    else await approve().then(() => run(operationOf(request).words, client, planner.now));
-    return { impact: current };
-  };
   try {
-    const { id } = await planner.follow(operate);
+    const { id } = await planner.follow(async () => {
+      problems = await commitOperation(client, request, planner, current.plan_id);
+      return { impact: current };
+    });
     if (id === undefined && problems.length > 0) throw new CibError('EINVAL', problems.join('\n'));
     return { revision: '', ...(id && { outcome: id }) };
   } catch (error) {
-    if (error instanceof PlanChanged && current) return { plan: current };
+    if (error instanceof PlanRefused) return { plan: await planOperation(client, request, planner) };
     throw error;
   }
 }
@@ -153,16 +145,14 @@ async function planDraft(client: LiveClient, draft: PreviewedEdits, planner: Pla
 }
 
 async function planOperation(client: LiveClient, request: OperationRequest, requester: Requester): Promise<PlanView> {
-  const cib = await readCib(client);
-  await checkOperation(client, cib, request);
-  const { impact, id, remarks = [], notes = [] } = await operationOf(request).plan(client, cib, requester);
+  const { impact, id, notes } = await planOfOperation(client, request, requester);
   return {
     ...EMPTY_PLAN,
     commands: commandsOf(request),
     ...impact,
     sections: impact ? sectionsOf(impact) : [],
     isOperation: true,
-    remarks,
+    remarks: request.name === 'move' ? ['A location constraint makes the move, and is then removed.'] : [],
     warnings: [...notes, ...(impact ? impactWarnings(impact) : [])],
     plan_id: id,
     digest: id ?? digestOf(impact?.effects),

@@ -18,7 +18,9 @@ export type ChangeRequest =
       readonly node?: string | undefined;
     };
 
-export const OPERATIONS = ['cleanup', 'restart', 'fence', 'move'] as const;
+export type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
+
+const OPERATIONS = ['cleanup', 'restart', 'fence', 'move'] as const;
 export type OperationName = (typeof OPERATIONS)[number];
 
 /** The preview of a change. */

@@ -5,8 +5,9 @@ import { CibError } from '../../cib/result/error.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
-import { defaultChecks, type Verification } from '../../lib/editing/checks.js';
+import { advisoryChecks, defaultChecks, type Verification } from '../../lib/editing/checks.js';
 import { type Impact, impactWarnings, sectionsOf } from '../../lib/editing/impact.js';
+import type { Waiter } from '../../lib/editing/live.js';
 import { errorOf, PlanRefused, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
@@ -25,6 +26,8 @@ export interface Requester {
   /** The user whose ACLs apply, if any do. */
   readonly user?: string | undefined;
   now(): number;
+  /** By default, it asks the daemons of this host. */
+  readonly waiter?: Waiter | undefined;
 }
 
 /** The cluster changed after the review, and with it the findings or the plan. */
@@ -36,13 +39,21 @@ export class PlanChanged extends CibError {
 
 export const digestOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
 
+export const waiterOf = ({ now, waiter }: Requester): Waiter =>
+  waiter ?? { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) };
+
 /** `applyChange` demands the user's consent to errors. */
-export const settingsFor = ({ user, now }: Requester): TransactionSettings => ({
+const settingsFor = ({ user, now }: Requester): TransactionSettings => ({
   acceptsErrors: true,
   checks: defaultChecks(process.env),
   env: { ...process.env, CIB_user: user },
   now: () => new Date(now()),
-  removal: { waiter: { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) } },
+  removal: { waiter: waiterOf({ now }) },
+});
+
+export const operationSettings = (requester: Requester): TransactionSettings => ({
+  ...settingsFor(requester),
+  checks: advisoryChecks(defaultChecks(process.env), undefined),
 });
 
 export const diffLinesOf = (changes: readonly PlannedChange[]): string[] => planText(changes).split('\n').slice(0, -1);

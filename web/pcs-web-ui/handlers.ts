@@ -98,7 +98,7 @@ export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(ex
       if (name === 'get_permissions') return json(permissionsFor(exchange.host));
       if (name === 'cluster_status') return json(await statusFor(services, exchange.host, user));
       if (name === 'get_cluster_properties_definition') {
-        return { ...json(null), body: (await run(['property', name], undefined, services.now)).output };
+        return { ...json(null), body: (await run(['property', name], services.now)).output };
       }
       return { status: 404, body: 'Use the built-in web UI at / for this action' };
     }),

@@ -264,7 +264,7 @@ t.test('the preview of an operation on a missing target is an error', async (t) 
   for (const name of ['cleanup', 'restart', 'fence'] as const)
     t.match(
       (await plan(client, { kind: 'operation', name, subject: 'gone' }, planner)).problem,
-      /gone not found/,
+      /'gone' not found/,
       name,
     );
   t.match((await plan(client, { kind: 'operation', name: 'fence', subject: 'N2' }, planner)).effects, [

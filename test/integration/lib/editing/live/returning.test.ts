@@ -216,7 +216,11 @@ t.test('the page follows a restart that fails, and refuses one whose plan has ch
   const cluster = await displaced({ resources: primitive('a') });
   const { client: restricted, waiter } = cluster.direct();
   // A user who may subscribe is not subject to ACLs.
-  const client = { ...restricted, subscribe: async () => () => {} };
+  const subscribe = async () => () => {};
+  // No trial is pending.
+  const call: typeof restricted.call = (request) =>
+    restricted.call(request.operation === 'trial' ? { operation: 'noop' } : request);
+  const client = { ...restricted, subscribe, call };
   const planner = { previews: new Previews(), now: () => waiter.now().getTime(), mayGrant: true, waiter };
   const follow = async (change: () => Promise<Written>) => ({ ...(await change()), id: 'followed' });
   const request = { kind: 'operation', name: 'restart', subject: 'a' } as const;
