@@ -91,14 +91,8 @@ const changeRoute = (
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
     const approval = { digest: String(digest), force: force === true };
     // The commands are recorded in the history.
-    return respond(
-      context,
-      commandsOf(request, context.as).join('; '),
-      (client) => use(client, request, approval, context),
-      {
-        request,
-      },
-    );
+    const command = commandsOf(request, context.as).join('; ');
+    return respond(context, command, (client) => use(client, request, approval, context), { request });
   },
 });
 

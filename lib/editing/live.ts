@@ -16,6 +16,6 @@ export { type Phase, phaseTimeout } from './live/phase-timeout.js';
 export { resourcesToStop } from './live/removed.js';
 export { lookup, type Match } from './live/resource-lookup.js';
 export { restartResources } from './live/restart.js';
-export { type RestartRequest, restartImpact } from './live/restart-plan.js';
-export { activeResources, currentState, instancesNamed, type Presence, stateIn, unmanagedPart } from './live/state.js';
+export type { RestartRequest } from './live/restart-plan.js';
+export { activeResources, currentState, instancesNamed, stateIn, unmanagedPart } from './live/state.js';
 export { NoDc, Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from './live/wait.js';

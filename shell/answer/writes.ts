@@ -1,12 +1,9 @@
 /** Finds out whether a line's own requests change the CIB. The version alone would count other clients' changes. */
-import { Cib } from '../../cib/document/cib.js';
+
 import { isSameConfiguration } from '../../cib/merge/configuration.js';
-import { perform } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
 import { endsTrial, isChange } from '../../cib/operations/table.js';
 import { ignoreCibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
-import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient, Reply } from '../../lib/clients/cib/client.js';
 import { mayBeInEffect } from '../../lib/clients/cib/unstored.js';
 import type { AnswerBuilder } from './answer.js';
@@ -26,23 +23,17 @@ async function write(answer: AnswerBuilder, client: CibClient, request: Request)
     throw error;
   });
   if (before && isSameVersion(before, reply)) return reply;
-  if (!before?.output || (await hasEffect(request, before.output))) answer.changed = true;
+  if (!before || (await hasEffect(client, request, before))) answer.changed = true;
   return reply;
 }
 
 const isSameVersion = ({ version: a }: Reply, { version: b }: Reply): boolean =>
   a.adminEpoch === b.adminEpoch && a.epoch === b.epoch && a.numUpdates === b.numUpdates;
 
-const statusText = (cib: Element): string =>
-  cib
-    .elements('status')
-    .map((each) => serialize(each))
-    .join('');
-
 /** Repeats an accepted request on a copy. If the copy refuses it, the new version has to count as its effect. */
-async function hasEffect(request: Request, before: Element): Promise<boolean> {
-  const copy = new Cib(before.clone());
-  const options = { ...request.options, noModificationTime: true };
-  const result = await perform(copy, { ...request, options }, { now: 0 }).catch(ignoreCibError);
-  return !result || !isSameConfiguration(before, copy.root) || statusText(before) !== statusText(copy.root);
+async function hasEffect(client: CibClient, request: Request, before: Reply): Promise<boolean> {
+  const { byRequest, changeBy } = await import('../../lib/editing/transaction.js');
+  const repeated = byRequest(request, () => new Date(0), true);
+  const edits = (await changeBy(client, repeated, [], before).catch(ignoreCibError))?.edits;
+  return !edits || edits.hasStatus || !isSameConfiguration(edits.base, edits.cib);
 }

@@ -1,14 +1,16 @@
 /** Describes whatever the words of `describe` select. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { isConstraint, resourcesOf } from '../../cib/references/constraints.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { unknownIdText } from '../../lib/command/suggest.js';
-import { NODE } from '../../lib/editing/objects.js';
+import { type ConfiguredObject, NODE } from '../../lib/editing/objects.js';
 import { Configuration } from '../../lib/editing/workspace.js';
-import { unpackWithConstraints } from '../../lib/scheduler/dependencies/dependencies.js';
-import { isSelector, objectsOf } from '../levels/selector.js';
-import { type Description, describe, type Subject } from './description.js';
-import { describeObject } from './objects.js';
+import { dependencyGraph, unpackWithConstraints } from '../../lib/scheduler/dependencies/dependencies.js';
+import { isSelector, objectsOf, resourceIds } from '../levels/selector.js';
+import { PLAIN } from '../syntax/paint.js';
+import { ConfigurationPrinter } from '../syntax/printer.js';
+import { type Description, describe, describeMembers, type Sources, type Subject, scoresOf } from './description.js';
 
 export interface Question {
   readonly words: readonly string[];
@@ -47,4 +49,32 @@ export function describeAll(present: Cluster, stored: Element, question: Questio
     throw new CibError('ENXIO', unknownIdText(isNode ? ['node'] : ['resource', 'node'], id, known));
   });
   return [...new Map(descriptions.map((each) => [`${each.kind} ${each.id}`, each])).values()];
+}
+
+/** The locations that a constraint gives rise to have its id, or that of one of its rules or sets. */
+const locationsOf = ({ locations }: Cluster, { element }: ConfiguredObject): Cluster['locations'] =>
+  locations.filter(({ id }) => element.some((part) => (part.id ?? part.get('id-ref')) === id));
+
+/** An object that is neither a resource nor a node, such as a constraint. */
+function describeObject(
+  configuration: Configuration,
+  object: ConfiguredObject,
+  { present, ruled, secret }: Sources,
+): Description {
+  const { id, kind, element } = object;
+  const definition = new ConfigurationPrinter(configuration.cib, secret).text(object, PLAIN);
+  if (!isConstraint(element)) return { ...describeMembers(id, kind.name, [], present), definition };
+  const locations = scoresOf(locationsOf(ruled, object));
+  const named = resourceIds(configuration, resourcesOf(element));
+  const members = element.has('rsc-pattern') ? locations.map(({ resource }) => resource) : named;
+  return {
+    ...describeMembers(id, kind.name, [...new Set(members)], present),
+    state: 'configured',
+    nodes: [],
+    promoted: [],
+    failures: [],
+    definition,
+    locations,
+    needs: dependencyGraph(ruled).dependencies.filter(({ source }) => source === id),
+  };
 }

@@ -39,10 +39,8 @@ export class ScriptCommits {
   /** A commit is planned only when another follows, because most scripts have one. */
   private last: Commit | undefined;
   private cib: Element;
-  private writes = 0;
-  private erasures = 0;
-  private restarts = 0;
-  private renamings = 0;
+  /** How much of the copy's records belongs to earlier commits. */
+  private seen = { writes: 0, erased: 0, restarted: 0, renamings: 0 };
 
   constructor(
     private readonly copy: PreviewClient,
@@ -64,28 +62,15 @@ export class ScriptCommits {
   /** Records the writes since the previous call as one commit, if there are any. */
   async record(place: string, { ifPlan, noInterrupt }: Safeguards): Promise<void> {
     const { writes, stops, renamings, erased, restarted } = this.copy;
-    if (writes === this.writes && erased.length === this.erasures && restarted.length === this.restarts) return;
+    const { seen } = this;
+    if (writes === seen.writes && erased.length === seen.erased && restarted.length === seen.restarted) return;
     await this.planLast();
     const cib = this.copy.cib.clone();
-    const renames = chainRenames(renamings.slice(this.renamings));
-    this.last = {
-      place,
-      ifPlan,
-      noInterrupt,
-      edits: {
-        base: this.cib,
-        cib,
-        stops,
-        renames,
-        erased: erased.slice(this.erasures),
-        restarted: restarted.slice(this.restarts),
-      },
-    };
+    const renames = chainRenames(renamings.slice(seen.renamings));
+    const actions = { erased: erased.slice(seen.erased), restarted: restarted.slice(seen.restarted) };
+    this.last = { place, ifPlan, noInterrupt, edits: { base: this.cib, cib, stops, renames, ...actions } };
     this.cib = cib;
-    this.writes = writes;
-    this.erasures = erased.length;
-    this.restarts = restarted.length;
-    this.renamings = renamings.length;
+    this.seen = { writes, erased: erased.length, restarted: restarted.length, renamings: renamings.length };
   }
 
   /** What the plan of the sum lacks. */

@@ -6,7 +6,6 @@ import { readValues, type Values } from '../../lib/command/ini-file.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
-import { validValues, withStandardNames } from './stored.js';
 import { PREFERENCES } from './table.js';
 
 /** The user's options. In order of precedence: the command line, the user's file, the system's file, the defaults. */
@@ -101,4 +100,31 @@ export class Preferences {
     const known = PREFERENCES.some((preference) => preference.name.startsWith(`${section}.`));
     throw new CibError('EINVAL', known ? `Setting invalid option ${name}` : `Setting invalid section ${section}`);
   }
+}
+
+const preferenceNamed = (given: string): Preference | undefined =>
+  PREFERENCES.find(({ name }) => name.toLowerCase() === given.toLowerCase());
+
+/** crmsh ignores the case of names, and saves OCF_1_1_SUPPORT in lower case. */
+const withStandardNames = (values: Values): Values =>
+  new Map([...values].map(([name, value]) => [preferenceNamed(name)?.name ?? name, value]));
+
+/** Programs and directories are not checked, because a shared file may name some that this host lacks. */
+const CHECKED_KINDS = ['boolean', 'choice', 'seconds'];
+
+function validValues(stored: Values, warn: (text: string) => void): Values {
+  const values = withStandardNames(stored);
+  for (const [name, value] of values) {
+    const preference = preferenceNamed(name);
+    if (!preference || !CHECKED_KINDS.includes(preference.kind)) continue;
+    try {
+      checkValue(preference, value.toLowerCase(), {});
+      values.set(name, value.toLowerCase());
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      warn(`crm.conf: ignoring ${name}: ${error.message}`);
+      values.delete(name);
+    }
+  }
+  return values;
 }

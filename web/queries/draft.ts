@@ -2,6 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { type PlannedChange, planOf } from '../../shell/plan/plan.js';
+import { textOf } from '../change/plan.js';
 import { shadowNameOf, UserShadow } from '../change/shadow.js';
 
 export interface DraftSummary {
@@ -23,6 +24,6 @@ export async function draftSummary(client: CibClient, user: string | undefined):
     return { name, changes: changes.map(({ change, kind, id, name = id }) => ({ change, kind, id: name })) };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    return { name, changes: [], problem: [error.message, ...error.details].join('\n') };
+    return { name, changes: [], problem: textOf(error) };
   }
 }
