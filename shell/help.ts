@@ -1,11 +1,13 @@
 import type { Option } from '../cib/options/option.js';
 import type { Environment } from '../lib/os/environment.js';
+import type { HELP_OUTPUT } from './answer/help.js';
+import type { ValueOf } from './answer/shape.js';
 import { optionsHelp } from './grammar/options.js';
 import { groupedByTask, HELP_LAYOUTS, type HelpLayout } from './help-groups.js';
 import { type Command, type Entry, isLevel, type Level } from './level.js';
 import { allEntries, entryOf, isNamed, visibleIn } from './lookup.js';
 import type { Paint } from './syntax/paint.js';
-import { TOPICS, type Topic } from './topics.js';
+import { TOPICS } from './topics.js';
 
 const WIDTH = 78;
 const SCREEN_WIDTH = 80;
@@ -13,39 +15,10 @@ const NAME_COLUMN = 18;
 /** In search results, a longer name gets a line of its own. */
 const MAX_NAME_COLUMN = 42;
 
-export type Help = CommandHelp | LevelHelp | (Topic & { readonly kind: 'topic' }) | TopicList | Matches;
-
-interface Named {
-  readonly name: string;
-  readonly summary: string;
-}
-
-interface CommandHelp extends Named {
-  readonly kind: 'command';
-  readonly help?: string;
-  readonly usage: string;
-  readonly aliases: readonly string[];
-  readonly examples: readonly string[];
-  readonly needsLive: boolean;
-}
-
-interface LevelHelp extends Named {
-  readonly kind: 'level';
-  readonly help: string;
-  readonly levels: readonly Named[];
-  readonly commands: readonly Named[];
-}
-
-interface TopicList {
-  readonly kind: 'topics';
-  readonly topics: readonly Named[];
-}
-
-/** Search results. Each name is a full command path. */
-interface Matches {
-  readonly kind: 'matches';
-  readonly matches: readonly Named[];
-}
+export type Help = ValueOf<typeof HELP_OUTPUT>;
+type CommandHelp = Extract<Help, { kind: 'command' }>;
+type LevelHelp = Extract<Help, { kind: 'level' }>;
+type Named = LevelHelp['commands'][number];
 
 /**
  * Help on a command, level or topic; by default on the current level. Any other subject is searched for in all levels.
@@ -208,7 +181,7 @@ function tasksText({ summary, help, levels, commands }: LevelHelp, layout: HelpL
   return `${[topic(summary), wrap(help), everyday, examples, ...others].join('\n\n')}\n`;
 }
 
-function matchesText({ matches }: Matches, paint: Paint): string {
+function matchesText({ matches }: Extract<Help, { kind: 'matches' }>, paint: Paint): string {
   const column = Math.min(MAX_NAME_COLUMN, Math.max(...matches.map(({ name }) => name.length)) + 2);
   const lines = matches.map(({ name, summary }) => {
     const folded = fold(summary, WIDTH - column - 2).replaceAll('\n', `\n  ${' '.repeat(column)}`);

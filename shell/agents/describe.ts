@@ -1,6 +1,6 @@
 import type { OptionList } from '../../cib/options/option.js';
 import type { AgentMetadata, Parameter } from '../../lib/agents/metadata.js';
-import { byName, flag, list, maybe, object, type Shape, text } from '../answer/shape.js';
+import { byName, flag, list, maybe, object, type Shape, text, type ValueOf } from '../answer/shape.js';
 
 /** Formats agent metadata for `ra info`. */
 
@@ -9,19 +9,9 @@ const TAB = '    ';
 const SKIPPED = ['meta-data', 'validate-all'];
 
 /** The data behind both the text and the structured output. */
-export interface AgentDescription {
-  /** For example `ocf:heartbeat:IPaddr2`. */
-  readonly name: string;
-  readonly short: string;
-  readonly long: string;
-  readonly parameters: readonly Parameter[];
-  readonly actions: readonly {
-    readonly name: string;
-    readonly advice: Readonly<Record<string, string>>;
-  }[];
-}
+export type AgentDescription = ValueOf<typeof AGENT_OUTPUT>;
 
-export const AGENT_OUTPUT: Shape = object({
+export const AGENT_OUTPUT = object({
   name: text('Agent name, with class and provider'),
   short: text('One line'),
   long: text('Paragraphs'),
@@ -42,7 +32,7 @@ export const AGENT_OUTPUT: Shape = object({
       values: list('value', text(), 'Allowed values, if enumerated'),
       short: text('One line'),
       long: text('Paragraphs'),
-    }),
+    }) as Shape<Parameter>,
   ),
   actions: list('action', object({ name: text(), advice: byName(text(), 'timeout, interval, depth, role') })),
 });

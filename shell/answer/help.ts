@@ -1,9 +1,9 @@
-import { either, flag, list, maybe, object, oneOf, type Shape, text } from './shape.js';
+import { either, flag, list, maybe, object, oneOf, text } from './shape.js';
 
-const NAMED: Shape = object({ name: text(), summary: text('One line') });
+const NAMED = object({ name: text(), summary: text('One line') });
 
 /** The shape of structured help. */
-export const HELP_OUTPUT: Shape = either(
+export const HELP_OUTPUT = either(
   object({
     kind: oneOf(['command']),
     name: text(),

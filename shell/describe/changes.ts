@@ -3,14 +3,9 @@ import { ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../lib/clients/cib/client.js';
 import { pastChanges, readJournal, revisionOf } from '../../lib/editing/journal.js';
+import type { Description } from './description.js';
 
-export interface RecentChange {
-  readonly revision: string;
-  readonly time: string;
-  readonly user: string;
-  readonly command: string;
-  readonly comment?: string | undefined;
-}
+export type RecentChange = NonNullable<Description['changes']>[number];
 
 const MAX_CHANGES = 3;
 /** Bounds the cost on a cluster with a long history. */

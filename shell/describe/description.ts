@@ -11,7 +11,7 @@ import { maskedValue } from '../../cib/options/secrets.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { type ResourceView, resourcesIn, sectionEntries } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
-import { type Dependency, dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.js';
+import { dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
 import { agentText } from '../../lib/status/primitive.js';
 import type { Row } from '../../lib/status/rows/columns.js';
@@ -19,45 +19,15 @@ import { familyOf, holdsOn } from '../../lib/status/rows/holds.js';
 import { needsIn } from '../../lib/status/rows/needs.js';
 import { failureRows, INTERNAL_ATTRIBUTE, nodeState } from '../../lib/status/rows/rows.js';
 import { conditionOf, nodeNames, primitivesIn, serviceRows, serviceState } from '../../lib/status/rows/services.js';
-import type { RecentChange } from './changes.js';
-import { type Level, levelsOfDevice, levelsOfNode } from './fencing.js';
-import { type EffectiveSetting, nodeSettings, resourceSettings, withOverrides } from './settings.js';
+import type { ValueOf } from '../answer/shape.js';
+import { levelsOfDevice, levelsOfNode } from './fencing.js';
+import { nodeSettings, resourceSettings, withOverrides } from './settings.js';
+import type { DESCRIPTION } from './shape.js';
 
-export interface NodeScore {
-  /** The constraint, or its rule. */
-  readonly id: string;
-  readonly resource: string;
-  readonly node: string;
-  readonly score: number;
-  readonly role?: string | undefined;
-}
+export type NodeScore = Description['locations'][number];
 
 /** `shape.ts` documents the fields. */
-export interface Description {
-  readonly id: string;
-  readonly kind: string;
-  readonly type?: string | undefined;
-  readonly parent?: string | undefined;
-  readonly description?: string | undefined;
-  readonly definition?: string;
-  readonly at?: string | undefined;
-  readonly state: string;
-  readonly dc?: boolean;
-  readonly nodes: readonly string[];
-  readonly promoted: readonly string[];
-  readonly holds: readonly string[];
-  readonly members: readonly { id: string; state: string }[];
-  readonly tags: readonly string[];
-  readonly settings: readonly EffectiveSetting[];
-  readonly locations: readonly NodeScore[];
-  readonly fencingLevels?: readonly Level[];
-  readonly needs: readonly Dependency[];
-  readonly indirectNeeds?: readonly string[];
-  readonly neededBy: readonly Dependency[];
-  readonly stopsWith: readonly { service: string; whole: boolean; resources: readonly string[] }[];
-  readonly failures: readonly Row<'failures'>[];
-  readonly changes?: readonly RecentChange[] | undefined;
-}
+export type Description = ValueOf<typeof DESCRIPTION>;
 
 export interface Subject {
   readonly id: string;

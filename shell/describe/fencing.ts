@@ -2,12 +2,9 @@
 import type { Element } from '../../cib/xml/element.js';
 import { attributeTest, levelsIn } from '../../lib/fencing/configuration.js';
 import { Topology, targetText } from '../../lib/fencing/topology.js';
+import type { Description } from './description.js';
 
-export interface Level {
-  readonly target: string;
-  readonly index: number;
-  readonly devices: readonly string[];
-}
+export type Level = NonNullable<Description['fencingLevels']>[number];
 
 export const levelsOfDevice = (cib: Element, ids: readonly string[]): Level[] =>
   levelsIn(cib)

@@ -12,20 +12,10 @@ import {
   settingsOf,
 } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { ORIGINS } from './shape.js';
+import type { ValueOf } from '../answer/shape.js';
+import type { SETTING } from './shape.js';
 
-export interface EffectiveSetting {
-  /** `params`, `meta`, `utilization`, `attributes`, or `op` with the action and its role. */
-  readonly section: string;
-  readonly name: string;
-  /** Null if only rules that do not apply give it a value. */
-  readonly value: string | null;
-  readonly origin: (typeof ORIGINS)[number];
-  readonly from?: string | undefined;
-  readonly rule?: string | undefined;
-  /** A rule gives it another value at other times or on other nodes. */
-  readonly varies: boolean;
-}
+export type EffectiveSetting = ValueOf<typeof SETTING>;
 
 export interface Reading extends Moment {
   readonly secret: RegExp | undefined;

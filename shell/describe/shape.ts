@@ -1,5 +1,7 @@
 /** The result of `describe`. */
 import { OBJECT_KINDS } from '../../lib/editing/objects.js';
+import type { Dependency } from '../../lib/scheduler/dependencies/dependencies.js';
+import type { Row } from '../../lib/status/rows/columns.js';
 import { flag, list, maybe, number, object, oneOf, orNull, type Shape, text } from '../answer/shape.js';
 import { tableShape } from '../levels/root/get.js';
 
@@ -29,9 +31,9 @@ const DEPENDENCY = object({
   role: maybe(text('The role or action of the needed resource')),
   dependentRole: maybe(text('The role or action of the dependent')),
   anyOf: maybe(flag('Another member of the set, or another instance, can take its place')),
-});
+}) as Shape<Dependency>;
 
-const SETTING = object({
+export const SETTING = object({
   section: text('params, meta, utilization, attributes, or op with the action'),
   name: text(),
   value: orNull(text('Null if no rule that sets it applies')),
@@ -41,7 +43,7 @@ const SETTING = object({
   varies: flag('It differs at other times or on other nodes'),
 });
 
-export const DESCRIPTION: Shape = object({
+export const DESCRIPTION = object({
   id: text(),
   kind: oneOf(['primitive', 'group', 'clone', 'bundle', 'node', 'tag', 'template', ...OTHER_KINDS]),
   type: maybe(text('The agent, or the type of the node')),
@@ -89,7 +91,7 @@ export const DESCRIPTION: Shape = object({
     object({ service: text(), whole: flag('All of its primitives'), resources: list('resource', text()) }),
     'What may stop with it, through any number of mandatory dependencies',
   ),
-  failures: tableShape('failures'),
+  failures: tableShape('failures') as Shape<readonly Row<'failures'>[]>,
   changes: maybe(
     list(
       'change',

@@ -2,30 +2,25 @@ import { maskedCopy } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { ConfiguredObject } from '../../lib/editing/objects.js';
 import { ELEMENTS, Elements } from '../answer/elements.js';
-import { list, object, type Shape, text } from '../answer/shape.js';
+import { list, object, type Shape, text, type ValueOf } from '../answer/shape.js';
 import type { ConfigurationPrinter } from '../syntax/printer.js';
 
 /** A configuration object in structured output. */
-export interface DescribedObject {
-  readonly id: string;
-  readonly kind: string;
-  /** In crm syntax, or in XML if that syntax cannot express it. */
-  readonly text: string;
-  readonly definition: Elements;
-}
+export type DescribedObject = ValueOf<typeof DESCRIBED_OBJECTS>[number];
 
 /** A configuration in structured output. */
 export interface DescribedConfiguration {
   readonly objects: readonly DescribedObject[];
 }
 
-export const DESCRIBED_OBJECTS: Shape = list(
+export const DESCRIBED_OBJECTS = list(
   'object',
   object({
     id: text(),
     kind: text('Command that defines the object; xml for a whole CIB'),
+    // In crm syntax, or in XML if that syntax cannot express it.
     text: text('The command'),
-    definition: { ...ELEMENTS, about: 'The CIB element, in the generic element format' },
+    definition: { ...ELEMENTS, about: 'The CIB element, in the generic element format' } as Shape<Elements>,
   }),
 );
 

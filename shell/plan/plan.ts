@@ -4,33 +4,22 @@ import { type Element, equal } from '../../cib/xml/element.js';
 import type { PastChange } from '../../lib/editing/journal.js';
 import { type ConfiguredObject, type ObjectChange, objectKey } from '../../lib/editing/objects.js';
 import { Diff, secretChangeText } from '../../lib/editing/transaction.js';
-import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
+import { list, maybe, object, oneOf, text, type ValueOf } from '../answer/shape.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { sameOrder } from './children.js';
 
 /** The planned change to one object. */
-export interface PlannedChange {
-  readonly change: 'create' | 'update' | 'delete';
-  readonly kind: string;
-  readonly id: string;
-  /** A node's name, since its id is usually a number. */
-  readonly name?: string | undefined;
-  /** Its former id. */
-  readonly renamedFrom?: string;
-  /** In crm syntax, or in XML if crm syntax cannot express it. */
-  readonly before?: string;
-  readonly after?: string;
-  /** The removed (`- …`) and added (`+ …`) lines, in order. */
-  readonly lines: readonly string[];
-}
+export type PlannedChange = ValueOf<typeof PLANNED_CHANGE>;
 
-export const PLANNED_CHANGE: Shape = object({
+export const PLANNED_CHANGE = object({
   change: oneOf(['create', 'update', 'delete']),
   kind: text('Object type'),
   id: text(),
+  // A node's id is usually a number.
   name: maybe(text('Name of a node')),
   renamedFrom: maybe(text('Former ID')),
+  // In crm syntax, or in XML if crm syntax cannot express it.
   before: maybe(text('Definition before the change')),
   after: maybe(text('Definition after the change')),
   lines: list('line', text(), 'Removed (-) and added (+) lines'),

@@ -1,26 +1,24 @@
 /** The output of a preview: the changes, then the actions. */
 
-import type { Impact } from '../../lib/editing/impact.js';
 import { type Diff, EMPTY_PLAN_ID, type Plan, planIdText } from '../../lib/editing/transaction.js';
-import { list, maybe, object, text } from '../answer/shape.js';
+import { list, maybe, object, text, type ValueOf } from '../answer/shape.js';
 import type { Command } from '../level.js';
 import { IMPACT_OUTPUT } from '../levels/configure/impact.js';
 import type { Session } from '../session.js';
 import { impactTextFor } from './impact-text.js';
-import { changesIn, PLANNED_CHANGE, type PlannedChange, planText } from './plan.js';
+import { changesIn, PLANNED_CHANGE, planText } from './plan.js';
 
-export interface Preview {
-  readonly changes: readonly PlannedChange[];
-  /** Removed and added lines of the status. */
-  readonly status?: readonly string[];
-  /** The new schema. */
-  readonly schema?: string;
-  /** The shadow copy that is changed instead of the cluster. */
-  readonly shadow?: string;
-  readonly impact?: Impact | undefined;
-  /** For `--if-plan`. */
-  readonly plan_id?: string | undefined;
-}
+export const PLAN_ID = maybe(text('For `crm --if-plan`: a digest of the change and its effects'));
+
+const OUTPUT = object({
+  changes: list('change', PLANNED_CHANGE),
+  status: maybe(list('line', text(), 'Removed (-) and added (+) lines of the status')),
+  schema: maybe(text('The new schema')),
+  shadow: maybe(text('The shadow copy that is changed instead of the cluster')),
+  impact: maybe(IMPACT_OUTPUT),
+  plan_id: PLAN_ID,
+});
+export type Preview = ValueOf<typeof OUTPUT>;
 
 /** @param known the changes, if the caller has listed them already */
 export async function previewOfDiff(diff: Diff | undefined, known?: Preview['changes']): Promise<Preview> {
@@ -45,20 +43,11 @@ function previewText({ changes, status = [], schema, shadow, impact }: Preview, 
   return diff + (impact ? impactTextFor(session, impact, shadow !== undefined) : '');
 }
 
-export const PLAN_ID = maybe(text('For `crm --if-plan`: a digest of the change and its effects'));
-
 /** Piped output has only the plan itself. */
 export const planIdNote = ({ plan_id: id }: Preview): string | undefined =>
   id === undefined || id === EMPTY_PLAN_ID ? undefined : planIdText(id, 'crm --if-plan');
 
 export const PREVIEW = {
-  output: object({
-    changes: list('change', PLANNED_CHANGE),
-    status: maybe(list('line', text(), 'Removed (-) and added (+) lines of the status')),
-    schema: maybe(text('The new schema')),
-    shadow: maybe(text('The shadow copy that is changed instead of the cluster')),
-    impact: maybe(IMPACT_OUTPUT),
-    plan_id: PLAN_ID,
-  }),
+  output: OUTPUT,
   render: { text: previewText, note: planIdNote },
 } satisfies Pick<Command<unknown, Preview>, 'output' | 'render'>;

@@ -18,7 +18,7 @@ import { TAG } from '../../../lib/editing/objects.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { isBounded } from '../../../lib/history/range.js';
 import { schemaSetBy } from '../../../lib/store/entry.js';
-import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
+import { list, maybe, object, oneOf, text, type ValueOf } from '../../answer/shape.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { loadTables } from '../../terminal/table.js';
@@ -27,40 +27,41 @@ import { isSelection, patternOf, withSelectedMembers } from '../selector.js';
 import { DEFAULT_COUNT, isSelected, SELECTION, type Selection } from './log-selection.js';
 import { logText } from './log-text.js';
 
-export interface LoggedObject {
-  readonly change: 'create' | 'update' | 'delete';
-  readonly kind: string;
-  readonly id: string;
-  /** A node's name, since its id is usually a number. */
-  readonly name?: string;
-  readonly renamedFrom?: string;
-}
+export type LoggedObject = NonNullable<LoggedChange['objects']>[number];
 
-export interface LoggedChange {
-  /** The resulting version: `admin_epoch.epoch.num_updates`. */
-  readonly revision: string;
-  /** ISO 8601, UTC. */
-  readonly time: string;
-  readonly user: string;
-  readonly unverifiedSudoUser?: string;
-  readonly client: string;
-  readonly command?: string;
-  /** The node on which the change was made. */
-  readonly node?: string;
-  readonly comment?: string;
-  readonly shadow?: string;
-  /** The schema that the change selected. */
-  readonly schema?: string;
-  readonly objects?: readonly LoggedObject[];
-  /** In the history of selected objects: the removed and added lines. */
-  readonly lines?: readonly string[];
-  /** Describes the changes next to this one that the node's history lacks. */
-  readonly gap?: string;
-  /** The deadline of a pending `commit confirm`: ISO 8601, UTC. */
-  readonly deadline?: string;
-  /** Why the rollback failed. Present until the failure is dismissed. */
-  readonly rollbackFailure?: string;
-}
+const LOG_OUTPUT = list(
+  'change',
+  object({
+    revision: text('Resulting CIB version'),
+    time: text('ISO 8601, UTC'),
+    user: text(),
+    unverifiedSudoUser: maybe(text('Caller of sudo, as the client reported it')),
+    client: text(),
+    command: maybe(text('Command line of the client')),
+    node: maybe(text('Node on which the change was made')),
+    comment: maybe(text()),
+    shadow: maybe(text('Shadow copy that was committed')),
+    schema: maybe(text('Schema that the change selected')),
+    objects: maybe(
+      list(
+        'object',
+        object({
+          change: oneOf(['create', 'update', 'delete']),
+          kind: text('Object type'),
+          id: text(),
+          name: maybe(text('Name of a node')),
+          renamedFrom: maybe(text('Former ID')),
+        }),
+        'Absent if the history cannot tell',
+      ),
+    ),
+    lines: maybe(list('line', text(), 'In the history of selected objects: removed (-) and added (+) lines')),
+    gap: maybe(text("The changes next to this one that the node's history lacks")),
+    deadline: maybe(text('When this unconfirmed commit is rolled back: ISO 8601, UTC')),
+    rollbackFailure: maybe(text('Why the rollback of this commit failed')),
+  }),
+);
+export type LoggedChange = ValueOf<typeof LOG_OUTPUT>[number];
 
 /**
  * The live CIB or its preview, since only the daemon keeps a journal.
@@ -187,37 +188,6 @@ export const LOG = command({
     const warnings = [...failures.map(failureText), ...(trial ? [trialText(trial, session.now().getTime())] : [])];
     return { value, messages: warnings.map((text) => ({ level: 'warning', text })) };
   },
-  output: list(
-    'change',
-    object({
-      revision: text('Resulting CIB version'),
-      time: text('ISO 8601, UTC'),
-      user: text(),
-      unverifiedSudoUser: maybe(text('Caller of sudo, as the client reported it')),
-      client: text(),
-      command: maybe(text('Command line of the client')),
-      node: maybe(text('Node on which the change was made')),
-      comment: maybe(text()),
-      shadow: maybe(text('Shadow copy that was committed')),
-      schema: maybe(text('Schema that the change selected')),
-      objects: maybe(
-        list(
-          'object',
-          object({
-            change: oneOf(['create', 'update', 'delete']),
-            kind: text('Object type'),
-            id: text(),
-            name: maybe(text('Name of a node')),
-            renamedFrom: maybe(text('Former ID')),
-          }),
-          'Absent if the history cannot tell',
-        ),
-      ),
-      lines: maybe(list('line', text(), 'In the history of selected objects: removed (-) and added (+) lines')),
-      gap: maybe(text("The changes next to this one that the node's history lacks")),
-      deadline: maybe(text('When this unconfirmed commit is rolled back: ISO 8601, UTC')),
-      rollbackFailure: maybe(text('Why the rollback of this commit failed')),
-    }),
-  ),
+  output: LOG_OUTPUT,
   render: { text: logText },
 });

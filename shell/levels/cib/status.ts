@@ -7,7 +7,7 @@ import { changesSince, revisionIn } from '../../../lib/editing/journal.js';
 import { changedObjects } from '../../../lib/editing/objects.js';
 import { Branch, ShadowStore } from '../../../lib/editing/shadow.js';
 import { Workspace } from '../../../lib/editing/workspace.js';
-import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
+import { list, maybe, object, oneOf, text, type ValueOf } from '../../answer/shape.js';
 import { shadowNames } from '../../complete/shadows.js';
 import { nothing, optional, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -18,18 +18,19 @@ import { secretNames } from '../secrets.js';
 import { editsOfCommit } from './present.js';
 import { readShadow, SHADOW, withCluster } from './shadow.js';
 
-interface Status {
-  readonly shadow: string;
-  readonly base?: string;
-  readonly committed?: string | undefined;
-  readonly author?: string | undefined;
-  readonly unverifiedSudoUser?: string | undefined;
-  readonly cluster: string;
-  readonly commit: 'merge' | 'replace';
-  readonly mine: readonly PlannedChange[];
-  readonly theirs: readonly PlannedChange[];
-  readonly conflicts: readonly string[];
-}
+const STATUS_OUTPUT = object({
+  shadow: text(),
+  base: maybe(text('Revision that the copy was made from or rebased on')),
+  committed: maybe(text("Revision of the copy's last commit since then; the base includes its edits")),
+  author: maybe(text('User who created or reset the copy, as the copy records it')),
+  unverifiedSudoUser: maybe(text('Caller of sudo, as the client reported it')),
+  cluster: text('Current revision of the cluster'),
+  commit: oneOf(['merge', 'replace'], 'What a plain commit does'),
+  mine: list('change', PLANNED_CHANGE, "The copy's changes; without a base, its differences from the cluster"),
+  theirs: list('change', PLANNED_CHANGE, "The cluster's changes since the base"),
+  conflicts: list('conflict', text()),
+});
+type Status = ValueOf<typeof STATUS_OUTPUT>;
 
 async function statusOf(session: Session, name: string | undefined): Promise<Status> {
   const shadow = await readShadow(session, name);
@@ -86,18 +87,7 @@ export const STATUS = command({
   effect: 'reads',
   grammar: optional(word(SHADOW)),
   run: async (name, session) => ({ value: await statusOf(session, name) }),
-  output: object({
-    shadow: text(),
-    base: maybe(text('Revision that the copy was made from or rebased on')),
-    committed: maybe(text("Revision of the copy's last commit since then; the base includes its edits")),
-    author: maybe(text('User who created or reset the copy, as the copy records it')),
-    unverifiedSudoUser: maybe(text('Caller of sudo, as the client reported it')),
-    cluster: text('Current revision of the cluster'),
-    commit: oneOf(['merge', 'replace'], 'What a plain commit does'),
-    mine: list('change', PLANNED_CHANGE, "The copy's changes; without a base, its differences from the cluster"),
-    theirs: list('change', PLANNED_CHANGE, "The cluster's changes since the base"),
-    conflicts: list('conflict', text()),
-  }),
+  output: STATUS_OUTPUT,
   render: { text: statusText },
 });
 

@@ -5,7 +5,7 @@ import { pushFile } from '../../../lib/hosts/copy.js';
 import { configurationFile } from '../../../lib/hosts/corosync/file.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { clusterNodes, otherNodes } from '../../../lib/hosts/members.js';
-import { flag, list, number, object, type Shape, text } from '../../answer/shape.js';
+import { flag, list, number, object, type Shape, text, type ValueOf } from '../../answer/shape.js';
 import { many, sequence, word } from '../../grammar/argument.js';
 import { FILE, free } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
@@ -15,12 +15,8 @@ import { NODE } from '../arguments.js';
 
 /** Commands and files on several nodes. */
 
-interface NodeRun {
-  readonly node: string;
-  readonly status: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
+const RUNS = list('run', object({ node: text(), status: number('Exit status'), stdout: text(), stderr: text() }));
+type NodeRun = ValueOf<typeof RUNS>[number];
 
 export const RUN: Command = command({
   name: 'run',
@@ -50,7 +46,7 @@ export const RUN: Command = command({
       failed: results.some((result) => !result.ok || result.value.status !== 0),
     };
   },
-  output: list('run', object({ node: text(), status: number('Exit status'), stdout: text(), stderr: text() })),
+  output: RUNS,
   render: {
     text: (runs: readonly NodeRun[]) =>
       runs

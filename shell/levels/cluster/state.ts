@@ -4,7 +4,7 @@ import { valuesAt } from '../../../lib/corosync/document.js';
 import { COMPONENTS } from '../../../lib/corosync/stack.js';
 import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { type ServiceState, servicesBy } from '../../../lib/os/processes/services.js';
-import { byName, maybe, object, text } from '../../answer/shape.js';
+import { byName, maybe, object, text, type ValueOf } from '../../answer/shape.js';
 import { nothing, optional } from '../../grammar/argument.js';
 import { duration } from '../../grammar/time.js';
 import { typed } from '../../grammar/value-type.js';
@@ -13,12 +13,12 @@ import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
 import { wholeCib } from '../schedule.js';
 
-interface ClusterState {
-  readonly name: string | undefined;
-  readonly services: Readonly<Record<string, ServiceState>>;
-  /** The output of `corosync-cfgtool -s`; absent if that fails. */
-  readonly links?: string;
-}
+const STATE_OUTPUT = object({
+  name: maybe(text('Cluster name, if configured')),
+  services: byName(object({ active: text(), sub: text(), enabled: text() }, 'State reported by systemd')),
+  links: maybe(text('Links of this node, as corosync-cfgtool prints them')),
+});
+type ClusterState = ValueOf<typeof STATE_OUTPUT>;
 
 function clusterName({ env }: Session): string | undefined {
   if (!existsSync(configurationFile(env))) return undefined;
@@ -43,11 +43,7 @@ export const STATUS: Command = command({
     };
     return { value };
   },
-  output: object({
-    name: maybe(text('Cluster name, if configured')),
-    services: byName(object({ active: text(), sub: text(), enabled: text() }, 'State reported by systemd')),
-    links: maybe(text('Links of this node, as corosync-cfgtool prints them')),
-  }),
+  output: STATE_OUTPUT,
   render: {
     text: ({ name, services, links }: ClusterState) =>
       linesText([

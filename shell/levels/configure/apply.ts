@@ -4,7 +4,7 @@ import { EXIT_CHANGES } from '../../../lib/editing/impact.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { EMPTY_PLAN_ID } from '../../../lib/editing/transaction.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { flag, list, maybe, object, text } from '../../answer/shape.js';
+import { flag, list, maybe, object, text, type ValueOf } from '../../answer/shape.js';
 import { commitNothing } from '../../change/commit.js';
 import { isAtPrompt } from '../../change/immediate.js';
 import { declare } from '../../change/options.js';
@@ -14,7 +14,7 @@ import { type ReviewOptions, testGateFor, transactionSettings } from '../../chan
 import { type CommandResult, command } from '../../level.js';
 import { impactTextFor } from '../../plan/impact-text.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
-import { PLAN_ID, type Preview, planIdNote } from '../../plan/preview.js';
+import { PLAN_ID, planIdNote } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
 import { unreplacedVariables } from '../../source/unreplaced.js';
@@ -27,13 +27,15 @@ import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf } from './load.js';
 import { refuseEmpty, unlessForced } from './statements.js';
 
-interface Applied extends Pick<Preview, 'changes' | 'impact' | 'plan_id'> {
-  /** What operators have stopped, moved, or put in standby or maintenance, and the files lack. */
-  readonly ended?: readonly string[];
-  readonly kept?: readonly string[];
-  /** The CIB was changed. */
-  readonly applied: boolean;
-}
+const APPLIED = object({
+  changes: list('change', PLANNED_CHANGE),
+  impact: maybe(IMPACT_OUTPUT),
+  plan_id: PLAN_ID,
+  ended: maybe(list('operation', text(), 'The stops, moves, standby and maintenance that the change ends')),
+  kept: maybe(list('operation', text(), 'Those that --keep-operations leaves in place')),
+  applied: flag('The CIB was changed'),
+});
+type Applied = ValueOf<typeof APPLIED>;
 
 type Request = Omit<Apply, 'snapshot'>;
 type Result = CommandResult<Applied>;
@@ -80,14 +82,7 @@ export const APPLY = command({
       session.dropWorkspace();
     }
   },
-  output: object({
-    changes: list('change', PLANNED_CHANGE),
-    impact: maybe(IMPACT_OUTPUT),
-    plan_id: PLAN_ID,
-    ended: maybe(list('operation', text(), 'The stops, moves, standby and maintenance that the change ends')),
-    kept: maybe(list('operation', text(), 'Those that --keep-operations leaves in place')),
-    applied: flag('The CIB was changed'),
-  }),
+  output: APPLIED,
   render: {
     note: planIdNote,
     text({ changes, impact, ended, kept, applied }: Applied, session) {

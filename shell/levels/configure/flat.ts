@@ -2,22 +2,17 @@
 import { Element } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, valuesOf } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { list, object, type Shape, text } from '../../answer/shape.js';
+import { list, object, text, type ValueOf } from '../../answer/shape.js';
 import type { Paint } from '../../syntax/paint.js';
 import { asWord, masked, pathOf } from './paths/text.js';
 
-export interface FlatValue {
-  readonly path: string;
-  readonly value: string;
-  readonly id: string;
-  readonly kind: string;
-}
+export type FlatValue = ValueOf<typeof FLAT_VALUES>[number];
 
 export interface FlatConfiguration {
   readonly values: readonly FlatValue[];
 }
 
-export const FLAT_VALUES: Shape = list(
+export const FLAT_VALUES = list(
   'value',
   object({
     path: text('As `set` takes it'),

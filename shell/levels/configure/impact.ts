@@ -1,5 +1,6 @@
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { findElements } from '../../../lib/clients/cib/find.js';
+import type { Impact } from '../../../lib/editing/impact.js';
 import type { Plan } from '../../../lib/editing/transaction.js';
 import { flag, list, maybe, number, object, oneOf, type Shape, text } from '../../answer/shape.js';
 import { checkSettings } from '../../change/settings.js';
@@ -26,7 +27,7 @@ export const EFFECT_OUTPUT: Shape = object({
 });
 
 /** The actions that a change would cause. */
-export const IMPACT_OUTPUT: Shape = object({
+export const IMPACT_OUTPUT = object({
   effects: list('effect', EFFECT_OUTPUT),
   interrupts: flag('A running resource is interrupted, or a node is fenced'),
   stalled: maybe(text('Why the transition cannot complete')),
@@ -68,7 +69,7 @@ export const IMPACT_OUTPUT: Shape = object({
     ),
   ),
   unknown: maybe(text('Why the impact is unknown or incomplete')),
-});
+}) as Shape<Impact>;
 
 export const IMPACT = command({
   name: 'impact',

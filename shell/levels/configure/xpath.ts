@@ -19,7 +19,7 @@ import {
   type XpathMatch,
 } from '../../../lib/editing/edits.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
+import { list, maybe, number, object, oneOf, text, type ValueOf } from '../../answer/shape.js';
 import { attributeNamesAt, completeXpath } from '../../complete/xpath.js';
 import { choice, type Grammar, word } from '../../grammar/argument.js';
 import { type Expectation, free } from '../../grammar/expectation.js';
@@ -39,11 +39,15 @@ interface XpathRequest {
   readonly xml?: string;
 }
 
-interface XpathResult {
-  readonly action: XpathRequest['action'];
-  readonly count: number;
-  readonly matches: readonly { readonly path: string; readonly text?: string }[];
-}
+const RESULT = object({
+  action: oneOf(ACTIONS),
+  count: number('Number of matches'),
+  matches: list(
+    'match',
+    object({ path: text(), text: maybe(text('show: the XML of an element, or the value of an attribute')) }),
+  ),
+});
+type XpathResult = ValueOf<typeof RESULT>;
 
 const EXPRESSION: Expectation = {
   title: '<xpath>',
@@ -127,14 +131,7 @@ export const XPATH = command({
       : changeMatches(session, workspace, request));
     return { value: { action, count: matches.length, matches } };
   },
-  output: object({
-    action: oneOf(ACTIONS),
-    count: number('Number of matches'),
-    matches: list(
-      'match',
-      object({ path: text(), text: maybe(text('show: the XML of an element, or the value of an attribute')) }),
-    ),
-  }),
+  output: RESULT,
   render: {
     text: ({ matches, count }: XpathResult, { console }) => {
       const blocks = matches.flatMap(({ path, text }) =>

@@ -3,7 +3,7 @@ import { parseCrmshTime } from '../../../lib/history/moment.js';
 import { numberOf } from '../../../lib/history/timeline/explorer.js';
 import { LIVE } from '../../../lib/history/timeline/report.js';
 import { stampText } from '../../../lib/history/timeline/time.js';
-import { flag, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
+import { flag, LINES, list, maybe, number, object, text, type ValueOf } from '../../answer/shape.js';
 import { choice, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE, orAnyName } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
@@ -62,6 +62,21 @@ export const LIMIT = command({
   },
 });
 
+const INFO_OUTPUT = object({
+  source: text('The report'),
+  created: text(),
+  creator: text(),
+  from: maybe(text('Timestamp from the logs')),
+  to: maybe(text('Timestamp from the logs')),
+  nodes: list('node', text()),
+  groups: list('group', text()),
+  clones: list('clone', text()),
+  resources: list('resource', text()),
+  transitions: list('transition', object({ number: number(), eventful: flag('The transition had actions') })),
+});
+/** A summary of the history source. */
+type Info = ValueOf<typeof INFO_OUTPUT>;
+
 export const INFO = command({
   name: 'info',
   summary: 'Show a summary of the history source',
@@ -92,34 +107,9 @@ export const INFO = command({
     };
     return { value };
   },
-  output: object({
-    source: text('The report'),
-    created: text(),
-    creator: text(),
-    from: maybe(text('Timestamp from the logs')),
-    to: maybe(text('Timestamp from the logs')),
-    nodes: list('node', text()),
-    groups: list('group', text()),
-    clones: list('clone', text()),
-    resources: list('resource', text()),
-    transitions: list('transition', object({ number: number(), eventful: flag('The transition had actions') })),
-  }),
+  output: INFO_OUTPUT,
   render: { text: infoText },
 });
-
-/** A summary of the history source. */
-interface Info {
-  readonly source: string;
-  readonly created: string;
-  readonly creator: string;
-  readonly from?: string;
-  readonly to?: string;
-  readonly nodes: readonly string[];
-  readonly groups: readonly string[];
-  readonly clones: readonly string[];
-  readonly resources: readonly string[];
-  readonly transitions: readonly { readonly number: number; readonly eventful: boolean }[];
-}
 
 const MAX_LISTED_TRANSITIONS = 20;
 

@@ -7,7 +7,18 @@ import { attributesOf, shortName, type Transition } from '../../../lib/history/t
 import { stampText } from '../../../lib/history/timeline/time.js';
 import { readText } from '../../../lib/os/fs/text.js';
 import { Elements } from '../../answer/elements.js';
-import { byName, either, LINES, list, maybe, number, object, text } from '../../answer/shape.js';
+import {
+  byName,
+  either,
+  LINES,
+  list,
+  maybe,
+  number,
+  object,
+  text,
+  type ValueOf,
+  type ValuesOf,
+} from '../../answer/shape.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
 import { many, nothing, word } from '../../grammar/argument.js';
 import { found } from '../../grammar/expectation.js';
@@ -25,15 +36,7 @@ import { explorerIn, explorerOf, hasSource } from './state.js';
 const tagsOf = ({ tags }: Transition): string => [...tags].sort().join(' ');
 
 /** A transition in command output. Times come from the logs: `2019-03-22 15:07:37`. */
-interface Summary {
-  readonly name: string;
-  readonly node: string;
-  /** The path of the saved scheduler input. */
-  readonly path: string;
-  readonly start: string;
-  readonly end?: string;
-  readonly tags: readonly string[];
-}
+type Summary = ValuesOf<typeof SUMMARY_FIELDS>;
 
 const summaryOf = ({ file, node, path, start, end, tags }: Transition): Summary => ({
   name: shortName(file),
@@ -91,7 +94,7 @@ export const PEINPUTS = command({
 
 /** Adds the author of the last change, as recorded in the input. */
 interface SummaryWithAuthor extends Summary {
-  readonly by?: { readonly client?: string; readonly user?: string; readonly origin?: string };
+  readonly by?: ValueOf<typeof AUTHOR>;
 }
 
 function inputsText(transitions: readonly SummaryWithAuthor[]): string {

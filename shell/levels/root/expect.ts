@@ -6,7 +6,7 @@ import {
   type ScenarioExpectation,
   type StateExpectation,
 } from '../../../lib/scenarios/scenario.js';
-import { flag, maybe, object, text } from '../../answer/shape.js';
+import { flag, maybe, object, text, type ValueOf } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
@@ -95,11 +95,12 @@ The language is that of \`test\`, without the expectations about events:
 
 A <node> is a name, \`node of <rsc>\`, \`all nodes\`, \`nodes with <name>=<value>\` or \`<node> and <node>\`. For a group, or a tag or pattern as the first <rsc>, every member must comply. An instance that is starting, stopping, failed or on a lost node is neither started nor stopped. Node states and failures are those of \`get\`, so a node in standby is not online. \`stopped\` and \`no failures\` wait for pending probes.`;
 
-interface Verdict {
-  readonly holds: boolean;
-  readonly problem?: string;
-  readonly why?: string | undefined;
-}
+const VERDICT = object({
+  holds: flag(),
+  problem: maybe(text('The actual state')),
+  why: maybe(text('The answer of `resource why`')),
+});
+type Verdict = ValueOf<typeof VERDICT>;
 
 export const EXPECT = command<Input, Verdict>({
   name: 'expect',
@@ -115,11 +116,7 @@ export const EXPECT = command<Input, Verdict>({
   ],
   effect: 'reads',
   grammar: GRAMMAR,
-  output: object({
-    holds: flag(),
-    problem: maybe(text('The actual state')),
-    why: maybe(text('The answer of `resource why`')),
-  }),
+  output: VERDICT,
   render: { text: () => '' },
   async run({ expectation, timeout }, session) {
     const { awaitExpectation } = await import('../../scenarios/await.js');

@@ -1,5 +1,5 @@
 import { CibError, fromFileError, onFile } from '../../../cib/result/error.js';
-import { flag, list, maybe, object, text } from '../../answer/shape.js';
+import { flag, list, maybe, object, text, type ValueOf } from '../../answer/shape.js';
 import { FILE } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
@@ -7,13 +7,15 @@ import { report } from '../../report.js';
 import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
 
-interface Formatted {
-  readonly file: string;
-  /** Its layout was not the standard one. */
-  readonly differs: boolean;
-  /** The result for standard input. */
-  readonly text?: string;
-}
+const FILES = list(
+  'file',
+  object({
+    file: text(),
+    differs: flag('The file was not formatted'),
+    text: maybe(text('The formatted text of standard input')),
+  }),
+);
+type Formatted = ValueOf<typeof FILES>[number];
 
 const OPTIONS = {
   check: { flags: ['--check'], summary: 'change nothing; exit with 1 if a file is not formatted' },
@@ -42,14 +44,7 @@ export const FMT = command({
     }
     return { value, failed: value.length < files.length || (options.check && value.some(({ differs }) => differs)) };
   },
-  output: list(
-    'file',
-    object({
-      file: text(),
-      differs: flag('The file was not formatted'),
-      text: maybe(text('The formatted text of standard input')),
-    }),
-  ),
+  output: FILES,
   render: {
     text: (files: readonly Formatted[]) =>
       files.map(({ file, differs, text }) => text ?? linesText(differs ? [file] : [])).join(''),

@@ -1,25 +1,30 @@
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
-import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
+import { list, maybe, object, oneOf, text, type ValueOf } from '../../answer/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText } from '../../result.js';
 import { type SbdState, sbdState } from './state.js';
 
 /** SBD on a node. */
-interface NodeSbd {
-  readonly node: string;
-  readonly active: string;
-  readonly enabled: string;
-  readonly since?: string;
-  /** The watchdog that sbd has open, if any. */
-  readonly watchdog?: { readonly device: string; readonly driver: string; readonly threshold: string };
-}
+type NodeSbd = Status['nodes'][number];
 
-interface Status {
-  readonly type: 'disk' | 'watchdog';
-  readonly devices: readonly string[];
-  readonly nodes: readonly NodeSbd[];
-}
+const STATUS_OUTPUT = object({
+  type: oneOf(['disk', 'watchdog']),
+  devices: list('device', text()),
+  nodes: list(
+    'node',
+    object({
+      node: text(),
+      active: text(),
+      enabled: text(),
+      since: maybe(text()),
+      watchdog: maybe(
+        object({ device: text(), driver: text(), threshold: text('Kernel watchdog timeout in seconds') }),
+      ),
+    }),
+  ),
+});
+type Status = ValueOf<typeof STATUS_OUTPUT>;
 
 const BUSY = /\[\d+\] (\/dev\/\S+)\nIdentity: Busy: .*sbd.*\nDriver: (.*)/;
 
@@ -44,22 +49,7 @@ export const STATUS = command({
   summary: 'Show the state of SBD on the nodes',
   effect: 'inspects',
   grammar: nothing,
-  output: object({
-    type: oneOf(['disk', 'watchdog']),
-    devices: list('device', text()),
-    nodes: list(
-      'node',
-      object({
-        node: text(),
-        active: text(),
-        enabled: text(),
-        since: maybe(text()),
-        watchdog: maybe(
-          object({ device: text(), driver: text(), threshold: text('Kernel watchdog timeout in seconds') }),
-        ),
-      }),
-    ),
-  }),
+  output: STATUS_OUTPUT,
   async run(_, session): Promise<CommandResult<Status>> {
     const state = await sbdState(session);
     const results = await onEach(state.nodes, (node) => nodeStatus(state, node));

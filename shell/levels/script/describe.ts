@@ -1,37 +1,32 @@
-import { flag, list, maybe, named, object, type Shape, text } from '../../answer/shape.js';
+import { flag, list, maybe, named, object, type Shape, text, type ValueOf } from '../../answer/shape.js';
 import { wrapParagraphs } from '../../cluster-scripts/format.js';
 import { isTemplate, type Parameter, type Script, type Step } from '../../cluster-scripts/model.js';
 import { COMMON } from '../../cluster-scripts/parameters.js';
 
+const PARAMETER = object({
+  name: text(),
+  shortdesc: text(),
+  longdesc: text(),
+  required: flag(),
+  unique: flag(),
+  advanced: maybe(flag('Advanced parameter')),
+  type: maybe(text('Allowed values')),
+  example: maybe({ kind: 'anything' }),
+  value: maybe({ kind: 'anything', about: 'Default value' }),
+});
 /** Script descriptions have the fields of crmsh's JSON. */
-export interface DescribedParameter {
-  readonly name: string;
-  readonly shortdesc: string;
-  readonly longdesc: string;
-  readonly required: boolean;
-  readonly unique: boolean;
-  readonly advanced?: boolean;
-  readonly type?: string;
-  readonly example?: unknown;
-  readonly value?: unknown;
-}
+export type DescribedParameter = ValueOf<typeof PARAMETER>;
 
 export interface DescribedStep {
-  readonly name?: string;
+  readonly name?: string | undefined;
   readonly shortdesc: string;
   readonly longdesc: string;
   readonly required: boolean;
-  readonly parameters?: readonly DescribedParameter[];
-  readonly steps?: readonly DescribedStep[];
+  readonly parameters?: readonly DescribedParameter[] | undefined;
+  readonly steps?: readonly DescribedStep[] | undefined;
 }
 
-export interface Description {
-  readonly name: string;
-  readonly category: string;
-  readonly shortdesc: string;
-  readonly longdesc: string;
-  readonly steps: readonly DescribedStep[];
-}
+export type Description = ValueOf<typeof DESCRIPTION>;
 
 export const describe = (script: Script): Description => ({
   name: script.name,
@@ -112,33 +107,18 @@ const commonText = (): string =>
     })
     .join('');
 
-const STEP: Shape = named('step', () =>
+const STEP: Shape<DescribedStep> = named('step', () =>
   object({
     name: maybe(text()),
     shortdesc: text(),
     longdesc: text(),
     required: flag(),
-    parameters: maybe(
-      list(
-        'parameter',
-        object({
-          name: text(),
-          shortdesc: text(),
-          longdesc: text(),
-          required: flag(),
-          unique: flag(),
-          advanced: maybe(flag('Advanced parameter')),
-          type: maybe(text('Allowed values')),
-          example: maybe({ kind: 'anything' }),
-          value: maybe({ kind: 'anything', about: 'Default value' }),
-        }),
-      ),
-    ),
+    parameters: maybe(list('parameter', PARAMETER)),
     steps: maybe(list('step', STEP)),
   }),
 );
 
-export const DESCRIPTION: Shape = object({
+export const DESCRIPTION = object({
   name: text(),
   category: text(),
   shortdesc: text(),

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { list, object, text } from '../../answer/shape.js';
+import { list, object, text, type ValueOf } from '../../answer/shape.js';
 import { checkSettings } from '../../change/settings.js';
 import { type Action, actionsOf, commandsOf } from '../../cluster-scripts/actions.js';
 import type { Script, UserValues } from '../../cluster-scripts/model.js';
@@ -9,13 +9,17 @@ import type { Session } from '../../session.js';
 import { SCRIPT_ARGUMENTS } from './arguments.js';
 import { catalogOf } from './catalog.js';
 
-interface PlannedAction {
-  readonly name: string;
-  readonly shortdesc: string;
-  readonly longdesc: string;
-  readonly text: string;
-  readonly nodes: string;
-}
+const ACTIONS = list(
+  'action',
+  object({
+    name: text('Action type'),
+    shortdesc: text(),
+    longdesc: text(),
+    text: text('Content that the action creates or uses'),
+    nodes: text('Target nodes; empty for the default'),
+  }),
+);
+type PlannedAction = ValueOf<typeof ACTIONS>[number];
 
 export const VERIFY = command({
   name: 'verify',
@@ -40,16 +44,7 @@ export const VERIFY = command({
       })),
     };
   },
-  output: list(
-    'action',
-    object({
-      name: text('Action type'),
-      shortdesc: text(),
-      longdesc: text(),
-      text: text('Content that the action creates or uses'),
-      nodes: text('Target nodes; empty for the default'),
-    }),
-  ),
+  output: ACTIONS,
   render: {
     text: (planned: readonly PlannedAction[]) =>
       planned.length === 0 ? 'OK (no actions)\n' : planned.map((action, at) => actionText(action, at + 1)).join(''),
