@@ -23,6 +23,8 @@ export interface Written {
   /** The edits as they were merged, and the version that they led to. */
   readonly edits?: Edits | undefined;
   readonly version?: Version | undefined;
+  /** The edits of an earlier commit of the same command, which the plan is about. */
+  readonly first?: Edits | undefined;
   /** The plan, if it has been calculated. */
   readonly impact?: Impact | undefined;
   readonly goals?: readonly Goal[] | undefined;
@@ -74,13 +76,15 @@ export async function expectationOf(
   judged: readonly Goal[],
   now: number,
 ): Promise<Expectation> {
-  const { edits } = written;
+  const { edits, first = edits } = written;
   const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
-  const change = !edits || edits.hasStatus ? edits : { ...edits, base: whole(edits.base), cib: whole(edits.cib) };
+  const withState = (some: Edits): Edits =>
+    some.hasStatus ? some : { ...some, base: whole(some.base), cib: whole(some.cib) };
+  const change = edits && withState(edits);
   const { epoch } = (await log.client.call({ operation: 'query', options: { noChildren: true } })).version;
   const before = await scheduleConfigured(log.before, now);
   const after = change ? await scheduleConfigured(change.cib, now) : before;
-  const impact = written.impact ?? (change && (await predictEdits(change, log.client, now)));
+  const impact = written.impact ?? (first && (await predictEdits(withState(first), log.client, now)));
   const planned = new Set(impact?.effects.flatMap(({ subject, blocked }) => (blocked ? [] : withoutInstance(subject))));
   // The command's own goals speak for their members.
   const requested = (written.goals ?? []).flatMap((goal) =>

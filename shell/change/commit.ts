@@ -45,6 +45,8 @@ function observing(session: Session, { backend }: CibClient, reviewer: Reviewer)
     if (reason) throw new CibError('ENOTSUP', refusal);
     return reviewer.planned?.(impact, edits);
   };
+  // A line that commits twice is judged by its first plan.
+  const { first = change.written?.edits } = change.written ?? {};
   return {
     ...reviewer,
     planned: isTrial ? plannedTrial : reviewer.planned,
@@ -53,8 +55,7 @@ function observing(session: Session, { backend }: CibClient, reviewer: Reviewer)
       await reviewer.approved?.(edits, impact);
       if (backend !== 'live' || !reportingOf(session)) return;
       await (await import('./log.js')).openLog(session);
-      // A line that commits twice is judged by its first plan.
-      change.written = { ...change.written, edits, impact: change.written?.version ? change.written.impact : impact };
+      change.written = { ...change.written, edits, ...(first ? { first } : { impact }) };
     },
     written(version) {
       if (backend === 'live') change.written = { ...change.written, version };

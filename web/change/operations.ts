@@ -119,10 +119,9 @@ export async function planOfOperation(
 ): Promise<{ impact: Impact | undefined; id?: string | undefined; notes: readonly string[] }> {
   let notes: readonly string[] = [];
   const change = await changeBy(client, async (cib) => {
-    const { send, ...prepared } = await prepare(client, cib, request, requester);
+    const prepared = await prepare(client, cib, request, requester);
     notes = prepared.notes ?? [];
-    // Only the CIB manager has a dry run.
-    return { ...prepared, send: send && (async () => {}) };
+    return prepared;
   });
   const { impact, id, refusal } = await new Transaction(client, change, operationSettings(requester)).plan();
   if (refusal) throw errorOf(refusal);

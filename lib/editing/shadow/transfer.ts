@@ -56,7 +56,12 @@ export async function replacementBy(shadow: Shadow, client: CibClient, isWhole =
     : { operation: 'replace', section: 'configuration', input: cib.child('configuration') };
   return {
     edits: replacing(current, cib),
-    direct: { version, send: (writer) => writer.call(request), again: () => replacementBy(shadow, client, isWhole) },
+    direct: {
+      version,
+      hasDryRun: true,
+      send: (writer) => writer.call(request),
+      again: () => replacementBy(shadow, client, isWhole),
+    },
     adapt: (settings) => ({
       ...settings,
       note: { ...settings.note, shadow: shadow.store.name },

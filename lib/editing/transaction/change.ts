@@ -16,6 +16,8 @@ import type { TransactionSettings } from './settings.js';
 export interface DirectWrite extends Pick<OperationEdits, 'send'> {
   /** That of the edits' base. */
   readonly version: Version;
+  /** `send` only makes requests of the client that it is given, so a plan can test it. */
+  readonly hasDryRun?: boolean;
   /** The same change, of the CIB as it is now. */
   again(): Promise<DirectChange>;
 }

@@ -67,6 +67,8 @@ export class Execution {
 
   private async send({ edits, direct }: DirectChange): Promise<Version | undefined> {
     const { client, settings } = this;
+    const send = this.isPlan && !direct.hasDryRun ? undefined : direct.send;
+    if (this.isPlan && !send && edits.hasStatus) return undefined;
     let latest = direct.version;
     const writer = withCall(client, async (request) => {
       if (!isChange(request.operation)) return client.call(request);
@@ -80,7 +82,7 @@ export class Execution {
     const current = { cib: edits.base, version: direct.version };
     const patch = () =>
       edits.hasStatus ? writeEdits(writer, edits) : writeOver(writer, current, { cib: edits.cib, renames: [] }, {});
-    const result = await (direct.send ?? patch)(writer);
+    const result = await (send ?? patch)(writer);
     this.changesStatus = typeof result === 'boolean' ? result : edits.hasStatus === true;
     return latest.epoch === direct.version.epoch ? undefined : latest;
   }

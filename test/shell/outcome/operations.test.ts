@@ -1,4 +1,5 @@
 import t from 'tap';
+import { changeBy, Transaction } from '../../../lib/editing/transaction.js';
 import { clusterBench } from '../levels/cluster.js';
 import { shop } from './cluster.js';
 
@@ -60,5 +61,15 @@ t.test('on and off after a node mean the same as the verbs', async (t) => {
       return states;
     };
     t.same(await statesAfter(begin, end), await statesAfter(plainBegin, plainEnd));
+  }
+});
+
+t.test('the plan of an operation does not act', async (t) => {
+  const { client, waiter } = shop(t).direct();
+  const send = async () => t.fail('sent');
+  for (const restarted of [[], ['db']]) {
+    const change = await changeBy(client, (cib) => ({ cib, restarted, send }));
+    const { refusal } = await new Transaction(client, change, { now: waiter.now, checks: 'none' }).plan();
+    t.equal(refusal, undefined);
   }
 });

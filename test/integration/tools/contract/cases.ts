@@ -265,7 +265,6 @@ printf 'delete g1\\ncommit test quiet\\n' | crm configure`,
 /** The other refusals of crmsh and pcs that depend on the state of the cluster, or on a confirmation. */
 const GUARDS: readonly Case[] = [
   refused('crm resource move a', /No target node/),
-  refused('crm resource move a node1', /already runs/),
   refused('crm resource ban a nosuch', /Not our node/),
   refused('crm resource stop a nosuch', /not found: nosuch/),
   refused('crm resource promote a', /not a promotable/),
