@@ -113,8 +113,6 @@ export class SteppedCluster {
   async run(line: string, { user, step, prompter, env = {} }: Caller = {}): Promise<Outcome> {
     const [program = '', ...args] = line.split(' ');
     const client = this.client(async (request) => {
-      // No commit waits for its confirmation.
-      if (request.operation === 'trial') return this.call({ operation: 'noop' });
       await step?.('request');
       return this.call({ ...request, origin: { user: user ?? 'root', groups: [], client: program } });
     });
@@ -186,7 +184,8 @@ export class SteppedCluster {
     return {
       backend: 'live',
       location: 'stepped',
-      call,
+      // No commit waits for its confirmation.
+      call: (request) => (request.operation === 'trial' ? this.call({ operation: 'noop' }) : call(request)),
       queryText: async (request) => serialize((await call(request)).output as Element),
       subscribe: () => Promise.reject(new CibError('EACCES')),
       history: async () => [],

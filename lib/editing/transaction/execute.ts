@@ -48,9 +48,9 @@ export class Execution {
     if (settings.confirmWithin !== undefined) await admitTrial(client);
     // A request would also overwrite what others write after the review.
     const mustMerge = async (): Promise<boolean | undefined> =>
-      (this.review.isGuarded && !raisesVersion(edits) && !isUnchanged(edits)) ||
+      (this.review.isGuarded && !edits.hasStatus && !raisesVersion(edits) && !isUnchanged(edits)) ||
       (settings.removal && needsStop(client, edits, settings.removal));
-    if (!direct || (isUsable(edits) && !edits.hasStatus && (await mustMerge()))) return this.mergeAndWrite(edits);
+    if (!direct || (isUsable(edits) && (await mustMerge()))) return this.mergeAndWrite(edits);
     let first: DirectChange | undefined = { ...change, direct };
     const read = async (): Promise<DirectChange & { version: Version }> => {
       const current = first ?? (await direct.again());

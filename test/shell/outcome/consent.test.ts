@@ -90,3 +90,14 @@ t.test('a commit asks again after a change of the status alone', async (t) => {
   t.equal(questions.length, 2);
   t.match(output, /Restart +other/);
 });
+
+t.test('a user who may not read the status can still make a change at the prompt', async (t) => {
+  const cluster = await after(
+    t,
+    'configure role editor write xpath:/cib/configuration',
+    'configure acl_target joe editor',
+  );
+  const prompter = async () => 'y';
+  for (const line of ['resource stop other', 'node attribute n1 set rack 1', 'node standby n2', 'maintenance on'])
+    t.match(await cluster.run(`crm ${line}`, { prompter, user: 'joe' }), { status: 0 }, line);
+});
