@@ -1,3 +1,4 @@
+import { CONSENT_BREAKS } from './consent-breaks.js';
 import { IN_FLIGHT_BREAKS } from './in-flight-breaks.js';
 
 /** A replacement in a compiled file. */
@@ -11,7 +12,7 @@ export interface Edit {
 export interface Break extends Edit {
   readonly name: string;
   /** Which simulation finds it. */
-  readonly story: 'engine' | 'cib' | 'operator' | 'replication' | 'stack' | 'stack without fencing';
+  readonly story: 'engine' | 'cib' | 'consent' | 'operator' | 'replication' | 'stack' | 'stack without fencing';
   /** The scripted scenario that finds it. */
   readonly scenario?: string;
   /** Further edits, where a fix has several parts. */
@@ -1351,5 +1352,6 @@ export const BREAKS: readonly Break[] = [
     violation: /all answer/,
     seed: 208,
   },
+  ...CONSENT_BREAKS,
   ...IN_FLIGHT_BREAKS,
 ];

@@ -45,6 +45,10 @@ async function playerOf({ story, scenario }: Break, query: string): Promise<(see
       if (seed === 1) exploreReplication(QUICK_STRIDE);
     };
   }
+  if (story === 'consent') {
+    const { judgeConsent }: typeof import('./stack/consent.js') = await import(`./stack/consent.js${query}`);
+    return async (seed) => void (await judgeConsent(seed));
+  }
   if (story === 'operator') {
     const { OperatorStory }: Operators = await import(`./cib-operator-story.js${query}`);
     return (seed) => new OperatorStory(seed).play();

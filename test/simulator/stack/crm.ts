@@ -11,6 +11,7 @@ import { controllerOver } from '../../../lib/clients/controller/controller.js';
 import type { Daemons } from '../../../lib/command/daemons.js';
 import { withoutSignalHandlers } from '../../../lib/os/before-signal.js';
 import type { ShellOptions } from '../../../shell/session.js';
+import type { Editor } from '../../../shell/terminal/editor/editor.js';
 import { bench } from '../../shell/harness.js';
 import { EPOCH_MS } from '../host.js';
 import type { Machine } from './machine.js';
@@ -26,6 +27,7 @@ export class Program {
   /** Called when it has sent a request to the CIB manager. */
   onRequest = (_request: Request): void => {};
   private waiting = 0;
+  private onClose = (): void => {};
 
   constructor(
     private readonly site: Site,
@@ -55,6 +57,7 @@ export class Program {
       queryText: (request) => this.awaited(() => client.queryText(request)),
       history: (...args) => this.awaited(() => client.history(...args)),
       subscribe: (...args) => this.awaited(() => client.subscribe(...args)),
+      close: () => client.close().finally(() => this.onClose()),
     };
   };
 
@@ -87,6 +90,38 @@ export class Program {
       this.isDone = true;
     });
     return JSON.parse(stdout());
+  }
+
+  /**
+   * Types lines at the prompt of a terminal.
+   * @param answer gets what was printed since the last question; time may pass until it resolves
+   * @returns whether all lines have succeeded, and what was printed after the last question
+   */
+  async prompt(home: string, lines: readonly string[], answer: (shown: string) => Promise<boolean>) {
+    const { cib, sleep, daemons } = this;
+    const { session, run, output } = bench(home, {
+      outside: { cib, sleep, daemons, currentDc: async () => this.site.dc?.node.name },
+      env: { CIB_file: '', METRONOME_DIR: home },
+      clock: this.now,
+      rows: 1000,
+      options: { settings: [['core.check_frequency', 'never']] },
+    });
+    session.prompter = (question) => this.awaited(async () => ((await answer(output() + question)) ? 'y' : 'n'));
+    const editor: Pick<Editor, 'closing' | 'announce' | 'unlessTyping'> = {
+      closing: new AbortController().signal,
+      announce: (line) => session.console.out(`${line}\n`),
+      // The prompt would return after five seconds of real time. This user waits until crm has closed its log.
+      async unlessTyping(work) {
+        const end = await work;
+        if (end === 'timeout') await new Promise<void>((resolve) => (this.onClose = resolve));
+        return undefined;
+      },
+    };
+    session.editor = editor as Editor;
+    const ok = await withoutSignalHandlers(() => run(...lines)).finally(() => {
+      this.isDone = true;
+    });
+    return { ok, printed: output() };
   }
 
   /** A process that was killed sends nothing more. */

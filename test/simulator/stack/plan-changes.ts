@@ -1,8 +1,10 @@
-/** Random clusters of a usual shape, and changes of them, for `plans.ts`. */
+/** Random clusters of a usual shape, and changes of them, for `plans.ts` and `consent.ts`. */
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import { meta, pairs, primitive } from '../../harness/cib.js';
 import type { Random } from '../random.js';
+import type { Site } from './site.js';
 
 export interface Change {
   readonly name: string;
@@ -15,13 +17,33 @@ export const NODES = ['node1', 'node2', 'node3'];
 export const GROUPS = ['g', 'h', 'k'];
 const REFERENCES = ['id', 'rsc', 'with-rsc', 'first', 'then'];
 
+const SCORES: Readonly<Record<string, string | undefined>> = {
+  start: '5',
+  demote: '5',
+  promote: '10',
+  stop: undefined,
+};
+
+/** The database's agent sets its promotion score after each action. */
+export function letDatabaseSetScores(site: Site): void {
+  site.reality.onEnd((node, { resource, action }) => {
+    if (!resource.startsWith('db') || !(action in SCORES)) return;
+    const machine = site.machineOf(node);
+    void machine
+      ?.connect(machine.system, 'attributes', 'crm_attribute')
+      .then((connection) =>
+        attributesOver(connection).update([{ name: `master-${resource}`, value: SCORES[action], node }]),
+      );
+  });
+}
+
 const find = (configuration: Element, id: string): Element | undefined =>
   [...configuration.walk()].find((each) => each.id === id);
-const order = (first: string, then: string, more = ''): string =>
+export const order = (first: string, then: string, more = ''): string =>
   `<rsc_order id="${first}-${then}" first="${first}" then="${then}" ${more}/>`;
-const colocation = (id: string, other: string, more = ''): string =>
+export const colocation = (id: string, other: string, more = ''): string =>
   `<rsc_colocation id="${id}-with-${other}" rsc="${id}" with-rsc="${other}" score="INFINITY" ${more}/>`;
-const location = (id: string, resource: string, node: string, score: string, more = ''): string =>
+export const location = (id: string, resource: string, node: string, score: string, more = ''): string =>
   `<rsc_location id="${id}" rsc="${resource}" node="${node}" score="${score}" ${more}/>`;
 
 /** A database with its address, a cloned store, and groups that depend on them. */

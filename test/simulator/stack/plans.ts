@@ -6,7 +6,6 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
-import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { type Effect, type Impact, impactText, predictEdits } from '../../../lib/editing/impact.js';
 import { heldCopy } from '../../../lib/editing/live/held.js';
@@ -18,6 +17,7 @@ import {
   drawChanges,
   drawCluster,
   GROUPS,
+  letDatabaseSetScores,
   located,
   NODES,
   unlocated,
@@ -30,12 +30,6 @@ export type Verdict = 'exact' | 'hedged';
 /** Roles by `RESOURCE NODE`. */
 type Roles = ReadonlyMap<string, string>;
 
-const SCORES: Readonly<Record<string, string | undefined>> = {
-  start: '5',
-  demote: '5',
-  promote: '10',
-  stop: undefined,
-};
 const QUIET_MS = 1000;
 const TIMEOUT_MS = 300_000;
 
@@ -55,14 +49,8 @@ class PlanRun {
       if (/^(?:start|reload|migrate_from)/.test(action))
         this.startedWith.set(`${resource} ${node}`, parameters['state']);
       if (action === 'stop' || action === 'demote') this.interrupted.add(`${resource} ${node}`);
-      if (!resource.startsWith('db') || !(action in SCORES)) return;
-      const machine = this.site.machineOf(node);
-      void machine
-        ?.connect(machine.system, 'attributes', 'crm_attribute')
-        .then((connection) =>
-          attributesOver(connection).update([{ name: `master-${resource}`, value: SCORES[action], node }]),
-        );
     });
+    letDatabaseSetScores(this.site);
   }
 
   private get roles(): Roles {

@@ -11,6 +11,7 @@ const monitored = (id: string): string =>
   primitive(id, `<operations><op id="${id}-monitor" name="monitor" interval="2s" timeout="20s"/></operations>`);
 
 const RESOURCES = `${monitored('data')}<group id="shop">${monitored('ip')}${monitored('web')}</group>${monitored('other')}`;
+const CONSTRAINTS = '<rsc_order id="data-first" first="data" then="shop"/>';
 export const SERVICES = ['data', 'ip', 'web'];
 
 export class Shop {
@@ -39,15 +40,15 @@ export class Shop {
     await this.until(() => this.site.isIdle);
   }
 
-  protected async setUp(): Promise<void> {
+  protected async setUp(resources = RESOURCES, constraints = CONSTRAINTS): Promise<void> {
     const { site } = this;
     for (const node of site.nodelist) site.boot(node);
     await this.settle();
     const input = parseXml((await this.reply(site.query(site.dc))) ?? '').child('configuration');
     for (const each of input?.child('resources')?.elements() ?? []) if (each.get('class') !== 'stonith') each.remove();
-    for (const each of parseXml(`<r>${RESOURCES}</r>`).elements()) input?.child('resources')?.append(each.clone());
+    for (const each of parseXml(`<r>${resources}</r>`).elements()) input?.child('resources')?.append(each.clone());
     input?.child('constraints')?.remove();
-    input?.append(parseXml('<constraints><rsc_order id="data-first" first="data" then="shop"/></constraints>'));
+    input?.append(parseXml(`<constraints>${constraints}</constraints>`));
     assert(await this.reply(site.change(site.dc, { operation: 'replace', section: 'configuration', input })));
     await this.settle();
   }
