@@ -90,6 +90,13 @@ export function unconsented({ lines, approved, printed }: Transcript, deeds: rea
   );
 }
 
+/**
+ * A resource that the colleague's change has yet to start is down for the plan, which so names no interruption of it.
+ * @param alone what the agents do if the user says no
+ */
+export const isOfColleague = ({ action, id, node }: Deed, alone: readonly Deed[]): boolean =>
+  alone.some((each) => each.id === id && each.node === node && [action, 'start'].includes(each.action));
+
 /** The starts, promotions and interruptions that have no line in the report of a change. */
 export function unreported(printed: string, deeds: readonly Deed[]): Deed[] {
   const reported = [...printed.matchAll(/^ {2}(\w+) +(?:group )?(\S+) on (\S+): ok/gm)].flatMap(

@@ -7,7 +7,7 @@ import { loadEngine } from '../../../cib/xpath/select.js';
 import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import { Random } from '../random.js';
 import { drawCast, drawConstraints, drawInterference, RESOURCES, STORIES, type Story } from './consent-lines.js';
-import { type Deed, deedText, servicesIn, unconsented, unreported } from './consent-rules.js';
+import { type Deed, deedText, isOfColleague, servicesIn, unconsented, unreported } from './consent-rules.js';
 import { Program, playUntil, runCrm } from './crm.js';
 import type { Machine } from './machine.js';
 import { metaAttributes } from './operator.js';
@@ -203,9 +203,8 @@ export async function judgeConsent(seed: number): Promise<string[]> {
     const byColleague = needsControl ? await new ConsentRun(new Random(seed), home, true).play(turn) : [];
     none(
       'interrupted without consent',
-      suspects.filter((deed) => !byColleague.map(deedText).includes(deedText(deed))),
+      suspects.filter((deed) => !isOfColleague(deed, byColleague)),
     );
-    if (process.env['SHOW']) console.log(run.transcript);
     return [...run.facts];
   } catch (error) {
     throw new Error(`${(error as Error).message}\n${run.transcript}`, { cause: error });
