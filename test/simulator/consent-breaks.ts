@@ -11,6 +11,8 @@ export const CONSENT_BREAKS: readonly Break[] = [
     from: '!isSameVersion(version, now.version)',
     to: 'false',
     violation: UNCONSENTED,
+    seed: 5,
+    isQuick: true,
   },
   {
     name: 'consent: a move requests whatever follows from it',
@@ -19,6 +21,8 @@ export const CONSENT_BREAKS: readonly Break[] = [
     from: 'drained.has(from) ||',
     to: "drained.has(from) || intents.some(({ kind }) => kind === 'move') ||",
     violation: UNCONSENTED,
+    seed: 4,
+    isQuick: true,
   },
   {
     name: 'consent: a yes covers all later plans',
@@ -27,6 +31,7 @@ export const CONSENT_BREAKS: readonly Break[] = [
     from: 'const unseen = effects.filter(',
     to: 'const unseen = this.approved.size > 0 ? [] : effects.filter(',
     violation: UNCONSENTED,
+    seed: 5,
   },
   {
     name: 'consent: a no is ignored',
@@ -35,6 +40,7 @@ export const CONSENT_BREAKS: readonly Break[] = [
     from: 'throw cancelled();',
     to: ';',
     violation: /^(?:agents ran|the CIB has changed) after a no/,
+    seed: 21,
   },
   {
     name: 'consent: a refresh does not say what it has found',
@@ -43,5 +49,6 @@ export const CONSENT_BREAKS: readonly Break[] = [
     from: '...shortened(outcome.found ?? []),',
     to: '',
     violation: /^not reported/,
+    seed: 11,
   },
 ];

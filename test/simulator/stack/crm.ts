@@ -111,7 +111,7 @@ export class Program {
       closing: new AbortController().signal,
       announce: (line) => session.console.out(`${line}\n`),
       // The prompt would return after five seconds of real time. This user waits until crm has closed its log.
-      async unlessTyping(work) {
+      unlessTyping: async (work) => {
         const end = await work;
         if (end === 'timeout') await new Promise<void>((resolve) => (this.onClose = resolve));
         return undefined;
