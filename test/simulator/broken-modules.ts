@@ -3,11 +3,13 @@ import type { LoadHook, ResolveHook } from 'node:module';
 import { BREAKS } from './breaks.js';
 
 const QUERY = /\?break=(\d+)$/;
+/** A process can configure the native library only once, so all mutants share this module. */
+const NATIVE = '/lib/os/ffi/native.js';
 
 export const resolve: ResolveHook = async (specifier, context, next) => {
   const found = await next(specifier, context);
   const [query] = QUERY.exec(context.parentURL ?? '') ?? [];
-  const isOurs = found.url.startsWith('file:') && !found.url.includes('/node_modules/');
+  const isOurs = found.url.startsWith('file:') && !found.url.includes('/node_modules/') && !found.url.endsWith(NATIVE);
   return query && isOurs && !QUERY.test(found.url) ? { ...found, url: found.url + query } : found;
 };
 
