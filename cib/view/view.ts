@@ -1,6 +1,7 @@
 /** The configuration as the cluster reads it. Commands read and write settings through these, never through raw XML. */
 export * from './clone-id.js';
 export * from './cluster.js';
+export * from './constraint.js';
 export * from './groups.js';
 export * from './operation.js';
 export * from './overrides.js';

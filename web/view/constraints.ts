@@ -1,15 +1,19 @@
 import { addTo } from '../../cib/order/lists.js';
 import { isRelocation } from '../../cib/references/relocation.js';
-import { resourcesIn, sectionEntries } from '../../cib/view/view.js';
-import type { Element } from '../../cib/xml/element.js';
 import {
-  type Constraints,
-  constraintsIn,
-  type SetOfResources,
-  type WithSets,
-} from '../../tools/pcs/constraint/data.js';
+  actionsOf,
+  type ConfiguredConstraint,
+  type ConstraintKind,
+  type ConstraintSet,
+  listedConstraints,
+  resourcesIn,
+  sectionEntries,
+} from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
 import { isNegative, withoutSign } from '../../tools/pcs/constraint/show.js';
-import { skipEvaluation } from '../../tools/pcs/rules/data.js';
+import { boolean } from '../../tools/pcs/output/fields.js';
+import { ruleText } from '../../tools/pcs/rules/text.js';
+import { currentRole } from '../../tools/pcs/validation/schema.js';
 import type { ConstraintLink, ConstraintView } from './view.js';
 
 const VERBS: Readonly<Record<string, string>> = {
@@ -20,37 +24,20 @@ const VERBS: Readonly<Record<string, string>> = {
 };
 const SERIALIZED = 'is serialized with';
 
-type Kind = ConstraintView['kind'];
-
-type GraphData = Pick<ConstraintView, 'links' | 'note'>;
-
-const view = (
-  kind: Kind,
-  id: string,
-  text: string,
-  resources: readonly (string | null)[],
-  graphData: GraphData,
-): ConstraintView => ({
-  ...graphData,
-  id,
-  kind,
-  text,
-  resources: resources.filter((each) => each !== null),
-  temporary: isRelocation({ id }),
-});
-
 /** Constraints as sentences. */
 export function constraintViews(cib: Element): ConstraintView[] {
   const members = membersByName(cib);
-  return asWritten(cib).map((constraint) => {
-    const found = constraint.resources.flatMap((id) => members.get(id) ?? []);
-    if (found.length === 0) return constraint;
-    const named = (id: string): string[] => members.get(id) ?? [id];
-    const links = constraint.links?.flatMap(({ from, to, label }) =>
-      named(from).flatMap((first) => named(to).map((then) => ({ from: first, to: then, label }))),
-    );
-    return { ...constraint, members: found, ...(links && { links }) };
-  });
+  return listedConstraints(cib)
+    .map(asWritten)
+    .map((constraint) => {
+      const found = constraint.resources.flatMap((id) => members.get(id) ?? []);
+      if (found.length === 0) return constraint;
+      const named = (id: string): string[] => members.get(id) ?? [id];
+      const links = constraint.links?.flatMap(({ from, to, label }) =>
+        named(from).flatMap((first) => named(to).map((then) => ({ from: first, to: then, label }))),
+      );
+      return { ...constraint, members: found, ...(links && { links }) };
+    });
 }
 
 /** The resources of each tag and template. */
@@ -65,134 +52,86 @@ function membersByName(cib: Element): Map<string | undefined, string[]> {
   return members;
 }
 
-function asWritten(cib: Element): ConstraintView[] {
-  const found = constraintsIn(cib, skipEvaluation);
-  return [
-    ...found.location.map(location),
-    ...withSets(
-      'location',
-      found.location_set,
-      ', ',
-      (_, attributes) => ({ note: preferenceText(attributes) }),
-      (attributes) => `: each ${preferenceText(attributes)}`,
-    ),
-    ...found.colocation.map(colocation),
-    ...withSets(
-      'colocation',
-      found.colocation_set,
-      ' with ',
-      (sets, { score }) => ({
-        // A set depends on the one after it.
-        links: setLinks(sets.toReversed(), colocationLabel(score)),
-      }),
-      ({ score }) => `: ${isNegative(score) ? 'anti-colocated' : 'colocated'}${scoreSuffix(score)}`,
-    ),
-    ...found.order.map(order),
-    ...withSets('order', found.order_set, ', then ', (sets, { kind }) => ({
-      links: setLinks(sets, kind === 'Serialize' ? SERIALIZED : 'starts after'),
-    })),
-    ...found.ticket.map(({ resource_id, role, attributes: { ticket, constraint_id } }) =>
-      view(
-        'ticket',
-        constraint_id,
-        `${withRole(resource_id, role)} needs ticket ${ticket}`,
-        [resource_id],
-        ticketNote(ticket),
-      ),
-    ),
-    ...withSets(
-      'ticket',
-      found.ticket_set,
-      ', ',
-      (_, { ticket }) => ticketNote(ticket),
-      ({ ticket }) => ` need ticket ${ticket}`,
-    ),
-  ];
+function asWritten(constraint: ConfiguredConstraint): ConstraintView {
+  const { id, kind, dependent, primary, sets } = constraint;
+  const { text, ...graph } = SENTENCES[kind](constraint);
+  const sides = (kind === 'order' ? [primary, dependent] : [dependent, primary]).flatMap((side) => side.id || []);
+  const resources = sets.length === 0 ? sides : sets.flatMap(({ members }) => members);
+  return { ...graph, id, kind, text, resources, temporary: isRelocation({ id }) };
 }
 
-function location({ resource_id, resource_pattern, role, attributes }: Constraints['location'][number]) {
-  const subject = withRole(resource_id ?? `resources matching ${resource_pattern}`, role);
-  const note = preferenceText(attributes);
-  return view('location', attributes.constraint_id, `${subject} ${note}`, [resource_id], { note });
+type Sentence = Pick<ConstraintView, 'text' | 'links' | 'note'>;
+
+const SENTENCES: Readonly<Record<ConstraintKind, (constraint: ConfiguredConstraint) => Sentence>> = {
+  location({ dependent, pattern, sets, node, score, rules }) {
+    const note = rules.length > 0 ? rules.map(rulePreference).join('; ') : preference(score, `${node}`);
+    if (sets.length > 0) return { text: `${sets.map(setText).join(', ')}: each ${note}`, note };
+    return { text: `${withRole(dependent.id || `resources matching ${pattern}`, dependent.role)} ${note}`, note };
+  },
+  colocation({ dependent, primary, sets, score }) {
+    const how = isNegative(score) ? 'anti-colocated' : 'colocated';
+    if (sets.length > 0) {
+      // A set depends on the one after it.
+      const links = setLinks(sets.toReversed(), colocationLabel(score));
+      return { text: `${sets.map(setText).join(' with ')}: ${how}${scoreSuffix(score)}`, links };
+    }
+    const text = `${withRole(dependent.id, dependent.role)} is ${how} with ${withRole(primary.id, primary.role)}`;
+    const links = [{ from: primary.id, to: dependent.id, label: colocationLabel(score, primary.role) }];
+    return { text: text + scoreSuffix(score), links };
+  },
+  order(order) {
+    const { element, dependent, primary, sets, score } = order;
+    const isSerial = element.get('kind') === 'Serialize';
+    if (sets.length > 0)
+      return { text: sets.map(setText).join(', then '), links: setLinks(sets, isSerial ? SERIALIZED : 'starts after') };
+    const links = (label: string): ConstraintLink[] => [{ from: primary.id, to: dependent.id, label }];
+    if (isSerial) return { text: `${dependent.id} ${SERIALIZED} ${primary.id}`, links: links(SERIALIZED) };
+    const [first, then] = actionsOf(order);
+    const optional = element.get('kind') === 'Optional' || score === '0' ? ' (optional)' : '';
+    return {
+      text: `${first} ${primary.id}, then ${then} ${dependent.id}${optional}`,
+      links: links(`${VERBS[then]} after${first === 'start' ? '' : ` ${first} of`}${optional}`),
+    };
+  },
+  ticket({ element, dependent, sets }) {
+    const ticket = `ticket ${element.get('ticket') ?? ''}`;
+    const who =
+      sets.length > 0 ? `${sets.map(setText).join(', ')} need` : `${withRole(dependent.id, dependent.role)} needs`;
+    return { text: `${who} ${ticket}`, note: `needs ${ticket}` };
+  },
+};
+
+const preference = (score: string | undefined, nodes: string): string =>
+  `${isNegative(score) ? 'avoids' : 'prefers'} ${nodes}${scoreSuffix(score)}`;
+
+function rulePreference(rule: Element): string {
+  const attribute = rule.get('score-attribute');
+  if (attribute !== undefined) return `scores nodes by ${attribute} where ${ruleText(rule)}`;
+  return preference(rule.get('score'), `nodes where ${ruleText(rule)}`);
 }
 
-function preferenceText({ node, score, rules }: Constraints['location'][number]['attributes']): string {
-  if (rules.length > 0) return rules.map(ruleText).join('; ');
-  return `${isNegative(score) ? 'avoids' : 'prefers'} ${node}${scoreSuffix(score)}`;
-}
+const colocationLabel = (score: string | undefined, role?: string): string =>
+  `runs ${isNegative(score) ? 'apart from' : 'with'}${role === undefined ? '' : ` ${roleText(role)}`}${scoreSuffix(score)}`;
 
-function ruleText({ options, as_string }: Constraints['location'][number]['attributes']['rules'][number]): string {
-  const { score = null, 'score-attribute': attribute } = options;
-  if (attribute !== undefined) return `scores nodes by ${attribute} where ${as_string}`;
-  return `${isNegative(score) ? 'avoids' : 'prefers'} nodes where ${as_string}${scoreSuffix(score)}`;
-}
-
-function colocation(constraint: Constraints['colocation'][number]) {
-  const { resource_id: first, with_resource_id: second, attributes } = constraint;
-  const { score, constraint_id } = attributes;
-  const how = isNegative(score) ? 'is anti-colocated with' : 'is colocated with';
-  const text = `${withRole(first, constraint.resource_role)} ${how} ${withRole(second, constraint.with_resource_role)}`;
-  const links = [{ from: second, to: first, label: colocationLabel(score, constraint.with_resource_role) }];
-  return view('colocation', constraint_id, text + scoreSuffix(score), [first, second], { links });
-}
-
-function order({ attributes, ...constraint }: Constraints['order'][number]) {
-  const { first_resource_id: first, then_resource_id: then, first_action: action } = constraint;
-  if (attributes.kind === 'Serialize') {
-    const links = [{ from: first, to: then, label: SERIALIZED }];
-    return view('order', attributes.constraint_id, `${then} ${SERIALIZED} ${first}`, [first, then], { links });
-  }
-  const verb = VERBS[constraint.then_action ?? action ?? 'start'];
-  const isOptional = attributes.kind === 'Optional' || attributes.score === '0';
-  const text = `${action ?? 'start'} ${first}, then ${constraint.then_action ?? action ?? 'start'} ${then}`;
-  const optional = isOptional ? ' (optional)' : '';
-  const links = [
-    { from: first, to: then, label: `${verb} after${action && action !== 'start' ? ` ${action} of` : ''}${optional}` },
-  ];
-  return view('order', attributes.constraint_id, text + optional, [first, then], { links });
-}
-
-/** @param separator the separator of the sets */
-const withSets = <Attributes extends { readonly constraint_id: string }>(
-  kind: Kind,
-  constraints: readonly WithSets<Attributes>[],
-  separator: string,
-  draw: (sets: readonly SetOfResources[], attributes: Attributes) => GraphData,
-  suffix: (attributes: Attributes) => string = () => '',
-): ConstraintView[] =>
-  constraints.map(({ attributes, resource_sets: sets }) => {
-    const text = sets.map((set) => setText(set, kind)).join(separator) + suffix(attributes);
-    return view(
-      kind,
-      attributes.constraint_id,
-      text,
-      sets.flatMap(({ resources_ids }) => resources_ids),
-      draw(sets, attributes),
-    );
-  });
-
-const ticketNote = (ticket: string): GraphData => ({ note: `needs ticket ${ticket}` });
-
-const colocationLabel = (score: string | null, role: string | null = null): string =>
-  `runs ${isNegative(score) ? 'apart from' : 'with'}${role === null ? '' : ` ${role.toLowerCase()}`}${scoreSuffix(score)}`;
+const isParallel = (set: Element): boolean => boolean(set, 'sequential') === false;
 
 /** Each member of a sequential set depends on the one before it, and each set on the one before it. */
-function setLinks(sets: readonly SetOfResources[], label: string): ConstraintLink[] {
-  const stages = sets.flatMap(({ resources_ids: ids, sequential }) =>
-    sequential === false ? [ids] : ids.map((id) => [id]),
-  );
+function setLinks(sets: readonly ConstraintSet[], label: string): ConstraintLink[] {
+  const stages = sets.flatMap(({ element, members }) => (isParallel(element) ? [members] : members.map((id) => [id])));
   return stages.flatMap((ids, index) =>
     (stages[index - 1] ?? []).flatMap((from) => ids.map((to) => ({ from, to, label }))),
   );
 }
 
-function setText({ resources_ids: ids, role, sequential }: SetOfResources, kind: Kind): string {
-  const separator = kind !== 'order' ? ' ' : sequential === false ? ' and ' : ', then ';
-  return withRole(ids.join(separator), role);
+function setText({ element, members }: ConstraintSet): string {
+  const separator = element.parent?.name !== 'rsc_order' ? ' ' : isParallel(element) ? ' and ' : ', then ';
+  return withRole(members.join(separator), element.get('role'));
 }
 
-const withRole = (id: string, role: string | null): string => (role === null ? id : `${id} (${role.toLowerCase()})`);
+const roleText = (role: string): string => currentRole(role).toLowerCase();
+const withRole = (id: string, role: string | undefined): string =>
+  role === undefined ? id : `${id} (${roleText(role)})`;
 
 /** Infinite scores are omitted. */
-const scoreSuffix = (score: string | null): string =>
-  score === null || /INFINITY$/i.test(score) ? '' : ` (${withoutSign(score)})`;
+const scoreSuffix = (score: string | undefined): string =>
+  score === undefined || /INFINITY$/i.test(score) ? '' : ` (${withoutSign(score)})`;

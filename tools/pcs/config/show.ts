@@ -1,8 +1,7 @@
-import { sectionEntries } from '../../../cib/view/view.js';
+import { listedConstraints, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { constraintsIn } from '../constraint/data.js';
 import { constraintLines } from '../constraint/show.js';
 import { optionOf } from '../corosync/facts.js';
 import { hasConfiguration, readCorosync } from '../corosync/file.js';
@@ -43,7 +42,7 @@ export async function cibLines(context: PcsContext): Promise<readonly string[]> 
     ['Resources:', indented((await configuredResources('resource', [], context)).text())],
     ['Stonith Devices:', indented((await configuredResources('stonith', [], context)).text())],
     ['Fencing Levels:', indented(levelLines(levelsData(cib)))],
-    ['', constraintLines(constraintsIn(cib, skipEvaluation), true)],
+    ['', constraintLines(listedConstraints(cib), { ids: true, evaluate: skipEvaluation })],
     ['Alerts:', indented(await configOutput(ALERT, context))],
     ['Resources Defaults:', indented(defaultLines(cib, 'rsc_defaults'))],
     ['Operations Defaults:', indented(defaultLines(cib, 'op_defaults'))],

@@ -96,9 +96,9 @@ const ref: PcsCommand = {
 
 const configCommands = {
   all: configCommand('Show constraints. --all includes expired ones; --full shows IDs.'),
-  orders: configCommand('Show order constraints.', ['order', 'order_set']),
-  colocations: configCommand('Show colocation constraints.', ['colocation', 'colocation_set']),
-  tickets: configCommand('Show ticket constraints.', ['ticket', 'ticket_set']),
+  orders: configCommand('Show order constraints.', 'order'),
+  colocations: configCommand('Show colocation constraints.', 'colocation'),
+  tickets: configCommand('Show ticket constraints.', 'ticket'),
 };
 
 export const CONSTRAINT: Noun = {

@@ -1,52 +1,49 @@
+import { type ConfiguredConstraint, type ConstraintKind, listedConstraints } from '../../../cib/view/view.js';
 import { type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { listed, titled } from '../output/text.js';
 import { ruleEvaluator } from '../rules/data.js';
-import { type Constraints, constraintsIn, type Location, NONE } from './data.js';
 import { groupedByNode, groupedByResource } from './grouped.js';
+import { constraintsJson } from './json.js';
 import { parseTarget } from './resources.js';
 import { constraintCommands } from './script.js';
-import { constraintLines } from './show.js';
+import { constraintLines, type Style } from './show.js';
 
-const isExpired = ({ attributes }: Pick<Location, 'attributes'>): boolean =>
-  attributes.rules.length > 0 && attributes.rules.every((rule) => rule.in_effect === 'EXPIRED');
-
-async function readConstraints(context: PcsContext): Promise<Constraints> {
-  const found = constraintsIn((await context.workspace()).cib, ruleEvaluator(context));
-  if (context.has('all')) return found;
-  return {
-    ...found,
-    location: found.location.filter((each) => !isExpired(each)),
-    location_set: found.location_set.filter((each) => !isExpired(each)),
-  };
+interface Listing {
+  readonly constraints: readonly ConfiguredConstraint[];
+  readonly style: Style;
 }
 
-async function renderConstraints(constraints: Constraints, context: PcsContext): Promise<PcsResult> {
+async function readConstraints(context: PcsContext, wanted?: ConstraintKind): Promise<Listing> {
+  const all = listedConstraints((await context.workspace()).cib).filter(({ kind }) => !wanted || kind === wanted);
+  const evaluate = ruleEvaluator(context);
+  const isExpired = ({ kind, rules }: ConfiguredConstraint): boolean =>
+    kind === 'location' && rules.length > 0 && rules.every((rule) => evaluate(rule) === 'EXPIRED');
+  const constraints = context.has('all') ? all : all.filter((each) => !isExpired(each));
+  return { constraints, style: { ids: context.has('full'), evaluate } };
+}
+
+async function renderConstraints({ constraints, style }: Listing, context: PcsContext): Promise<PcsResult> {
   const { cib } = await context.workspace();
-  const full = context.has('full');
-  if (full && context.value('output-format') === 'json') {
+  if (style.ids && context.value('output-format') === 'json') {
     throw new CommandLineError("Option '--full' is not compatible with 'json' output format.");
   }
   return {
-    text: () => constraintLines(constraints, full),
+    text: () => constraintLines(constraints, style),
     cmd: () => constraintCommands(constraints, cib, context).map((lines) => lines.join(' \\\n')),
-    json: () => constraints,
+    json: () => constraintsJson(constraints, style.evaluate),
     pretty: true,
   };
 }
 
-/** The `config` command, optionally limited to some kinds of constraints. */
-export const configCommand = (help: string, kinds?: readonly (keyof Constraints)[]): PcsCommand => ({
-  syntax: `[--output-format text|cmd|json] [--full]${kinds ? '' : ' [--all]'}`,
+/** The `config` command, optionally limited to one kind of constraint. */
+export const configCommand = (help: string, kind?: ConstraintKind): PcsCommand => ({
+  syntax: `[--output-format text|cmd|json] [--full]${kind ? '' : ' [--all]'}`,
   help,
-  options: ['f', 'full', ...(kinds ? [] : (['all'] as const))],
+  options: ['f', 'full', ...(kind ? [] : (['all'] as const))],
   formats: ['cmd', 'json'],
-  run: withoutArguments(async (context) => {
-    const found = await readConstraints(context);
-    const chosen = kinds && Object.fromEntries(kinds.map((kind) => [kind, found[kind]]));
-    return renderConstraints(chosen ? { ...NONE, ...chosen } : found, context);
-  }),
+  run: withoutArguments(async (context) => renderConstraints(await readConstraints(context, kind), context)),
 });
 
 const KEYWORDS = ['resources', 'nodes'];
@@ -66,25 +63,24 @@ export const showLocations: PcsCommand = {
         "Output formats other than 'text' are not supported together with grouping and filtering by nodes or resources",
       );
     }
-    const { location, location_set } = await readConstraints(context);
-    if (keyword === undefined) return renderConstraints({ ...NONE, location, location_set }, context);
-    const full = context.has('full');
+    const listing = await readConstraints(context, 'location');
+    if (keyword === undefined) return renderConstraints(listing, context);
+    const locations = listing.constraints.filter(({ sets }) => sets.length === 0);
     const lines =
       keyword === 'nodes'
-        ? groupedByNode(location.filter(matchesNodes(names)), full, context.reports)
-        : groupedByResource(location.filter(matchesResources(names)), full);
+        ? groupedByNode(locations.filter(matchesNodes(names)), listing.style, context.reports)
+        : groupedByResource(locations.filter(matchesResources(names)), listing.style);
     return { text: () => titled('Location Constraints:', lines) };
   },
 };
 
 const matchesNodes =
   (nodes: readonly string[]) =>
-  ({ attributes }: Location): boolean =>
-    nodes.length === 0 || (attributes.node !== null && nodes.includes(attributes.node));
+  ({ node }: ConfiguredConstraint): boolean =>
+    nodes.length === 0 || (node !== undefined && nodes.includes(node));
 
-function matchesResources(names: readonly string[]): (location: Location) => boolean {
+function matchesResources(names: readonly string[]): (location: ConfiguredConstraint) => boolean {
   const targets = names.map(parseTarget);
-  return ({ resource_id, resource_pattern }) =>
-    targets.length === 0 ||
-    targets.some(({ attribute, value }) => value === (attribute === 'rsc' ? resource_id : resource_pattern));
+  return ({ element }) =>
+    targets.length === 0 || targets.some(({ attribute, value }) => value === element.get(attribute));
 }

@@ -1,20 +1,34 @@
+import { actionsOf, constraintView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { indented, plural, titled } from '../output/text.js';
 import { skipEvaluation } from '../rules/data.js';
-import { constraintsIn } from './data.js';
-import { duplicateKey } from './duplicate-keys.js';
-import { linesById } from './show.js';
+import { currentRole } from '../validation/schema.js';
+import { linesOf } from './show.js';
+
+function comparedParts(element: Element): unknown[] {
+  const constraint = constraintView(element);
+  const { kind, dependent, primary, sets, pattern, node } = constraint;
+  const ticket = element.get('ticket');
+  if (sets.length > 0) return [sets.map(({ members }) => members), ticket];
+  if (kind === 'order') return [primary.id, dependent.id, ...actionsOf(constraint)];
+  if (kind === 'ticket') return [ticket, dependent.id, currentRole(dependent.role ?? '')];
+  if (kind === 'location') return [dependent.id, pattern, node];
+  return [dependent, primary].map(({ id, role }) => [id, currentRole(role || 'Started')]);
+}
+
+/** Constraints with the same key are duplicates. The key of a location does not cover its rules. */
+export const duplicateKey = (constraint: Element): string =>
+  JSON.stringify([constraint.name, ...comparedParts(constraint)]);
 
 /** List the existing duplicates of a new constraint, and report a forceable error. */
-export function reportDuplicates({ reports }: PcsContext, cib: Element, duplicates: readonly Element[]): void {
+export function reportDuplicates({ reports }: PcsContext, duplicates: readonly Element[]): void {
   const ids = duplicates.map(({ id = '' }) => id);
   if (ids.length === 0) return;
-  const lines = linesById(constraintsIn(cib, skipEvaluation));
-  const duplicateLines = [...lines].filter(([id]) => ids.includes(id)).flatMap(([, text]) => indented(text));
-  reports.info(['Duplicate constraints:', ...duplicateLines].join('\n'));
+  const lines = duplicates.flatMap((each) => linesOf(constraintView(each), { ids: true, evaluate: skipEvaluation }));
+  reports.info(['Duplicate constraints:', ...indented(lines)].join('\n'));
   reports.forceableError(`Duplicate ${plural(ids, 'constraint')} already ${plural(ids, 'exists', 'exist')}`);
 }
 

@@ -1,58 +1,46 @@
 import { groupBy } from '../../../cib/order/lists.js';
+import type { ConfiguredConstraint as Location } from '../../../cib/view/view.js';
 import type { Reports } from '../output/reports.js';
 import { indented, titled } from '../output/text.js';
-import { ruleLines } from '../rules/data.js';
-import type { Location } from './data.js';
-import { idOf, isNegative, withoutSign } from './show.js';
+import { idOf, isNegative, ruleSection, type Style, withoutSign } from './show.js';
 
 /** Formats location constraints grouped by resource or by node. */
 
-const scoreOf = ({ attributes }: Location): string => withoutSign(attributes.score || '0');
-const hasRules = ({ attributes }: Location): boolean => attributes.rules.length > 0;
+const hasRules = ({ rules }: Location): boolean => rules.length > 0;
 
 /** List positive and negative scores under separate titles. */
 function linesBySign(
   locations: readonly Location[],
   titles: readonly [string, string],
-  line: (location: Location) => string,
+  style: Style,
+  subject: (location: Location) => string,
 ): string[] {
-  const preferred = locations.filter(({ attributes }) => !isNegative(attributes.score));
-  const avoided = locations.filter(({ attributes }) => isNegative(attributes.score));
+  const line = (each: Location): string =>
+    `${subject(each)} with score ${withoutSign(each.score || '0')}${idOf(each, style)}`;
+  const preferred = locations.filter(({ score }) => !isNegative(score));
+  const avoided = locations.filter(({ score }) => isNegative(score));
   return [...titled(titles[0], preferred.map(line)), ...titled(titles[1], avoided.map(line))];
 }
 
-export function groupedByResource(locations: readonly Location[], showIds: boolean): string[] {
-  const resources = groupBy(locations, (each) => (each.resource_pattern ? undefined : `Resource: ${each.resource_id}`));
-  const patterns = groupBy(locations, ({ resource_pattern: text }) => (text ? `Resource pattern: ${text}` : undefined));
+export function groupedByResource(locations: readonly Location[], style: Style): string[] {
+  const resources = groupBy(locations, ({ pattern, dependent }) => (pattern ? undefined : `Resource: ${dependent.id}`));
+  const patterns = groupBy(locations, ({ pattern }) => (pattern ? `Resource pattern: ${pattern}` : undefined));
   return [...resources, ...patterns].flatMap(([title, members]) => {
-    const plain = linesBySign(
-      members.filter((location) => !hasRules(location)),
-      ['Prefers:', 'Avoids:'],
-      (location) =>
-        `node '${location.attributes.node}' with score ${scoreOf(location)}${idOf(location.attributes, showIds)}`,
+    const plain = members.filter((location) => !hasRules(location));
+    const byNode = linesBySign(plain, ['Prefers:', 'Avoids:'], style, ({ node }) => `node '${node}'`);
+    const byRule = members.flatMap(({ id, rules }) =>
+      titled(`Constraint:${style.ids ? ` ${id}` : ''}`, ruleSection('Rules:', rules, style)),
     );
-    const byRule = members.filter(hasRules).flatMap(({ attributes }) => {
-      const rules = attributes.rules.flatMap((rule) => ruleLines(rule, showIds));
-      return [
-        `Constraint:${showIds ? ` ${attributes.constraint_id}` : ''}`,
-        ...indented(['Rules:', ...indented(rules)]),
-      ];
-    });
-    return [title, ...indented([...plain, ...byRule])];
+    return [title, ...indented([...byNode, ...byRule])];
   });
 }
 
-export function groupedByNode(locations: readonly Location[], showIds: boolean, reports: Reports): string[] {
+export function groupedByNode(locations: readonly Location[], style: Style, reports: Reports): string[] {
   if (locations.some(hasRules)) reports.warning('Constraints with rules are not displayed.');
-  const named = locations.filter((location) => !hasRules(location) && location.attributes.node);
-  return [...groupBy(named, ({ attributes }) => attributes.node ?? '')].flatMap(([node, members]) => [
-    `Node: ${node}`,
-    ...indented(
-      linesBySign(members, ['Preferred by:', 'Avoided by:'], (location) => {
-        const { resource_id, resource_pattern } = location;
-        const what = resource_pattern ? `resource pattern '${resource_pattern}'` : `resource '${resource_id}'`;
-        return `${what} with score ${scoreOf(location)}${idOf(location.attributes, showIds)}`;
-      }),
-    ),
-  ]);
+  const subject = ({ dependent, pattern }: Location): string =>
+    pattern ? `resource pattern '${pattern}'` : `resource '${dependent.id}'`;
+  const named = locations.filter((location) => !hasRules(location) && location.node);
+  return [...groupBy(named, ({ node }) => node)].flatMap(([node, members]) =>
+    titled(`Node: ${node}`, linesBySign(members, ['Preferred by:', 'Avoided by:'], style, subject)),
+  );
 }

@@ -111,7 +111,7 @@ export const locationByRule: PcsCommand = {
       if (discovery) created.set('resource-discovery', discovery);
       editor.section('constraints').append(created);
       putRule(editor, created, rule, options);
-      reportDuplicates(context, workspace.cib, findDuplicates(editor.cib, created, target));
+      reportDuplicates(context, findDuplicates(editor.cib, created, target));
       reports.check();
       return [id];
     });

@@ -193,7 +193,7 @@ const createCommand = (kind: Kind): PcsCommand => ({
         }
         for (const resource of set.ids) element.append(new Element('resource_ref', { id: resource }));
       }
-      reportDuplicates(context, workspace.cib, duplicatesOf(section, created));
+      reportDuplicates(context, duplicatesOf(section, created));
       context.reports.check();
       section.append(created);
       return [id];

@@ -62,7 +62,7 @@ export const addTicket: PcsCommand = {
         rsc: resource,
       });
       const section = editor.section('constraints');
-      reportDuplicates(context, workspace.cib, duplicatesOf(section, created));
+      reportDuplicates(context, duplicatesOf(section, created));
       reports.check();
       section.append(created);
       return [created.id ?? ''];

@@ -1,12 +1,11 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { agentText } from '../../../cib/view/agent.js';
-import { resourceView, sectionEntries } from '../../../cib/view/view.js';
+import { actionsOf, type ConfiguredConstraint, constraintsIn, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentNameOf } from '../agents/name.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { warnOfKind } from '../cli/older.js';
-import { actionsOf } from '../constraint/duplicate-keys.js';
 import { findElement, notFound, notOfType } from '../editing/elements.js';
 import { byCharacters } from '../output/text.js';
 import { containerOf } from './find.js';
@@ -50,9 +49,10 @@ export const relations: PcsCommand = {
 
 /** Build the tree breadth first, expanding only the first occurrence of each entity. */
 function treeFrom(cib: Element, resource: Element): Branch {
+  const orders = constraintsIn(cib, 'order');
   const relationsById = new Map<string, Entity>();
   const resourceEntity = (element: Element): Entity => {
-    const all = relationsOf(cib, element);
+    const all = relationsOf(orders, element);
     for (const relation of all) relationsById.set(relation.id, relation);
     return { ...describe(element), members: all.map(({ id }) => id) };
   };
@@ -85,12 +85,10 @@ function describe(element: Element): Omit<Entity, 'members'> {
 }
 
 /** The ids of containment relations have a colon, so they cannot collide with CIB ids. */
-function relationsOf(cib: Element, resource: Element): Entity[] {
+function relationsOf(orders: readonly ConfiguredConstraint[], resource: Element): Entity[] {
   const id = resource.id ?? '';
-  const orders = sectionEntries(cib, 'constraints', 'rsc_order');
-  const plain = orders.filter((order) => !order.child('resource_set'));
   const found = [
-    ...plain.filter((order) => order.get('first') === id || order.get('then') === id).map(orderEntity),
+    ...orders.filter(({ primary, dependent }) => primary.id === id || dependent.id === id).map(orderEntity),
     ...orders.filter((order) => setMemberIds(order).includes(id)).map(setEntity),
   ];
   const inside = resource.elements().filter(({ name }) => RESOURCES.has(name));
@@ -109,8 +107,7 @@ function relationsOf(cib: Element, resource: Element): Entity[] {
 
 const relation = (id: string, title: string, cibId: string) => ({ id, title, suffix: ` (${cibId})` });
 
-const setMemberIds = (order: Element): string[] =>
-  order.elements('resource_set').flatMap((set) => set.elements('resource_ref').map(({ id = '' }) => id));
+const setMemberIds = ({ sets }: ConfiguredConstraint): string[] => sets.flatMap(({ members }) => members);
 
 /** Format the selected attributes of an order or set. */
 const options = (element: Element, names: readonly string[]): string =>
@@ -121,27 +118,23 @@ const options = (element: Element, names: readonly string[]): string =>
     .map((pair) => pair.join('='))
     .join(' ');
 
-const orderDetails = (order: Element): string[] =>
-  [options(order, ['symmetrical', 'kind', 'require-all', 'score'])].filter(Boolean);
+const orderDetails = ({ element }: ConfiguredConstraint): string[] =>
+  [options(element, ['symmetrical', 'kind', 'require-all', 'score'])].filter(Boolean);
 
-function orderEntity(order: Element): Entity {
-  const first = order.get('first') ?? '';
-  const then = order.get('then') ?? '';
-  const actions = actionsOf(order);
-  const line = `${actions[0]} ${first} then ${actions[1]} ${then}`;
-  const id = order.id ?? '';
-  return { ...relation(id, 'order', id), details: [line, ...orderDetails(order)], members: [first, then] };
+function orderEntity(order: ConfiguredConstraint): Entity {
+  const { id, primary, dependent } = order;
+  const [first, then] = actionsOf(order);
+  const details = [`${first} ${primary.id} then ${then} ${dependent.id}`, ...orderDetails(order)];
+  return { ...relation(id, 'order', id), details, members: [primary.id, dependent.id] };
 }
 
-function setEntity(order: Element): Entity {
-  const sets = order.elements('resource_set').map((set) => {
-    const text = options(set, ['sequential', 'require-all', 'ordering', 'action', 'role', 'kind', 'score']);
-    const members = set.elements('resource_ref').map(({ id }) => id);
+function setEntity(order: ConfiguredConstraint): Entity {
+  const sets = order.sets.map(({ element, members }) => {
+    const text = options(element, ['sequential', 'require-all', 'ordering', 'action', 'role', 'kind', 'score']);
     return `   set ${members.join(' ')}${text === '' ? '' : ` (${text})`}`;
   });
-  const id = order.id ?? '';
   const members = [...new Set(setMemberIds(order))].sort(byCharacters);
-  return { ...relation(id, 'order set', id), details: [...orderDetails(order), ...sets], members };
+  return { ...relation(order.id, 'order set', order.id), details: [...orderDetails(order), ...sets], members };
 }
 
 /** The display order of relation types. */
