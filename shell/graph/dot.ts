@@ -1,6 +1,12 @@
 import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
 import { posixPattern } from '../../cib/posix/pattern.js';
-import { resourcesIn, resourceView } from '../../cib/view/view.js';
+import {
+  type ConfiguredConstraint,
+  type ConstraintSet,
+  constraintView,
+  resourcesIn,
+  resourceView,
+} from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import { conditionText } from '../../lib/scheduler/explain/rule.js';
@@ -84,11 +90,9 @@ class GraphBuilder {
       case 'group':
         return this.group(element);
       case 'order':
-        return this.order(element);
       case 'location':
-        return this.location(element);
       case 'colocation':
-        return this.colocation(element);
+        return this[keyword](constraintView(element));
       default:
         return [];
     }
@@ -126,63 +130,45 @@ class GraphBuilder {
     return [`subgraph ${quoted(`cluster_${id}`)} {`, ...inner.map((line) => `  ${line}`), '}'];
   }
 
-  private order(element: Element): string[] {
-    const sets = element.elements('resource_set');
+  private order({ element, primary, dependent, sets }: ConfiguredConstraint): string[] {
     const style = element.get('kind') === 'Optional' ? (this.styles['optional_set'] ?? {}) : {};
     const label = { ...(element.get('kind') ? { label: element.get('kind') as string } : {}), ...style };
-    if (sets.length === 0) {
-      return this.link(this.firstPrimitiveId(element.get('first')), this.firstPrimitiveId(element.get('then')), label);
-    }
-    const lines: string[] = [];
-    let before: string[] = [];
-    for (const set of sets) {
-      const ids = set.elements('resource_ref').map((reference) => this.firstPrimitiveId(reference.id));
-      const parallel = set.get('sequential') === 'false';
-      const optional = set.get('require-all') === 'false' ? { ...label, ...this.styles['optional_set'] } : label;
-      const heads = parallel ? ids : ids.slice(0, 1);
-      for (const one of before) for (const other of heads) lines.push(...this.link(one, other, optional));
-      if (!parallel)
-        for (const [at, id] of ids.entries()) if (at > 0) lines.push(...this.link(ids[at - 1] as string, id, optional));
-      before = parallel ? ids : ids.slice(-1);
-    }
-    return lines;
-  }
-
-  /** Draw an edge from each dependent resource to its primary. */
-  private colocation(element: Element): string[] {
-    const score = scoreLabel(element);
-    const style = { ...this.styles['colocation'], ...(score.startsWith('-') && this.styles['colocation:negative']) };
-    const edge = (dependent?: string, primary?: string, roles: (string | undefined)[] = []): string[] => {
-      const label = [score, roles[0], roles[1] && `with ${roles[1]}`].filter(Boolean).join(' ');
-      return this.link(this.firstPrimitiveId(dependent), this.firstPrimitiveId(primary), { label, ...style });
-    };
-    const sets = element.elements('resource_set').map((set) => ({
-      ids: set.elements('resource_ref').map(({ id }) => id),
-      isSequential: set.get('sequential') !== 'false',
-      role: set.get('role'),
-    }));
-    if (sets.length === 0)
-      return edge(element.get('rsc'), element.get('with-rsc'), [element.get('rsc-role'), element.get('with-rsc-role')]);
-    // Within a set, each member depends on the previous member. Each set depends on the next set.
-    return sets.flatMap(({ ids, isSequential, role }, at) => {
-      const next = sets[at + 1];
-      const primaries = next?.ids.slice(next.isSequential ? -1 : 0) ?? [];
+    if (sets.length === 0) return this.link(primary.id, dependent.id, label);
+    return sets.flatMap((set, at) => {
+      const isOptional = set.element.get('require-all') === 'false';
+      const own = isOptional ? { ...label, ...this.styles['optional_set'] } : label;
       return [
-        ...(isSequential ? ids.slice(1).flatMap((id, before) => edge(id, ids[before], [role, role])) : []),
-        ...(isSequential ? ids.slice(0, 1) : ids).flatMap((id) =>
-          primaries.flatMap((primary) => edge(id, primary, [role, next?.role])),
-        ),
+        ...ends(sets[at - 1], -1).flatMap((first) => ends(set, 0).flatMap((then) => this.link(first, then, own))),
+        ...steps(set).flatMap(([first, then]) => this.link(first, then, own)),
       ];
     });
   }
 
-  private location(element: Element): string[] {
-    const pattern = element.get('rsc-pattern');
-    const ids = [...element.walk()].flatMap((each) => (each.name === 'resource_ref' ? each.id : each.get('rsc')) ?? []);
+  /** Draw an edge from each dependent resource to its primary. */
+  private colocation({ element, dependent, primary, sets }: ConfiguredConstraint): string[] {
+    const score = scoreLabel(element);
+    const style = { ...this.styles['colocation'], ...(score.startsWith('-') && this.styles['colocation:negative']) };
+    const edge = (from: string, to: string, role?: string, primaryRole?: string): string[] => {
+      const label = [score, role, primaryRole && `with ${primaryRole}`].filter(Boolean).join(' ');
+      return this.link(from, to, { label, ...style });
+    };
+    if (sets.length === 0) return edge(dependent.id, primary.id, dependent.role, primary.role);
+    // Within a set, each member depends on the previous member. Each set depends on the next set.
+    return sets.flatMap((set, at) => {
+      const next = sets[at + 1];
+      return [
+        ...steps(set).flatMap(([before, id]) => edge(id, before, set.role, set.role)),
+        ...ends(set, 0).flatMap((id) => ends(next, -1).flatMap((other) => edge(id, other, set.role, next?.role))),
+      ];
+    });
+  }
+
+  private location({ element, dependent, sets, pattern, rules }: ConfiguredConstraint): string[] {
+    const ids = [dependent.id, ...sets.flatMap(({ members }) => members)].filter(Boolean);
     const all = pattern === undefined ? ids.map((id) => this.firstPrimitiveId(id)) : [`/${pattern}/`];
     const targets = all.filter(this.isShown);
     if (targets.length === 0) return [];
-    return (element.has('node') ? [element] : element.elements('rule')).flatMap((source, at) => {
+    return (element.has('node') ? [element] : rules).flatMap((source, at) => {
       const [expression, other] = source.elements();
       const named = !other && expression?.get('attribute') === '#uname' && expression.get('operation') === 'eq';
       const node = source.get('node') ?? (named ? expression.get('value') : undefined);
@@ -198,7 +184,9 @@ class GraphBuilder {
   }
 
   /** The edge between two resources, if both are shown. */
-  private link(from: string, to: string, style: Readonly<Record<string, string>>): string[] {
+  private link(first: string, second: string, style: Readonly<Record<string, string>>): string[] {
+    const from = this.firstPrimitiveId(first);
+    const to = this.firstPrimitiveId(second);
     return this.isShown(from) && this.isShown(to) ? [this.edge(from, to, style)] : [];
   }
 
@@ -207,12 +195,22 @@ class GraphBuilder {
   }
 
   /** A resource is drawn as the first primitive in it. */
-  private firstPrimitiveId(id = ''): string {
+  private firstPrimitiveId(id: string): string {
     const element = this.workspace.findResource(id)?.element;
     const inner = element && [...element.walk()].find(({ name }) => name === 'primitive');
     return inner?.id ?? id;
   }
 }
+
+const isSequential = ({ element }: ConstraintSet): boolean => element.get('sequential') !== 'false';
+
+/** The members by which a set is linked to another: the first or last of a sequence, otherwise all. */
+const ends = (set: ConstraintSet | undefined, at: 0 | -1): readonly string[] =>
+  set && isSequential(set) ? set.members.slice(at).slice(0, 1) : (set?.members ?? []);
+
+/** The pairs of neighbours in a sequential set. */
+const steps = (set: ConstraintSet): [string, string][] =>
+  isSequential(set) ? set.members.slice(1).map((id, at) => [set.members[at] as string, id]) : [];
 
 const WRAPPER_STYLES: Readonly<Record<string, string>> = { clone: 'clone', master: 'ms', bundle: 'bundle' };
 

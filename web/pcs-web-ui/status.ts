@@ -3,7 +3,7 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { type Section, valuesAt } from '../../lib/corosync/document.js';
 import { votersIn } from '../../lib/corosync/votes.js';
-import { constraintsIn } from './constraints.js';
+import { constraintsByName } from './constraints.js';
 import { groupsIn, pairsIn, resourcesOf } from './resources.js';
 
 /** The `cluster_status` response for pcs-web-ui. */
@@ -38,7 +38,7 @@ export function clusterStatus(cluster: Cluster, user: string) {
     resource_list: resourceList,
     groups: groupsIn(resources),
     cluster_settings: Object.fromEntries(properties.map(({ name, value }) => [name, value])),
-    constraints: constraintsIn(cib),
+    constraints: constraintsByName(cib),
     known_nodes: nodeNames(() => true),
     node_attr: byName('instance_attributes'),
     nodes_utilization: byName('utilization'),

@@ -4,7 +4,7 @@ import { posixPattern } from '../../../cib/posix/pattern.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
 import { namesOf, targetsOf } from '../../../cib/references/names.js';
 import { MAX_ERRORS } from '../../../cib/result/error.js';
-import { configuredPrimitives, resourceView } from '../../../cib/view/view.js';
+import { actionsOf, configuredPrimitives, constraintView, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
@@ -63,12 +63,9 @@ function mayBePromoted(workspace: Workspace, id: string): boolean {
 
 /** The second action of an order defaults to the first, and a set's action applies to all its members. */
 export function checkOrderedActions({ id, element }: ConfiguredObject, { workspace }: ObjectScope): CheckFinding[] {
-  const steps = [
-    [element.get('then'), element.get('then-action') ?? element.get('first-action')],
-    ...element
-      .elements('resource_set')
-      .flatMap((set) => set.elements('resource_ref').map((member) => [member.id, set.get('action')])),
-  ];
+  const order = constraintView(element);
+  const steps = order.sets.flatMap(({ members, role }) => members.map((member) => [member, role]));
+  steps.unshift([order.dependent.id, actionsOf(order)[1]]);
   return steps.flatMap(([resource = '', action]) => {
     if ((action !== 'promote' && action !== 'demote') || mayBePromoted(workspace, resource)) return [];
     const meant = action === 'promote' ? 'start' : 'stop';

@@ -3,7 +3,6 @@ import type { Marks } from '../../../cib/acl/marks.js';
 import { canonicalValue, restoresDefault } from '../../../cib/merge/equivalence.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
-import { posixPattern } from '../../../cib/posix/pattern.js';
 import { ANY_RESOURCE } from '../../../cib/references/names.js';
 import { clusterOptions, mayBe, type ResourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -12,6 +11,7 @@ import { objectAt, objectName } from '../objects/configured.js';
 import { withoutIds } from '../objects/identity.js';
 import type { Configuration } from '../workspace/configuration.js';
 import { constraintsOn } from '../workspace/constraints.js';
+import { matchesPattern } from '../workspace/unfinished.js';
 
 export interface Fact {
   /** Names the fact in messages, so it has no value that could be a secret. */
@@ -91,10 +91,7 @@ function constraintFacts(configuration: Configuration, ids: readonly string[]): 
   const named = [...ids, ...tags.map(({ parent }) => parent?.id ?? '')].flatMap((id) =>
     constraintsOn(configuration, id),
   );
-  const matching = configuration.mentioning(ANY_RESOURCE).filter((location) => {
-    const pattern = location.get('rsc-pattern') ?? '';
-    return Boolean(posixPattern(pattern.replace(/^!/, ''))?.exec(ids.at(-1) ?? '')) !== pattern.startsWith('!');
-  });
+  const matching = configuration.mentioning(ANY_RESOURCE).filter((each) => matchesPattern(each, ids.at(-1) ?? ''));
   return [...named, ...matching.flatMap((location) => objectAt(location) ?? [])].map((constraint) => {
     const { element, id, kind } = constraint;
     const terms = ['node', 'score', 'ticket'].map((name) => element.get(name));

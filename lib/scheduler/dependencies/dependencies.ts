@@ -8,7 +8,7 @@ import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { resourcesIn, sectionEntries } from '../../../cib/view/view.js';
+import { constraintsIn, resourcesIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { unpackConstraints } from '../constraints/constraints.js';
 
@@ -164,15 +164,12 @@ const tickets = (all: readonly Resource[], idOf: IdOf): Dependency[] =>
 function withSources({ cib, tags, templates }: Cluster, found: readonly Dependency[]): Dependency[] {
   const members = new Map([...tags, ...templates].map(([id, tag]) => [id, new Set(tag.members)]));
   const sources = new Map<string | undefined, { id: string | undefined; named: string[] }>();
-  for (const constraint of sectionEntries(cib, 'constraints')) {
-    const sets = constraint.elements('resource_set');
-    const named = [
-      ...['rsc', 'with-rsc', 'first', 'then'].map((name) => constraint.get(name) ?? ''),
-      ...sets.flatMap((set) => set.elements().map(({ id = '' }) => id)),
-    ].filter((id) => members.has(id));
-    const source = { id: constraint.id, named };
-    for (const { id } of [constraint, ...sets]) sources.set(id, source);
-    if (constraint.has('ticket')) sources.set(`${constraint.get('rsc')} ${constraint.get('ticket')}`, source);
+  for (const { element, dependent, primary, sets } of constraintsIn(cib)) {
+    const sides = element.name === 'rsc_order' ? [primary.id, dependent.id] : [dependent.id, primary.id];
+    const named = [...sides, ...sets.flatMap((set) => set.members)].filter((id) => members.has(id));
+    const source = { id: element.id, named };
+    for (const part of [element, ...sets.map((set) => set.element)]) sources.set(part.id, source);
+    if (element.has('ticket')) sources.set(`${element.get('rsc')} ${element.get('ticket')}`, source);
   }
   return found.map((each) => {
     const source = sources.get(each.source) ?? sources.get(`${each.source} ${each.needs}`);

@@ -52,15 +52,8 @@ export const setMeta = (
 export const constraintOf = (cib: Element, id: string): Element | undefined =>
   sectionEntries(cib, 'constraints').find((constraint) => constraint.some((each) => each.id === id));
 
-const NAMES: Readonly<Record<string, string>> = {
-  rsc_location: 'location',
-  rsc_colocation: 'colocation',
-  rsc_order: 'order',
-  rsc_ticket: 'ticket',
-};
-
 export const removeConstraint = ({ id = '', name }: Element): Edit => ({
-  text: `remove the ${NAMES[name] ?? ''} constraint ${id}`,
+  text: `remove the ${name.slice('rsc_'.length)} constraint ${id}`,
   corrections: [{ kind: 'delete-constraint', id }],
   apply(cib) {
     const constraint = constraintOf(cib, id);

@@ -8,28 +8,19 @@ import { isLifetime, isRelocation } from '../../../cib/references/relocation.js'
 import { tryOrUndefined } from '../../../cib/result/error.js';
 import { epochSeconds } from '../../../cib/time/arithmetic.js';
 import { parseDate } from '../../../cib/time/parse.js';
-import { sectionEntries } from '../../../cib/view/view.js';
+import { type ConfiguredConstraint, constraintsIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type Row, timeCell } from './columns.js';
 import { primitivesById, type RowSelection, selects } from './selection.js';
 
 type ConstraintRow = Row<'constraints'>;
-type Field = 'resource' | 'role' | 'target' | 'target_role' | 'kind';
-
-/** The XML attribute of each column. */
-const ATTRIBUTES: Readonly<Record<string, Partial<Record<Field, string>>>> = {
-  rsc_location: { resource: 'rsc', role: 'role', target: 'node' },
-  rsc_colocation: { resource: 'rsc', role: 'rsc-role', target: 'with-rsc', target_role: 'with-rsc-role' },
-  rsc_order: { resource: 'then', role: 'then-action', target: 'first', target_role: 'first-action', kind: 'kind' },
-  rsc_ticket: { resource: 'rsc', role: 'rsc-role', target: 'ticket', kind: 'loss-policy' },
-};
 
 export function constraintRows(cluster: Cluster, selection: RowSelection): ConstraintRow[] {
   const isNamed = selection.resource && resourceMatcher(cluster, selection.resource);
   const isOnNode = ({ type, target }: ConstraintRow): boolean =>
     selects(selection.node, type === 'location' ? cluster.nodesByName.get(target?.toLowerCase() ?? '') : undefined);
-  return sectionEntries(cluster.cib, 'constraints')
-    .filter(({ name, id }) => name in ATTRIBUTES && selects(selection.constraint, id))
+  return constraintsIn(cluster.cib)
+    .filter(({ id }) => selects(selection.constraint, id))
     .map((constraint) => rowsOf(cluster, constraint))
     .filter((rows) => rows.some(isOnNode) && (!isNamed || rows.flatMap(resourcesIn).some(isNamed)))
     .flat();
@@ -50,24 +41,24 @@ function resourceMatcher(cluster: Cluster, selected: ReadonlySet<Primitive>): (r
   };
 }
 
-function rowsOf(cluster: Cluster, constraint: Element): ConstraintRow[] {
-  const field = (name: Field): string | null => constraint.get(ATTRIBUTES[constraint.name]?.[name] ?? '') ?? null;
+function rowsOf(cluster: Cluster, constraint: ConfiguredConstraint): ConstraintRow[] {
+  const { element, id, kind, dependent, primary } = constraint;
   const plain: ConstraintRow = {
-    id: constraint.id ?? '',
-    type: constraint.name.slice('rsc_'.length),
-    resource: field('resource') ?? `/${constraint.get('rsc-pattern') ?? ''}/`,
-    role: field('role'),
-    target: field('target'),
-    target_role: field('target_role'),
-    score: scoreOf(cluster, constraint),
-    kind: field('kind'),
+    id,
+    type: kind,
+    resource: dependent.id || `/${constraint.pattern ?? ''}/`,
+    role: dependent.role ?? null,
+    target: primary.id || (constraint.node ?? element.get('ticket') ?? null),
+    target_role: primary.role ?? null,
+    score: scoreOf(cluster, element),
+    kind: element.get(kind === 'order' ? 'kind' : 'loss-policy') ?? null,
     set: null,
     rule: null,
     expires: null,
   };
-  const sets = partsOf(cluster, constraint, 'resource_set');
+  const sets = partsOf(cluster, element, 'resource_set');
   const rows = sets.length === 0 ? [plain] : sets.flatMap((set, at) => memberRows(cluster, plain, set, at + 1));
-  const rules = partsOf(cluster, constraint, 'rule');
+  const rules = partsOf(cluster, element, 'rule');
   if (rules.length === 0) return rows;
   return rules.flatMap((rule) => rows.map((row) => withRule(cluster, row, rule)));
 }
