@@ -1,9 +1,9 @@
 /** What the CIB says about one resource or node, as plain data. */
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import type { Location } from '../../cib/cluster/model/constraint.js';
-import type { Node } from '../../cib/cluster/model/node.js';
+import { type Cluster } from '../../cib/cluster/model/cluster.js';
+import { type Location } from '../../cib/cluster/model/constraint.js';
+import { type Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, isGuest, printableId, within } from '../../cib/cluster/model/relations.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
+import { type Resource } from '../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../cib/cluster/model/role.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { promotedOf } from '../../cib/cluster/placement/services.js';
@@ -14,15 +14,16 @@ import { Element } from '../../cib/xml/element.js';
 import { dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
 import { agentText } from '../../lib/status/primitive.js';
-import type { Row } from '../../lib/status/rows/columns.js';
+import { type Row } from '../../lib/status/rows/columns.js';
 import { familyOf, holdsOn } from '../../lib/status/rows/holds.js';
 import { needsIn } from '../../lib/status/rows/needs.js';
 import { failureRows, INTERNAL_ATTRIBUTE, nodeState } from '../../lib/status/rows/rows.js';
 import { conditionOf, nodeNames, primitivesIn, serviceRows, serviceState } from '../../lib/status/rows/services.js';
-import type { ValueOf } from '../answer/shape.js';
-import { levelsOfDevice, levelsOfNode } from './fencing.js';
+import { type ValueOf } from '../answer/shape.js';
 import { nodeSettings, resourceSettings, withOverrides } from './settings.js';
-import type { DESCRIPTION } from './shape.js';
+import { type DESCRIPTION } from './shape.js';
+import { attributeTest, levelsIn } from '../../lib/fencing/configuration.js';
+import { Topology, targetText } from '../../lib/fencing/topology.js';
 
 export type NodeScore = Description['locations'][number];
 
@@ -205,4 +206,19 @@ function describeNode(node: Node, { present, ruled, secret }: Sources): Descript
     stopsWith: [],
     failures: newestFirst(failureRows(present, selection)),
   };
+}
+
+type Level = NonNullable<Description['fencingLevels']>[number];
+
+const levelsOfDevice = (cib: Element, ids: readonly string[]): Level[] =>
+  levelsIn(cib)
+    .filter(({ devices }) => devices.some((id) => ids.includes(id)))
+    .map((level) => ({ ...level, target: targetText(level.target) }));
+
+/** Only those that the fencer would use: a node's name takes precedence over patterns and attributes. */
+function levelsOfNode(cib: Element, target: string): Level[] {
+  const topology = new Topology();
+  topology.configure(levelsIn(cib));
+  const levels = topology.levelsOf(target, attributeTest(cib.child('configuration')?.child('nodes')));
+  return [...(levels ?? [])].map(([index, devices]) => ({ target, index, devices }));
 }

@@ -23,7 +23,7 @@ import { Recent } from './recent.js';
 import { logOut } from './request.js';
 import { ResourcePanel } from './resource.js';
 import { type PageRoute, TABS, type Tab, useRoute } from './route.js';
-import { ThemeButton } from './theme-button.js';
+import { ThemeButton } from './theme.js';
 import { Trials } from './trial.js';
 
 interface Props {

@@ -1,7 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import { groupBy } from '../../cib/order/lists.js';
-import type { ClusterView, NodeView, ResourceView } from '../view/view.js';
-import { shortNames } from './names.js';
+import { type ClusterView, type NodeView, type ResourceView } from '../view/view.js';
 import { linkTo } from './route.js';
 import { Row } from './row.js';
 
@@ -110,3 +109,12 @@ const NodeHead = ({ node: { id, state, text, isDc }, name }: HeadProps) => (
     </span>
   </th>
 );
+
+const short = (name: string): string => (/^[\d.]+$/.test(name) ? name : (name.split('.')[0] as string));
+
+/** Node names without their domains, unless that makes them ambiguous. */
+function shortNames(nodes: readonly NodeView[]): ReadonlyMap<string, string> {
+  const all = nodes.map(({ id }) => id);
+  const areUnique = new Set(all.map(short)).size === all.length;
+  return new Map(all.map((name) => [name, areUnique ? short(name) : name]));
+}

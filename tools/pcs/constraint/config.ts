@@ -4,11 +4,10 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { listed, titled } from '../output/text.js';
 import { ruleEvaluator } from '../rules/data.js';
-import { groupedByNode, groupedByResource } from './grouped.js';
 import { constraintsJson } from './json.js';
 import { parseTarget } from './resources.js';
 import { constraintCommands } from './script.js';
-import { constraintLines, type Style } from './show.js';
+import { constraintLines, groupedByNode, groupedByResource, type Style } from './show.js';
 
 interface Listing {
   readonly constraints: readonly ConfiguredConstraint[];

@@ -1,10 +1,11 @@
 import { groupBy } from '../../../cib/order/lists.js';
-import type { ConfiguredConstraint, ConstraintKind, ConstraintSide } from '../../../cib/view/view.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { type ConfiguredConstraint, type ConstraintKind, type ConstraintSide } from '../../../cib/view/view.js';
+import { type Element } from '../../../cib/xml/element.js';
 import { capitalized, indented, pairText, quoted, titled } from '../output/text.js';
 import { type RuleEvaluator, ruleData, ruleLines } from '../rules/data.js';
 import { currentRole } from '../validation/schema.js';
 import { isSchemaTrue } from '../validation/values.js';
+import { type Reports } from '../output/reports.js';
 
 /** An option of a constraint or set. */
 export type Pair = readonly [name: string, value: string];
@@ -39,7 +40,7 @@ export const optionPairs = (element: Element, names = OPTIONS[element.name] ?? [
 
 const inOneLine = (pairs: readonly Pair[]): string[] => (pairs.length === 0 ? [] : [pairs.map(pairText).join(' ')]);
 
-export function ruleSection(title: string, rules: readonly Element[], { ids, evaluate }: Style): string[] {
+function ruleSection(title: string, rules: readonly Element[], { ids, evaluate }: Style): string[] {
   const lines = rules.flatMap((rule) => ruleLines(ruleData(rule, evaluate), ids));
   return titled(title, lines);
 }
@@ -52,7 +53,7 @@ export const withoutSign = (score: string): string => score.replace(/^-/, '');
 /** A role or action, if any, as the word before a resource. */
 export const optionalWord = (role: string | undefined): string => (role ? `${currentRole(role)} ` : '');
 
-export const idOf = ({ id }: ConfiguredConstraint, { ids }: Style): string => (ids ? ` (id: ${id})` : '');
+const idOf = ({ id }: ConfiguredConstraint, { ids }: Style): string => (ids ? ` (id: ${id})` : '');
 
 const sideText = ({ id, role }: ConstraintSide): string => `${optionalWord(role)}resource '${id}'`;
 
@@ -97,4 +98,43 @@ export function constraintLines(constraints: readonly ConfiguredConstraint[], st
     `${title} Constraints:`,
     ...indented(members.flatMap((each) => linesOf(each, style))),
   ]);
+}
+
+const hasRules = ({ rules }: ConfiguredConstraint): boolean => rules.length > 0;
+
+/** List positive and negative scores under separate titles. */
+function linesBySign(
+  locations: readonly ConfiguredConstraint[],
+  titles: readonly [string, string],
+  style: Style,
+  subject: (location: ConfiguredConstraint) => string,
+): string[] {
+  const line = (each: ConfiguredConstraint): string =>
+    `${subject(each)} with score ${withoutSign(each.score || '0')}${idOf(each, style)}`;
+  const preferred = locations.filter(({ score }) => !isNegative(score));
+  const avoided = locations.filter(({ score }) => isNegative(score));
+  return [...titled(titles[0], preferred.map(line)), ...titled(titles[1], avoided.map(line))];
+}
+
+export function groupedByResource(locations: readonly ConfiguredConstraint[], style: Style): string[] {
+  const resources = groupBy(locations, ({ pattern, dependent }) => (pattern ? undefined : `Resource: ${dependent.id}`));
+  const patterns = groupBy(locations, ({ pattern }) => (pattern ? `Resource pattern: ${pattern}` : undefined));
+  return [...resources, ...patterns].flatMap(([title, members]) => {
+    const plain = members.filter((location) => !hasRules(location));
+    const byNode = linesBySign(plain, ['Prefers:', 'Avoids:'], style, ({ node }) => `node '${node}'`);
+    const byRule = members.flatMap(({ id, rules }) =>
+      titled(`Constraint:${style.ids ? ` ${id}` : ''}`, ruleSection('Rules:', rules, style)),
+    );
+    return [title, ...indented([...byNode, ...byRule])];
+  });
+}
+
+export function groupedByNode(locations: readonly ConfiguredConstraint[], style: Style, reports: Reports): string[] {
+  if (locations.some(hasRules)) reports.warning('Constraints with rules are not displayed.');
+  const subject = ({ dependent, pattern }: ConfiguredConstraint): string =>
+    pattern ? `resource pattern '${pattern}'` : `resource '${dependent.id}'`;
+  const named = locations.filter((location) => !hasRules(location) && location.node);
+  return [...groupBy(named, ({ node }) => node)].flatMap(([node, members]) =>
+    titled(`Node: ${node}`, linesBySign(members, ['Preferred by:', 'Avoided by:'], style, subject)),
+  );
 }
