@@ -1,9 +1,9 @@
 /** What the CIB says about one resource or node, as plain data. */
-import { type Cluster } from '../../cib/cluster/model/cluster.js';
-import { type Location } from '../../cib/cluster/model/constraint.js';
-import { type Node } from '../../cib/cluster/model/node.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Location } from '../../cib/cluster/model/constraint.js';
+import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, isGuest, printableId, within } from '../../cib/cluster/model/relations.js';
-import { type Resource } from '../../cib/cluster/model/resource.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../cib/cluster/model/role.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { promotedOf } from '../../cib/cluster/placement/services.js';
@@ -11,19 +11,19 @@ import { maskedValue } from '../../cib/options/secrets.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { type ResourceView, resourcesIn, sectionEntries } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
+import { attributeTest, levelsIn } from '../../lib/fencing/configuration.js';
+import { Topology, targetText } from '../../lib/fencing/topology.js';
 import { dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
 import { agentText } from '../../lib/status/primitive.js';
-import { type Row } from '../../lib/status/rows/columns.js';
+import type { Row } from '../../lib/status/rows/columns.js';
 import { familyOf, holdsOn } from '../../lib/status/rows/holds.js';
 import { needsIn } from '../../lib/status/rows/needs.js';
 import { failureRows, INTERNAL_ATTRIBUTE, nodeState } from '../../lib/status/rows/rows.js';
 import { conditionOf, nodeNames, primitivesIn, serviceRows, serviceState } from '../../lib/status/rows/services.js';
-import { type ValueOf } from '../answer/shape.js';
+import type { ValueOf } from '../answer/shape.js';
 import { nodeSettings, resourceSettings, withOverrides } from './settings.js';
-import { type DESCRIPTION } from './shape.js';
-import { attributeTest, levelsIn } from '../../lib/fencing/configuration.js';
-import { Topology, targetText } from '../../lib/fencing/topology.js';
+import type { DESCRIPTION } from './shape.js';
 
 export type NodeScore = Description['locations'][number];
 

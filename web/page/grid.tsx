@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import { groupBy } from '../../cib/order/lists.js';
-import { type ClusterView, type NodeView, type ResourceView } from '../view/view.js';
+import type { ClusterView, NodeView, ResourceView } from '../view/view.js';
 import { linkTo } from './route.js';
 import { Row } from './row.js';
 

@@ -1,12 +1,12 @@
-import { type Cluster } from '../../cib/cluster/model/cluster.js';
-import { type Node } from '../../cib/cluster/model/node.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
 import { isTrue } from '../../cib/options/boolean.js';
+import { CONSTRAINT_KINDS, type ConfiguredConstraint, constraintsIn } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
 import { type Section, valuesAt } from '../../lib/corosync/document.js';
 import { votersIn } from '../../lib/corosync/votes.js';
-import { groupsIn, pairsIn, resourcesOf } from './resources.js';
-import { CONSTRAINT_KINDS, type ConfiguredConstraint, constraintsIn } from '../../cib/view/view.js';
-import { type Element } from '../../cib/xml/element.js';
 import { ruleText } from '../../tools/pcs/rules/text.js';
+import { groupsIn, pairsIn, resourcesOf } from './resources.js';
 
 /** The `cluster_status` response for pcs-web-ui. */
 export function clusterStatus(cluster: Cluster, user: string) {

@@ -5,8 +5,8 @@ import { clusterOptions, resourcesIn, sectionEntries } from '../../../cib/view/v
 import type { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../clients/cib/client.js';
 import { isLab } from '../../os/lab.js';
-import { deployedCib, isOnSnapshot, type Scope } from './scope.js';
 import { type CheckFinding, finding } from './finding.js';
+import { deployedCib, isOnSnapshot, type Scope } from './scope.js';
 
 const nodesIn = (cib: Element): readonly Element[] => sectionEntries(cib, 'nodes', 'node');
 const nameOf = (node: Element): string => node.get('uname')?.toLowerCase() ?? '';

@@ -5,8 +5,8 @@ import type { Element } from '../../../cib/xml/element.js';
 import { SECRET, SecretStore, storeAdvice } from '../../agents/secrets.js';
 import { liveSource } from '../../clients/cib/client.js';
 import { isLabCopy } from '../../os/lab.js';
-import { deployedCib, isOnSnapshot, type Scope } from './scope.js';
 import { type CheckFinding, findingOn } from './finding.js';
+import { deployedCib, isOnSnapshot, type Scope } from './scope.js';
 import { guardedIn } from './unfinished.js';
 
 interface Placeholder {

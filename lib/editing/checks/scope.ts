@@ -1,12 +1,12 @@
-import { type CibClient } from '../../clients/cib/client.js';
-import { type ObjectChange } from '../objects/changes.js';
-import { type ConfiguredObject } from '../objects/configured.js';
-import { type Edits } from '../workspace/merge.js';
-import { type Workspace } from '../workspace/workspace.js';
-import { type CheckFinding } from './finding.js';
-import { type CheckSettings } from './settings.js';
-import { type Element } from '../../../cib/xml/element.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { snapshotAgents } from '../../agents/snapshot.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import type { ObjectChange } from '../objects/changes.js';
+import type { ConfiguredObject } from '../objects/configured.js';
+import type { Edits } from '../workspace/merge.js';
+import type { Workspace } from '../workspace/workspace.js';
+import type { CheckFinding } from './finding.js';
+import type { CheckSettings } from './settings.js';
 
 /** The input of the checks of single objects. */
 export interface ObjectScope {

@@ -2,8 +2,8 @@
 import { dcVersionOf, hasMetronomeDc } from '../../../cib/document/release.js';
 import { type IgnoredSetting, ignoredSettings } from '../../clients/pacemaker/ignored.js';
 import { enclosingObject } from '../objects/configured.js';
-import { deployedCib, type Scope } from './scope.js';
 import { type CheckFinding, finding } from './finding.js';
+import { deployedCib, type Scope } from './scope.js';
 
 /** Files do not have the ids of their pairs. */
 const keyOf = ({ pair }: IgnoredSetting): string =>

@@ -25,11 +25,12 @@ export const duplicateKey = (constraint: Element): string =>
 
 /** List the existing duplicates of a new constraint, and report a forceable error. */
 export function reportDuplicates({ reports }: PcsContext, duplicates: readonly Element[]): void {
-  const ids = duplicates.map(({ id = '' }) => id);
-  if (ids.length === 0) return;
+  if (duplicates.length === 0) return;
   const lines = duplicates.flatMap((each) => linesOf(constraintView(each), { ids: true, evaluate: skipEvaluation }));
   reports.info(['Duplicate constraints:', ...indented(lines)].join('\n'));
-  reports.forceableError(`Duplicate ${plural(ids, 'constraint')} already ${plural(ids, 'exists', 'exist')}`);
+  reports.forceableError(
+    `Duplicate ${plural(duplicates, 'constraint')} already ${plural(duplicates, 'exists', 'exist')}`,
+  );
 }
 
 export function duplicatesOf(section: Element, created: Element): Element[] {

@@ -1,29 +1,13 @@
 /** Constraints as in the JSON output. Unset attributes are null. */
 
-import {
-  CONSTRAINT_KINDS,
-  type ConfiguredConstraint,
-  type ConstraintKind,
-  type ConstraintSet,
-} from '../../../cib/view/view.js';
+import { CONSTRAINT_KINDS, type ConfiguredConstraint, type ConstraintKind } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { boolean, number, role, text } from '../output/fields.js';
+import { number, role, text } from '../output/fields.js';
 import { type RuleEvaluator, ruleData } from '../rules/data.js';
+import { lifetimeOf, OPTIONS, optionValue } from './show.js';
 
-const setJson = ({ element, id, members }: ConstraintSet): object => ({
-  set_id: id,
-  sequential: boolean(element, 'sequential'),
-  require_all: boolean(element, 'require-all'),
-  ordering: text(element, 'ordering'),
-  action: text(element, 'action'),
-  role: role(element, 'role'),
-  score: text(element, 'score'),
-  kind: text(element, 'kind'),
-  resources_ids: members,
-});
-
-const rulesIn = (parent: Element | undefined, evaluate: RuleEvaluator): object[] =>
-  parent?.elements('rule').map((rule) => ruleData(rule, evaluate)) ?? [];
+const optionsOf = (element: Element): object =>
+  Object.fromEntries(OPTIONS[element.name]?.map((name) => [name.replace('-', '_'), optionValue(element, name)]) ?? []);
 
 /** The fields that a constraint has only without sets. */
 const SIDES: Readonly<Record<ConstraintKind, (constraint: ConfiguredConstraint) => object>> = {
@@ -52,36 +36,29 @@ const SIDES: Readonly<Record<ConstraintKind, (constraint: ConfiguredConstraint) 
   ticket: ({ element, dependent }) => ({ resource_id: dependent.id, role: role(element, 'rsc-role') }),
 };
 
-const ATTRIBUTES: Readonly<Record<ConstraintKind, (element: Element, evaluate: RuleEvaluator) => object>> = {
-  location: (element, evaluate) => ({
-    score: text(element, 'score'),
-    node: text(element, 'node'),
-    rules: rulesIn(element, evaluate),
-    lifetime: rulesIn(element.child('lifetime'), evaluate),
-    resource_discovery: text(element, 'resource-discovery'),
-  }),
-  colocation: (element, evaluate) => ({
-    score: text(element, 'score'),
-    influence: text(element, 'influence'),
-    lifetime: rulesIn(element.child('lifetime'), evaluate),
-  }),
-  order: (element) => ({
-    symmetrical: boolean(element, 'symmetrical'),
-    require_all: boolean(element, 'require-all'),
-    score: text(element, 'score'),
-    kind: text(element, 'kind'),
-  }),
-  ticket: (element) => ({ ticket: element.get('ticket') ?? '', loss_policy: text(element, 'loss-policy') }),
-};
+function attributesOf({ element, kind, score, node, rules }: ConfiguredConstraint, evaluate: RuleEvaluator): object {
+  const options = optionsOf(element);
+  if (kind === 'order') return options;
+  if (kind === 'ticket') return { ticket: element.get('ticket') ?? '', ...options };
+  const dataOf = (rule: Element): object => ruleData(rule, evaluate);
+  const lifetime = lifetimeOf(element).map(dataOf);
+  if (kind === 'colocation') return { ...options, lifetime };
+  return { score: score ?? null, node: node ?? null, rules: rules.map(dataOf), lifetime, ...options };
+}
 
 export function constraintsJson(constraints: readonly ConfiguredConstraint[], evaluate: RuleEvaluator): object {
   const lists = new Map<string, object[]>();
   for (const kind of CONSTRAINT_KINDS) lists.set(kind, []).set(`${kind}_set`, []);
   for (const constraint of constraints) {
-    const { element, id, kind, sets } = constraint;
-    const attributes = { constraint_id: id, ...ATTRIBUTES[kind](element, evaluate) };
+    const { id, kind } = constraint;
+    const sets = constraint.sets.map((set) => ({
+      set_id: set.id,
+      ...optionsOf(set.element),
+      resources_ids: set.members,
+    }));
+    const attributes = { constraint_id: id, ...attributesOf(constraint, evaluate) };
     if (sets.length === 0) lists.get(kind)?.push({ ...SIDES[kind](constraint), attributes });
-    else lists.get(`${kind}_set`)?.push({ resource_sets: sets.map(setJson), attributes });
+    else lists.get(`${kind}_set`)?.push({ resource_sets: sets, attributes });
   }
   return Object.fromEntries(lists);
 }

@@ -1,11 +1,11 @@
 import { groupBy } from '../../../cib/order/lists.js';
-import { type ConfiguredConstraint, type ConstraintKind, type ConstraintSide } from '../../../cib/view/view.js';
-import { type Element } from '../../../cib/xml/element.js';
+import type { ConfiguredConstraint, ConstraintKind, ConstraintSide } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { boolean, role, text } from '../output/fields.js';
+import type { Reports } from '../output/reports.js';
 import { capitalized, indented, pairText, quoted, titled } from '../output/text.js';
 import { type RuleEvaluator, ruleData, ruleLines } from '../rules/data.js';
 import { currentRole } from '../validation/schema.js';
-import { isSchemaTrue } from '../validation/values.js';
-import { type Reports } from '../output/reports.js';
 
 /** An option of a constraint or set. */
 export type Pair = readonly [name: string, value: string];
@@ -16,7 +16,8 @@ export interface Style {
   readonly evaluate: RuleEvaluator;
 }
 
-const OPTIONS: Readonly<Record<string, readonly string[]>> = {
+/** The options of each element, in the order of both text and JSON. */
+export const OPTIONS: Readonly<Record<string, readonly string[]>> = {
   resource_set: ['sequential', 'require-all', 'ordering', 'action', 'role', 'score', 'kind'],
   rsc_location: ['resource-discovery'],
   rsc_colocation: ['score', 'influence'],
@@ -24,18 +25,19 @@ const OPTIONS: Readonly<Record<string, readonly string[]>> = {
   rsc_ticket: ['loss-policy'],
 };
 
-function optionText(element: Element, name: string, value: string): string {
-  if (['sequential', 'require-all', 'symmetrical'].includes(name)) return isSchemaTrue(value) ? '1' : '0';
-  if (name === 'kind' && element.name === 'resource_set') return capitalized(value);
-  return name === 'role' ? currentRole(value) : value;
+export function optionValue(element: Element, name: string): string | boolean | null {
+  if (['sequential', 'require-all', 'symmetrical'].includes(name)) return boolean(element, name);
+  return name === 'role' ? role(element, name) : text(element, name);
 }
 
 /** The options of a constraint or set that are not empty. */
 export const optionPairs = (element: Element, names = OPTIONS[element.name] ?? []): Pair[] =>
   names.flatMap((name): Pair[] => {
-    const value = element.get(name);
-    const text = value === undefined ? '' : optionText(element, name, value);
-    return text === '' ? [] : [[name, text]];
+    const value = optionValue(element, name) ?? '';
+    if (typeof value === 'boolean') return [[name, value ? '1' : '0']];
+    return value === ''
+      ? []
+      : [[name, name === 'kind' && element.name === 'resource_set' ? capitalized(value) : value]];
   });
 
 const inOneLine = (pairs: readonly Pair[]): string[] => (pairs.length === 0 ? [] : [pairs.map(pairText).join(' ')]);
