@@ -1,3 +1,4 @@
+import { flag, list, maybe, object, text, type ValueOf } from '../answer/shape.js';
 import type { Session } from '../session.js';
 import type { Action } from './actions.js';
 import { json } from './json.js';
@@ -30,13 +31,13 @@ export function textProgress(session: Session): Progress {
 }
 
 /** A run of a script as data. */
-export interface ScriptRun {
-  readonly script?: string;
-  readonly nodes?: readonly string[];
-  readonly actions: readonly { readonly action: string; readonly ok: boolean; readonly output: string }[];
-  /** The commands that a dry run skipped. */
-  readonly commands: readonly { readonly nodes: string; readonly command: string }[];
-}
+export const SCRIPT_RUN = object({
+  script: maybe(text('Script name; absent if it did not start')),
+  nodes: maybe(list('node', text())),
+  actions: list('action', object({ action: text(), ok: flag(), output: text() })),
+  commands: list('command', object({ nodes: text(), command: text() }), 'Planned actions of a dry run'),
+});
+export type ScriptRun = ValueOf<typeof SCRIPT_RUN>;
 
 /** Records the run for structured output. Errors are reported immediately. */
 export function recordedProgress(session: Session): Progress & { readonly run: ScriptRun } {

@@ -9,9 +9,7 @@ import type { ConfigurationPrinter } from '../syntax/printer.js';
 export type DescribedObject = ValueOf<typeof DESCRIBED_OBJECTS>[number];
 
 /** A configuration in structured output. */
-export interface DescribedConfiguration {
-  readonly objects: readonly DescribedObject[];
-}
+export type DescribedConfiguration = ValueOf<typeof CONFIGURATION>;
 
 export const DESCRIBED_OBJECTS = list(
   'object',
@@ -24,8 +22,7 @@ export const DESCRIBED_OBJECTS = list(
   }),
 );
 
-/** The shape of `DescribedConfiguration`. */
-export const CONFIGURATION: Shape = object({ objects: DESCRIBED_OBJECTS });
+export const CONFIGURATION = object({ objects: DESCRIBED_OBJECTS });
 
 /** @param secret names of attributes whose values are not shown */
 export const describeObjects = (

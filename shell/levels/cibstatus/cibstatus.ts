@@ -6,7 +6,7 @@ import { isYes } from '../../../lib/command/boolean.js';
 import { ShadowStore } from '../../../lib/editing/shadow.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { ELEMENT, Elements, elements } from '../../answer/elements.js';
-import { either, flag, list, object, text } from '../../answer/shape.js';
+import { either, flag, list, object, text, type ValueOf } from '../../answer/shape.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
 import { choice, type Grammar, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, FILE, fromSources, oneOf } from '../../grammar/expectation.js';
@@ -90,10 +90,8 @@ const ORIGIN = command({
   },
 });
 
-interface StatusChange {
-  readonly what: string;
-  readonly change: string;
-}
+const STATUS_CHANGE = object({ what: text(), change: text() });
+type StatusChange = ValueOf<typeof STATUS_CHANGE>;
 
 const SHOW = command({
   name: 'show',
@@ -108,7 +106,7 @@ const SHOW = command({
     return { value: new Elements([(await readCib(file)).child('status') as Element]) };
   },
   output: either(
-    list('change', object({ what: text(), change: text() }), 'The edits'),
+    list('change', STATUS_CHANGE, 'The edits'),
     elements({ status: { ...ELEMENT, about: 'The simulated status section' } }),
   ),
   render: {

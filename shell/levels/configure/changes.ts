@@ -2,18 +2,18 @@ import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { maskedPatch } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { list, maybe, object, text } from '../../answer/shape.js';
+import { list, maybe, object, text, type ValueOf } from '../../answer/shape.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
-import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
+import { PLANNED_CHANGE, planOf, planText } from '../../plan/plan.js';
 import type { Session } from '../../session.js';
 import { secretNames } from '../secrets.js';
 
-interface Edits {
-  readonly changes?: readonly PlannedChange[];
-  /** Lines that describe the patchset. */
-  readonly patch?: readonly string[];
-}
+const EDITS = object({
+  changes: maybe(list('change', PLANNED_CHANGE)),
+  patch: maybe(list('line', text(), 'Lines that describe the patchset')),
+});
+type Edits = ValueOf<typeof EDITS>;
 
 /** The staged edits as `diff` prints them. */
 export async function stagedDiff(
@@ -39,10 +39,7 @@ export const CHANGES = command({
     }
     return { value: { changes: await planOf(base, cib, secret, renames) } };
   },
-  output: object({
-    changes: maybe(list('change', PLANNED_CHANGE)),
-    patch: maybe(list('line', text(), 'Lines that describe the patchset')),
-  }),
+  output: EDITS,
   render: {
     text: ({ changes, patch = [] }, { console }) =>
       changes ? planText(changes, console.paint) : patch.map((line) => `${line}\n`).join(''),

@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { deleteSession, requireSession, saveSession, sessionNames } from '../../../lib/history/timeline/sessions.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
-import { list, maybe, object, text } from '../../answer/shape.js';
+import { list, maybe, object, text, type ValueOf } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { found } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
@@ -12,6 +12,13 @@ import { historyCache } from './context.js';
 import { closeSavedSession, explorerOf, restoreSession, setExplorer } from './state.js';
 
 const ACTIONS_REQUIRING_NAME = ['save', 'load', 'delete'];
+
+const OUTPUT = object({
+  session: maybe(text('The current session, if any')),
+  sessions: maybe(list('session', text())),
+  archive: maybe(text('Path of the session archive')),
+});
+type SessionResult = ValueOf<typeof OUTPUT>;
 
 export const SESSION = command({
   name: 'session',
@@ -47,19 +54,9 @@ export const SESSION = command({
     saveSession(cache, explorer, sessionName, action === 'update');
     return undefined;
   },
-  output: object({
-    session: maybe(text('The current session, if any')),
-    sessions: maybe(list('session', text())),
-    archive: maybe(text('Path of the session archive')),
-  }),
+  output: OUTPUT,
   render: { text: resultText },
 });
-
-interface SessionResult {
-  readonly session?: string;
-  readonly sessions?: readonly string[];
-  readonly archive?: string;
-}
 
 function resultText({ session, sessions, archive }: SessionResult): string {
   if (sessions) return sessions.map((each) => `${each}\n`).join('');

@@ -147,6 +147,15 @@ export const TRANSITIONS = command({
   },
 });
 
+/** A transition with its actions and events. */
+const SHOWN = object({
+  ...SUMMARY_FIELDS,
+  actions: byName(number(), 'Number of actions, by outcome'),
+  events: list('line', text()),
+  simulation: maybe(SIMULATION_OUTPUT),
+});
+type ShownTransition = ValueOf<typeof SHOWN>;
+
 export const TRANSITION = command({
   name: 'transition',
   summary: 'Show the actions and logs of a transition',
@@ -191,15 +200,7 @@ export const TRANSITION = command({
         return show(session, explorer, transition, words.filter(isSimulationWord));
     }
   },
-  output: either(
-    object({
-      ...SUMMARY_FIELDS,
-      actions: byName(number(), 'Number of actions, by outcome'),
-      events: list('line', text()),
-      simulation: maybe(SIMULATION_OUTPUT),
-    }),
-    { ...LINES, about: 'Lines of the log, or tags' },
-  ),
+  output: either(SHOWN, { ...LINES, about: 'Lines of the log, or tags' }),
   render: {
     text: (value: ShownTransition | readonly string[]) => linesText('events' in value ? transitionLines(value) : value),
   },
@@ -212,13 +213,6 @@ export async function logOf(explorer: Explorer, transition: Transition): Promise
   const { name, node, start, end } = summaryOf(transition);
   const text = `no log lines found for ${node}:${name} (${start} - ${clockOf(end)})`;
   return { value: lines, messages: [{ level: 'info', text }] };
-}
-
-/** A transition with its actions and events. */
-interface ShownTransition extends Summary {
-  readonly actions: Readonly<Record<string, number>>;
-  readonly events: readonly string[];
-  readonly simulation?: Elements;
 }
 
 function transitionLines({ node, name, start, end, actions, events }: ShownTransition): string[] {

@@ -15,10 +15,6 @@ import type { Session } from '../../session.js';
 import { loadTables, table } from '../../terminal/table.js';
 import { labMachine, labNode, openLab } from './open.js';
 
-interface Nodes {
-  readonly nodes: readonly LabNodeStatus[];
-}
-
 const line = ({ node, state, controller }: LabNodeStatus): string =>
   `${node}: ${state}${controller ? ` (${controller.state})` : ''}\n`;
 
@@ -43,7 +39,7 @@ export const STATUS = command({
       }),
     ),
   }),
-  async run(_, session): Promise<CommandResult<Nodes>> {
+  async run(_, session): Promise<CommandResult<{ readonly nodes: readonly LabNodeStatus[] }>> {
     await loadTables(session);
     const lab = openLab(session);
     return { value: { nodes: [...(await lab.status()), ...lab.remoteStatus()] } };

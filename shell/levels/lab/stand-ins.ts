@@ -10,7 +10,7 @@ import { Configuration } from '../../../lib/editing/workspace.js';
 import { addFaults, crash, removeFaults } from '../../../lib/lab/copy/faults.js';
 import type { Lab } from '../../../lib/lab/lab.js';
 import { failureTargets, primitivesNamed, resourcesNamed } from '../../../lib/scenarios/observed/resources.js';
-import { list, object, text } from '../../answer/shape.js';
+import { list, object, text, type ValueOf } from '../../answer/shape.js';
 import { queryingCluster } from '../../connection.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -124,9 +124,7 @@ function describe(record: StandInRecord): string {
   }
 }
 
-interface Actions {
-  readonly actions: readonly { readonly time: string; readonly node: string; readonly text: string }[];
-}
+const ACTION_LIST = object({ actions: list('action', object({ time: text(), node: text(), text: text() })) });
 
 export const ACTIONS = command({
   name: 'actions',
@@ -134,8 +132,8 @@ export const ACTIONS = command({
   help: 'Requires a lab from `up --from`. Successful recurring monitors are not recorded.',
   effect: 'reads',
   grammar: optional(labNode),
-  output: object({ actions: list('action', object({ time: text(), node: text(), text: text() })) }),
-  run(given, session): CommandResult<Actions> {
+  output: ACTION_LIST,
+  run(given, session): CommandResult<ValueOf<typeof ACTION_LIST>> {
     const { lab, store } = openLabCopy(session);
     if (given !== undefined) lab.check(given);
     const actions = store.records

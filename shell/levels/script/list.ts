@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { either, list, object, text } from '../../answer/shape.js';
+import { either, list, object, text, type ValueOf } from '../../answer/shape.js';
 import { choice, many } from '../../grammar/argument.js';
 import { command, type Message } from '../../level.js';
 import { catalogOf } from './catalog.js';
@@ -8,11 +8,8 @@ import { prettyCategory } from './describe.js';
 /** The category of scripts that exist only to be included. */
 const INTERNAL = 'script';
 
-interface Entry {
-  readonly name: string;
-  readonly category: string;
-  readonly shortdesc: string;
-}
+const ENTRY = object({ name: text(), category: text(), shortdesc: text('Short description') });
+type Entry = ValueOf<typeof ENTRY>;
 
 export const LIST = command({
   name: 'list',
@@ -39,10 +36,7 @@ export const LIST = command({
     }
     return { messages, value: words.includes('names') ? found.map(({ name }) => name) : found };
   },
-  output: either(
-    list('name', text()),
-    list('script', object({ name: text(), category: text(), shortdesc: text('Short description') })),
-  ),
+  output: either(list('name', text()), list('script', ENTRY)),
   render: { text: (found: readonly string[] | readonly Entry[]) => listText(found) },
 });
 

@@ -3,9 +3,8 @@ import { join } from 'node:path';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { liveNotice } from '../../../lib/command/live-notice.js';
 import { differingObjects } from '../../../lib/editing/objects.js';
-import { flag, list, maybe, object, text } from '../../answer/shape.js';
 import { parseAssignments } from '../../cluster-scripts/parameters.js';
-import { recordedProgress, type ScriptRun, textProgress } from '../../cluster-scripts/progress.js';
+import { recordedProgress, SCRIPT_RUN, type ScriptRun, textProgress } from '../../cluster-scripts/progress.js';
 import { runScript, type ScriptHost } from '../../cluster-scripts/run.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
@@ -31,12 +30,7 @@ export const RUN = command({
     const ok = await runScript(script, parseAssignments(parameters), record, scriptHost);
     return { value: record.run, failed: !ok };
   },
-  output: object({
-    script: maybe(text('Script name; absent if it did not start')),
-    nodes: maybe(list('node', text())),
-    actions: list('action', object({ action: text(), ok: flag(), output: text() })),
-    commands: list('command', object({ nodes: text(), command: text() }), 'Planned actions of a dry run'),
-  }),
+  output: SCRIPT_RUN,
 });
 
 export async function scriptHostOf(session: Session): Promise<ScriptHost> {
