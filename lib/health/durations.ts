@@ -1,10 +1,8 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
+import { endedActive } from '../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { NodeFacts, RecordedDuration } from './facts.js';
-
-/** OCF_SUCCESS and OCF_RUNNING_PROMOTED. */
-const SUCCESS: ReadonlySet<string | undefined> = new Set(['0', '8']);
 
 /** How long operations took, by the CIB's resource history and the nodes' event logs. */
 export class Durations {
@@ -32,7 +30,7 @@ function* inHistory({ history }: Cluster): IterableIterator<RecordedDuration> {
     for (const [subject, resource] of resources) {
       for (const entry of resource.elements('lrm_rsc_op')) {
         const ms = Number(entry.get('exec-time'));
-        if (entry.get('op-status') !== '0' || !SUCCESS.has(entry.get('rc-code')) || !(ms >= 0)) continue;
+        if (!endedActive(entry) || !(ms >= 0)) continue;
         yield {
           subject,
           action: entry.get('operation') ?? '',

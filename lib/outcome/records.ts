@@ -3,12 +3,14 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import {
   Execution,
-  Exit,
   effectiveExit,
   expectedExit,
   historyKey,
   intervalOf,
   isMaskedProbe,
+  isProbeEntry,
+  PROBE_RESULTS,
+  type ProbedState,
 } from '../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
@@ -36,20 +38,10 @@ export interface OperationRecord extends ActionResult {
   readonly time: number;
 }
 
-export type ProbedState = 'running' | 'stopped' | 'promoted';
-
-const PROBE_RESULTS: ReadonlyMap<number, ProbedState> = new Map([
-  [Exit.ok, 'running'],
-  [Exit.notRunning, 'stopped'],
-  [Exit.runningPromoted, 'promoted'],
-]);
-
 export function recordOf(entry: Element, historyId: string, node: string): OperationRecord {
   const status = Number(entry.get('op-status'));
   const exit = effectiveExit(Number(entry.get('rc-code')));
-  const task = entry.get('operation') ?? '';
-  const interval = intervalOf(entry);
-  const isProbe = task === 'monitor' && interval === 0;
+  const isProbe = isProbeEntry(entry);
   const hasEnded = status !== Execution.pending && status !== Execution.cancelled;
   const isExpected = isProbe ? PROBE_RESULTS.has(exit) : exit === expectedExit(entry);
   const transitionKey = entry.get('transition-key') ?? '';
@@ -59,10 +51,10 @@ export function recordOf(entry: Element, historyId: string, node: string): Opera
     resource: withoutInstance(historyId),
     historyId,
     node,
-    interval,
+    interval: intervalOf(entry),
     request,
     hasEnded,
-    action: isProbe ? 'probe' : task,
+    action: isProbe ? 'probe' : (entry.get('operation') ?? ''),
     took: Number(entry.get('exec-time')) || 0,
     failed: hasEnded && (status !== Execution.done || !isExpected),
     result: printable(result.filter(Boolean).join(': ')),

@@ -3,6 +3,7 @@
  * upgrade restarts this node's daemons. No I/O; docs/monitoring.md gives the rules.
  */
 
+import { isFailureEntry } from '../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isControllerOnline, isMember } from '../../cib/cluster/node-state.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
@@ -100,7 +101,7 @@ export class RoleMemory {
 function operationKeysIn(change: Element): string[] {
   const stateId = /node_state\[@id='([^']*)'/.exec(change.get('path') ?? '')?.[1];
   return [...change.walk()]
-    .filter(({ name, id }) => name === 'lrm_rsc_op' && !id?.endsWith('_last_failure_0'))
+    .filter((entry) => entry.name === 'lrm_rsc_op' && !isFailureEntry(entry))
     .flatMap((entry) => [entry.get('on_node'), stateId].map((node) => `${node} ${entry.get('operation_key')}`));
 }
 

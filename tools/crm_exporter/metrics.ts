@@ -2,6 +2,7 @@
 import { blocksOf } from '../../cib/cluster/blocks.js';
 import { failureIndex } from '../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../cib/cluster/find.js';
+import { isFailureEntry } from '../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
@@ -124,7 +125,7 @@ function addOperations(metrics: Metrics, primitive: Primitive, node: Node): void
   for (const entry of (histories?.get(historyId) ?? histories?.get(resource))?.elements('lrm_rsc_op') ?? []) {
     const operation = entry.get('operation') ?? '';
     const ms = Number(entry.get('exec-time'));
-    if (!(ms >= 0) || entry.get('op-status') === '-1' || entry.id?.endsWith('_last_failure_0')) continue;
+    if (!(ms >= 0) || entry.get('op-status') === '-1' || isFailureEntry(entry)) continue;
     const intervalMs = Number(entry.get('interval')) || 0;
     const meta = metaOf(primitive, node, operation, intervalMs, findConfig(primitive, operation, intervalMs));
     const labels = { resource, node: node.name, operation, interval: `${intervalMs / 1000}s` };

@@ -1,7 +1,9 @@
+import { isFailureEntry } from '../../cib/cluster/history/operation.js';
 import { compareAge } from '../../cib/cluster/history/order.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { OperationDigest } from '../../cib/cluster/model/digest.js';
+import { historiesIn } from '../../cib/cluster/model/history.js';
 import { isPrimitive } from '../../cib/cluster/model/relations.js';
 import { calculateDigests } from '../../cib/cluster/operations/digest.js';
 import { int } from '../../cib/number/int.js';
@@ -72,7 +74,7 @@ function bestOperation(cluster: Cluster, node: string, resource: string): Elemen
 function historyOf(cluster: Cluster, node: string, resource: string): Element[] {
   const histories = [...(cluster.cib.child('status')?.elements('node_state') ?? [])]
     .filter((state) => state.get('uname') === node)
-    .flatMap((state) => [...(state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [])])
+    .flatMap(historiesIn)
     .filter(({ id }) => id === resource);
   const [only, ...others] = histories;
   return only && others.length === 0 ? [...only.elements('lrm_rsc_op')] : [];
@@ -84,7 +86,7 @@ function candidateOf(entry: Element): Candidate {
     entry,
     interval,
     effective: interval === 0 && EFFECTIVE.test(entry.get('operation') ?? ''),
-    failure: entry.id?.endsWith('_last_failure_0') === true,
+    failure: isFailureEntry(entry),
     digest: entry.has('op-restart-digest'),
   };
 }

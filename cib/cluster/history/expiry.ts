@@ -5,7 +5,7 @@ import { toSeconds } from '../interval.js';
 import { note } from '../log.js';
 import { findNode } from '../nodes.js';
 import { compareDigests, needsHostName } from '../operations/digest.js';
-import { Execution, Exit, type HistoryOperation } from './operation.js';
+import { Execution, Exit, type HistoryOperation, isFailureEntry } from './operation.js';
 import { callOf } from './order.js';
 
 /** Probe results that report a state rather than a failure, and so never expire. */
@@ -22,7 +22,7 @@ export function checkExpiry(operation: HistoryOperation): boolean {
   const { resource, node, xml, execution } = operation;
   // A failure caused by a missing agent must be cleaned up manually.
   if (execution === Execution.notInstalled) return false;
-  const isLastFailure = operation.id.endsWith('_last_failure_0');
+  const isLastFailure = isFailureEntry(xml);
   const timeout = toSeconds(resource.failureTimeoutMs);
   const changed = int(xml.get('last-rc-change'), undefined);
   let expired = false;

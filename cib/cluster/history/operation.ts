@@ -116,14 +116,17 @@ export function intervalOf(xml: Element): number {
   return interval > 0 && interval <= 4_294_967_295 ? interval : 0;
 }
 
+export const isProbeEntry = (xml: Element): boolean => xml.get('operation') === 'monitor' && intervalOf(xml) === 0;
+export const isLastEntry = ({ id = '' }: Element): boolean => id.endsWith('_last_0');
+/** The copy of the last unexpected result. That may be a good probe which found the resource active. */
+export const isFailureEntry = ({ id = '' }: Element): boolean => id.endsWith('_last_failure_0');
+
 const isMasked = (exit: number, execution: number | undefined): boolean =>
   exit === Exit.notInstalled || exit === Exit.invalidParameter || execution === Execution.notInstalled;
 
 /** Like `HistoryOperation.masked`, for an entry that has not been validated. */
 export const isMaskedProbe = (xml: Element): boolean =>
-  xml.get('operation') === 'monitor' &&
-  intervalOf(xml) === 0 &&
-  isMasked(int32(xml.get('rc-code'), 0), int32(xml.get('op-status'), undefined));
+  isProbeEntry(xml) && isMasked(int32(xml.get('rc-code'), 0), int32(xml.get('op-status'), undefined));
 
 /** The exit status that was expected: the third part of the transition key. */
 export function expectedExit(xml: Element): number {
@@ -163,6 +166,17 @@ const COLON = 58;
 /** Whether an entry's operation completed with this exit status. */
 export const endedWith = (xml: Element, exit: number): boolean =>
   int32(xml.get('rc-code'), Exit.error) === exit && int32(xml.get('op-status'), Execution.error) === Execution.done;
+
+export const endedActive = (xml: Element): boolean => endedWith(xml, Exit.ok) || endedWith(xml, Exit.runningPromoted);
+
+export type ProbedState = 'running' | 'stopped' | 'promoted';
+
+/** The exit statuses of a probe that has not failed, even if the DC expected another state. */
+export const PROBE_RESULTS: ReadonlyMap<number, ProbedState> = new Map([
+  [Exit.ok, 'running'],
+  [Exit.notRunning, 'stopped'],
+  [Exit.runningPromoted, 'promoted'],
+]);
 
 /** Set on a failed stop if the instance may be promoted, because the stop replaces the entries that showed its role. */
 export const MAY_BE_PROMOTED = 'may-be-promoted';

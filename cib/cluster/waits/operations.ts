@@ -3,7 +3,7 @@ import { int } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { SentAction } from '../history/in-flight.js';
-import { intervalOf } from '../history/operation.js';
+import { intervalOf, isFailureEntry } from '../history/operation.js';
 import { isNewerFailure } from '../history/operation-result.js';
 import { isEndedMonitor, timeOf } from '../history/running.js';
 import type { Cluster } from '../model/cluster.js';
@@ -69,7 +69,7 @@ export const operationWaits = (cluster: Cluster): Wait[] => runningOperations(cl
 /** An operation that has failed can stay pending in the history. */
 function runningIn(history: Element): Element[] {
   const entries = history.elements('lrm_rsc_op');
-  const failure = entries.find(({ id }) => id?.endsWith('_last_failure_0'));
+  const failure = entries.find(isFailureEntry);
   return entries.filter(
     (entry) => isPendingEntry(entry) && !isEndedMonitor(entry) && !(failure && isNewerFailure(entry, failure)),
   );

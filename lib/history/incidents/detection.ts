@@ -1,4 +1,6 @@
 /** Calculates an upper bound of the time from a failure to its detection. */
+
+import { endedActive, isProbeEntry } from '../../../cib/cluster/history/operation.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { historiesOf, nodeStatesOf } from '../../simulation/causes/node-state.js';
 import { type Evidence, type FactOf, type Operation, ofKind, operationStart, pendingFencing } from './evidence.js';
@@ -80,8 +82,5 @@ async function lastMonitored(
 /** A recurring monitor is in the history until it is cancelled. */
 function monitorIn(cib: Element, { resource, target }: Operation): Element | undefined {
   const entries = historiesOf(nodeStatesOf(cib).get(target)).get(resource)?.elements('lrm_rsc_op');
-  return entries?.find((entry) => {
-    const isHealthy = entry.get('op-status') === '0' && ['0', '8'].includes(entry.get('rc-code') ?? '');
-    return entry.get('operation') === 'monitor' && Number(entry.get('interval')) > 0 && isHealthy;
-  });
+  return entries?.find((entry) => entry.get('operation') === 'monitor' && !isProbeEntry(entry) && endedActive(entry));
 }

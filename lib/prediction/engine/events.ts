@@ -1,6 +1,6 @@
 /** The events of a prediction, and their effects on the status section. */
 
-import { Exit } from '../../../cib/cluster/history/operation.js';
+import { Exit, isFailureEntry } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isGuest, isPrimitive } from '../../../cib/cluster/model/relations.js';
@@ -14,7 +14,7 @@ import {
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withdrawAttributes } from './attributes.js';
-import { clearFailures, eraseHistory, isFailureEntry, raiseFailCount, record } from './history.js';
+import { clearFailures, eraseHistory, raiseFailCount, record } from './history.js';
 import { assumeScores } from './promotion.js';
 import type { QuorumState } from './quorum.js';
 import { probeFinds } from './reconnection.js';

@@ -5,7 +5,7 @@ import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
 import { entryIds } from '../../../cib/cluster/history/entry.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { digestTask, keepDigests } from '../../../cib/cluster/history/kept-digests.js';
-import { Exit, expectedExit, intervalOf } from '../../../cib/cluster/history/operation.js';
+import { Exit, expectedExit, intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
 import { isEndedMonitor } from '../../../cib/cluster/history/running.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -89,8 +89,6 @@ export function eraseHistory(
   for (const entry of history.elements()) if (matches(entry)) entry.remove();
   if (history.children.length === 0) history.unset('shutdown-lock');
 }
-
-export const isFailureEntry = ({ id }: Element): boolean => id?.endsWith('_last_failure_0') === true;
 
 /** @param least the minimum for the new fail count */
 export function raiseFailCount(world: World, { primitive, node, task, intervalMs }: Operation, least = 1): void {

@@ -4,7 +4,7 @@
  * cancellations and cleanups have no effect.
  */
 
-import { Exit, intervalOf } from '../../../cib/cluster/history/operation.js';
+import { Exit, intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
@@ -22,7 +22,6 @@ import { updateAttribute } from './attributes.js';
 import {
   clearFailures,
   eraseHistory,
-  isFailureEntry,
   type Operation,
   raiseFailCount,
   record,

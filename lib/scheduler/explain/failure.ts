@@ -1,6 +1,6 @@
 import { failures } from '../../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { Execution, intervalOf } from '../../../cib/cluster/history/operation.js';
+import { Execution, intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../../cib/cluster/history/text.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
@@ -82,5 +82,5 @@ function isFatal({ id }: Primitive, { attributes }: Node, task: string): boolean
 function lastFailure({ cluster, id, historyId = id }: Primitive, node: Node): Element | undefined {
   const histories = cluster.history.get(node.name);
   const entries = histories?.get(historyId) ?? histories?.get(withoutInstance(historyId));
-  return entries?.elements('lrm_rsc_op').find((each) => each.id?.endsWith('_last_failure_0'));
+  return entries?.elements('lrm_rsc_op').find(isFailureEntry);
 }

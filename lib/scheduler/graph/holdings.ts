@@ -3,7 +3,10 @@
  * uses nothing that `unpack` has concluded from them. It counts only positive evidence: wrongly reporting a resource as
  * active would block its start.
  */
+
+import { isLastEntry } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
+import { historiesIn } from '../../../cib/cluster/model/history.js';
 import { Element } from '../../../cib/xml/element.js';
 
 type Role = 'started' | 'promoted';
@@ -29,7 +32,7 @@ function newestEntries(history: Element): Element[] {
   const entries = history.elements('lrm_rsc_op');
   const callOf = (entry: Element): number => {
     const call = Number(entry.get('call-id'));
-    return call < 0 && entry.id?.endsWith('_last_0') ? Number.POSITIVE_INFINITY : call;
+    return call < 0 && isLastEntry(entry) ? Number.POSITIVE_INFINITY : call;
   };
   const newest = Math.max(0, ...entries.map(callOf));
   return entries.filter((entry) => callOf(entry) === newest);
@@ -40,13 +43,10 @@ function recordedRole(history: Element): Role | undefined {
   return others.every((other) => other === role) ? role : undefined;
 }
 
-const historiesOn = (state: Element | undefined): Element[] =>
-  state?.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [];
-
 /** Between `migrate_to` and `migrate_from`, only the source's history shows that the resource has arrived. */
 function hasArrived(history: Element, status: Element): boolean {
   const source = history.get(MIGRATION_SOURCE);
-  const sourceHistory = source && historiesOn(status.child('node_state', source)).find(({ id }) => id === history.id);
+  const sourceHistory = source && historiesIn(status.child('node_state', source)).find(({ id }) => id === history.id);
   return !!sourceHistory && sourceHistory.elements('lrm_rsc_op').some((entry) => outcomeOf(entry) === 'migrate_to 0');
 }
 
@@ -57,7 +57,7 @@ export function holdingsXml(cib: Element, isConfigured: (node: string) => boolea
   if (!status) return holdings;
   for (const state of status.elements('node_state')) {
     const node = state.id ?? '';
-    for (const history of isConfigured(node) ? historiesOn(state) : []) {
+    for (const history of isConfigured(node) ? historiesIn(state) : []) {
       const role = recordedRole(history) ?? (hasArrived(history, status) ? 'started' : undefined);
       if (role) holdings.append(new Element('holding', { node, resource: history.id ?? '', role }));
     }

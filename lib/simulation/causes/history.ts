@@ -1,4 +1,12 @@
 /** The differences between two resource histories of a node, with their fail counts. */
+
+import {
+  endedWith,
+  intervalOf,
+  isFailureEntry,
+  isProbeEntry,
+  PROBE_RESULTS,
+} from '../../../cib/cluster/history/operation.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Difference, DifferenceOf, RecordedOperation } from './difference.js';
 import { attributesOf, historiesOf, restoreAttribute, restoreEntries } from './node-state.js';
@@ -6,8 +14,6 @@ import { attributesOf, historiesOf, restoreAttribute, restoreEntries } from './n
 export type Progress = Omit<DifferenceOf<'progress'>, 'kind'>;
 
 const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)/;
-/** OK, not running, promoted. These probe results are not failures, even if the DC expected a different state. */
-const PROBE_SUCCESS_CODES: ReadonlySet<string | undefined> = new Set(['0', '7', '8']);
 
 export const isFailureAttribute = (name: string): boolean => FAILURE_ATTRIBUTE.test(name);
 
@@ -15,13 +21,9 @@ export const isFailureAttribute = (name: string): boolean => FAILURE_ATTRIBUTE.t
 const resultOf = (entry: Element): string =>
   ['operation_key', 'transition-key', 'call-id', 'rc-code', 'op-status'].map((name) => entry.get(name)).join(' ');
 
-const isRecurring = (entry: Element): boolean => (entry.get('interval') ?? '0') !== '0';
-
-function isFailure(entry: Element): boolean {
-  const isProbe = entry.get('operation') === 'monitor' && !isRecurring(entry);
-  const hasFoundState = isProbe && entry.get('op-status') === '0' && PROBE_SUCCESS_CODES.has(entry.get('rc-code'));
-  return entry.id?.endsWith('_last_failure_0') === true && !hasFoundState;
-}
+/** A probe that found a state has not failed, even if the DC expected another. */
+const isFailure = (entry: Element): boolean =>
+  isFailureEntry(entry) && !(isProbeEntry(entry) && [...PROBE_RESULTS.keys()].some((exit) => endedWith(entry, exit)));
 
 function operationOf(entry: Element, node: string): RecordedOperation {
   const [, transition, , coordinator] = entry.get('transition-key')?.split(':') ?? [];
@@ -94,7 +96,7 @@ export function historyDifferences(node: string, before: Element, after: Element
       (entry) => !failed.includes(entry) && !erased.includes(entry),
     );
     const operations = progressEntries.flatMap((entry) =>
-      added.includes(entry) && !isRecurring(entry) ? operationOf(entry, node) : [],
+      added.includes(entry) && intervalOf(entry) === 0 ? operationOf(entry, node) : [],
     );
     if (progressEntries.length > 0) progress.push({ resource, operations, undo: undoOf(progressEntries, []) });
   }

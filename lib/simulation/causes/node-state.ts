@@ -1,11 +1,10 @@
 /** Reads and restores the parts of a `node_state`. */
+
+import { historiesIn } from '../../../cib/cluster/model/history.js';
 import { Element } from '../../../cib/xml/element.js';
 
 const ATTRIBUTES = ['transient_attributes', 'instance_attributes'];
 const HISTORIES = ['lrm', 'lrm_resources'];
-
-const descendantAt = (state: Element | undefined, path: readonly string[]): Element | undefined =>
-  path.reduce((parent, name) => parent?.child(name), state);
 
 const indexBy = (elements: readonly Element[] | undefined, attribute: string): Map<string, Element> =>
   new Map(elements?.map((element) => [element.get(attribute) ?? element.id ?? '', element]));
@@ -22,8 +21,7 @@ export const attributesOf = (state: Element | undefined): Map<string, Element> =
     'name',
   );
 
-export const historiesOf = (state: Element | undefined): Map<string, Element> =>
-  indexBy(descendantAt(state, HISTORIES)?.elements('lrm_resource'), 'id');
+export const historiesOf = (state: Element | undefined): Map<string, Element> => indexBy(historiesIn(state), 'id');
 
 function findOrCreate(state: Element, path: readonly string[]): Element {
   return path.reduce((at, name) => at.child(name) ?? at.append(new Element(name, { id: state.id ?? '' })), state);
@@ -48,7 +46,7 @@ export function restoreEntries(
   const state = nodeStatesOf(cib).get(node);
   if (!state || entries.length === 0) return;
   const histories = findOrCreate(state, HISTORIES);
-  const former = descendantAt(earlier, HISTORIES)?.child('lrm_resource', resource);
+  const former = historiesIn(earlier).find(({ id }) => id === resource);
   const history = histories.child('lrm_resource', resource) ?? (former && histories.append(former.cloneShallow()));
   for (const { id } of entries) {
     history?.child('lrm_rsc_op', id)?.remove();

@@ -1,5 +1,7 @@
 /** The status that a cleanup or refresh leaves. */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
+import { endedActive, isFailureEntry, isProbeEntry } from '../../../../cib/cluster/history/operation.js';
+import { callOf } from '../../../../cib/cluster/history/order.js';
 import { within } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { parseInterval } from '../../../../cib/time/interval.js';
@@ -17,18 +19,11 @@ const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)(?:#(.+)_(\d+))?$
 /** A probe would find a resource as its last operation left it, unless that failed. */
 function reprobe(history: Element): void {
   const operations = history.elements('lrm_rsc_op');
-  const failure = operations.find(({ id = '' }) => id.endsWith('_last_failure_0'));
-  if (!failure || foundActive(failure)) return;
-  const callOf = (operation: Element): number => Number(operation.get('call-id'));
+  const failure = operations.find(isFailureEntry);
+  // A probe that found the resource active is recorded as a failure, because it was expected to find it stopped.
+  if (!failure || (isProbeEntry(failure) && endedActive(failure))) return;
   (operations.some((each) => callOf(each) > callOf(failure)) ? failure : history).remove();
 }
-
-/** Such a probe is recorded as a failure, because it was expected to find the resource stopped. */
-const foundActive = (entry: Element): boolean =>
-  entry.get('operation') === 'monitor' &&
-  entry.get('interval') === '0' &&
-  entry.get('op-status') === '0' &&
-  ['0', '8'].includes(entry.get('rc-code') ?? '');
 
 /**
  * @param roots undefined for all resources

@@ -1,5 +1,8 @@
 /** Reads a CIB's operation history, as a fallback for logs that are missing or begin later. */
+
+import { isFailureEntry, isProbeEntry, PROBE_RESULTS } from '../../../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../../../cib/cluster/history/text.js';
+import { historiesIn } from '../../../../cib/cluster/model/history.js';
 import { isMember } from '../../../../cib/cluster/node-state.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import type { Operation } from '../evidence.js';
@@ -7,10 +10,6 @@ import { timeText } from '../incident.js';
 import { timeoutIn } from './timeout.js';
 
 const ACTIVATING: ReadonlySet<string> = new Set(['start', 'promote', 'migrate_from']);
-/** Exit codes of a probe that did not fail: OK, not running, promoted. */
-const PROBE_SUCCESS_CODES: ReadonlySet<number> = new Set([0, 7, 8]);
-
-const isFailure = ({ id }: Element): boolean => id?.endsWith('_last_failure_0') === true;
 
 /** @param wasUp whether a node that the CIB has as down was up while the logs were written */
 export function recordedOperations(cib: Element, wasUp: (node: string) => boolean): Operation[] {
@@ -18,11 +17,10 @@ export function recordedOperations(cib: Element, wasUp: (node: string) => boolea
     const node = state.get('uname') ?? '';
     // Without fencing, the history of a lost node is never erased.
     if (state.has('in_ccm') && !isMember(state) && !wasUp(node)) return [];
-    const resources = [...(state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [])];
-    return resources.flatMap((resource) =>
-      [...resource.elements('lrm_rsc_op')].flatMap((entry) => {
+    return historiesIn(state).flatMap((resource) =>
+      resource.elements('lrm_rsc_op').flatMap((entry) => {
         const operation = operationOf(entry, resource.id ?? '', node);
-        return operation && (operation.interval === 0 || isFailure(entry)) ? operation : [];
+        return operation && (operation.interval === 0 || isFailureEntry(entry)) ? operation : [];
       }),
     );
   });
@@ -40,7 +38,7 @@ export function operationOf(entry: Element, resource: string, node: string): Ope
   const at = 1000 * numberOf('last-rc-change') + took + (ACTIVATING.has(action) ? 999 : 0);
   if (status < 0 || Number.isNaN(new Date(at).getTime())) return undefined;
   const [, transition, expected = '0', coordinator] = entry.get('transition-key')?.split(':') ?? [];
-  const isProbe = action === 'monitor' && interval === 0;
+  const isProbe = isProbeEntry(entry);
   return {
     kind: 'action',
     at,
@@ -57,6 +55,6 @@ export function operationOf(entry: Element, resource: string, node: string): Ope
     took: Math.max(took, timeoutIn(entry.get('exit-reason') ?? '')),
     result: status === 0 ? exitText(exit) : executionText(status),
     reason: entry.get('exit-reason') || undefined,
-    failed: status !== 0 || (isProbe ? !PROBE_SUCCESS_CODES.has(exit) : exit !== Number(expected) || isFailure(entry)),
+    failed: status !== 0 || (isProbe ? !PROBE_RESULTS.has(exit) : exit !== Number(expected) || isFailureEntry(entry)),
   };
 }
