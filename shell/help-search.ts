@@ -2,8 +2,11 @@
 import { CLUSTER_OPTIONS } from '../cib/options/cluster.js';
 import type { OptionList } from '../cib/options/option.js';
 import { PRIMITIVE_META } from '../cib/options/primitive.js';
+import { agentText } from '../cib/view/agent.js';
+import { agentFile, installedAgents } from '../lib/agents/list.js';
 import type { Environment } from '../lib/os/environment.js';
-import { agentSummaries } from './agents/search.js';
+import { readIfReadable } from '../lib/os/fs/read.js';
+import { printable } from '../lib/os/logging/printable.js';
 import { namesFor } from './everyday-words.js';
 import { type EntryWithPath, isNamed } from './lookup.js';
 import { OPTIONS } from './options.js';
@@ -53,3 +56,19 @@ export function findMatches(entries: readonly EntryWithPath[], words: readonly s
 const distinct = (matches: readonly Match[]): Match[] => [
   ...new Map(matches.map((each) => [each.name, each])).values(),
 ];
+
+/** The agent's own description precedes those of its parameters. */
+const SUMMARY = /<shortdesc[^>]*>([^<]*)<|<parameter\b/;
+
+/** The installed agents. An OCF agent's summary is taken from its script, because running all of them takes seconds. */
+function agentSummaries(env: Environment): { readonly name: string; readonly summary: string }[] {
+  // The class `service` repeats the others.
+  const agents = installedAgents(env).filter(({ standard }) => standard !== 'service');
+  return agents.map((agent) => {
+    const file = agent.standard === 'ocf' ? agentFile(agent, env) : undefined;
+    const summary = SUMMARY.exec((file && readIfReadable(file)) ?? '')?.[1]
+      ?.replace(/\s+/g, ' ')
+      .trim();
+    return { name: printable(agentText(agent)), summary: printable(summary || 'Installed agent') };
+  });
+}

@@ -1,18 +1,60 @@
 /** The input of every check: the CIB, unpacked once, and the facts of the nodes. */
 
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { endedActive } from '../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
+import { groupBy } from '../../cib/order/lists.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { NodeSbd } from '../clients/sbd/description.js';
 import { defaultVotes } from '../corosync/votes.js';
 import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
 import { savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
-import { Durations } from './durations.js';
-import type { MembershipFacts, NodeFacts, SbdFacts } from './facts.js';
+import type { MembershipFacts, NodeFacts, RecordedDuration, SbdFacts } from './facts.js';
+
+/** How long operations took, by the CIB's resource history and the nodes' event logs. */
+class Durations {
+  private readonly bySubject: ReadonlyMap<string, readonly RecordedDuration[]>;
+
+  constructor(cluster: Cluster, nodes: readonly NodeFacts[]) {
+    const all = [...inHistory(cluster), ...nodes.flatMap(({ durations }) => durations ?? [])];
+    all.sort((a, b) => b.at - a.at);
+    this.bySubject = groupBy(all, ({ subject }) => withoutInstance(subject));
+  }
+
+  /** Newest first. The instances of a clone share their records. */
+  of(subject: string): readonly RecordedDuration[] {
+    return this.bySubject.get(withoutInstance(subject)) ?? [];
+  }
+
+  /** Milliseconds that the action took the last time, on any node. */
+  latest(subject: string, action: string): number | undefined {
+    return this.of(subject).find((each) => each.action === action)?.ms;
+  }
+}
+
+function* inHistory({ history }: Cluster): IterableIterator<RecordedDuration> {
+  for (const [node, resources] of history) {
+    for (const [subject, resource] of resources) {
+      for (const entry of resource.elements('lrm_rsc_op')) {
+        const ms = Number(entry.get('exec-time'));
+        if (!endedActive(entry) || !(ms >= 0)) continue;
+        yield {
+          subject,
+          action: entry.get('operation') ?? '',
+          intervalMs: Number(entry.get('interval')) || 0,
+          node,
+          ms,
+          at: 1000 * (Number(entry.get('last-rc-change')) || 0),
+        };
+      }
+    }
+  }
+}
 
 export interface Survey extends Protection {
   readonly cluster: PresentCluster;

@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../cib/result/error.js';
@@ -19,7 +19,6 @@ import { systemClock as clock } from '../os/time/clock.js';
 import { recordPowerOff } from './copy/faults.js';
 import { untilDeparted } from './departure.js';
 import { CLIENT, type LabKind, LabLayout, ON_LOOPBACK } from './layout.js';
-import { logTail } from './log-tail.js';
 import { Machines } from './machines.js';
 import { closePage, hasPage, openPage } from './page.js';
 import { freePort, takenPorts } from './ports.js';
@@ -347,4 +346,14 @@ export class Lab {
   runs(node: string): boolean {
     return processesOf(this.layout.nodeDirectory(this.check(node))).length > 0;
   }
+}
+
+const LOG_TAIL_LINES = 8;
+
+/** The last lines of a node's logs. Startup errors include them, because a script may delete the lab afterwards. */
+function logTail(layout: LabLayout, node: string): string[] {
+  return [layout.outputFile(node), layout.logFile(node)].filter(existsSync).flatMap((file) => {
+    const lines = readFileSync(file, 'utf8').split('\n').filter(Boolean).slice(-LOG_TAIL_LINES);
+    return lines.length === 0 ? [] : [`${file}:`, ...lines.map((line) => `  ${line}`)];
+  });
 }

@@ -5,9 +5,6 @@ import { ELEMENTS, Elements } from '../answer/elements.js';
 import { list, object, type Shape, text, type ValueOf } from '../answer/shape.js';
 import type { ConfigurationPrinter } from '../syntax/printer.js';
 
-/** A configuration object in structured output. */
-export type DescribedObject = ValueOf<typeof DESCRIBED_OBJECTS>[number];
-
 /** A configuration in structured output. */
 export type DescribedConfiguration = ValueOf<typeof CONFIGURATION>;
 

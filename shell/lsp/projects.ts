@@ -2,11 +2,15 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { CibError } from '../../cib/result/error.js';
+import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { Workspace } from '../../lib/editing/workspace.js';
 import { isDirectory } from '../../lib/os/fs/kinds.js';
 import { listDirectory, readIfReadable } from '../../lib/os/fs/read.js';
 import { readText } from '../../lib/os/fs/text.js';
+import { SILENT } from '../console.js';
+import { CONFIGURE } from '../levels/configure/configure.js';
 import { secretNames } from '../levels/secrets.js';
-import type { Session } from '../session.js';
+import { Session } from '../session.js';
 import { type Diagnosis, diagnose, isTestFile } from '../source/diagnose.js';
 import { diagnosticOf } from '../source/diagnostic.js';
 import type { Source } from '../source/entries.js';
@@ -14,9 +18,37 @@ import { readExcerptContext } from '../source/excerpt-context.js';
 import { Masking } from '../source/masking.js';
 import { isSourceName, sourcesBelow } from '../source/paths.js';
 import { type Surroundings, surroundingsIn } from '../source/surroundings.js';
-import { SourceSession } from './session.js';
+import type { ParseContext } from '../syntax/kind.js';
 import { isWithin, savedIn, Trees } from './trees.js';
 import type { Values, VariableFiles } from './variables.js';
+
+/** Gives the completer and the highlighter a session in `configure`, on the configuration of source files. */
+class SourceSession extends Session {
+  constructor(
+    parent: Session,
+    private readonly configuration: Workspace,
+    private readonly context: ParseContext,
+  ) {
+    super(parent.env, SILENT, parent.options, parent.host, parent.now);
+    this.stack.push(...parent.stack.slice(0, 1), CONFIGURE);
+  }
+
+  override async cib(): Promise<CibClient> {
+    throw new CibError('ENOTCONN');
+  }
+
+  override async workspace(): Promise<Workspace> {
+    return this.configuration;
+  }
+
+  override get openWorkspace(): Workspace {
+    return this.configuration;
+  }
+
+  override get parseContext(): ParseContext {
+    return this.context;
+  }
+}
 
 export interface Project extends Diagnosis {
   readonly sources: readonly Source[];

@@ -1,12 +1,25 @@
+import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
 import { holdsIn, isRemovalHold, withoutHolds } from '../../cib/merge/holds.js';
-import { throwAll } from '../../cib/result/error.js';
+import { mergeOrder } from '../../cib/merge/order.js';
+import { ownId } from '../../cib/references/names.js';
+import { CibError, throwAll } from '../../cib/result/error.js';
+import { otherCloneId } from '../../cib/view/view.js';
+import type { Element, Node } from '../../cib/xml/element.js';
 import { type OnForceable, type Remark, updateThrough } from '../../lib/editing/edits.js';
-import { type ConfiguredObject, idOf, NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../lib/editing/objects.js';
-import { Configuration, type Workspace } from '../../lib/editing/workspace.js';
-import { revertCosmeticChanges } from './cosmetic.js';
+import {
+  areCompeting,
+  type ConfiguredObject,
+  defaultAttributesOf,
+  idOf,
+  NODE,
+  type PlacedDraft,
+  PRIMITIVE,
+  PROPERTY,
+} from '../../lib/editing/objects.js';
+import { Configuration, existingOf, type Workspace } from '../../lib/editing/workspace.js';
+import { childrenOf, sameOrder } from './children.js';
 import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
 import { reconcileOperations } from './operations.js';
-import { omitMissingMembers } from './tags.js';
 
 /**
  * Make the configuration match the drafts. Nodes are never deleted, because the cluster manages them.
@@ -97,3 +110,79 @@ export function updateKeepingState(
   });
   return [...new Set(kept)];
 }
+
+/**
+ * Removes from the drafts of existing tags each new member that nothing defines.
+ * A deletion takes its resource out of the tags. Applying the same files again must not put it back.
+ * @returns a warning for each
+ */
+function omitMissingMembers(configuration: Configuration, drafts: readonly PlacedDraft[]): CibError[] {
+  const elements = drafts.map(({ element }) => element);
+  let stated: ReadonlySet<string | undefined> | undefined;
+  const isStated = (id: string): boolean => {
+    stated ??= new Set(elements.flatMap((element) => [...element.walk()].map(ownId)));
+    return stated.has(id);
+  };
+  const exists = (id: string): boolean =>
+    configuration.ids.has(configuration.actualId(id)) || isStated(id) || otherCloneId(elements, id) !== undefined;
+  return drafts.flatMap((draft) => {
+    const { element, file, line } = draft;
+    const current = element.name === 'tag' ? existingOf(configuration, draft)?.element : undefined;
+    if (!current) return [];
+    const members = element.elements('obj_ref');
+    const missing = members.filter(({ id = '' }) => !current.child('obj_ref', id) && !exists(id));
+    // A tag cannot be empty.
+    if (missing.length === members.length) return [];
+    for (const member of missing) member.remove();
+    const place = { line, ...(file !== undefined && { file }) };
+    return missing.map(
+      ({ id }) => new CibError('ENXIO', `tag ${element.id} refers to '${id}', which does not exist`, place),
+    );
+  });
+}
+
+/** Elements in which the order of the members has a meaning. */
+const ORDERED: ReadonlySet<string> = new Set([
+  'group',
+  'resource_set',
+  'rsc_order',
+  'rsc_colocation',
+  'fencing-topology',
+  'recipient',
+]);
+
+/**
+ * Revert cosmetic changes in a new version of a tree: insignificant reordering of attributes, children and comments,
+ * and the omission of explicit defaults.
+ */
+function revertCosmeticChanges(before: Element, after: Element): void {
+  const defaults = defaultAttributesOf(after) ?? [];
+  for (const [name, value] of defaults) if (before.get(name) === value && !after.has(name)) after.set(name, value);
+  const names = inFormerOrder(before.attributeNames(), after.attributeNames());
+  const values = names.flatMap((name) => [name, after.get(name) as string]);
+  after.flat.splice(0, after.flat.length, ...values);
+  const old = childrenOf(before);
+  const current = childrenOf(after);
+  for (const [key, node] of current) {
+    const was = old.get(key);
+    if (node.kind === 'element' && was?.kind === 'element') revertCosmeticChanges(was, node);
+  }
+  const order = inFormerOrder([...old.keys()], [...current.keys()]).map((key) => current.get(key) as Node);
+  if (order.every((node, at) => node === after.children[at]) || changesPrecedence(after, order)) return;
+  if (ORDERED.has(after.name) && !sameOrder(membersAmong(order), membersAmong(after.children))) return;
+  after.children.splice(0, after.children.length, ...order);
+}
+
+const inFormerOrder = (former: readonly string[], keys: readonly string[]): string[] =>
+  mergeOrder({ base: former, mine: former, theirs: keys }, new Set(keys), 'mine');
+
+function changesPrecedence(parent: Element, order: readonly Node[]): boolean {
+  return [...ATTRIBUTE_SETS, 'cluster_property_set'].some((name) => {
+    const sets = parent.elements(name);
+    const reordered = order.filter((node) => node.kind === 'element' && node.name === name);
+    return reordered.some((set, at) => set !== sets[at]) && areCompeting(sets);
+  });
+}
+
+const membersAmong = (nodes: readonly Node[]): Node[] =>
+  nodes.filter((node) => node.kind === 'element' && !ATTRIBUTE_SETS.has(node.name));

@@ -1,28 +1,79 @@
 /** All that a commit of source files would report, each finding at its place. `check` and `lsp` share this. */
 
 import { dcVersionOf } from '../../cib/document/release.js';
+import { canonicalValue } from '../../cib/merge/equivalence.js';
 import { CibError, errorsIn } from '../../cib/result/error.js';
 import { configuredPrimitives, type ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { ignoredAdvice } from '../../lib/command/crm-conf.js';
 import { nearest } from '../../lib/command/suggest.js';
-import { blocks, type CheckFinding, defaultChecks } from '../../lib/editing/checks.js';
-import { PROPERTY } from '../../lib/editing/objects.js';
+import {
+  blocks,
+  type CheckFinding,
+  defaultChecks,
+  FINDING_CODES,
+  type FindingCode,
+  isIgnored,
+} from '../../lib/editing/checks.js';
+import { idOf, NODE, PROPERTY } from '../../lib/editing/objects.js';
 import { Transaction } from '../../lib/editing/transaction.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
-import { Blame, isInheritable } from './blame.js';
+import { misjoinsOf } from '../syntax/continuations.js';
+import { typographicQuotesOf } from '../syntax/quotes.js';
 import { byPlace, type Diagnostic, diagnosticAt, diagnosticOf } from './diagnostic.js';
-import type { Entries, Source } from './entries.js';
+import { type Entries, type Entry, isMonitor, isXml, type Source } from './entries.js';
 import { keyOf, type Loaded, load } from './load.js';
 import { parameterMistakes } from './parameters.js';
-import { pointAt } from './places.js';
-import { punctuationMistakes } from './punctuation.js';
-import { restatedOptions } from './restated.js';
+import { culpritSpan, pointAt, type Span } from './places.js';
 import { STAND_IN_TYPE } from './stand-ins.js';
 import type { Surroundings } from './surroundings.js';
 import { uncheckedAgents } from './unchecked.js';
 import { unreplacedVariables } from './unreplaced.js';
+
+interface Blamed {
+  readonly entry: Entry;
+  /** Undefined if the statement as a whole is at fault. */
+  readonly span: Span | undefined;
+}
+
+/** Finds the statement and the word that a finding is about. */
+class Blame {
+  /** The statements without an id of their own, such as `property`. */
+  private readonly options: readonly Entry[];
+
+  constructor(private readonly entries: Entries) {
+    this.options = entries.all.filter(({ kind }) => kind?.defaultId !== undefined);
+  }
+
+  objectsOf({ object, resources = [] }: CheckFinding): readonly string[] {
+    return object === undefined ? resources : [object];
+  }
+
+  /** @returns undefined if no statement is at fault in particular */
+  of(finding: CheckFinding): Blamed | undefined {
+    const { entries, options } = this;
+    const { object, constraints } = finding;
+    const last = constraints && entries.all.findLast(({ ids }) => ids.some((id) => constraints.includes(id)));
+    if (last) return { entry: last, span: undefined };
+    const own = this.objectsOf(finding).flatMap((id) => entries.of(id));
+    const named = own.toSorted((a, b) => rankOf(a) - rankOf(b));
+    for (const entry of object === undefined || isInheritable(finding) ? [...named, ...options] : named) {
+      const span = culpritSpan(entry, finding);
+      if (span) return { entry, span };
+    }
+    const [entry] = named.length > 0 || object !== undefined ? named : options.filter(({ kind }) => kind === PROPERTY);
+    return entry && { entry, span: undefined };
+  }
+}
+
+/** The scheduler reports these on a resource, even if the value comes from the defaults. */
+const INHERITABLE: readonly CheckFinding['code'][] = ['setting-ignored', 'fencing-disabled', 'deprecated'];
+
+const isInheritable = ({ code }: CheckFinding): boolean => INHERITABLE.includes(code);
+
+/** A resource may share its id with a node, and a primitive's own statement counts before its monitors. */
+const rankOf = (entry: Entry): number => Number(entry.kind === NODE || isMonitor(entry));
 
 export interface Diagnosis {
   /** Sorted by place. */
@@ -173,4 +224,43 @@ async function testErrors({ text, file }: Source, now: Date): Promise<Diagnostic
     if (!(error instanceof CibError)) throw error;
     return errorsIn(error).map((each) => diagnosticOf(each));
   }
+}
+
+/** Marks each backslash that joins lines by mistake, and each typographic quote that stands for a real one. */
+function punctuationMistakes(source: Source): Diagnostic[] {
+  if (isXml(source)) return [];
+  return [
+    ...misjoinsOf(source).map(({ code, error }) => onCharacter(code, error)),
+    ...typographicQuotesOf(source).map((error) => onCharacter('quote-typographic', error)),
+  ];
+}
+
+function onCharacter(code: FindingCode, error: CibError): Diagnostic {
+  const diagnostic = diagnosticOf(error);
+  return { ...diagnostic, endColumn: diagnostic.column + 1, code, severity: FINDING_CODES[code][0] };
+}
+
+/**
+ * Notes on the options that a later statement of the same file replaces. The configuration keeps no trace of them.
+ * @param ignored the advice that the user has turned off
+ */
+function restatedOptions(entries: Entries, ignored: readonly string[]): Diagnostic[] {
+  const code = 'option-repeated';
+  const stated = new Map<string, { readonly value: string | undefined; readonly line: number }>();
+  return entries.drafts.flatMap(({ kind, element, file, line }) => {
+    const set = idOf(kind, element);
+    if (kind.defaultId === undefined || isIgnored(ignored, code, set)) return [];
+    return element.elements().flatMap((pair) => {
+      const word = pair.get('name');
+      const value = canonicalValue(pair, 'value');
+      const key = JSON.stringify([file, set, word]);
+      const earlier = stated.get(key);
+      stated.set(key, { value, line });
+      const entry =
+        word && earlier && earlier.line !== line && earlier.value !== value && entries.at(file, earlier.line);
+      if (!entry) return [];
+      const message = `${word} has no effect here, because line ${line} gives it another value [${code}]`;
+      return diagnosticAt(entry, culpritSpan(entry, { word }), { severity: 'note', code, message });
+    });
+  });
 }

@@ -1,12 +1,12 @@
 /** Enters statements into a configuration as `apply` does, but goes on after an error. */
 
 import { CibError, errorsIn } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import { updateThrough } from '../../lib/editing/edits.js';
-import { idOf, NODE, objectKey, type PlacedDraft } from '../../lib/editing/objects.js';
-import { Workspace } from '../../lib/editing/workspace.js';
+import { assignIds, idOf, NODE, objectKey, type PlacedDraft } from '../../lib/editing/objects.js';
+import { Configuration, existingOf, Workspace } from '../../lib/editing/workspace.js';
 import { adviseIntervals, findMetadata } from '../agents/complete.js';
 import { Entries, type Entry, type Source } from './entries.js';
-import { adoptReferencedIds } from './kept-ids.js';
 import { StandIns } from './stand-ins.js';
 import type { Surroundings } from './surroundings.js';
 
@@ -69,4 +69,27 @@ export async function load(
     code === 'ENXIO' && standIns.ids.has(word) && !defines(entries.at(file, line), word);
   const knowsNodes = context.nodes().length > 0 || entries.all.some(({ kind }) => kind === NODE);
   return { entries, workspace, standIns, knowsNodes, errors: errors.filter((error) => !isFollowUp(error)) };
+}
+
+/**
+ * Gives the drafts' elements those ids of the deployed CIB that the drafts refer to.
+ * `apply` keeps the ids inside an object that it replaces, so an `id-ref` may name one that only the cluster has.
+ */
+function adoptReferencedIds(drafts: readonly PlacedDraft[], deployed: Element): void {
+  const elements = drafts.flatMap(({ element }) => [...element.walk()]);
+  const wanted = new Set(elements.flatMap((element) => element.get('id-ref') ?? []));
+  for (const { id = '' } of elements) wanted.delete(id);
+  if (wanted.size === 0) return;
+  const configuration = new Configuration(deployed);
+  for (const draft of drafts) {
+    const old = existingOf(configuration, draft)?.element;
+    if (!old?.some(({ id = '' }) => wanted.has(id))) continue;
+    const replacement = draft.element.clone();
+    assignIds(replacement, old, new Set<string>());
+    const ids = [...replacement.walk()].map(({ id = '' }) => id);
+    for (const [at, element] of [...draft.element.walk()].entries()) {
+      const id = ids[at] ?? '';
+      if (wanted.has(id)) element.set('id', id);
+    }
+  }
 }

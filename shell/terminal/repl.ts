@@ -4,22 +4,23 @@ import { differingObjects } from '../../lib/editing/objects.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
 import { clockTextOf } from '../../lib/history/timeline/time.js';
 import { printable, replaceControlCharacters } from '../../lib/os/logging/printable.js';
+import { shellLine } from '../../lib/os/processes/shell-line.js';
+import { scanWords } from '../grammar/words.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
 import { resourcesOf } from '../levels/selector.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
+import { targetOf } from '../target.js';
 import { assist } from './assistance.js';
 import { Editor, type LineInput, type Output } from './editor/editor.js';
 import type { Input } from './editor/keyboard.js';
 import { decoratorFor } from './highlight/decorator.js';
 import { NameCache } from './highlight/names.js';
 import type { HistoryFile } from './history.js';
-import { withHome } from './home.js';
 import { Observer } from './observer.js';
 import { outputFor, pipelineOf } from './pipeline.js';
 import { promptText } from './prompt.js';
-import { runRouted } from './route.js';
-import { withScriptLevel } from './script-alias.js';
+import { type IsResource, type Route, runRouted } from './route.js';
 import { secretTestOf } from './secret-lines.js';
 
 export interface Streams {
@@ -209,4 +210,24 @@ async function runCancellable(session: Session, editor: Editor, output: Output, 
 function interruption(error: unknown): 'cancelled' {
   if (!(error instanceof Interrupted)) throw error;
   return 'cancelled';
+}
+
+/** Expands an unquoted `~` or `~/` at the start of a word. A statement's words are the cluster's, and stay. */
+async function withHome({ env }: Session, route: Route): Promise<Route> {
+  const home = env['HOME'];
+  if (!home || !route.line.includes('~')) return route;
+  const { command } = await targetOf(route.level, route.line);
+  if (command?.isStatement || command?.raw) return route;
+  let { line } = route;
+  for (const { start } of scanWords(line).toReversed())
+    if (/^~(\/|\s|$)/.test(line.slice(start))) line = line.slice(0, start) + shellLine([home]) + line.slice(start + 1);
+  return { ...route, line };
+}
+
+/** `describe` is also an alias of `script show`, and keeps that meaning for a script that names no resource. */
+export async function withScriptLevel(session: Session, line: string, isResource: IsResource): Promise<string> {
+  const name = /^\s*describe\s+(\w[\w.-]*)(?!.*--node)/.exec(line)?.[1];
+  if (name === undefined || (await isResource(name))) return line;
+  const catalog = await (await import('../levels/script/catalog.js')).catalogOf(session);
+  return catalog.names.includes(name) ? `crm script ${line}` : line;
 }

@@ -1,6 +1,8 @@
 /** Simulates the loss of each node: which resources come back, how soon, and what keeps the others down. */
 
+import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { outagesIn } from '../../../cib/cluster/placement/services.js';
+import { Element } from '../../../cib/xml/element.js';
 import { audit } from '../../prediction/audit.js';
 import { downtimeText } from '../../prediction/downtime.js';
 import { baseline, type Prediction } from '../../prediction/engine/predict.js';
@@ -9,9 +11,8 @@ import { canFence, fencingPlan } from '../../protection/fencing-plan.js';
 import { crm } from '../../protection/fixes.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { finding, type HealthFinding } from '../codes.js';
-import type { Survey } from '../survey.js';
+import { configuredId, type Survey } from '../survey.js';
 import { timingOf } from '../timing.js';
-import { withDrillFailures } from './drilled.js';
 import { type Obstacle, obstaclesIn } from './obstacles.js';
 import { checkServices } from './services.js';
 
@@ -88,4 +89,22 @@ function outagesWithout(survey: Survey, node: string, lifted: readonly Obstacle[
   const changed = schedule(cib, { now: cluster.run.now });
   const start = baselineOf(survey, changed);
   return [...audit(start, { nodes: [node], resources: false })].flatMap(outagesIn);
+}
+
+/** The cluster with each resource banned where it failed the drill, as it would be after a failed start. */
+function withDrillFailures(survey: Survey): Survey {
+  const { cluster, facts } = survey;
+  const failures = [...facts.values()].flatMap(({ node, drill = [] }) =>
+    drill.filter(({ verdict }) => verdict === 'failed').map(({ resource }) => ({ node, resource })),
+  );
+  if (failures.length === 0) return survey;
+  const cib = cluster.cib.clone();
+  const owners = new Map(
+    [...primitivesOf(cluster)].map((each) => [configuredId(each), (bundleOf(each) ?? cloneOf(each))?.id]),
+  );
+  for (const [at, { node, resource }] of failures.entries()) {
+    const ban = { id: `drill-failure-${at}`, rsc: owners.get(resource) ?? resource, node, score: '-INFINITY' };
+    cib.child('configuration')?.child('constraints')?.append(new Element('rsc_location', ban));
+  }
+  return { ...survey, cluster: schedule(cib, { now: cluster.run.now }) };
 }

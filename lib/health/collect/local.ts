@@ -1,9 +1,12 @@
 /** Collects the facts of this node. A failure is recorded in `gaps`, and collection continues. */
 
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { PRODUCT_BUILD } from '../../../cib/document/product.js';
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
 import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
@@ -26,16 +29,24 @@ import { accessTo } from '../../hosts/ssh-access.js';
 import { fencingDisks } from '../../hosts/steps/cib.js';
 import { logFile } from '../../os/fs/directories.js';
 import { isLab, isLabCopy } from '../../os/lab.js';
-import { EVENTS_FILE } from '../../os/logging/events.js';
+import { EVENTS_FILE, readEvents } from '../../os/logging/events.js';
 import { findSbd, holdsWatchdog } from '../../os/processes/panic.js';
 import { isActive, servicesBy } from '../../os/processes/services.js';
 import { type DeviceRehearsal, fencingTargets, membersOf } from '../../protection/protection.js';
 import { basicFacts } from '../basic.js';
-import type { AgentFacts, MembershipFacts, NodeFacts, RecordedDuration, SbdFacts, SbdMonitoring } from '../facts.js';
+import {
+  type AgentFacts,
+  FENCE_ACTION,
+  type MembershipFacts,
+  type NodeFacts,
+  type RecordedDuration,
+  type ResolvedName,
+  type SbdFacts,
+  type SbdMonitoring,
+  type StackVersions,
+} from '../facts.js';
 import { agentSpec } from '../survey.js';
 import { missingAlertAgents } from './alerts.js';
-import { durationsIn } from './events.js';
-import { resolveNames, scriptDigest, stackVersions } from './installation.js';
 import { disconnectedLinks, membershipFacts } from './membership.js';
 import { rehearse } from './rehearsal.js';
 import { resourceSessions } from './sessions.js';
@@ -171,4 +182,79 @@ async function inspectAgent(context: SetupContext, agent: Primitive['agent']): P
   // A plugin of cluster-glue may be a library.
   const runs = standard === 'stonith' || (await runner.run(undefined, ['test', '-x', file])).status === 0;
   return runs ? { state: 'installed', digest: scriptDigest(file) } : { state: 'missing' };
+}
+
+const MAX_SCRIPT_BYTES = 1024 * 1024;
+const LOOKUP_TIMEOUT_SECONDS = 15;
+/** Exit status of getent(1). */
+const NOT_FOUND = 2;
+
+async function stackVersions(context: SetupContext): Promise<StackVersions> {
+  const pacemaker = await findPacemaker(context.env)?.run('pacemakerd', ['--version']);
+  const { stdout } = await (await context.runner()).run(undefined, ['corosync', '-v']);
+  return { manager: pacemaker?.split('\n')[0] ?? PRODUCT_BUILD, corosync: /version '([^']+)'/.exec(stdout)?.[1] };
+}
+
+/**
+ * Identifies an agent by digest, because metadata versions are rarely updated. Undefined for binaries, which differ
+ * between architectures.
+ */
+function scriptDigest(file: string): string | undefined {
+  try {
+    const content = statSync(file).size <= MAX_SCRIPT_BYTES ? readFileSync(file) : undefined;
+    return content?.toString('latin1', 0, 2) === '#!' ? createHash('sha256').update(content).digest('hex') : undefined;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    return undefined;
+  }
+}
+
+/** Uses the C library's resolver, as Corosync and ssh do. */
+const resolveNames = (runner: Runner, names: readonly string[]): Promise<ResolvedName[]> =>
+  Promise.all(
+    names.map(async (name) => {
+      const lookup = ['timeout', String(LOOKUP_TIMEOUT_SECONDS), 'getent', 'ahosts', '--', name];
+      const { status, stdout, stderr } = await runner.run(undefined, lookup);
+      if (status !== 0 && status !== NOT_FOUND)
+        throw new CibError('EIO', stderr.trim() || `the lookup of ${name} timed out`);
+      return { name, addresses: [...new Set(stdout.match(/^\S+/gm))] };
+    }),
+  );
+
+const KEPT_PER_OPERATION = 5;
+
+/** Durations from a node's event log, which retains the operations that the CIB has overwritten. */
+export function durationsIn(log: string): RecordedDuration[] {
+  const recent = new Map<string, RecordedDuration[]>();
+  const keep = (duration: RecordedDuration): void => {
+    const key = `${duration.subject} ${duration.action} ${duration.intervalMs}`;
+    if (duration.ms >= 0) recent.set(key, [...(recent.get(key) ?? []), duration].slice(-KEPT_PER_OPERATION));
+  };
+  const requested = new Map<string, number>();
+  for (const event of readEvents(log)) {
+    const at = Date.parse(event.time);
+    if (event.kind === 'action' && !event.failed) {
+      keep({
+        subject: event.resource,
+        action: event.action,
+        intervalMs: event.interval,
+        node: event.target,
+        ms: event.took,
+        at,
+      });
+    } else if (event.kind === 'fencing' && event.action !== 'on') {
+      requested.set(event.target, at);
+    } else if (event.kind === 'lost' || event.kind === 'left') {
+      // The result of fencing a live node is delayed until its loss is detected.
+      requested.delete(event.target);
+    } else if (event.kind === 'fenced' && event.action !== 'on') {
+      const began = requested.get(event.target);
+      requested.delete(event.target);
+      const isOwn = began !== undefined && event.origin === event.node && event.delegate !== 'a human';
+      const ms = event.took ?? (isOwn ? at - began : undefined);
+      if (ms === undefined || !event.succeeded) continue;
+      keep({ subject: event.target, action: FENCE_ACTION, intervalMs: 0, node: event.node, ms, at });
+    }
+  }
+  return [...recent.values()].flat();
 }

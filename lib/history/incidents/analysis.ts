@@ -1,12 +1,15 @@
 /** Derives interruptions and incidents from evidence. Scheduler inputs are read and replayed on demand. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { renamesIn } from '../../../cib/merge/recorded.js';
 import type { TextMask } from '../../../cib/options/secret-text.js';
 import { maskedValue, withMaskedParts } from '../../../cib/options/secrets.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { configurationMask, type Quote, quoting } from '../live/quote.js';
+import { renamesBetween } from '../../editing/objects.js';
+import { configurationMask, QUOTED_LINES, type Quote, quoting } from '../live/quote.js';
 import { Causes } from './causes/causes.js';
-import { causeKey, failureText } from './causes/trace.js';
+import { commitsBetween } from './causes/commits.js';
+import { actionName, causeKey, failureText } from './causes/trace.js';
 import { detectionMs } from './detection.js';
 import {
   certainlyDownSince,
@@ -19,10 +22,8 @@ import {
   stepOf,
 } from './downtime.js';
 import { type Evidence, type Fact, type Operation, ofKind, operationStart, type Transition } from './evidence.js';
-import { type Cause, type Incident, type Interruption, timeText } from './incident.js';
+import { type Cause, type FailureOutput, type Incident, type Interruption, timeText } from './incident.js';
 import { isScheduledStop, latestIdOf, type Outage, outagesIn } from './outages.js';
-import { outputsOf } from './outputs.js';
-import { newIdOf } from './renames.js';
 import { Replays } from './replay/replays.js';
 import { restartsIn } from './restarts.js';
 import { Transitions } from './transitions.js';
@@ -331,4 +332,46 @@ function changeOf(outage: Outage, all: readonly Outage[]): Interruption['change'
   const ranThere = (each: Outage): boolean =>
     each.end === end && each.node === end.target && each.start >= (recovered?.end?.at ?? 0);
   return all.some(ranThere) ? 'restart' : 'move';
+}
+
+const MAX_OUTPUTS = 3;
+
+/** The distinct outputs of the failures that an interruption names, oldest first. */
+function outputsOf(
+  { cause, otherCauses, chain, end }: Interruption,
+  facts: readonly Fact[],
+  quote: Quote,
+): FailureOutput[] {
+  const named = new Set([cause.text, ...otherCauses.map(({ text }) => text), ...chain]);
+  const from = Date.parse(cause.time);
+  const until = end === undefined ? Infinity : Date.parse(end);
+  const found = new Map<string, FailureOutput>();
+  for (const failure of ofKind(facts, 'action')) {
+    const { resource, target: node, output, at } = failure;
+    if (!output || at < from || at > until || !named.has(failureText(failure))) continue;
+    const lines = quote(output, QUOTED_LINES);
+    const key = [resource, ...lines].join('\n');
+    if (lines.some((line) => line !== failure.reason) && !found.has(key))
+      found.set(key, { resource, operation: actionName(failure), node, lines });
+    if (found.size === MAX_OUTPUTS) break;
+  }
+  return [...found.values()];
+}
+
+/**
+ * The id that a resource got in the change that stopped it, if the inputs around that change show one.
+ * The scheduler sees a rename as a deletion and a creation.
+ */
+async function newIdOf(
+  { resource, node, onset }: Outage,
+  transitions: Transitions,
+  replays: Replays,
+  facts: readonly Fact[],
+): Promise<string | undefined> {
+  if (onset.kind !== 'action' || !isScheduledStop(onset)) return undefined;
+  const transition = transitions.of(onset);
+  const replay = transition && (await replays.explain({ ...onset, node }, transition));
+  if (!replay || 'gap' in replay) return undefined;
+  const recorded = renamesIn(commitsBetween(replay, facts));
+  return renamesBetween(replay.before.cib, replay.after.cib, recorded).get(withoutInstance(resource));
 }

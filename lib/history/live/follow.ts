@@ -4,16 +4,45 @@
  */
 import { outputMask, type TextMask } from '../../../cib/options/secret-text.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import type { KnownNodes } from '../../clients/controller/controller.js';
 import type { EventCursor, EventPage, EventSource } from '../../clients/controller/events.js';
 import { type Clock, systemClock } from '../../os/time/clock.js';
 import { Wakeup } from '../../os/time/wakeup.js';
 import type { LoggedEvent } from '../timeline/clocks.js';
 import { type DescribedEvent, describeEvent, maskedEvent } from '../timeline/describe.js';
 import { isNoteworthy } from '../timeline/event-text.js';
+import { MERGE_WINDOW_MS, mergeKey, QUORUM, SHARED, updateState } from '../timeline/timeline.js';
 import { type EventAccess, type EventContext, openEventAccess, reasonOf, SOURCE_PROBLEMS } from './access.js';
 import { printableEvent } from './quote.js';
-import { Repeats } from './repeats.js';
 import { inTime } from './search.js';
+
+const MAX_REMEMBERED = 1000;
+
+/** Recognises cluster-wide events that another node has reported. Unlike in a timeline, a node's events can come late. */
+class Repeats {
+  private readonly seen: { readonly key: string; readonly at: number; readonly nodes: Set<string> }[] = [];
+  private readonly state: Map<string, boolean>;
+
+  constructor({ nodes, isQuorate }: Omit<KnownNodes, 'self'>) {
+    this.state = new Map(nodes.filter(({ isMember }) => isMember).map(({ name }) => [name, true]));
+    this.state.set(QUORUM, isQuorate);
+  }
+
+  isNew({ node, at, event }: LoggedEvent): boolean {
+    if (!SHARED.has(event.kind)) return true;
+    const key = mergeKey(event);
+    const known = this.seen.find(
+      (each) =>
+        each.key === key &&
+        Math.abs(at - each.at) <= MERGE_WINDOW_MS &&
+        (event.kind === 'problem' || !each.nodes.has(node)),
+    );
+    known?.nodes.add(node);
+    if (known || !updateState(this.state, event)) return false;
+    if (this.seen.push({ key, at, nodes: new Set([node]) }) > MAX_REMEMBERED) this.seen.shift();
+    return true;
+  }
+}
 
 export interface FollowOptions {
   /** Ends the iteration, without an error. */

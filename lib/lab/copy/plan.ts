@@ -9,11 +9,12 @@ import { fencingWatchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
-import { configuredPrimitives, resourceView } from '../../../cib/view/view.js';
+import { configuredPrimitives, resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { maintainedAttribute } from '../../agents/stand-ins/attributes.js';
 import { standInMetadata } from '../../agents/stand-ins/metadata.js';
 import type { Conditions, CopiedCluster, Fault } from '../../agents/stand-ins/model.js';
+import { quoteWords } from '../../command/quote.js';
 import { defaultVotes, hasQuorum, type QuorumVotes } from '../../corosync/votes.js';
 import { readAliases } from '../../fencing/device.js';
 import { usesSbd } from '../../protection/fencing-plan.js';
@@ -31,7 +32,6 @@ import {
   promotionScores,
   transientAttributes,
 } from './status.js';
-import { unsetAttributeNotes } from './unset-attributes.js';
 
 export interface CopyPlan {
   /** The original CIB, with the node ids from `members`. */
@@ -206,4 +206,28 @@ function agentMetadata(cluster: Cluster, outdated: readonly Instance[]): Map<str
     agents.set(name, (agents.get(name) ?? '').replace(/<action\s[^>]*name=["']reload[^>]*\/>/g, ''));
   }
   return agents;
+}
+
+/** The cluster's own attributes, and promotion scores. */
+const ALWAYS_SET = /^(?:#(?!health)|master-)/;
+
+/**
+ * A note for each attribute that a location rule reads, and that no node has: only a real agent would set it.
+ * @param maintained the attributes that stand-ins set
+ */
+function unsetAttributeNotes({ cib, nodes }: Cluster, maintained: readonly string[]): string[] {
+  const known = new Set([...maintained, ...nodes.flatMap(({ attributes }) => [...attributes.keys()])]);
+  const notes: string[] = [];
+  for (const location of sectionEntries(cib, 'constraints', 'rsc_location')) {
+    for (const part of location.walk()) {
+      const name = part.get('attribute') ?? part.get('score-attribute');
+      if (name === undefined || known.has(name) || ALWAYS_SET.test(name)) continue;
+      known.add(name);
+      const command = `crm lab sh NODE ${quoteWords(['attrd_updater', '-n', name, '-U', 'VALUE'])}`;
+      notes.push(
+        `No stand-in sets the node attribute ${name}, which location ${location.id} reads: run \`${command}\``,
+      );
+    }
+  }
+  return notes;
 }

@@ -1,15 +1,23 @@
 /** Starts a new lab as a copy of a cluster. */
 
+import { changesRole } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { diff } from '../../../cib/patch/diff.js';
+import { writePatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Conditions } from '../../agents/stand-ins/model.js';
+import { type Conditions, type Fault, matchesOperation } from '../../agents/stand-ins/model.js';
 import type { CopyStore } from '../../agents/stand-ins/store.js';
+import type { CibClient } from '../../clients/cib/client.js';
 import { openLive } from '../../clients/cib/live.js';
+import { retrying } from '../../clients/cib/retry.js';
 import { connectLauncher } from '../../clients/launcher/launcher.js';
 import { copyNodeDirectory, labCopyDirectory } from '../../os/lab.js';
 import { MAX_SOCKET_PATH_BYTES } from '../../os/net/sockets.js';
 import { systemClock } from '../../os/time/clock.js';
+import { recordedId } from '../../scenarios/observed/resources.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Lab } from '../lab.js';
 import { MAX_NODES } from '../layout.js';
@@ -17,9 +25,7 @@ import { runsProgram, signalNode } from '../processes.js';
 import { callCib, setAttributes, withDaemon } from './clients.js';
 import { writeCopy } from './files.js';
 import { inOneTransition, untilIdle } from './idle.js';
-import { pendingDifference } from './pending.js';
 import type { CopyPlan } from './plan.js';
-import { copyStateOrder } from './state-order.js';
 
 export interface StartedCopy {
   readonly store: CopyStore;
@@ -106,4 +112,63 @@ export async function completeShutdowns(lab: Lab, store: CopyStore, nodes: reado
     lab.kill(node);
   }
   return stopped.length > 0;
+}
+
+const statesOf = (cib: Element): Element[] => cib.child('status')?.elements('node_state') ?? [];
+
+/**
+ * Copies the order of the `node_state` elements. It determines clone instance numbers, which break ties between
+ * promotion scores.
+ */
+function copyStateOrder(client: CibClient, original: Element): Promise<void> {
+  return retrying(
+    () => client.call({ operation: 'query' }),
+    async ({ output, version: { adminEpoch, epoch, numUpdates } }) => {
+      const current = output as Element;
+      const ordered = current.clone();
+      for (const wanted of statesOf(original)) {
+        const state = statesOf(ordered).find((each) => each.get('uname') === wanted.get('uname'));
+        if (!state) continue;
+        state.remove();
+        ordered.child('status')?.append(state);
+      }
+      const changes = diff(current, ordered)?.changes ?? [];
+      const input = writePatchset({
+        source: [adminEpoch, epoch, numUpdates],
+        target: [adminEpoch, epoch, numUpdates + 1],
+        changes,
+      });
+      return async () => {
+        if (changes.length > 0) await client.call({ operation: 'patch', input });
+      };
+    },
+  );
+}
+
+function pendingActions(cluster: Cluster, faults: readonly Fault[]): Set<string> {
+  const operations = primitivesOf(cluster)
+    .filter(({ removed }) => !removed)
+    .flatMap((primitive) =>
+      primitive.actions.flatMap(({ task: action, node, runnable, optional, pseudo }) =>
+        node && runnable && !optional && !pseudo && changesRole(action)
+          ? { resource: recordedId(primitive), action, node: node.name }
+          : [],
+      ),
+    )
+    // The copy learns of a missing agent only from a failed start.
+    .filter((operation) => !faults.some((fault) => matchesOperation(fault, operation)));
+  return new Set(operations.map(({ resource, action, node }) => `${action} of ${resource} on ${node}`));
+}
+
+/**
+ * Compares the pending actions of a lab copy and its original. They can differ because the copy's operation history
+ * begins with probes. Both clusters must already be scheduled.
+ * @returns the first difference, worded like `CopyPlan.lostState`
+ */
+function pendingDifference(original: Cluster, copy: Cluster, faults: readonly Fault[]): string | undefined {
+  const expected = pendingActions(original, faults);
+  const actual = pendingActions(copy, faults);
+  const missing = [...expected].find((action) => !actual.has(action));
+  const extra = [...actual].find((action) => !expected.has(action));
+  return missing ? `the pending ${missing}` : extra && `the state that prevents the ${extra}`;
 }

@@ -1,12 +1,16 @@
-import { exitText } from '../../../cib/cluster/history/text.js';
+import { historyKey } from '../../../cib/cluster/history/operation.js';
+import { executionText, exitText } from '../../../cib/cluster/history/text.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
-import { printableId } from '../../../cib/cluster/model/relations.js';
+import { isGuest, printableId } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { int } from '../../../cib/number/int.js';
 import { hashOrder } from '../../../cib/order/hash.js';
 import { ctime } from '../../../cib/time/ctime.js';
+import { formatDate } from '../../../cib/time/format.js';
+import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { escapeText } from '../../../cib/xml/serialize.js';
 import { attributesByNode } from '../attributes.js';
 import { shownBans } from '../bans.js';
 import { shownFailures } from '../failures.js';
@@ -14,14 +18,14 @@ import { shownFencing } from '../fencing.js';
 import { fencingXml } from '../fencing-history.js';
 import { shownResources } from '../filter.js';
 import { type ShownHistory, shownHistory } from '../history.js';
+import { featureSetOf, healthOf } from '../node-state.js';
+import { type Summary, summaryOf } from '../summary.js';
+import { nonNegativeInt } from '../text/failures.js';
 import { taskText } from '../text/history.js';
 import { shownTickets } from '../tickets.js';
-import type { View } from '../view.js';
-import { failureXml } from './failure.js';
+import { includesNode, type View } from '../view.js';
 import { around, element } from './make.js';
-import { nodesXml } from './node.js';
 import { resourceXml } from './resource.js';
-import { summaryXml } from './summary.js';
 
 /** The cluster status as XML, with an element for each non-empty section. */
 export function statusXml(cluster: Cluster, view: View): Element[] {
@@ -139,3 +143,112 @@ function bansXml(cluster: Cluster, view: View): Element[] {
   });
   return around('bans', bans);
 }
+
+function summaryXml(cluster: Cluster, view: View): Element[] {
+  const { sections } = view;
+  const summary = summaryOf(cluster, view);
+  const parts: Element[] = [];
+  if (sections.has('stack'))
+    parts.push(element('stack', { type: summary.stack, 'pacemakerd-state': summary.stackState }));
+  if (sections.has('dc')) parts.push(dcXml(summary));
+  if (sections.has('times')) parts.push(...timesXml(summary));
+  if (sections.has('counts')) {
+    parts.push(element('nodes_configured', { number: cluster.nodes.length }));
+    const { instanceCount, disabledCount, blockedCount } = cluster;
+    const counts = { number: instanceCount, disabled: disabledCount, blocked: blockedCount };
+    parts.push(element('resources_configured', counts));
+  }
+  if (sections.has('options')) parts.push(optionsXml(cluster));
+  return parts;
+}
+
+function dcXml({ dc, dcVersion, quorum, mixedVersion }: Summary): Element {
+  if (!dc) return element('current_dc', { present: false });
+  return element('current_dc', {
+    present: true,
+    version: dcVersion ?? '',
+    name: dc.name,
+    id: dc.id,
+    with_quorum: quorum,
+    mixed_version: mixedVersion,
+  });
+}
+
+function timesXml({ now, localNode, written }: Summary): Element[] {
+  const { time = '', user = '', client = '', origin = '' } = written;
+  return [
+    element('last_update', { time: ctime(now / 1000), origin: localNode }),
+    element('last_change', { time, user, client, origin }),
+  ];
+}
+
+function optionsXml({ options }: Cluster): Element {
+  return element('cluster_options', {
+    'fencing-enabled': options.fencingEnabled,
+    'fencing-timeout-ms': options.fencingTimeoutMs,
+    'symmetric-cluster': options.symmetric,
+    'no-quorum-policy': options.noQuorumPolicy,
+    'maintenance-mode': options.maintenanceMode,
+    'stop-all-resources': options.stopAll,
+    'priority-fencing-delay-ms': options.priorityFencingDelayMs,
+    'stonith-enabled': options.fencingEnabled,
+    'stonith-timeout-ms': options.fencingTimeoutMs,
+  });
+}
+
+function nodesXml(cluster: Cluster, view: View): Element {
+  const { show, onlyNodes, onlyResources } = view;
+  const selection = { show: { ...show, resourceOnly: true }, nodes: onlyNodes, resources: onlyResources };
+  const nodes = cluster.nodes.filter((node) => includesNode(onlyNodes, node));
+  return element(
+    'nodes',
+    {},
+    nodes.map((node) => {
+      const attributes = {
+        name: node.name,
+        id: node.id,
+        online: node.online,
+        standby: node.standby,
+        standby_onfail: node.standbyOnFail,
+        maintenance: node.maintenance,
+        pending: node.pending,
+        unclean: node.unclean,
+        health: healthOf(cluster, node),
+        feature_set: featureSetOf(node),
+        shutdown: node.shutdown,
+        expected_up: node.expectedUp,
+        is_dc: node === cluster.dc,
+        resources_running: node.running.length,
+        type: node.kind === 'cluster' ? 'member' : 'remote',
+        id_as_resource: isGuest(node) ? node.remote.container.id : undefined,
+      };
+      const running = show.byNode ? node.running.flatMap((resource) => resourceXml(resource, selection)) : [];
+      return element('node', attributes, running);
+    }),
+  );
+}
+
+function failureXml(operation: Element): Element {
+  const rc = nonNegativeInt(operation.get('rc-code'));
+  const changed = int(operation.get('last-rc-change'), 0);
+  return element('failure', {
+    [operation.has('operation_key') ? 'op_key' : 'id']: historyKey(operation),
+    node: operation.get('uname'),
+    exitstatus: exitText(rc),
+    exitreason: escapeReason(operation.get('exit-reason') ?? 'none'),
+    exitcode: rc,
+    call: operation.get('call-id'),
+    status: executionText(nonNegativeInt(operation.get('op-status'))),
+    ...(changed > 0 && {
+      'last-rc-change': formatDate(localTime(new Date(changed * 1000)), { zone: true }),
+      queued: operation.get('queue-time'),
+      exec: operation.get('exec-time'),
+      interval: nonNegativeInt(operation.get('interval')),
+      task: operation.get('operation'),
+    }),
+  });
+}
+
+/** Pacemaker escapes the exit reason twice. */
+const escapeReason = (text: string): string =>
+  /[<>&"\t\n\r]/.test(text) ? escapeText(text).replaceAll('"', '&quot;') : text;

@@ -1,5 +1,6 @@
 import { noticeTime } from '../../../cib/document/notices.js';
 import { type FailedRollback, failureText, type Trial, trialText } from '../../../cib/document/trial.js';
+import { firstOf } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
@@ -21,13 +22,12 @@ import { schemaSetBy } from '../../../lib/store/entry.js';
 import { list, maybe, object, oneOf, text, type ValueOf } from '../../answer/shape.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { loadTables } from '../../terminal/table.js';
+import { loadTables, table } from '../../terminal/table.js';
 import { secretNames } from '../secrets.js';
 import { isSelection, patternOf, withSelectedMembers } from '../selector.js';
 import { DEFAULT_COUNT, isSelected, SELECTION, type Selection } from './log-selection.js';
-import { logText } from './log-text.js';
 
-export type LoggedObject = NonNullable<LoggedChange['objects']>[number];
+type LoggedObject = NonNullable<LoggedChange['objects']>[number];
 
 const LOG_OUTPUT = list(
   'change',
@@ -61,7 +61,7 @@ const LOG_OUTPUT = list(
     rollbackFailure: maybe(text('Why the rollback of this commit failed')),
   }),
 );
-export type LoggedChange = ValueOf<typeof LOG_OUTPUT>[number];
+type LoggedChange = ValueOf<typeof LOG_OUTPUT>[number];
 
 /**
  * The live CIB or its preview, since only the daemon keeps a journal.
@@ -191,3 +191,44 @@ export const LOG = command({
   output: LOG_OUTPUT,
   render: { text: logText },
 });
+
+const MARKS = { create: '+', update: '~', delete: '-' } as const;
+
+/** The maximum number of objects listed by name. */
+const MAX_LISTED_OBJECTS = 8;
+
+const objectText = ({ change, id, name = id, renamedFrom }: LoggedObject): string =>
+  `${MARKS[change]}${renamedFrom === undefined ? '' : `${renamedFrom}->`}${name}`;
+
+const firstColumns = ({ revision, time, node, user, client, command }: LoggedChange): string[] => [
+  revision,
+  time.slice(0, 19).replace('T', ' '),
+  node ?? '',
+  user,
+  command ?? client,
+];
+
+const schemaText = ({ schema }: LoggedChange): string => (schema === undefined ? '' : `(schema ${schema})`);
+const shadowText = ({ shadow }: LoggedChange): string => (shadow === undefined ? '' : `(shadow copy ${shadow})`);
+const sudoText = ({ unverifiedSudoUser: name }: LoggedChange): string => (name ? `(sudo by ${name}, unverified)` : '');
+const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
+
+/** Piped output has one line per change. On a terminal, the comment, objects and diff go below the change's row. */
+function logText(changes: readonly LoggedChange[], { isOnTerminal, console }: Session): string {
+  const rows = table(['REVISION', 'TIME (UTC)', 'NODE', 'USER', 'COMMAND'], changes.map(firstColumns)).split('\n');
+  const headings = rows.splice(0, rows.length - 1 - changes.length);
+  const { ok, error } = console.paint.state;
+  const lines = changes.flatMap((change, at) => {
+    const objects = firstOf(change.objects?.map(objectText) ?? [], MAX_LISTED_OBJECTS, ' ');
+    const summary = [objects || schemaText(change), shadowText(change), sudoText(change)].filter(Boolean).join('  ');
+    if (!isOnTerminal) return [rows[at], summary, commentText(change)].filter(Boolean).join('  ');
+    const diff = (change.lines ?? []).map((line) => (line.startsWith('+') ? ok(line) : error(line)));
+    return [
+      rows[at],
+      ...[change.gap && '(gap in the history)', commentText(change), summary, ...diff]
+        .filter(Boolean)
+        .map((line) => `    ${line}`),
+    ];
+  });
+  return [...headings, ...lines].map((line) => `${line}\n`).join('');
+}

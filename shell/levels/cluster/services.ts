@@ -4,16 +4,59 @@ import { parseLeniently } from '../../../lib/corosync/document.js';
 import { QDEVICE, type Unit, unitsToStart, unitsToStop } from '../../../lib/corosync/stack.js';
 import { runOperation, type Step, waitUntil } from '../../../lib/hosts/driver.js';
 import { ifReachable, nodeError, onEach } from '../../../lib/hosts/fanout.js';
+import { corosyncNodes } from '../../../lib/hosts/members.js';
 import { lossByStopping } from '../../../lib/hosts/quorum.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { type Fanout, startStep, stopSteps } from '../../../lib/hosts/steps/stack.js';
 import { isLab } from '../../../lib/os/lab.js';
 import { isActive, isStopped } from '../../../lib/os/processes/services.js';
+import { type Grammar, mapGrammar } from '../../grammar/argument.js';
+import { fromSources, orAnyName } from '../../grammar/expectation.js';
+import { type OptionTable, withOptions } from '../../grammar/options.js';
 import { type Command, type CommandResult, command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
-import { hostEffect } from '../shared-options.js';
+import { ALL_NODES, DRY_RUN, hostEffect } from '../shared-options.js';
 import { setupFor } from './host-engine.js';
-import { chosenNodes, type NodeChoice, nodeChoice } from './nodes.js';
+
+/** The target nodes of a command. */
+interface NodeChoice {
+  readonly all: boolean;
+  /** Also start or stop the services immediately. */
+  readonly now: boolean;
+  readonly dryRun: boolean;
+  readonly nodes: readonly string[];
+}
+
+const NODES = orAnyName(fromSources('<node>', (sources) => sources.nodes()));
+const NOW = { flags: ['--now'], summary: 'also start or stop the services at once' } as const;
+
+/**
+ * `[--now] [--all | <node> ...]`
+ * @param withNow accept --now instead of --dry-run
+ */
+function nodeChoice(withNow = false): Grammar<NodeChoice> {
+  const table: OptionTable = { ...(withNow ? { now: NOW } : { dryRun: DRY_RUN }), all: ALL_NODES };
+  const usage = `${withNow ? '[--now]' : '[--dry-run]'} [--all | <node> ...]`;
+  return mapGrammar(withOptions(table, NODES, usage), ({ options, words }) => ({
+    all: options['all'] === true,
+    now: options['now'] === true,
+    dryRun: options['dryRun'] === true,
+    nodes: words,
+  }));
+}
+
+/**
+ * The selected nodes; by default the local one.
+ * @throws CibError `EINVAL` for --all together with names, `ENXIO` for an unknown node
+ */
+async function chosenNodes(session: Session, { all, nodes }: NodeChoice): Promise<string[]> {
+  if (all && nodes.length > 0) throw new CibError('EINVAL', 'Should either use --all or specific node(s)');
+  if (!all && nodes.length === 0) return [session.host];
+  const known = await corosyncNodes(session);
+  const unknown = nodes.find((node) => !known.includes(node));
+  if (unknown !== undefined) throw new CibError('ENXIO', `Node "${unknown}" is not a cluster node`);
+  return all ? known : [...new Set(nodes)];
+}
 
 /** A command on several nodes, which skips failed nodes in later steps and continues with the rest. */
 class NodeRun {

@@ -1,6 +1,10 @@
-import { type ConfiguredObject, inDisplayOrder, objectKey } from '../../../lib/editing/objects.js';
+import { posixPattern } from '../../../cib/posix/pattern.js';
+import { resourcesOf } from '../../../cib/references/constraints.js';
+import { resourceView, sectionEntries } from '../../../cib/view/view.js';
+import { Element } from '../../../cib/xml/element.js';
+import { type ConfiguredObject, inDisplayOrder, objectKey, valuesOf } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { maybe, object } from '../../answer/shape.js';
+import { list, maybe, object, text, type ValueOf } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -17,9 +21,42 @@ import {
 import { secretNames } from '../secrets.js';
 import { withSelectedMembers } from '../selector.js';
 import { stagedDiff } from './changes.js';
-import { FLAT_VALUES, type FlatConfiguration, flatElements, flatText, flatValues } from './flat.js';
+import { asWord, masked, pathOf } from './paths/text.js';
 import { SELECTOR, selectShown } from './selection.js';
-import { withSharedObjects } from './shared-objects.js';
+
+type FlatValue = ValueOf<typeof FLAT_VALUES>[number];
+
+interface FlatConfiguration {
+  readonly values: readonly FlatValue[];
+}
+
+/** `show flat`: one path and value for each line. */
+const FLAT_VALUES = list(
+  'value',
+  object({
+    path: text('As `set` takes it'),
+    value: text(),
+    id: text('The object that stores the value'),
+    kind: text('Command that defines the object'),
+  }),
+  'With `flat`, in place of the objects',
+);
+
+const flatValues = (workspace: Workspace, objects: readonly ConfiguredObject[], secret?: RegExp): FlatValue[] =>
+  objects
+    .flatMap((each) => valuesOf(each))
+    .map((place) => ({
+      path: pathOf(workspace, place),
+      value: masked(place, place.value, secret),
+      id: place.object.id,
+      kind: place.object.kind.name,
+    }));
+
+const flatText = (values: readonly FlatValue[], paint: Paint): string =>
+  values.map(({ path, value }) => `${paint.name(asWord(path))} ${paint.value(asWord(value))}\n`).join('');
+
+const flatElements = ({ values }: FlatConfiguration): Element[] =>
+  values.map((value) => new Element('value', { ...value }));
 
 /** The printer, and the selected objects in the user's preferred order. */
 async function selection(session: Session, workspace: Workspace, selectors: readonly string[], secret?: RegExp) {
@@ -120,3 +157,31 @@ export const SHOW = command({
     xml: (value) => (typeof value === 'string' ? [] : 'values' in value ? flatElements(value) : definitions(value)),
   },
 });
+
+/** Its template, and the constraints on that, on its tags, or with a matching pattern. */
+function sharedIds(resource: Element): string[] {
+  const { id, parent, top, template } = resourceView(resource);
+  const templates = template ? [template] : [];
+  const tags = sectionEntries(resource, 'tags').filter((tag) =>
+    tag.elements().some((member) => [id, parent?.id, top.id].includes(member.id)),
+  );
+  const names = [...templates, ...tags].map((each) => each.id);
+  const constraints = sectionEntries(resource, 'constraints').filter((constraint) => {
+    const pattern = constraint.get('rsc-pattern');
+    if (pattern === undefined) return resourcesOf(constraint).some((each) => names.includes(each));
+    return posixPattern(pattern.replace(/^!/, ''))?.test(top.id) === !pattern.startsWith('!');
+  });
+  return [...templates, ...constraints].flatMap((each) => each.id ?? []);
+}
+
+/**
+ * Extends each `related:ID` by the objects that affect a resource without naming it, unless the selectors form an
+ * intersection. Only `show` adds them, since editing one changes others too.
+ */
+function withSharedObjects(workspace: Workspace, selectors: readonly string[]): readonly string[] {
+  if (selectors.includes('and')) return selectors;
+  return selectors.flatMap((selector) => {
+    const resource = selector.startsWith('related:') && workspace.findResource(selector.slice('related:'.length));
+    return resource ? [selector, ...sharedIds(resource.element)] : selector;
+  });
+}

@@ -2,7 +2,7 @@ import t from 'tap';
 import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import type { QuorumFlag } from '../../../lib/clients/membership/administration.js';
 import { UNKNOWN_AGENT } from '../../../lib/fencing/device.js';
-import { durationsIn } from '../../../lib/health/collect/events.js';
+import { durationsIn } from '../../../lib/health/collect/local.js';
 import { membershipFacts } from '../../../lib/health/collect/membership.js';
 import { rehearse } from '../../../lib/health/collect/rehearsal.js';
 import { parseFacts } from '../../../lib/health/facts.js';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
 import { complete } from '../../../shell/complete/complete.js';
-import { withScriptLevel } from '../../../shell/terminal/script-alias.js';
+import { withScriptLevel } from '../../../shell/terminal/repl.js';
 import { meta, nvpairs, pairs, primitive } from '../../harness/cib.js';
 import { onlineCib } from '../../harness/stepped-cluster.js';
 import { bench } from '../harness.js';

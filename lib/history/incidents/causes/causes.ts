@@ -3,8 +3,11 @@
  * to an action, and the logs give the origin of each. If that is another cluster action, it is traced in turn.
  */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
+import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
+import { within } from '../../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../../cib/cluster/nodes.js';
 import { HIDDEN } from '../../../../cib/options/secrets.js';
+import { schedule } from '../../../scheduler/schedule.js';
 import type { Difference, DifferenceOf } from '../../../simulation/causes/difference.js';
 import { configurationText, resourcesOf } from '../../../simulation/causes/text.js';
 import {
@@ -23,9 +26,7 @@ import type { DecisionChange, Replays } from '../replay/replays.js';
 import type { Restart } from '../restarts.js';
 import type { Transitions } from '../transitions.js';
 import { commitOf } from './commits.js';
-import { withSecondCopy } from './copies.js';
 import { fencingOf, type Loss, lossOf, NodeEvents, restartOf } from './nodes.js';
-import { timeOf } from './time.js';
 import {
   combine,
   extend,
@@ -372,4 +373,40 @@ export function linksOf(decision: Decision, planned: Planned, difference: Differ
   // The end of maintenance permits the recovery of a resource that was multiply active in both inputs.
   const fromCopies = kind === 'configuration' ? decision.linksFromCopies(planned) : [];
   return links.every((link) => fromCopies.includes(link)) ? fromCopies : links;
+}
+
+/** Extends a trace if a probe found the resource active on several nodes. */
+function withSecondCopy(trace: Trace, difference: Difference, { decision, transition }: DecisionChange): Trace {
+  if (difference.kind !== 'progress' || !difference.operations.some(({ action }) => action === 'monitor')) return trace;
+  const { resource } = difference;
+  const found = decision.cluster.resources.flatMap((top) => [...within(top)]).find(({ id }) => id === resource);
+  const nodes = found?.activeNodes.map(({ name }) => name).sort() ?? [];
+  if (nodes.length < 2) return trace;
+  const text = `${resource} was found active on ${nodes.length} nodes: ${nodes.join(', ')}`;
+  const fault = origin('failure', transition.at, text, { resource });
+  if (trace.cause.kind === 'unknown') return fault;
+  if (trace.cause.kind !== 'cleanup') return extendByFault(trace, text);
+  // The refresh only revealed the fault.
+  return extend(fault, `the probes followed a refresh of ${resource}`);
+}
+
+function expiriesIn({ expiredOperations, resourcesById }: Cluster): Set<string> {
+  return new Set(
+    [...expiredOperations].map(({ parent }) => {
+      const resource = withoutInstance(parent?.id ?? '');
+      const timer = resourcesById.get(resource)?.remoteReconnectMs ? 'reconnect_interval' : 'failure-timeout';
+      return `the ${timer} of ${resource} expired`;
+    }),
+  );
+}
+
+/** Names the timers and date rules that can explain a decision that changed with time. */
+function timeOf({ transition, before, after, decision }: DecisionChange): Trace {
+  const { cib, ...run } = after;
+  const earlier = expiriesIn(schedule(cib, { ...run, now: before.now, validateOnly: true }));
+  const texts = [...expiriesIn(decision.cluster)].filter((text) => !earlier.has(text));
+  if (cib.child('configuration')?.some(({ name }) => name === 'date_expression')) {
+    texts.push('the time of a rule was reached');
+  }
+  return origin('time', transition.at, texts.join(', or ') || 'a timer of the cluster expired');
 }
