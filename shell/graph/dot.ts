@@ -1,4 +1,5 @@
 import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
+import { booleanValue } from '../../cib/options/boolean.js';
 import { posixPattern } from '../../cib/posix/pattern.js';
 import {
   type ConfiguredConstraint,
@@ -135,7 +136,7 @@ class GraphBuilder {
     const label = { ...(element.get('kind') ? { label: element.get('kind') as string } : {}), ...style };
     if (sets.length === 0) return this.link(primary.id, dependent.id, label);
     return sets.flatMap((set, at) => {
-      const isOptional = set.element.get('require-all') === 'false';
+      const isOptional = booleanValue(set.element.get('require-all')) === false;
       const own = isOptional ? { ...label, ...this.styles['optional_set'] } : label;
       return [
         ...ends(sets[at - 1], -1).flatMap((first) => ends(set, 0).flatMap((then) => this.link(first, then, own))),
@@ -202,7 +203,7 @@ class GraphBuilder {
   }
 }
 
-const isSequential = ({ element }: ConstraintSet): boolean => element.get('sequential') !== 'false';
+const isSequential = ({ element }: ConstraintSet): boolean => booleanValue(element.get('sequential')) !== false;
 
 /** The members by which a set is linked to another: the first or last of a sequence, otherwise all. */
 const ends = (set: ConstraintSet | undefined, at: 0 | -1): readonly string[] =>

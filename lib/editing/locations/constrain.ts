@@ -1,4 +1,5 @@
 import type { Request } from '../../../cib/operations/request.js';
+import { nodeOfLocation } from '../../../cib/references/names.js';
 import { banIds, isRelocation, moveIds, type RelocationIds } from '../../../cib/references/relocation.js';
 import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -37,10 +38,12 @@ export function clearRequests(
 ): Request[] {
   const { constraint, rule } = moveIds(resource);
   const move = cib.child('configuration')?.child('constraints')?.child('rsc_location', constraint);
-  const expressions = move?.child('rule', rule)?.elements('expression') ?? [];
+  const ruled = move?.child('rule', rule) && nodeOfLocation(move);
   return nodes.map((node) => {
-    const isInRule = expressions.some((each) => each.get('attribute') === '#uname' && each.get('value') === node);
-    const preference = new Element('rsc_location', force || isInRule ? { id: constraint } : { id: constraint, node });
+    const preference = new Element(
+      'rsc_location',
+      force || ruled === node ? { id: constraint } : { id: constraint, node },
+    );
     const bans = keepBans ? [] : [new Element('rsc_location', { id: banIds(resource, node).constraint })];
     return change('delete', ...bans, preference);
   });

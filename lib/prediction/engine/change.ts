@@ -111,7 +111,8 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
     const mayAbort =
       hasAwaited || whole.operations.some((each) => abortsTransition(each) || mayChangeScore(each, agents));
     // What follows the loss of a node depends on the votes, and on when the node returns.
-    const isLast = isSingle || losesNode(cluster) || (stallOf(cluster) && !options.held) || whole.operations.some(reconnects);
+    const isLast =
+      isSingle || losesNode(cluster) || (stallOf(cluster) && !options.held) || whole.operations.some(reconnects);
     const findsStray =
       strays.length > 0 &&
       whole.operations.some((each) => strayProbedBy(world(), { ...each, intervalMs: each.action.intervalMs }));

@@ -123,12 +123,11 @@ export const removeOrder: PcsCommand = {
 export function removeFromSets(constraint: Element, ids: readonly string[]): boolean {
   let isFound = false;
   for (const set of constraint.elements('resource_set')) {
-    for (const reference of set.elements('resource_ref')) {
-      if (!ids.includes(reference.id ?? '')) continue;
-      reference.remove();
-      isFound = true;
-    }
-    if (!set.child('resource_ref')) set.remove();
+    const named = set.elements('resource_ref').filter(({ id = '' }) => ids.includes(id));
+    for (const reference of named) reference.remove();
+    isFound ||= named.length > 0;
+    // A set that refers to another has no members of its own.
+    if (named.length > 0 && !set.child('resource_ref')) set.remove();
   }
   if (isFound && !constraint.child('resource_set')) constraint.remove();
   return isFound;
