@@ -94,9 +94,9 @@ export function ignoreCibError(error: unknown): undefined {
 
 /** Like `ignoreCibError`, for one error code only. */
 export const ignoreCode =
-  (code: ErrorCode) =>
+  (...codes: ErrorCode[]) =>
   (error: unknown): undefined => {
-    if (!(error instanceof CibError) || error.code !== code) throw error;
+    if (!(error instanceof CibError) || !codes.includes(error.code)) throw error;
   };
 
 /** The result of a synchronous function; undefined if it throws a CibError. */

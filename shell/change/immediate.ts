@@ -129,7 +129,8 @@ function confirming(session: Session, consent: Consent): Reviewer['planned'] {
       service && !own.has(service) ? service : withoutInstance(subject),
     );
     const interrupted = firstOf([...new Set(names)], MAX_NAMED_SERVICES);
-    if (!(await session.ask(`This also interrupts ${interrupted}. Do you want to go on?`))) throw cancelled();
+    if (!(await session.ask(`This ${own.size > 0 ? 'also ' : ''}interrupts ${interrupted}. Do you want to go on?`)))
+      throw cancelled();
     return true;
   };
 }

@@ -1,6 +1,7 @@
 import { adoptPartition } from '../../../cib/document/partition.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { Version } from '../../../cib/operations/request.js';
+import { ignoreCode } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
 import type { Edits } from '../workspace/merge.js';
@@ -37,7 +38,9 @@ export async function impactOfEdits(
   readStatus: StatusReader = () => queryStatus(client),
   findExposures?: ExposureFinder,
 ): Promise<Impact> {
-  const { output: status } = await readStatus();
+  const reply = await readStatus().catch(ignoreCode('EACCES', 'ENXIO'));
+  if (!reply) return { effects: [], interrupts: false, unknown: 'ACLs hide the status' };
+  const status = reply.output;
   const edits = { base: withStatus(base, status), cib: withStatus(cib, status), renames, stops };
   // Staged edits keep the root of the CIB that they began with.
   adoptPartition(edits.cib, base);

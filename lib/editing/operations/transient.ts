@@ -1,6 +1,6 @@
 /** Changes transient node attributes, which on a running cluster belong to the attribute manager. */
 import { applyScoreUpdate } from '../../../cib/operations/modify.js';
-import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { ignoreCibError, ignoreCode } from '../../../cib/result/error.js';
 import { plainPairs, transientAttributes } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
@@ -53,7 +53,7 @@ export function setTransient(
   return {
     cib,
     async send(client) {
-      const attributes = await manager().catch(unlessDisconnected);
+      const attributes = await manager().catch(ignoreCode('ENOTCONN'));
       if (!attributes) return writeEdits(client, { base, cib });
       try {
         const state = stateOf(base, node.id);
@@ -66,10 +66,6 @@ export function setTransient(
       }
     },
   };
-}
-
-function unlessDisconnected(error: unknown): undefined {
-  if (!(error instanceof CibError) || error.code !== 'ENOTCONN') throw error;
 }
 
 function newPair(owner: Element, name: string): Element {

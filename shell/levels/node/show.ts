@@ -1,7 +1,7 @@
 import { configuredPrimitives, resolved, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/edits.js';
-import { byName, flag, list, object, text } from '../../answer/shape.js';
+import { byName, flag, list, object, text, type ValueOf } from '../../answer/shape.js';
 import { many, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { PLAIN } from '../../syntax/paint.js';
@@ -9,22 +9,17 @@ import { pair } from '../../syntax/text.js';
 import { node } from '../arguments.js';
 import { wholeCib } from '../schedule.js';
 
-interface NodeAttribute {
-  readonly name: string;
-  readonly value: string;
-}
+const NODE_SUMMARY = object({
+  name: text(),
+  id: text(),
+  type: text('member, remote or guest'),
+  online: flag(),
+  further: byName(text(), 'Other XML attributes of the node'),
+  sets: list('set', list('attribute', object({ name: text(), value: text() })), 'Node attributes, by set'),
+});
 
 /** A node in the output of `node show`. */
-export interface NodeSummary {
-  readonly name: string;
-  readonly id: string;
-  readonly type: string;
-  readonly online: boolean;
-  /** The node element's other XML attributes. */
-  readonly further: Readonly<Record<string, string>>;
-  /** Its node attributes, by set. */
-  readonly sets: readonly (readonly NodeAttribute[])[];
-}
+export type NodeSummary = ValueOf<typeof NODE_SUMMARY>;
 
 const STANDARD_ATTRIBUTES = ['id', 'uname', 'type'];
 
@@ -67,17 +62,7 @@ export const SHOW = command({
     const nodes = nodesNamed(cib, name === undefined ? [] : [name]);
     return { value: nodes.map((element) => summarizeNode(element, online)) };
   },
-  output: list(
-    'node',
-    object({
-      name: text(),
-      id: text(),
-      type: text('member, remote or guest'),
-      online: flag(),
-      further: byName(text(), 'Other XML attributes of the node'),
-      sets: list('set', list('attribute', object({ name: text(), value: text() })), 'Node attributes, by set'),
-    }),
-  ),
+  output: list('node', NODE_SUMMARY),
   render: { text: (nodes: readonly NodeSummary[]) => nodes.map(nodeText).join('') },
 });
 

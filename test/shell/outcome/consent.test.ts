@@ -3,14 +3,14 @@ import { meta, primitive } from '../../harness/cib.js';
 import { onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
 import { shop } from './cluster.js';
 
-const about = (names: string): string => `This also interrupts ${names}. Do you want to go on (y/n)? `;
+const about = (names: string): string => `interrupts ${names}. Do you want to go on (y/n)? `;
 
 /** Types a line at the prompt, and answers each question. */
 async function typed(cluster: SteppedCluster, line: string, answer: string, meanwhile?: string) {
   const before = cluster.configuration;
   const questions: string[] = [];
   const prompter = async (question: string) => {
-    if (questions.push(question) === 1 && meanwhile) await cluster.run(meanwhile);
+    if (questions.push(question.replace(/^This (also )?/, '')) === 1 && meanwhile) await cluster.run(meanwhile);
     return answer;
   };
   const { status } = await cluster.run(`crm ${line}`, { prompter });

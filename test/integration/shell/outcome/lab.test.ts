@@ -138,7 +138,8 @@ t.test('the prompt follows a change until a key is pressed', { skip: !haveTermin
   t.teardown(() => terminal.close());
   await terminal.shows(/# $/);
   await terminal.dialogue(
-    ['resource param web set config slower\r', /Restart +web/],
+    ['resource param web set config slower\r', /Restart +web.*This interrupts web.*\? $/s],
+    ['y\r', /stop +web/],
     ['resource sta', /# resource sta/],
   );
   await sh(`echo >${gate}`);

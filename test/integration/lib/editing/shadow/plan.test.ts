@@ -93,7 +93,7 @@ t.test('a dry run of a command reaches no daemon', async (t) => {
     ['node status-attr n1 set api_password hidden', /api_password=\*{6}\n/],
     ['cluster health --local -f', /cannot be previewed/],
     ['cib undo', /- batch-limit=4/],
-    ['resource restart web', /cannot be previewed/],
+    ['resource restart web', /Plan id/],
     ['cluster stop', /already stopped/],
     ['cluster enable', /cannot be previewed/],
   ] as const)
