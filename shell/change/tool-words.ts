@@ -1,17 +1,9 @@
 /** The commands that crmsh passes to one of Pacemaker's tools answer in the words of that tool. */
-import { CibError } from '../../cib/result/error.js';
 import type { PairPlace } from '../../lib/command/option-values.js';
 import { OperationFailed, type Remark, remarkOutput } from '../../lib/editing/operations.js';
 import type { CommandResult } from '../level.js';
 import type { Session } from '../session.js';
 import { showOutput } from '../tool.js';
-
-/** A failure of the operation itself, and not of its commit. */
-class ToolFailure extends Error {
-  constructor(readonly error: CibError) {
-    super(error.message);
-  }
-}
 
 /** The commit's checks report only a value that is new. */
 export async function warnOfValue(
@@ -31,15 +23,6 @@ export async function warnOfValue(
   );
 }
 
-/** Marks the errors of a step as the tool's. */
-export function asTool<T>(step: () => T): T {
-  try {
-    return step();
-  } catch (error) {
-    throw error instanceof CibError ? new ToolFailure(error) : error;
-  }
-}
-
 /** Shows the remarks of an operation. At the prompt, the actions and the verdict say what came of the request. */
 export async function inWordsOf(
   session: Session,
@@ -54,10 +37,9 @@ export async function inWordsOf(
   };
   try {
     await act(remarks);
-  } catch (thrown) {
-    const error = thrown instanceof ToolFailure ? thrown.error : thrown;
-    if (!(error instanceof CibError) || !(error !== thrown || error instanceof OperationFailed)) throw thrown;
-    const reason = error instanceof OperationFailed ? `${error.message}\n` : '';
+  } catch (error) {
+    if (!(error instanceof OperationFailed)) throw error;
+    const reason = error.reason === undefined ? '' : `${error.reason}\n`;
     show(true, [`${program}: ${reason}Error performing operation: ${error.exit.description}`]);
     session.answer?.failWith(error);
     return { failed: true };

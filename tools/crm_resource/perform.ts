@@ -27,7 +27,7 @@ export async function perform(args: Args<Name>, context: Context): Promise<Comma
     const checks = { unfinishedCopy: args.has('force') ? 'warn' : 'refuse', warnsOfSideEffects: false } as const;
     exit = await attempt(requestOf(args), withCheckedWrites(withFile(args, context), checks), report);
   } catch (error) {
-    if (error instanceof OperationFailed) reason = error.message;
+    if (error instanceof OperationFailed) reason = error.reason;
     if (error instanceof CibError) exit = error.rc.exit;
     else if (error instanceof Fault) ({ exit, reason } = error);
     else throw error;

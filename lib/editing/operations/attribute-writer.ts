@@ -20,7 +20,7 @@ import { createPair } from '../../clients/cib/create-pair.js';
 import { Configuration } from '../workspace/configuration.js';
 import { freeId, setAttribute } from '../workspace/meta.js';
 import { type AttributeTarget, Pairs } from './attribute-targets.js';
-import type { Remark } from './operation.js';
+import { OperationFailed, type Remark } from './operation.js';
 
 /** Where a value is stored. The set is named if the user has named it, or the pair is new. */
 export interface PairIds {
@@ -66,7 +66,7 @@ export class AttributeWriter {
     }
     const matches = this.pairs.find(holder, target);
     const [pair, ...others] = owner ? withoutRuleBased(owner, matches) : matches;
-    if (others.length > 0) throw new CibError('ENOTUNIQ');
+    if (others.length > 0) throw new OperationFailed('ENOTUNIQ');
     if (!pair) return this.create(holder, target, value, matches.length);
     const { id = '' } = pair.set('value', value);
     this.send({ operation: 'modify', section: 'resources', input: new Element('nvpair', { id, name, value }) });
@@ -87,7 +87,7 @@ export class AttributeWriter {
     }
     const matches = this.pairs.find(holder, target);
     const [pair, ...others] = matches.length > 1 ? withoutRuleBased(this.pairs.elementOf(holder), matches) : matches;
-    if (others.length > 0) throw new CibError('ENOTUNIQ');
+    if (others.length > 0) throw new OperationFailed('ENOTUNIQ');
     if (!pair) return undefined;
     const { id } = pair;
     pair.remove();
@@ -108,7 +108,7 @@ export class AttributeWriter {
     const { set, name } = target;
     const { ids } = this.configuration;
     const owner = this.pairs.elementOf(holder);
-    if (!owner) throw new CibError('ENXIO');
+    if (!owner) throw new OperationFailed('ENXIO');
     const id = withoutInstance(holder.id);
     const place =
       target.setId === undefined ? setForModify(owner, set, name, `${id}-${set}`, ids) : { id: target.setId };

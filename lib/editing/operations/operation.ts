@@ -1,6 +1,6 @@
 /** What operations such as `cleanup` and `param` have in common. See docs/design/transaction.md. */
 
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, type ErrorCode } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { Edits } from '../workspace/merge.js';
@@ -44,8 +44,16 @@ export interface OperationEdits extends Pick<Edits, 'cib' | 'erased' | 'restarte
  */
 export type Operation = (base: Element, remarks: Remark[]) => Promise<OperationEdits> | OperationEdits;
 
-/** An error whose message says more than its code. */
-export class OperationFailed extends CibError {}
+/** A failure of the operation itself, and not of its commit. */
+export class OperationFailed extends CibError {
+  /** @param reason if there is more to say than the code */
+  constructor(
+    code: ErrorCode,
+    readonly reason?: string,
+  ) {
+    super(code, reason);
+  }
+}
 
 export interface RemarkOutput {
   readonly text: string;

@@ -3,13 +3,13 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isClone, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
-import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
 import { overridesOf, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { withStatus } from '../impact/edits.js';
 import type { AttributeTarget } from './attribute-targets.js';
 import { AttributeWriter, type PairIds } from './attribute-writer.js';
-import type { OperationEdits, Remark, RemarkCode } from './operation.js';
+import { type OperationEdits, OperationFailed, type Remark, type RemarkCode } from './operation.js';
 
 export type { AttributeTarget };
 
@@ -49,14 +49,14 @@ export function editAttributes(
   const refuses = isAbsent && edit.asPacemaker;
   const has = (wanted: RemarkCode): boolean => remarks.some(({ code }) => code === wanted);
   // A value from a template or a shared set is not the resource's to delete.
-  if (isAbsent && !has('done') && (refuses || has('overridden'))) throw new CibError('ENXIO');
+  if (isAbsent && !has('done') && (refuses || has('overridden'))) throw new OperationFailed('ENXIO');
   const edits = { cib: withStatus(cib, base.child('status')) };
   if (!requests || (requests.length > 1 && !edit.asPacemaker)) return edits;
   return {
     ...edits,
     async send(client) {
       for (const request of requests) await request(client);
-      if (refuses) throw new CibError('ENXIO');
+      if (refuses) throw new OperationFailed('ENXIO');
     },
   };
 }
@@ -131,7 +131,7 @@ function holdersToSet({ writer: { pairs }, force, remarks }: Job, target: Attrib
     code: 'needs-force',
     text: `${problem}\n         Delete '${id}' first or use the force option to override`,
   });
-  throw new CibError('ENOTUNIQ');
+  throw new OperationFailed('ENOTUNIQ');
 }
 
 const pairText = ({ id }: Resource, { name }: AttributeTarget, { setId, pairId }: PairIds): string =>

@@ -1,6 +1,6 @@
 import { editAttributes, type Operation, OperationFailed, resourceNamed } from '../../../lib/editing/operations.js';
 import { operate } from '../../change/immediate.js';
-import { asTool, inWordsOf, warnOfValue } from '../../change/tool-words.js';
+import { inWordsOf, warnOfValue } from '../../change/tool-words.js';
 import type { CommandResult } from '../../level.js';
 import type { Session } from '../../session.js';
 import { intentsOf } from './meta.js';
@@ -27,7 +27,7 @@ export async function changeAttribute(
       value,
       resource: resourceNamed(cluster, id, 'basename'),
     }));
-    return asTool(() => editAttributes(cib, targets, {}, remarks));
+    return editAttributes(cib, targets, {}, remarks);
   };
   const intents = set === 'meta_attributes' ? [...values].flatMap(([id, value]) => intentsOf([id], name, value)) : [];
   const result = await inWordsOf(session, 'crm_resource', (remarks) =>
