@@ -71,6 +71,10 @@ export function returnOf(pair: Element): Return | undefined {
   return isIntact ? { places: places.split('.'), until: Number(until) } : undefined;
 }
 
+/** A return in a pair that the restart has added sets nothing, so that it never overrides a container or a default. */
+export const isAddedReturn = (pair: Element): boolean =>
+  /-was-(?:un|no)set\.until-/.test(pair.id ?? '') && returnOf(pair) !== undefined;
+
 /** Whether a pair is a hold or a return that no other tool has written. */
 export const isTemporary = (pair: Element): boolean => isHeld(pair) || returnOf(pair) !== undefined;
 

@@ -24,6 +24,6 @@ export {
   type RemarkOutput,
   remarkOutput,
 } from './operations/operation.js';
-export { type AttributeEdit, type AttributeTarget, editAttributes } from './operations/resource-attributes.js';
+export { editAttributes } from './operations/resource-attributes.js';
 export { changeTicket, cleanUpTicket, revokeAdvice, statesOf } from './operations/tickets.js';
 export { setTransient } from './operations/transient.js';

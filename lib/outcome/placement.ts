@@ -112,7 +112,7 @@ export function foundByProbes(before: Cluster, results: readonly OperationRecord
     const known = instances.flatMap(instancesWithin).find(({ place }) => place.name === node);
     const recorded = known ? (known.isPromoted ? 'promoted' : 'running') : 'stopped';
     return found && found !== recorded && (!known || isInService(known))
-      ? `${historyId} was found ${found} on ${node}, not ${recorded}`
+      ? `${historyId} was found ${found} on ${node} (recorded as ${recorded})`
       : [];
   });
 }

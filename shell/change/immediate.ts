@@ -116,9 +116,11 @@ export async function commitNow(session: Session, source: Edits | Change, option
 function confirming(session: Session, consent: Consent): Reviewer['planned'] {
   const { prompter, options, change } = session;
   if (options.ifPlan !== undefined || (!prompter && !session.isOnTerminal)) return undefined;
+  let isShown = false;
   return async (impact, { base }) => {
     const unrequested = consent.take(impact, base);
-    if (unrequested.length === 0 && !change.isPlanShown) return false;
+    if (unrequested.length === 0 && !isShown) return false;
+    isShown = true;
     change.isPlanShown = true;
     session.narrate(impactTextFor(session, impact));
     if (unrequested.length === 0 || !prompter || options.force) return false;

@@ -70,13 +70,17 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   await peers.check();
   // Before the files change, so that a repetition of an interrupted command still sees the old value.
   if (current === SECRET && store.get(resource, parameter) !== secret) await banFromMissed(job, resource);
-  store.set(resource, parameter, secret);
-  await peers.run(
-    `Syncing ${store.fileOf(resource, parameter)} to`,
-    setCommand(store.directory, resource, parameter, secret),
-  );
+  const earlier = store.get(resource, parameter);
+  await writeFiles(job, resource, parameter, secret);
   if (!client) return;
-  await setParameter(client, resource, parameter, SECRET);
+  await setParameter(client, resource, parameter, SECRET).catch(async (error: unknown) => {
+    // The user has declined the change at crm's prompt.
+    if (error instanceof CibError && error.code === 'ECANCELED')
+      await (earlier === undefined
+        ? removeFiles(job, resource, parameter)
+        : writeFiles(job, resource, parameter, earlier));
+    throw error;
+  });
   for (const id of await plainTextIds(client, resource, parameter))
     job.context.warn(`warning: another value of ${parameter} remains in the CIB, in nvpair ${id}\n`);
 }
@@ -153,6 +157,14 @@ async function sync({ client, store, peers, context, note }: Job): Promise<undef
   await peers.sync(store);
   for (const ban of client ? await removeBans(client, peers.reached) : [])
     note(`Removed the ban of ${ban.get('rsc')} from ${ban.get('node')}`);
+}
+
+function writeFiles({ store, peers }: Job, resource: string, parameter: string, secret: string): Promise<void> {
+  store.set(resource, parameter, secret);
+  return peers.run(
+    `Syncing ${store.fileOf(resource, parameter)} to`,
+    setCommand(store.directory, resource, parameter, secret),
+  );
 }
 
 function removeFiles({ store, peers }: Job, resource: string, parameter: string): Promise<void> {

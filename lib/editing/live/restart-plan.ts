@@ -24,7 +24,7 @@ export interface RestartRequest {
    */
   announce?(phase: Phase, affected: readonly string[]): number;
   /** The CIB whose plan was reviewed. On another configuration, the restart fails with `old_data` before it writes. */
-  readonly reviewed?: Element;
+  readonly reviewed?: Element | undefined;
 }
 
 export interface RestartPlan extends RestartRequest {

@@ -35,6 +35,8 @@ export interface MoveAndClear {
 
 export interface CheckedMove extends Edits {
   readonly goal: MoveGoal;
+  /** The node that the constraint names. Those of other nodes stay. */
+  readonly node: string | undefined;
 }
 
 /**
@@ -46,13 +48,14 @@ export async function checkMove(move: MoveAndClear, state: State): Promise<Check
   const goal: MoveGoal = { kind: 'move', id, node, before: placementOf(state.cluster, id) };
   if (unmanagedPart(state.cluster, id) !== undefined) throw new MoveRefused('unmanaged');
   if (servingNodes(goal.before).length === 0) throw new MoveRefused('not-running');
-  const { cib } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
+  const { cib, relocated } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
   const others = strict ? await othersAffected(move, state, cib) : [];
   if (others.length > 0) throw new MoveRefused('affects-others', others);
   const moved = await foreseen(move, cib);
   if (missedGoal(moved.cluster, goal) !== undefined) throw new MoveRefused('not-moved');
-  if (!(await clearedCib(move, goal, moved))) throw new MoveRefused('moves-back');
-  return { base: state.cib, cib, goal };
+  const checked = { base: state.cib, cib, goal, node: node ?? relocated[0]?.ban?.node };
+  if (!(await clearedCib(move, checked, moved))) throw new MoveRefused('moves-back');
+  return checked;
 }
 
 /**
@@ -62,21 +65,26 @@ export async function checkMove(move: MoveAndClear, state: State): Promise<Check
  */
 export async function clearMove(
   move: MoveAndClear,
-  { base, cib, goal }: CheckedMove,
+  checked: CheckedMove,
   commit: CommitEdits,
 ): Promise<readonly string[] | undefined> {
+  const { base, cib, goal } = checked;
   const moved = await currentState(move.client, move.now());
   // Revert instead of clearing, to also restore the constraints that the move replaced.
   if (missedGoal(moved.cluster, goal) !== undefined) return void (await commit({ base: cib, cib: base }));
-  const cleared = await clearedCib(move, goal, moved);
+  const cleared = await clearedCib(move, checked, moved);
   if (!cleared) throw new MoveRefused('moves-back');
   await commit({ base: moved.cib, cib: cleared.cib });
   return cleared.relocated.flatMap(({ removed }) => removed);
 }
 
 /** @returns undefined if the resource would not stay without its constraint */
-async function clearedCib(move: MoveAndClear, goal: MoveGoal, moved: State): Promise<Relocations | undefined> {
-  const cleared = await relocateAll(moved, [{ ...move, action: 'clear' }], move.now());
+async function clearedCib(
+  move: MoveAndClear,
+  { goal, node }: CheckedMove,
+  moved: State,
+): Promise<Relocations | undefined> {
+  const cleared = await relocateAll(moved, [{ ...move, node, action: 'clear' }], move.now());
   if (move.strict && (await othersAffected(move, moved, cleared.cib)).length > 0) return undefined;
   // Agents change promotion scores after a switchover, so a simulation cannot predict whether the primary stays.
   if (!move.strict && goal.before.promoted.length > 0) return cleared;

@@ -32,9 +32,10 @@ export interface Remark {
 export interface OperationEdits extends Pick<Edits, 'cib' | 'erased' | 'restarted'> {
   /**
    * Makes the change by small requests, or through other daemons. By default, the edits are written as one patch.
+   * @param wasPlanned a reviewer or a safeguard has seen the plan
    * @returns whether another daemon has changed anything, if the edits may not show that
    */
-  readonly send?: ((client: CibClient) => Promise<unknown>) | undefined;
+  readonly send?: ((client: CibClient, wasPlanned: boolean) => Promise<unknown>) | undefined;
 }
 
 /**

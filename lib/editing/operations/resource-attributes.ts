@@ -11,9 +11,7 @@ import type { AttributeTarget } from './attribute-targets.js';
 import { AttributeWriter, type PairIds } from './attribute-writer.js';
 import { type OperationEdits, OperationFailed, type Remark, type RemarkCode } from './operation.js';
 
-export type { AttributeTarget };
-
-export interface AttributeEdit {
+interface AttributeEdit {
   /** Change only the named resource, even if a meta attribute has the name of the parameter. */
   readonly force?: boolean;
   /** Also set a meta attribute of the resources that are colocated with it. The constraints must be unpacked. */

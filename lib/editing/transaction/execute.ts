@@ -82,7 +82,7 @@ export class Execution {
     const current = { cib: edits.base, version: direct.version };
     const patch = () =>
       edits.hasStatus ? writeEdits(writer, edits) : writeOver(writer, current, { cib: edits.cib, renames: [] }, {});
-    const result = await (send ?? patch)(writer);
+    const result = await (send ?? patch)(writer, this.review.plans);
     this.changesStatus = typeof result === 'boolean' ? result : edits.hasStatus === true;
     return latest.epoch === direct.version.epoch ? undefined : latest;
   }

@@ -52,6 +52,7 @@ const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
 export class Review {
   private readonly seen = new Set<string>();
   readonly isGuarded: boolean;
+  readonly plans: boolean;
   private status: StatusReader | undefined;
   private admitted: Forecast | undefined;
   /** The commit has stopped resources, and so carried out a part of the admitted plan. */
@@ -64,6 +65,7 @@ export class Review {
     private readonly reviewer: Reviewer,
   ) {
     this.isGuarded = settings.ifPlan !== undefined || settings.noInterrupt === true;
+    this.plans = this.isGuarded || reviewer.planned !== undefined;
   }
 
   /** Prefetch the status for the impact calculation, while the caller merges. */
@@ -94,7 +96,7 @@ export class Review {
     await reviewer.merged?.({ edits, diff: forecaster.diff(edits), discarded: mine, overridden: theirs });
     const verdict = await this.verify(edits, merge ? discardWarnings(merge) : []);
     await settings.test?.(edits.cib, client);
-    const impact = reviewer.planned || this.isGuarded ? await forecaster.impact(edits, this.status) : undefined;
+    const impact = this.plans ? await forecaster.impact(edits, this.status) : undefined;
     if (this.isGuarded) await this.guard(edits, verdict, impact);
     // The end of a running action does not change the plan.
     const isNew = impact && this.isNew([impactText({ ...impact, awaited: undefined })]);

@@ -59,7 +59,8 @@ export const DELETE = command({
       for (const line of rest) session.say('info', line);
     };
     const { removeNode } = await import('../../../lib/editing/operations.js');
-    await operate(session, removeNode(name, purge));
+    // The daemons remove a node even without quorum.
+    await operate(session, removeNode(name, purge), { settings: { withoutQuorum: true } });
     return remarks(`node ${name} deleted`);
   },
 });

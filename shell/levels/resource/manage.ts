@@ -27,7 +27,7 @@ export const UNMANAGE = command({
 export const MAINTENANCE = command({
   name: 'maintenance',
   summary: 'Enable or disable maintenance mode for resources',
-  help: 'In maintenance mode, the cluster neither manages nor monitors the resource. The default is `on`. With `off`, a member of a group loses its own attribute, unless it would then inherit true.',
+  help: 'In maintenance mode, the cluster neither manages nor monitors the resource. The default is `on`. If you have started, stopped or promoted it by hand, `refresh` it before `off`. With `off`, a member of a group loses its own attribute, unless it would then inherit true.',
   examples: ['maintenance vip', 'maintenance vip off'],
   effect: 'edits',
   grammar: sequence({

@@ -46,8 +46,13 @@ export async function moveAndClear(
   const move = { client, id, node, promoted: false, strict: false, now: session.now };
   const intents = [{ kind: 'move', id } as const];
   let checked: CheckedMove | undefined;
-  const operation: Operation = async (cib) =>
-    (checked = await checkMove(move, await stateIn(cib, client, session.now())));
+  const operation: Operation = async (cib) => {
+    const state = await stateIn(cib, client, session.now());
+    checked = await checkMove(move, state);
+    // A clone may have an instance there.
+    if (!missedGoal(state.cluster, checked.goal)) throw new CibError('already');
+    return checked;
+  };
   try {
     await operate(session, operation, { intents }).catch(explain);
   } catch (error) {

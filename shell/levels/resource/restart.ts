@@ -2,6 +2,15 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
+import {
+  activeResources,
+  busyAmong,
+  currentState,
+  restartResources,
+  stateIn,
+  unmanagedPart,
+} from '../../../lib/editing/live.js';
+import type { Operation } from '../../../lib/editing/operations.js';
 import { operate } from '../../change/immediate.js';
 import { reportingOf } from '../../change/options.js';
 import { command } from '../../level.js';
@@ -28,17 +37,12 @@ export const RESTART = command({
     if (unknown !== undefined) throw new CibError('ENXIO', `resource ${unknown} does not exist`);
     // Without a DC, the resources would stop unexpectedly later, once a DC is elected.
     if (!session.previews && (await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
-    const { activeResources, currentState, unmanagedPart } = await import('../../../lib/editing/live.js');
     const { cluster } = await currentState(await session.cib(), session.now());
     const active = activeResources(cluster);
     const running = ids.filter((id) => active.has(id));
     const toStart = ids.filter((id) => !active.has(id) && words.includes(id));
     const chosen = [...running, ...toStart];
-    for (const id of chosen) {
-      const part = unmanagedPart(cluster, id);
-      if (part !== undefined)
-        return rejection('refused', `cannot restart ${id}: ${part === id ? 'it' : part} is unmanaged`);
-    }
+    requireManaged(cluster, chosen);
     if (chosen.length === 0) return rejection('refused', `cannot restart ${ids.join(', ')}: not running`);
     for (const id of ids.filter((each) => !chosen.includes(each))) {
       session.say('info', `${id} is not running, and stays stopped`);
@@ -52,29 +56,38 @@ export const RESTART = command({
   },
 });
 
+function requireManaged(cluster: Cluster, ids: readonly string[]): void {
+  for (const id of ids) {
+    const part = unmanagedPart(cluster, id);
+    const problem = `cannot restart ${id}: ${part === id ? 'it' : part} is unmanaged`;
+    if (part !== undefined) throw new CibError('ECANCELED', problem, { object: id });
+  }
+}
+
 /** @returns the problems, a line each */
 async function restart(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
-  const { restartResources } = await import('../../../lib/editing/live.js');
   const client = await session.cib();
-  const problems: string[] = [];
-  const send = async (reviewed: Element): Promise<void> => {
+  let problems: string[] | undefined;
+  const send = async (reviewed: Element | undefined): Promise<void> => {
     if (session.previews) return;
-    session.say('info', `ordering ${ids.join(', ')} to restart`);
+    if (!problems) session.say('info', `ordering ${ids.join(', ')} to restart`);
+    problems = [];
     const result = await restartResources(client, await waiterOf(session), { ids, reviewed });
     for (const text of result.warnings) session.say('warning', text);
-    problems.push(...result.problems.map(({ text }) => text));
+    problems = result.problems.map(({ text }) => text);
   };
-  await operate(session, (cib) => ({ cib, restarted: ids, send: () => send(cib) }), {
-    intents: ids.map((id) => ({ kind: 'restart', id })),
-  });
-  return problems;
+  const operation: Operation = async (cib) => {
+    requireManaged((await stateIn(cib, client, session.now())).cluster, ids);
+    return { cib, restarted: ids, send: (_, wasPlanned) => send(wasPlanned ? cib : undefined) };
+  };
+  await operate(session, operation, { intents: ids.map((id) => ({ kind: 'restart', id })) });
+  return problems ?? [];
 }
 
 async function start(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   session.say('info', `ordering ${ids.join(', ')} to start`);
-  const { activeResources, busyAmong } = await import('../../../lib/editing/live.js');
   const downIn = (cluster: Cluster): string[] => {
     const active = activeResources(cluster);
     return ids.filter((id) => (active.get(id)?.nodes.size ?? 0) <= (active.get(id)?.failedOn.size ?? 0));

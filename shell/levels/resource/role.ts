@@ -45,7 +45,10 @@ async function setRole(session: Session, words: readonly string[], role: string)
   const workspace = await session.workspace();
   const [first, node] = words;
   if (role === 'Promoted' && node !== undefined && workspace.isNode(node))
-    return rejection('invalid', `the cluster chooses the node to promote: use \`resource move ${first} ${node}\``);
+    return rejection(
+      'invalid',
+      `the cluster chooses the node to promote: use \`resource move ${first} ${node} --clear\``,
+    );
   const ids = await selected(session, words, 'outermost', workspace);
   for (const id of ids) {
     const found = workspace.findResource(id);

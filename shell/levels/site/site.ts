@@ -65,7 +65,7 @@ const TICKET = command({
   name: 'ticket',
   summary: 'Grant, revoke or show a ticket of this site',
   help:
-    '`grant` and `revoke` set the granted state, and `delete` removes it. `standby` and `activate` suspend and ' +
+    '`grant` and `revoke` set the granted state, and `delete` removes it; these three need --force. `standby` and `activate` suspend and ' +
     'resume use of the ticket. `show` and `time` report whether and when it was granted.',
   examples: ['ticket show ticketA', 'ticket standby ticketA'],
   effect: ({ action }) => (action === 'show' || action === 'time' ? 'reads' : 'edits'),

@@ -73,3 +73,39 @@ t.test('the plan of an operation does not act', async (t) => {
     t.equal(refusal, undefined);
   }
 });
+
+t.test('move --clear removes only the ban that it has made', async (t) => {
+  const cluster = shop(t);
+  await cluster.run('crm resource meta other set resource-stickiness 100');
+  await cluster.run('crm configure node n3');
+  await cluster.run('crm resource ban other n3');
+  const before = cluster.configuration;
+  t.match(await cluster.run('crm resource move other --clear'), { status: 0 });
+  t.ok(cluster.running.has('other@n2'));
+  t.equal(cluster.configuration, before);
+});
+
+t.test('the removal of the constraint prints no plan of its own', async (t) => {
+  const cluster = shop(t);
+  await cluster.run('crm resource meta db set resource-stickiness 100');
+  const { output } = await cluster.run('crm resource move db n2 --clear', { prompter: async () => 'y' });
+  t.match(output, /Move +db/);
+  t.notMatch(output, 'Nothing will be');
+});
+
+t.test('a restart repeats its checks after a question, and starts over only if it had a plan', async (t) => {
+  const cluster = shop(t);
+  const prompter = async () => {
+    await cluster.run('crm resource unmanage db');
+    return 'y';
+  };
+  t.match(await cluster.run('crm resource restart db', { prompter }), { status: 1, output: 'it is unmanaged' });
+  t.same(cluster.actions, []);
+  let writes = 0;
+  const step = async (kind: string) => {
+    if (kind === 'request' && writes < 30) await cluster.run(`crm_attribute -N n1 -n tick -v ${writes++}`);
+  };
+  const { status, output } = await cluster.run('crm resource restart other', { step });
+  t.equal(status, 0);
+  t.equal(output.match(/ordering/g)?.length, 1);
+});

@@ -183,6 +183,18 @@ t.test("an instance of a cloned group's member is refused", async (t) => {
   t.same(cluster.actions, []);
 });
 
+t.test('the return of a killed restart does not override a later stop of its group', async (t) => {
+  const cluster = await displaced({ resources: `<group id="g">${primitive('a')}${primitive('b')}</group>` });
+  const step = async (): Promise<void> => {
+    if (cluster.configuration.includes('STARTED')) throw new CibError('ENOTCONN');
+  };
+  await cluster.run('crm resource restart a', { step });
+  cluster.finish();
+  t.match(cluster.configuration, 'STARTED');
+  await cluster.run('crm -w configure rsc_defaults target-role=Stopped');
+  t.same(placesIn(cluster), []);
+});
+
 t.test('the status reports the hold of a killed restart, and its command ends it', async (t) => {
   const cluster = await displaced(SHAPES['a group'] as Sections);
   const step = async (): Promise<void> => {
