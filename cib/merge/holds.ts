@@ -67,7 +67,7 @@ export function markReturning(pair: Element, { places, until }: Return, inherite
 /** Undefined once another tool has written the pair. */
 export function returnOf(pair: Element): Return | undefined {
   const [, , , , until, places] = HOLD_ID.exec(pair.id ?? '') ?? [];
-  const isIntact = places !== undefined && /^[A-Z]+$/.test(pair.get('value') ?? '');
+  const isIntact = places !== undefined && /^[A-Z]+$/.test(pair.get('value') ?? '') && pair.get('value') !== HELD;
   return isIntact ? { places: places.split('.'), until: Number(until) } : undefined;
 }
 

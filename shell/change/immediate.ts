@@ -119,7 +119,8 @@ function confirming(session: Session, consent: Consent): Reviewer['planned'] {
   let isShown = false;
   return async (impact, { base }) => {
     const unrequested = consent.take(impact, base);
-    if (unrequested.length === 0 && !isShown) return false;
+    const isUnknown = impact.unknown !== undefined && impact.effects.length === 0;
+    if (unrequested.length === 0 && !isShown && !isUnknown) return false;
     isShown = true;
     change.isPlanShown = true;
     session.narrate(impactTextFor(session, impact));

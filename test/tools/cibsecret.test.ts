@@ -3,8 +3,12 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import { CibError } from '../../cib/result/error.js';
+import { FileClient } from '../../lib/clients/cib/file.js';
+import { withCall } from '../../lib/clients/cib/forced.js';
+import { NO_DAEMONS } from '../../lib/command/daemons.js';
 import { markedCommand } from '../../lib/hosts/login-shell.js';
 import { cibsecret } from '../../tools/cibsecret/main.js';
+import { runEmbedded } from '../../tools/embedded.js';
 import type { PcsContext } from '../../tools/pcs/cli/context.js';
 import { setupContext } from '../../tools/pcs/system/setup-context.js';
 import type { Sections } from '../harness/cib.js';
@@ -41,6 +45,18 @@ t.test('stash and unstash', async (t) => {
   t.match(cib.text, 'value="open sesame"');
   t.notOk(existsSync(file));
   t.match(await run('unstash fence passwd'), { code: 105, stderr: /^Nothing to unstash/ });
+});
+
+t.test('a secret whose change of the CIB is declined is not stored', async (t) => {
+  const file = await FileClient.open('file', cib.path, { program: 'test' });
+  const declining = withCall(file, async (request) => {
+    if (request.operation === 'patch') throw new CibError('ECANCELED');
+    return file.call(request);
+  });
+  const embedder = { ...NO_DAEMONS, env: world, now: () => new Date(), cib: async () => declining };
+  t.not((await runEmbedded(embedder, 'cibsecret', ['set', 'bare', 'pin', 's3'])).status, 0);
+  t.ok(existsSync(join(secrets, 'bare')), 'it had been written');
+  t.notOk(existsSync(join(secrets, 'bare', 'pin')));
 });
 
 t.test('a secret is set, found damaged, and deleted', async (t) => {

@@ -7,7 +7,7 @@ import type { CibClient, Reply } from '../../clients/cib/client.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import { cachedImpact } from './cache.js';
-import type { ExposureFinder, Impact } from './impact.js';
+import { type ExposureFinder, HIDDEN_STATUS, type Impact } from './impact.js';
 import type { OrderedStop } from './predict.js';
 
 /** Gives the current status section. */
@@ -39,7 +39,7 @@ export async function impactOfEdits(
   findExposures?: ExposureFinder,
 ): Promise<Impact> {
   const reply = await readStatus().catch(ignoreCode('EACCES', 'ENXIO'));
-  if (!reply) return { effects: [], interrupts: false, unknown: 'ACLs hide the status' };
+  if (!reply) return { effects: [], interrupts: false, unknown: HIDDEN_STATUS };
   const status = reply.output;
   const edits = { base: withStatus(base, status), cib: withStatus(cib, status), renames, stops };
   // Staged edits keep the root of the CIB that they began with.

@@ -84,9 +84,11 @@ export const possibleInterruptions = ({ effects, deferred = [], timed = [] }: Im
 export const doubtOfInterruptions = ({ stalled, unknown, [DOUBTS]: doubts }: Impact): string | undefined =>
   stalled ?? (doubts ? doubts.find(({ mayInterrupt }) => mayInterrupt)?.text : unknown);
 
+export const HIDDEN_STATUS = 'ACLs hide the status';
+
 /** Whether a plan has anything to say about the cluster's reaction. */
-export const hasImpact = ({ effects, stalled, deferred, timed, exposures }: Impact): boolean =>
-  effects.length > 0 || (stalled ?? deferred ?? timed ?? exposures) !== undefined;
+export const hasImpact = ({ effects, stalled, deferred, timed, exposures, unknown }: Impact): boolean =>
+  effects.length > 0 || unknown === HIDDEN_STATUS || (stalled ?? deferred ?? timed ?? exposures) !== undefined;
 
 /** Finds new single points of failure. */
 export type ExposureFinder = (change: ScheduledChange) => Promise<readonly Exposure[]>;

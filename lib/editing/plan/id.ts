@@ -6,7 +6,7 @@ import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Environment } from '../../os/environment.js';
-import type { Effect, Impact } from '../impact/impact.js';
+import { type Effect, HIDDEN_STATUS, type Impact } from '../impact/impact.js';
 import type { Comparison } from './comparison.js';
 import { patchOf } from './diff.js';
 import { factsOf, isPlain } from './facts.js';
@@ -88,7 +88,8 @@ export function identify({ comparison, impact, secret, env }: IdInputs): Identit
   const isKeyed = secrets.length > 0;
   const edits = digestOf([...lines, ...secrets]);
   const planId = (): PlanId => {
-    const effects = effectKeys(impact);
+    // A plan that is unknown must not pass for one without actions.
+    const effects = impact?.unknown === HIDDEN_STATUS ? [HIDDEN_STATUS] : effectKeys(impact);
     if (lines.length + secrets.length + effects.length === 0) return { id: EMPTY_PLAN_ID, isKeyed };
     return idOf(JSON.stringify([edits, effects]), isKeyed, env);
   };

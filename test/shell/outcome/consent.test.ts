@@ -100,4 +100,8 @@ t.test('a user who may not read the status can still make a change at the prompt
   const prompter = async () => 'y';
   for (const line of ['resource stop other', 'node attribute n1 set rack 1', 'node standby n2', 'maintenance on'])
     t.match(await cluster.run(`crm ${line}`, { prompter, user: 'joe' }), { status: 0 }, line);
+  const line = 'configure set other.params.fake 2';
+  const id = /Plan id: (\w+)/.exec((await cluster.run(`crm --dry-run ${line}`)).output)![1];
+  t.match(await cluster.run(`crm --if-plan ${id} ${line}`, { user: 'joe' }), { status: 1, output: 'the plan is now' });
+  t.match(await cluster.run(`crm ${line}`, { prompter, user: 'joe' }), { status: 0, output: 'ACLs hide the status' });
 });
