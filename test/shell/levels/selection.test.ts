@@ -75,7 +75,7 @@ t.test('one refusal leaves all unchanged', async (t) => {
     ['resource unmanage vip nope*', /^ERROR: Resource not found: nope\*\n$/],
     ['resource clear of-orders', /^ERROR: tag of-orders has no resources\n$/],
     ['resource promote p c', /^ERROR: c is not a promotable resource\n$/],
-    ['resource promote p alpha', /use `resource move p alpha`/],
+    ['resource promote p alpha', /use `resource move p alpha --clear`/],
     ['resource param vip p set promotable x', /^WARNING: There is already a meta attribute for 'p'/],
     ['resource param vip g sett ip 1', /Bad usage/],
     ['resource trace vip g monitor', /No monitor operation configured for a/],
