@@ -108,6 +108,8 @@ const STAGES: Record<string, Stage> = {
     t.notMatch(await hosts.run('node1', 'crm configure show'), 'redis');
     await followManual(hosts, 'recovery', 'Restore an erased cluster');
     await waitForNodes(hosts);
+    // The two start at the same time.
+    await hosts.until('node1', 'crm_mon -1', /Promoted|stores/);
     t.match(await hosts.until('node1', 'crm_mon -1', /idle.*Started/), /Promoted|stores/);
     t.match(await hosts.run('node2', 'corosync-cmapctl -g totem.cluster_name'), '= web');
   },
