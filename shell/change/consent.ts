@@ -6,13 +6,16 @@ import type { Element } from '../../cib/xml/element.js';
 import type { Effect, Impact } from '../../lib/editing/impact.js';
 import { Configuration } from '../../lib/editing/workspace.js';
 
-/** What a verb asks for. Only the first kinds request an interruption. */
-export type Intent =
-  | { readonly kind: 'stop' | 'restart' | 'demote' | 'move' | 'ban' | 'start' | 'promote'; readonly id: string }
-  | { readonly kind: 'standby'; readonly node: string };
+interface ResourceIntent {
+  readonly kind: 'stop' | 'restart' | 'demote' | 'move' | 'ban';
+  readonly id: string;
+}
+
+/** The interruption that a verb asks for. */
+export type Intent = ResourceIntent | { readonly kind: 'standby'; readonly node: string };
 
 /** Whether a verb requests what happens to a part of its resource. */
-const REQUESTS: Readonly<Partial<Record<Intent['kind'], (effect: Effect) => boolean>>> = {
+const REQUESTS: Readonly<Record<ResourceIntent['kind'], (effect: Effect) => boolean>> = {
   stop: () => true,
   ban: () => true,
   move: ({ staysDown }) => !staysDown,
@@ -23,7 +26,7 @@ const REQUESTS: Readonly<Partial<Record<Intent['kind'], (effect: Effect) => bool
 function requestedBy(intents: readonly Intent[], cib: Element): (effect: Effect) => boolean {
   const configuration = new Configuration(cib);
   const drained = new Set(intents.flatMap((each) => ('node' in each ? each.node : [])));
-  const verbs = new Map<string, Intent['kind']>();
+  const verbs = new Map<string, ResourceIntent['kind']>();
   for (const intent of intents) {
     const element = 'id' in intent && configuration.findResource(withoutInstance(intent.id))?.element;
     if (!element) continue;
@@ -39,7 +42,7 @@ function requestedBy(intents: readonly Intent[], cib: Element): (effect: Effect)
     const verb = element
       ? (verbs.get(element.id ?? '') ?? verbs.get(resourceView(element).template?.id ?? ''))
       : verbs.get(service);
-    return drained.has(from) || (verb !== undefined && REQUESTS[verb]?.(effect) === true);
+    return drained.has(from) || (verb !== undefined && REQUESTS[verb](effect));
   };
 }
 

@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { withClient } from '../../lib/clients/with-client.js';
 import { cleanup as cleanupOf, historyName, routeTo, unreachable } from '../../lib/editing/operations.js';
 import { type ClusterJob, operate, type ResourceJob } from './job.js';
 
@@ -29,8 +30,9 @@ export async function fail({ request, node, report, resource, context, client }:
     }
     const [standard = '', provider, type = ''] = ['class', 'provider', 'type'].map((name) => resource.xml.get(name));
     const route = node ? routeTo(node) : {};
-    const controller = await context.controller().catch(unreachable);
-    await controller.fail(historyName(resource), { standard, provider, type }, route).finally(() => controller.close());
+    await withClient(context.controller().catch(unreachable), (controller) =>
+      controller.fail(historyName(resource), { standard, provider, type }, route),
+    );
     return;
   }
   report.error(`Dry run: skipping fail of ${request.resource} on ${node?.name} due to CIB_${client.backend}`);

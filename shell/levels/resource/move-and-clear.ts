@@ -3,13 +3,13 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { busyAmong, missedGoal, stateIn } from '../../../lib/editing/live.js';
-import type { Operation } from '../../../lib/editing/operations.js';
 import {
   type CheckedMove,
   checkMove,
   clearMove,
   type MoveObstacle,
   MoveRefused,
+  type Operation,
 } from '../../../lib/editing/operations.js';
 import type { CommitEdits } from '../../../lib/editing/workspace.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';

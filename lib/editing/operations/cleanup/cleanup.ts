@@ -4,6 +4,7 @@ import type { Node } from '../../../../cib/cluster/model/node.js';
 import { isRemoteNode, topResource, within } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import type { CibClient } from '../../../clients/cib/client.js';
+import { withClient } from '../../../clients/with-client.js';
 import type { Daemons } from '../../../command/daemons.js';
 import type { State } from '../../locations/plan.js';
 import type { OperationEdits, Remark } from '../operation.js';
@@ -63,18 +64,14 @@ export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, re
 
 const rootOf = (resource: Resource, { force }: Cleanup): Resource => (force ? resource : topResource(resource));
 
-async function withDaemons(
+function withDaemons(
   client: CibClient,
   daemons: CleanupTarget['daemons'],
   use: (connected: HistoryDaemons) => Promise<void>,
 ): Promise<void> {
-  const controller = await daemons.controller().catch(unreachable);
-  try {
-    const attributes = await daemons.attributes().catch(unreachable);
-    await use({ client, controller, attributes }).finally(() => attributes.close());
-  } finally {
-    controller.close();
-  }
+  return withClient(daemons.controller().catch(unreachable), (controller) =>
+    withClient(daemons.attributes().catch(unreachable), (attributes) => use({ client, controller, attributes })),
+  );
 }
 
 async function request(cluster: Cluster, wanted: Cleanup, daemons: HistoryDaemons, remarks: Remark[]): Promise<void> {
