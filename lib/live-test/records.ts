@@ -6,7 +6,7 @@ import type { InstanceRole, StandInRecord } from '../agents/stand-ins/model.js';
 import { type Fact, type Operation, operationStart } from '../history/incidents/evidence.js';
 import { timeText } from '../history/incidents/incident.js';
 import { roleFound } from '../history/incidents/outages.js';
-import { type Facts, type ObservedInstance, serviceName } from '../scenarios/observed/facts.js';
+import { configuredName, type Facts, type ObservedInstance } from '../scenarios/observed/facts.js';
 import { recordedId } from '../scenarios/observed/resources.js';
 
 const ROLE_AFTER: Readonly<Record<string, InstanceRole>> = {
@@ -19,7 +19,7 @@ const ROLE_AFTER: Readonly<Record<string, InstanceRole>> = {
 };
 
 const observed = ({ primitive, place, node, isPromoted }: Instance): ObservedInstance => ({
-  service: serviceName(primitive),
+  service: configuredName(primitive),
   resource: recordedId(primitive),
   place: place.name,
   node,

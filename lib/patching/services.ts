@@ -8,7 +8,7 @@ import { bundleOf, cloneOf, primitivesOf } from '../../cib/cluster/model/relatio
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { configuredOperations, isRecurringMonitor } from '../../cib/cluster/operations/config.js';
 import { instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
-import { servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
+import { configuredIdOf, servesClients } from '../../cib/cluster/placement/services.js';
 import { parseScore } from '../../cib/number/score.js';
 import { nodeAttribute } from '../scheduler/assignment/attribute.js';
 
@@ -57,7 +57,7 @@ export function servicesOf(cluster: Cluster): Services {
 export const isDisabled = ({ meta }: Resource): boolean => meta.get('target-role')?.toLowerCase() === 'stopped';
 
 const isService = (primitive: Primitive): boolean =>
-  !primitive.removed && servesClients(primitive) && !isDisabled(primitive) && serviceOf(primitive) !== undefined;
+  !primitive.removed && servesClients(primitive) && !isDisabled(primitive) && configuredIdOf(primitive) !== undefined;
 
 const agentAttribute = ({ meta }: Primitive, node: Node, name: string): string | undefined =>
   nodeAttribute(node, name, meta.get('container-attribute-target'), 'current');

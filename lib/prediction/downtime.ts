@@ -5,7 +5,7 @@ import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
 import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
-import { promotedOf, servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
+import { configuredIdOf, promotedOf, servesClients } from '../../cib/cluster/placement/services.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { ActionTimes } from '../simulation/execute.js';
 import type { Prediction } from './engine/predict.js';
@@ -72,7 +72,7 @@ export function predictDowntime(
       (action) => durationOf(action, timing),
       ({ key }) => migrations.get(key) ?? elapsed,
     );
-    const instances = groupBy(primitivesOf(cluster).filter(servesClients), serviceOf);
+    const instances = groupBy(primitivesOf(cluster).filter(servesClients), configuredIdOf);
     const succeeded = new Set(
       operations.flatMap(({ primitive, task, fault }) => (fault ? [] : `${primitive.id} ${task}`)),
     );

@@ -6,12 +6,12 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { type Instance, type InstanceState, instancesWithin } from '../../cib/cluster/placement/instances.js';
 import {
+  configuredIdOf,
   type Outages,
   outagesIn,
   outagesOf,
   placementOf,
   servesClients,
-  serviceOf,
 } from '../../cib/cluster/placement/services.js';
 import { isInFencedBoot } from '../../cib/document/boots.js';
 import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
@@ -73,7 +73,7 @@ function nodesInState(cluster: PresentCluster, wanted: InstanceState): Map<strin
  */
 function hitByFaults(cluster: PresentCluster, absent: ReadonlySet<string>): string[] {
   const servicesOf = (primitives: readonly Primitive[]): string[] =>
-    primitives.flatMap((each) => serviceOf(each) ?? []);
+    primitives.flatMap((each) => configuredIdOf(each) ?? []);
   const primitives = primitivesOf(cluster);
   // A resource that awaits its probes is new, or may well be running after a cleanup.
   const known = primitives.filter(({ probed, activeNodes }) => probed.size + activeNodes.length > 0);
@@ -82,12 +82,15 @@ function hitByFaults(cluster: PresentCluster, absent: ReadonlySet<string>): stri
   const failures = cluster.failedOperations.filter((entry) => !isMaskedProbe(entry));
   const failed = new Set(failures.map((entry) => withoutInstance(entry.get('rsc-id') ?? '')));
   // A failure stays in the history after its recovery.
-  const isUnrecovered = (each: Primitive): boolean => each.failed || absent.has(serviceOf(each) ?? '');
+  const isUnrecovered = (each: Primitive): boolean => each.failed || absent.has(configuredIdOf(each) ?? '');
   const own = servicesOf(primitives.filter((each) => failed.has(withoutInstance(each.id)) && isUnrecovered(each)));
   if (own.length === 0) return [];
   const relationsOf = relationsIn(dependencyGraph(cluster));
   const ids = new Set(own.flatMap((service) => [service, ...relationsOf(service).stopsWith]));
-  return [...own, ...servicesOf(known.filter((each) => ids.has(serviceOf(each) ?? '') || ids.has(each.xml.id ?? '')))];
+  return [
+    ...own,
+    ...servicesOf(known.filter((each) => ids.has(configuredIdOf(each) ?? '') || ids.has(each.xml.id ?? ''))),
+  ];
 }
 
 const hasLostNode = ({ nodes, cib }: PresentCluster): boolean =>

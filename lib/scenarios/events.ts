@@ -6,7 +6,7 @@ import { outermost } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { hostOf } from '../../cib/cluster/placement/instances.js';
-import { serviceOf } from '../../cib/cluster/placement/services.js';
+import { configuredIdOf } from '../../cib/cluster/placement/services.js';
 import { settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { DeviceAlgorithm } from '../corosync/votes.js';
@@ -88,7 +88,7 @@ function attributeEvents(progress: Progress, event: Extract<ScenarioEvent, { kin
 /** The instances of a group's first member, or of any other resource. Each container of a bundle has its own ID. */
 function firstService(cluster: Cluster, id: string): Primitive[] {
   const all = primitivesNamed(cluster, id);
-  return all.filter((each) => all[0] && serviceOf(each) === serviceOf(all[0]));
+  return all.filter((each) => all[0] && configuredIdOf(each) === configuredIdOf(all[0]));
 }
 
 /** Like `crm_resource --cleanup`, it covers the whole group or clone of a member. */

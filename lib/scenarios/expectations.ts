@@ -2,7 +2,7 @@
 
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph } from '../../cib/cluster/model/graph.js';
-import { nodesOf, serviceOf } from '../../cib/cluster/placement/services.js';
+import { configuredIdOf, nodesOf } from '../../cib/cluster/placement/services.js';
 import { doubleRunTexts } from '../prediction/engine/effects.js';
 import type { PlayedTransition } from '../prediction/engine/play.js';
 import { doubleRunsIn } from '../prediction/engine/strays.js';
@@ -141,7 +141,7 @@ function checkOrder(progress: Progress, first: OperationReference, second: Opera
     servicesNamed(progress, resource.id).map((service) => {
       const found = progress.current.transitions.flatMap((transition) =>
         transition.operations
-          .filter((each) => !each.fault && each.task === task && serviceOf(each.primitive) === service)
+          .filter((each) => !each.fault && each.task === task && configuredIdOf(each.primitive) === service)
           .map(({ action }) => ({ action, transition })),
       );
       if (found.length === 0) throw new StepFailure(`the latest event causes no ${task} of ${service}`, service);
@@ -178,10 +178,10 @@ function wasOnlyAborted(
   { cluster: { graph }, operations }: PlayedTransition,
   firsts: readonly Action[],
 ): boolean {
-  const service = resource && serviceOf(resource);
+  const service = resource && configuredIdOf(resource);
   return (graph?.synapses ?? [])
     .map(({ action }) => action)
-    .filter((each) => each.task === task && !each.pseudo && each.resource && serviceOf(each.resource) === service)
+    .filter((each) => each.task === task && !each.pseudo && each.resource && configuredIdOf(each.resource) === service)
     .filter((planned) => !operations.some(({ action }) => action === planned))
     .map((planned) => prerequisitesOf(planned, graph))
     .some((awaited) => !firsts.some((first) => awaited.has(first)));

@@ -1,6 +1,6 @@
 /** Keeps an expectation from passing on the stale or incomplete status of a cluster that is starting. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { serviceOf } from '../../cib/cluster/placement/services.js';
+import { configuredIdOf } from '../../cib/cluster/placement/services.js';
 import { CibError } from '../../cib/result/error.js';
 import { requestWithTimeout } from '../command/daemon-request.js';
 import type { Daemons } from '../command/daemons.js';
@@ -52,7 +52,7 @@ function unknownState(cluster: Cluster, expectation: StateExpectation): StepFail
     const { node, resource, optional, runnable } = action;
     const isProbe = action.task === 'monitor' && !isRecurring(action);
     if (!isProbe || optional || !runnable || !node?.online || !resource || !isMeant(node.name)) continue;
-    const service = serviceOf(resource);
+    const service = configuredIdOf(resource);
     if (service !== undefined && (services?.includes(service) ?? true))
       return new StepFailure(`${service} has not been probed on ${node.name}`);
   }

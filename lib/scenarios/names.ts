@@ -3,7 +3,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { cloneOf, within } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
-import { serviceOf } from '../../cib/cluster/placement/services.js';
+import { configuredIdOf } from '../../cib/cluster/placement/services.js';
 import { CibError, throwAll } from '../../cib/result/error.js';
 import { actualId } from '../../cib/view/view.js';
 import { unknownIdText } from '../command/suggest.js';
@@ -14,7 +14,7 @@ import { referencesIn, type Statement, type TestFile } from './scenario.js';
 /** The configured primitives that provide the services of a resource. */
 export const primitivesNamed = (cluster: Cluster, id: string): Primitive[] =>
   subjectNamed(cluster, actualId(cluster.cib, id))?.primitives.filter(
-    (each) => !each.removed && serviceOf(each) !== undefined,
+    (each) => !each.removed && configuredIdOf(each) !== undefined,
   ) ?? [];
 
 /** @throws CibError with every unknown name and its line */

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import type { Instance } from '../../cib/cluster/placement/instances.js';
-import { nodesOf, serviceOf } from '../../cib/cluster/placement/services.js';
+import { configuredIdOf, nodesOf } from '../../cib/cluster/placement/services.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { hostsOf } from '../health/survey.js';
 import type { Prediction } from '../prediction/engine/predict.js';
@@ -29,7 +29,7 @@ export interface Progress extends Scene {
 }
 
 export const servicesNamed = ({ current }: Scene, id: string): string[] => [
-  ...new Set(primitivesNamed(current.cluster, id).flatMap((each) => serviceOf(each) ?? [])),
+  ...new Set(primitivesNamed(current.cluster, id).flatMap((each) => configuredIdOf(each) ?? [])),
 ];
 
 export const instancesIn = ({ current }: Scene, service: string, role: ResourceReference['role']): Instance[] =>

@@ -2,7 +2,7 @@
 import { groupOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { hostOf, type Instance } from '../../cib/cluster/placement/instances.js';
-import { nodesOf, promotedOf, serviceOf } from '../../cib/cluster/placement/services.js';
+import { configuredIdOf, nodesOf, promotedOf } from '../../cib/cluster/placement/services.js';
 import { agentSpec } from '../health/survey.js';
 import { effectsOf, startsOf } from '../prediction/engine/effects.js';
 import type { PlayedOperation } from '../prediction/engine/play.js';
@@ -76,7 +76,7 @@ function interrupts(
   const touched = operationsOf(prediction)
     .filter(
       ({ primitive, task }) =>
-        serviceOf(primitive) === service && (task === 'stop' || (task === 'demote' && role === 'promoted')),
+        configuredIdOf(primitive) === service && (task === 'stop' || (task === 'demote' && role === 'promoted')),
     )
     .map(({ node }) => hostOf(node, 'current').name);
   const restarted = effectsOf(prediction).restarted.find(({ resource }) => resource === service)?.nodes ?? [];
@@ -98,7 +98,7 @@ function predecessorOf(prediction: Prediction, service: string): Primitive | und
   return operationsOf(prediction).find(
     ({ primitive, task }) =>
       task === 'stop' &&
-      !prediction.placement.has(serviceOf(primitive) ?? service) &&
+      !prediction.placement.has(configuredIdOf(primitive) ?? service) &&
       (hasGroupRun && !primitive.removed
         ? isMember(primitive)
         : agentSpec(primitive) === agentSpec(instance.primitive)),
@@ -110,7 +110,7 @@ function causeOf(prediction: Prediction, service: string): string | undefined {
   const predecessor = predecessorOf(prediction, service);
   if (predecessor) return `it replaces ${predecessor.xml.id}`;
   for (const { cluster, operations } of prediction.transitions) {
-    const ids = operations.flatMap(({ primitive }) => (serviceOf(primitive) === service ? primitive.id : []));
+    const ids = operations.flatMap(({ primitive }) => (configuredIdOf(primitive) === service ? primitive.id : []));
     const change = cluster.changes.find(
       (each) => each.kind === 'resource' && each.reason && ids.includes(each.resource),
     );

@@ -1,4 +1,4 @@
-/** A service is a resource as its clients see it: all instances of a cloned primitive or bundle form one service. */
+/** Where each configured primitive serves its clients. All instances of a cloned primitive or bundle count as one. */
 
 import type { Cluster } from '../model/cluster.js';
 import { bundleOf, cloneOf, groupOf, primitivesOf } from '../model/relations.js';
@@ -7,14 +7,14 @@ import { Role } from '../model/role.js';
 import { isDisabled, targetRole } from '../target-role.js';
 import { type Instance, instancesWithin, isInService } from './instances.js';
 
-/** Instances by configured service, sorted by node. */
+/** Instances by `configuredIdOf`, sorted by node. */
 export type Placement = ReadonlyMap<string, readonly Instance[]>;
 
 /**
- * The id of a primitive's service. A bundled primitive has its bundle's id, as do the containers of a bundle without a
- * primitive. Other parts of a bundle belong to no service.
+ * The id that all instances of a primitive share. A bundled primitive has its bundle's id, as do the containers of a
+ * bundle without a primitive. Other parts of a bundle have none.
  */
-export function serviceOf(primitive: Resource): string | undefined {
+export function configuredIdOf(primitive: Resource): string | undefined {
   const bundle = bundleOf(primitive);
   if (!bundle) return primitive.xml.id ?? primitive.id;
   return (bundle.child ? cloneOf(primitive) : primitive.isReplicaContainer) ? bundle.id : undefined;
@@ -34,10 +34,10 @@ export function placementOf(
 ): Placement {
   const placement = new Map<string, Instance[]>();
   for (const primitive of primitivesOf(cluster)) {
-    const service = serviceOf(primitive);
-    if (service === undefined || primitive.removed) continue;
-    const instances = placement.get(service) ?? [];
-    placement.set(service, instances);
+    const id = configuredIdOf(primitive);
+    if (id === undefined || primitive.removed) continue;
+    const instances = placement.get(id) ?? [];
+    placement.set(id, instances);
     instances.push(...instancesOf(primitive));
   }
   for (const instances of placement.values())
@@ -59,25 +59,25 @@ export function governorsOf(primitive: Resource): Resource[] {
 }
 
 export interface Outages {
-  /** Services without an active instance. */
+  /** Primitives without an active instance. */
   readonly down: readonly string[];
-  /** Services that are active, but have no promoted instance. */
+  /** Primitives that are active, but have no promoted instance. */
   readonly unpromoted: readonly string[];
 }
 
 export const outagesIn = ({ down, unpromoted }: Outages): string[] => [...down, ...unpromoted];
 
-/** The services that do not reach the role which `target-role` and tickets allow them. */
+/** The primitives that do not reach the role which `target-role` and tickets allow them. */
 export function outagesOf(cluster: Cluster, placement: Placement): Outages {
   const down = new Set<string>();
   const unpromoted = new Set<string>();
   for (const primitive of primitivesOf(cluster)) {
-    const service = serviceOf(primitive);
-    if (service === undefined || primitive.removed || !servesClients(primitive)) continue;
-    const instances = placement.get(service) ?? [];
+    const id = configuredIdOf(primitive);
+    if (id === undefined || primitive.removed || !servesClients(primitive)) continue;
+    const instances = placement.get(id) ?? [];
     const wanted = wantedRole(primitive);
-    if (instances.length === 0 && wanted !== Role.stopped) down.add(service);
-    else if (wanted === Role.promoted && promotedOf(instances).length === 0) unpromoted.add(service);
+    if (instances.length === 0 && wanted !== Role.stopped) down.add(id);
+    else if (wanted === Role.promoted && promotedOf(instances).length === 0) unpromoted.add(id);
   }
   return { down: [...down], unpromoted: [...unpromoted] };
 }

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, outermost, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
-import { serviceOf } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf } from '../../../cib/cluster/placement/services.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import type { Effect } from './impact.js';
 
@@ -14,7 +14,7 @@ type Ids = ReadonlySet<string>;
 
 const byName = (cluster: Cluster): Map<string, Primitive[]> =>
   groupBy(primitivesOf(cluster), ({ id }) => withoutInstance(id));
-const unitOf = (primitive: Primitive): string => serviceOf(primitive) ?? primitive.id;
+const unitOf = (primitive: Primitive): string => configuredIdOf(primitive) ?? primitive.id;
 const isOnNode = ({ what }: Effect): boolean => /^(?:Fence|Shutdown)/.test(what);
 
 function roleOn(node: string | undefined, primitives: readonly Primitive[], instances: readonly Instance[]): Role {
@@ -44,7 +44,7 @@ function finalAmong(effects: readonly Effect[], instances: readonly Instance[]):
 function described(effects: readonly Effect[], primitives: readonly Primitive[], renamed: Ids): Effect[] {
   const instances = primitives.flatMap(instancesWithin);
   const all = effects.map((effect): Effect => ({ ...effect, role: roleOn(effect.from, primitives, instances) }));
-  if (primitives.some((each) => serviceOf(each) === undefined)) return all;
+  if (primitives.some((each) => configuredIdOf(each) === undefined)) return all;
   const final = finalAmong(all, instances);
   const staysDown = (effect: Effect): boolean => final.has(effect) && !renamed.has(withoutInstance(effect.subject));
   return all.map((effect) => (staysDown(effect) ? { ...effect, staysDown: true } : effect));

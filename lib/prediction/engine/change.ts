@@ -6,7 +6,7 @@ import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Instance } from '../../../cib/cluster/placement/instances.js';
-import { serviceOf } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf } from '../../../cib/cluster/placement/services.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { type AgentModel, maySetScore } from './agent-model.js';
@@ -104,7 +104,7 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
     const whole = wholeTransition(cluster);
     const awaited = new Set(
       whole.operations.flatMap(({ task, primitive, action }) =>
-        task === 'stop' && held.has(serviceOf(primitive)) ? action : [],
+        task === 'stop' && held.has(configuredIdOf(primitive)) ? action : [],
       ),
     );
     const hasAwaited = awaited.size > 0;

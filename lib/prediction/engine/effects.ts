@@ -2,11 +2,11 @@
 import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
 import { hostOf, type Instance } from '../../../cib/cluster/placement/instances.js';
 import {
+  configuredIdOf,
   nodesOf,
   type Outages,
   promotedOf,
   servesClients,
-  serviceOf,
 } from '../../../cib/cluster/placement/services.js';
 import type { Prediction } from './predict.js';
 
@@ -30,7 +30,7 @@ export interface Effects extends Outages {
 export function startsOf({ transitions }: Prediction): ReadonlyMap<string | undefined, readonly string[]> {
   const starts = new Map<string | undefined, string[]>();
   for (const { primitive, node, task, fault } of transitions.flatMap(({ operations }) => operations)) {
-    const service = serviceOf(primitive);
+    const service = configuredIdOf(primitive);
     if (task === 'start' && !fault)
       starts.set(service, [...(starts.get(service) ?? []), hostOf(node, 'assigned').name]);
   }

@@ -5,7 +5,7 @@
  */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
-import { placementOf, promotedOf, servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf, placementOf, promotedOf, servesClients } from '../../../cib/cluster/placement/services.js';
 import { CLEANUP_TASKS } from './agent-model.js';
 import { attributeOf } from './attributes.js';
 import type { PlayedOperation, PlayedTransition } from './play.js';
@@ -82,7 +82,7 @@ function servicesWith(cluster: Cluster, change: 'Start' | 'Promote'): string[] {
     ),
   );
   const services = primitivesOf(cluster).flatMap(
-    (each) => (changing.has(each.id) && servesClients(each) && serviceOf(each)) || [],
+    (each) => (changing.has(each.id) && servesClients(each) && configuredIdOf(each)) || [],
   );
   return [...new Set(services)];
 }

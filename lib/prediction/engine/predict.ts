@@ -7,11 +7,11 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { PredictedCib, PredictedCluster } from '../../../cib/cluster/model/tense.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import {
+  configuredIdOf,
   nodesOf,
   type Placement,
   placementOf,
   promotedOf,
-  serviceOf,
 } from '../../../cib/cluster/placement/services.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { defaultVotes } from '../../corosync/votes.js';
@@ -185,7 +185,8 @@ function reallyActive(world: World, cluster: Cluster, isIncluded: (instance: Ins
   );
   const strays = world.facts.strays.filter(isIncluded);
   if (strays.length === 0) return known;
-  const straysOf = (service: string): Instance[] => strays.filter(({ primitive }) => serviceOf(primitive) === service);
+  const straysOf = (service: string): Instance[] =>
+    strays.filter(({ primitive }) => configuredIdOf(primitive) === service);
   return unionOf([known, new Map([...known.keys()].map((id) => [id, straysOf(id)]))]);
 }
 
@@ -195,7 +196,7 @@ function recordDoubleRuns(world: World, cluster: Cluster, { operations }: Played
   for (const { resource, nodes } of activations.length > 0
     ? doubleRunsIn(reallyActive(world, cluster, () => true))
     : [])
-    if (activations.some(({ primitive }) => serviceOf(primitive) === resource)) world.twice.set(resource, nodes);
+    if (activations.some(({ primitive }) => configuredIdOf(primitive) === resource)) world.twice.set(resource, nodes);
 }
 
 function predictionOf(

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf, servesClients } from '../../../cib/cluster/placement/services.js';
 import type { InstanceRole, StandInRecord } from '../../agents/stand-ins/model.js';
 import { recordedId } from './resources.js';
 
@@ -41,7 +41,7 @@ export interface Catalog {
   readonly guests: ReadonlyMap<string, { readonly container: string; readonly isBundle: boolean }>;
 }
 
-export const serviceName = (primitive: Resource): string => serviceOf(primitive) ?? primitive.id;
+export const configuredName = (primitive: Resource): string => configuredIdOf(primitive) ?? primitive.id;
 
 export function catalogOf(cluster: Cluster): Catalog {
   const resources = primitivesOf(cluster).map((primitive) => {
@@ -50,7 +50,7 @@ export function catalogOf(cluster: Cluster): Catalog {
     const maxActive = servesClients(primitive) ? allowed : Number.POSITIVE_INFINITY;
     return [
       recordedId(primitive),
-      { service: serviceName(primitive), maxActive, maxPromoted: clone?.promotedMax ?? 1 },
+      { service: configuredName(primitive), maxActive, maxPromoted: clone?.promotedMax ?? 1 },
     ] as const;
   });
   const guests = cluster.nodes.flatMap(({ name, remote }) =>

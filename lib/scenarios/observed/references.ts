@@ -4,7 +4,7 @@ import { bundleOf } from '../../../cib/cluster/model/relations.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { type NodeReference, type ResourceReference, referenceText } from '../scenario.js';
 import { StepFailure } from '../step-failure.js';
-import { type Facts, type ObservedInstance, serviceName } from './facts.js';
+import { configuredName, type Facts, type ObservedInstance } from './facts.js';
 import { primitivesNamed } from './resources.js';
 
 export interface Scope {
@@ -28,7 +28,7 @@ const nodeNamed = ({ nodes }: Cluster, wanted: string): string | undefined =>
 
 /** The service names for a resource reference. A group has one per member. */
 export function servicesOf({ cluster }: Scope, { id }: ResourceReference): string[] {
-  const services = new Set(primitivesNamed(cluster, id).map(serviceName));
+  const services = new Set(primitivesNamed(cluster, id).map(configuredName));
   return services.size > 0 ? [...services] : [id];
 }
 

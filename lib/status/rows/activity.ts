@@ -6,7 +6,7 @@ import { bundleOf, cloneOf, outermost } from '../../../cib/cluster/model/relatio
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { instancesWithin, isPendingEntry, operationsOn } from '../../../cib/cluster/placement/instances.js';
-import { serviceOf, wantedRole } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf, wantedRole } from '../../../cib/cluster/placement/services.js';
 import { int } from '../../../cib/number/int.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { stalledResources } from '../../scheduler/graph/stall.js';
@@ -72,7 +72,7 @@ export function activityOf(
 
 /** Whether a service survives the stop of its broken instances, as a clone or bundle can. */
 function servesWithout(primitives: readonly Primitive[]): boolean {
-  const serving = primitives.filter((each) => serviceOf(each) !== undefined);
+  const serving = primitives.filter((each) => configuredIdOf(each) !== undefined);
   const isReplicated = serving.some((each) => cloneOf(each) ?? bundleOf(each));
   const needsPrimary = serving.some((each) => wantedRole(each) === Role.promoted);
   const survivors = serving.flatMap(instancesWithin).filter(({ state }) => state === 'active');

@@ -5,7 +5,7 @@ import { cloneOf, isPrimitive, within } from '../../../cib/cluster/model/relatio
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
-import { governorsOf, promotedOf, serviceOf, wantedRole } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf, governorsOf, promotedOf, wantedRole } from '../../../cib/cluster/placement/services.js';
 import { holdOn } from '../../../cib/cluster/waits/holds.js';
 import { isRemovalHold } from '../../../cib/merge/holds.js';
 import { groupBy } from '../../../cib/order/lists.js';
@@ -26,7 +26,7 @@ export const nodeNames = (instances: readonly Instance[]): string[] =>
 
 /** Each configured primitive with its other instances in a clone. */
 const copiesAmong = (primitives: readonly Primitive[]): Primitive[][] => [
-  ...groupBy(primitives, (each) => (each.removed ? undefined : serviceOf(each))).values(),
+  ...groupBy(primitives, (each) => (each.removed ? undefined : configuredIdOf(each))).values(),
 ];
 
 export function serviceState(primitives: readonly Primitive[]): ServiceState {

@@ -1,6 +1,6 @@
 /** The outages, restarts, fencing and double runs of one event, as predicted and as a lab's stand-ins recorded them. */
 import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
-import { servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf, servesClients } from '../../../cib/cluster/placement/services.js';
 import type { Prediction } from '../../../lib/prediction/engine/predict.js';
 import { doubleRunsIn } from '../../../lib/prediction/engine/strays.js';
 import type { Facts } from '../../../lib/scenarios/observed/facts.js';
@@ -26,7 +26,7 @@ export function compare(prediction: Prediction, facts: Facts) {
   const cluster = prediction.cluster;
   const services = [
     ...new Set(
-      primitivesOf(cluster).flatMap((each) => (!each.removed && servesClients(each) && serviceOf(each)) || []),
+      primitivesOf(cluster).flatMap((each) => (!each.removed && servesClients(each) && configuredIdOf(each)) || []),
     ),
   ];
   const containers = cluster.nodes.flatMap(({ name, remote }) => (remote && bundleOf(remote) ? name : []));

@@ -1,6 +1,6 @@
 /** Random scenarios of all events. The prediction only says which events are possible next. */
 import { cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
-import { servesClients, serviceOf } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf, servesClients } from '../../../cib/cluster/placement/services.js';
 import { hostsOf } from '../../../lib/health/survey.js';
 import { advance, type Branch } from '../../../lib/scenarios/branches.js';
 import type { ScenarioEvent, ScenarioStep } from '../../../lib/scenarios/scenario.js';
@@ -17,14 +17,14 @@ export const stepOf = (text: string): EventStep =>
 function drawEpisode(random: Random, { current }: Branch): string {
   const cluster = current.cluster;
   const [node, other] = random.shuffle(hostsOf(cluster).map(({ name }) => `node ${name}`));
-  const all = primitivesOf(cluster).filter((each) => !each.removed && serviceOf(each));
+  const all = primitivesOf(cluster).filter((each) => !each.removed && configuredIdOf(each));
   const [instance] = random.shuffle(
     [...current.placement.values()].flat().filter(({ primitive }) => servesClients(primitive)),
   );
-  const id = instance && serviceOf(instance.primitive);
+  const id = instance && configuredIdOf(instance.primitive);
   const host = `node ${instance?.node}`;
-  const [database] = random.shuffle(all.filter((each) => cloneOf(each)?.promotable).map(serviceOf));
-  const [device] = random.shuffle(all.filter(({ fenceDevice }) => fenceDevice).map(serviceOf));
+  const [database] = random.shuffle(all.filter((each) => cloneOf(each)?.promotable).map(configuredIdOf));
+  const [device] = random.shuffle(all.filter(({ fenceDevice }) => fenceDevice).map(configuredIdOf));
   const [ticket] = random.shuffle([...cluster.tickets.keys()]);
   const [attribute] = random.shuffle(
     [...cluster.cib.walk()].flatMap((each) => each.get('attribute')?.match(/^\w.*/) ?? []),
