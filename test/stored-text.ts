@@ -110,7 +110,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'cib/patch/patchset.ts',
     'daemon/controller/transition/graph.ts',
     'lib/agents/parse-metadata.ts',
-    'lib/scheduler/explain/rule.ts',
+    'lib/services/explain/rule.ts',
     'shell/cluster-scripts/',
     'shell/graph/dot.ts',
     'shell/levels/attributes.ts',

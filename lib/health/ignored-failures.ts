@@ -10,7 +10,7 @@ import { searchByLogin, searchNode } from '../history/live/search.js';
 import type { SetupContext } from '../hosts/context.js';
 import type { FailureSearch } from '../os/logging/event-search.js';
 import { describeIgnored } from '../os/logging/events.js';
-import type { Explanation } from '../scheduler/explain/explanation.js';
+import type { Explanation } from '../services/explain/explanation.js';
 
 const SHOWN_FAILURES = 3;
 

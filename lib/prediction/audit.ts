@@ -12,8 +12,8 @@ import { governorsOf, outagesIn } from '../../cib/cluster/placement/services.js'
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { isRelocation } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
-import { constraintOf } from '../scheduler/explain/edit.js';
 import { orderingCycles } from '../scheduler/orderings/cycles.js';
+import { constraintOf } from '../services/explain/edit.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
 import { blockageOf, doubleRunCause, type Effects, effectsOf } from './engine/effects.js';
 import { failPermanently, failureByParts } from './engine/parts.js';

@@ -8,7 +8,7 @@ import { CibError, throwAll } from '../../cib/result/error.js';
 import { actualId } from '../../cib/view/view.js';
 import { unknownIdText } from '../command/suggest.js';
 import { hostsOf } from '../health/survey.js';
-import { subjectNamed } from '../scheduler/explain/subject.js';
+import { subjectNamed } from '../services/explain/subject.js';
 import { referencesIn, type Statement, type TestFile } from './scenario.js';
 
 /** The configured primitives that provide the services of a resource. */

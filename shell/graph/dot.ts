@@ -10,7 +10,7 @@ import {
 } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
-import { conditionText } from '../../lib/scheduler/explain/rule.js';
+import { conditionText } from '../../lib/services/explain/rule.js';
 import { resourcesOf } from '../levels/selector.js';
 
 /** Graphviz attributes by object kind; `*` applies to all. Users can override them in a file. */

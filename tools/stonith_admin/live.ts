@@ -17,7 +17,7 @@ import type { CommandResult } from '../../lib/command/command.js';
 import { HIGHEST_LEVEL } from '../../lib/fencing/topology.js';
 import type { EventContext } from '../../lib/history/live/access.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
-import { quotedLines } from '../../lib/scheduler/explain/output-text.js';
+import { quotedLines } from '../../lib/services/explain/output-text.js';
 import { fencingText, fencingXml, laterSuccess } from '../../lib/status/fencing-history.js';
 import type { CommandName, OPTIONS } from './options.js';
 

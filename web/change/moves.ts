@@ -17,8 +17,8 @@ import {
 } from '../../lib/editing/operations.js';
 import { Transaction } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
-import { explain } from '../../lib/scheduler/explain/explain.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
+import { explain } from '../../lib/services/explain/explain.js';
 import { operationSettings, type Requester, waiterOf } from './review.js';
 
 type Move = Parameters<typeof checkMove>[0];

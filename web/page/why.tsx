@@ -1,5 +1,5 @@
-import type { Explanation, Link, NodeAccount } from '../../lib/scheduler/explain/explanation.js';
-import { outputHeading } from '../../lib/scheduler/explain/output-text.js';
+import type { Explanation, Link, NodeAccount } from '../../lib/services/explain/explanation.js';
+import { outputHeading } from '../../lib/services/explain/output-text.js';
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { useQuery } from './query.js';

@@ -1,9 +1,9 @@
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { withOutputs } from '../../lib/history/live/explanation-outputs.js';
-import { explain } from '../../lib/scheduler/explain/explain.js';
-import type { Explanation } from '../../lib/scheduler/explain/explanation.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
+import { explain } from '../../lib/services/explain/explain.js';
+import type { Explanation } from '../../lib/services/explain/explanation.js';
 import { pcsArguments, pcsCommand } from '../../tools/pcs/resource/why.js';
 import { readCib } from '../access.js';
 

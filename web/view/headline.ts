@@ -1,6 +1,6 @@
 /** The state of the cluster in one line: the cause first, then what it does to the services. */
 import { firstOf } from '../../cib/order/lists.js';
-import { hasSubject, holdText, subjectsOf } from '../../lib/status/rows/hold.js';
+import { hasSubject, holdText, subjectsOf } from '../../lib/services/hold.js';
 import { newestFirst } from './order.js';
 import { isInTrouble, isPartlyStopped, type Problem, problemsOf } from './problems.js';
 import type { ClusterView, Place, ResourceView, ServiceView } from './view.js';

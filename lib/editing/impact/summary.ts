@@ -3,8 +3,8 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { withoutEach } from '../../../cib/order/lists.js';
-import { stopCause } from '../../scheduler/explain/stop.js';
 import { stalledResources } from '../../scheduler/graph/stall.js';
+import { stopCause } from '../../services/explain/stop.js';
 import type { Effect } from './impact.js';
 
 /** Actions that do not interrupt a service. */

@@ -4,9 +4,9 @@ import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import { colocationsOf } from '../../scheduler/explain/chain.js';
-import { obstaclesOf, requiredBefore } from '../../scheduler/explain/obstacles.js';
-import { subjectNamed } from '../../scheduler/explain/subject.js';
+import { colocationsOf } from '../../services/explain/chain.js';
+import { obstaclesOf, requiredBefore } from '../../services/explain/obstacles.js';
+import { subjectNamed } from '../../services/explain/subject.js';
 import { isRunning, placementOf } from './goals.js';
 
 /**

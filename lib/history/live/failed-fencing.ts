@@ -7,7 +7,7 @@ import type { FencingAction } from '../../clients/fencer/fencer.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { withClient } from '../../clients/with-client.js';
 import type { FailureRecord, FailureSearch } from '../../os/logging/event-search.js';
-import type { OperationOutput } from '../../scheduler/explain/explanation.js';
+import type { OperationOutput } from '../../services/explain/explanation.js';
 import { type EventAccess, type EventContext, openEventAccess } from './access.js';
 import { QUOTED_LINES, quoting } from './quote.js';
 import { inTime, QUOTE_TIMEOUT_MS, searchNode } from './search.js';

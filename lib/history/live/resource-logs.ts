@@ -7,7 +7,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { withClient } from '../../clients/with-client.js';
 import type { SetupContext } from '../../hosts/context.js';
 import { type ActionRecord, type FailureSearch, isSelected, MAX_FOUND_LENGTH } from '../../os/logging/event-search.js';
-import { subjectNamed } from '../../scheduler/explain/subject.js';
+import { subjectNamed } from '../../services/explain/subject.js';
 import { failureRows } from '../../status/rows/rows.js';
 import { isWithin, type TimeRange } from '../range.js';
 import { type EventContext, openEventAccess, reasonOf, requireLive } from './access.js';

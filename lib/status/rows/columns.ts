@@ -1,5 +1,5 @@
 /** The columns of `crm get`. They give the type of a row, its JSON schema, the order of the text and the help. */
-import { hasSubject } from './hold.js';
+import { hasSubject } from '../../services/hold.js';
 
 export interface Column {
   readonly type: 'text' | 'number' | 'flag';

@@ -9,11 +9,11 @@ import { configuredIdOf, governorsOf, promotedOf, wantedRole } from '../../../ci
 import { holdOn } from '../../../cib/cluster/waits/holds.js';
 import { isRemovalHold } from '../../../cib/merge/holds.js';
 import { groupBy } from '../../../cib/order/lists.js';
+import { holdsInColumn, holdText } from '../../services/hold.js';
+import { awaitsRelease, bansOn, holdsOn, thresholdNodes } from '../../services/holds.js';
+import { type Needs, needsIn } from '../../services/needs.js';
 import { activityOf, changesByService } from './activity.js';
 import { type Row, SERVICE_STATES } from './columns.js';
-import { holdsInColumn, holdText } from './hold.js';
-import { awaitsRelease, bansOn, holdsOn, thresholdNodes } from './holds.js';
-import { type Needs, needsIn } from './needs.js';
 import { type RowSelection, selects } from './selection.js';
 
 export type ServiceState = (typeof SERVICE_STATES)[number];

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import { hasFullerText } from '../../../lib/scheduler/explain/account.js';
-import type { Explanation } from '../../../lib/scheduler/explain/explanation.js';
-import { explanationParts, explanationText } from '../../../lib/scheduler/explain/text.js';
+import { hasFullerText } from '../../../lib/services/explain/account.js';
+import type { Explanation } from '../../../lib/services/explain/explanation.js';
+import { explanationParts, explanationText } from '../../../lib/services/explain/text.js';
 import { oneOrList, oneOrListOf } from '../../answer/several.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { command } from '../../level.js';
@@ -142,7 +142,7 @@ export const WHY = command({
   grammar: selectionAndNode(),
   async run(words, session) {
     const { ids, node } = await selectedOn(session, words, 'outermost');
-    const { explain } = await import('../../../lib/scheduler/explain/explain.js');
+    const { explain } = await import('../../../lib/services/explain/explain.js');
     const { schedule } = await import('../../../lib/scheduler/schedule.js');
     const { asIfStarted } = await import('../../../lib/prediction/start.js');
     const { cib, note } = await asIfStarted(session, await currentCib(session));

@@ -1,8 +1,8 @@
 /** The rows of `get` as text. */
 import { scoreText } from '../../../cib/number/score.js';
 import { formatInterval } from '../../../cib/time/interval.js';
+import { holdsInColumn, summarisedHolds } from '../../../lib/services/hold.js';
 import { type Cell, type Row, shownState, type TableName } from '../../../lib/status/rows/columns.js';
-import { holdsInColumn, summarisedHolds } from '../../../lib/status/rows/hold.js';
 import type { Console } from '../../console.js';
 import { linesText } from '../../result.js';
 

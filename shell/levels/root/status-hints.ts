@@ -13,7 +13,7 @@ import { withClient } from '../../../lib/clients/with-client.js';
 import { type EventContext, openEventAccess } from '../../../lib/history/live/access.js';
 import { fencingHistory, fencingOutputs, unresolvedFailures } from '../../../lib/history/live/failed-fencing.js';
 import { failedStops } from '../../../lib/history/live/failed-stops.js';
-import { outputLines } from '../../../lib/scheduler/explain/output-text.js';
+import { outputLines } from '../../../lib/services/explain/output-text.js';
 
 const MAX_NAMED = 3;
 

@@ -2,10 +2,10 @@ import t from 'tap';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { explain } from '../../../lib/scheduler/explain/explain.js';
-import { explanationText } from '../../../lib/scheduler/explain/text.js';
 import { stallOf } from '../../../lib/scheduler/graph/stall.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
+import { explain } from '../../../lib/services/explain/explain.js';
+import { explanationText } from '../../../lib/services/explain/text.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { cibOf, type Situation } from './placed.js';
 

@@ -1,5 +1,5 @@
 import { shellLine } from '../../../lib/os/processes/shell-line.js';
-import type { Correction } from '../../../lib/scheduler/explain/correction.js';
+import type { Correction } from '../../../lib/services/explain/correction.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 
@@ -58,8 +58,8 @@ export const why: PcsCommand = {
     const [{ upgradeConfigured }, { schedule }, { explain }, { explanationText }] = await Promise.all([
       import('../../../cib/upgrade/configured.js'),
       import('../../../lib/scheduler/schedule.js'),
-      import('../../../lib/scheduler/explain/explain.js'),
-      import('../../../lib/scheduler/explain/text.js'),
+      import('../../../lib/services/explain/explain.js'),
+      import('../../../lib/services/explain/text.js'),
     ]);
     const { output } = await (await context.cib()).call({ operation: 'query' });
     if (!output) throw new CommandLineError();

@@ -4,9 +4,9 @@ import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { findNode } from '../../../../cib/cluster/nodes.js';
 import { INFINITY_SCORE, scoreText } from '../../../../cib/number/score.js';
-import { accountsOf } from '../../../scheduler/explain/account.js';
-import type { NodeAccount, Part } from '../../../scheduler/explain/explanation.js';
-import { subjectNamed } from '../../../scheduler/explain/subject.js';
+import { accountsOf } from '../../../services/explain/account.js';
+import type { NodeAccount, Part } from '../../../services/explain/explanation.js';
+import { subjectNamed } from '../../../services/explain/subject.js';
 import { loggedName, primariesOf, primitivesIn } from './dependencies.js';
 
 /** How many nodes are compared with the chosen one. */

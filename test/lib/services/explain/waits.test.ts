@@ -5,14 +5,14 @@ import { waitsOf } from '../../../../cib/cluster/waits/waits.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
 import { openCib } from '../../../../lib/clients/cib/open.js';
 import { progressText } from '../../../../lib/editing/live/pending.js';
-import { explain } from '../../../../lib/scheduler/explain/explain.js';
-import { explanationText } from '../../../../lib/scheduler/explain/text.js';
+import { explain } from '../../../../lib/services/explain/explain.js';
+import { explanationText } from '../../../../lib/services/explain/text.js';
 import { queryWaits } from '../../../../lib/status/waits.js';
 import { viewOf } from '../../../../web/view/cluster.js';
 import { problemsOf } from '../../../../web/view/problems.js';
 import { withWaits } from '../../../../web/view/waits.js';
 import { primitive } from '../../../harness/cib.js';
-import { type Incident, NOW, PENDING, scheduled } from '../history.js';
+import { type Incident, NOW, PENDING, scheduled } from '../../scheduler/history.js';
 
 const slow = (id: string): string =>
   primitive(id, `<operations><op id="${id}-start" name="start" interval="0" timeout="10min"/></operations>`);

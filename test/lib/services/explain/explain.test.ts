@@ -2,12 +2,12 @@ import t from 'tap';
 import { within } from '../../../../cib/cluster/model/relations.js';
 import { addScores } from '../../../../cib/number/score.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { explain } from '../../../../lib/scheduler/explain/explain.js';
-import type { Explanation } from '../../../../lib/scheduler/explain/explanation.js';
-import { explanationText } from '../../../../lib/scheduler/explain/text.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { explain } from '../../../../lib/services/explain/explain.js';
+import type { Explanation } from '../../../../lib/services/explain/explanation.js';
+import { explanationText } from '../../../../lib/services/explain/text.js';
 import { meta, primitive } from '../../../harness/cib.js';
-import { cibOf, type Situation } from '../placed.js';
+import { cibOf, type Situation } from '../../scheduler/placed.js';
 
 const NOW = Date.UTC(2026, 0, 1);
 const decide = (situation: Situation, explaining = true) =>

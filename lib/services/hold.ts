@@ -1,5 +1,5 @@
 /** A hold as the rows name it: its kind, and after a colon what it concerns, as in `ban:node1`. */
-import { groupBy } from '../../../cib/order/lists.js';
+import { groupBy } from '../../cib/order/lists.js';
 
 /** Without a subject, these hold the whole service. With one, they hold that member. */
 export type SettingHold = 'stop' | 'demote' | 'maintenance' | 'blocked' | 'unmanaged';

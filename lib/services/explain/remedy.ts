@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { schedule } from '../schedule.js';
+import { schedule } from '../../scheduler/schedule.js';
 import { addScores, missingScores } from './assumed-scores.js';
 import { configurationEdits, type Findings, undoingEdits } from './candidates.js';
 import type { Correction } from './correction.js';

@@ -1,11 +1,11 @@
 /** The mandatory dependencies that keep a service from running, from being promoted, or from running on some node. */
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isClone, within } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { type Instance, instancesWithin, isReachable } from '../../../cib/cluster/placement/instances.js';
-import { groupBy } from '../../../cib/order/lists.js';
-import { type Dependency, dependencyGraph } from '../../scheduler/dependencies/dependencies.js';
-import { relationsIn } from '../../scheduler/dependencies/relations.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { isClone, within } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
+import { groupBy } from '../../cib/order/lists.js';
+import { type Dependency, dependencyGraph } from '../scheduler/dependencies/dependencies.js';
+import { relationsIn } from '../scheduler/dependencies/relations.js';
 import { bansOn } from './holds.js';
 
 /** A dependency that is absent from nodes on which a clone could otherwise run. */

@@ -1,14 +1,14 @@
 /** What keeps a service from running where it could: settings, bans, failures and missing dependencies. */
-import { failureIndex } from '../../../cib/cluster/failcounts.js';
-import type { Location } from '../../../cib/cluster/model/constraint.js';
-import { isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
-import { Role } from '../../../cib/cluster/model/role.js';
-import { governorsOf } from '../../../cib/cluster/placement/services.js';
-import { isDisabled, targetRole } from '../../../cib/cluster/target-role.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import { isRelocation, MOVE_PREFIX } from '../../../cib/references/relocation.js';
-import { hasReachedThreshold } from '../../scheduler/assignment/criteria.js';
+import { failureIndex } from '../../cib/cluster/failcounts.js';
+import type { Location } from '../../cib/cluster/model/constraint.js';
+import { isPrimitive, printableId, within } from '../../cib/cluster/model/relations.js';
+import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import { governorsOf } from '../../cib/cluster/placement/services.js';
+import { isDisabled, targetRole } from '../../cib/cluster/target-role.js';
+import { INFINITY_SCORE } from '../../cib/number/score.js';
+import { isRelocation, MOVE_PREFIX } from '../../cib/references/relocation.js';
+import { hasReachedThreshold } from '../scheduler/assignment/criteria.js';
 import { holdText, isBanKind, kindOfHold, type SettingHold } from './hold.js';
 
 /** The resources whose constraints apply to some part of these. */

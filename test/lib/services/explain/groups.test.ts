@@ -1,11 +1,11 @@
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { explain } from '../../../../lib/scheduler/explain/explain.js';
-import type { Explanation } from '../../../../lib/scheduler/explain/explanation.js';
-import { explanationText } from '../../../../lib/scheduler/explain/text.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { explain } from '../../../../lib/services/explain/explain.js';
+import type { Explanation } from '../../../../lib/services/explain/explanation.js';
+import { explanationText } from '../../../../lib/services/explain/text.js';
 import { meta, primitive } from '../../../harness/cib.js';
-import { cibOf, type Situation } from '../placed.js';
+import { cibOf, type Situation } from '../../scheduler/placed.js';
 
 const why = (xml: string, id: string): Explanation =>
   explain(schedule(parseXml(xml), { now: Date.UTC(2026, 0, 1), explain: true }), id);
