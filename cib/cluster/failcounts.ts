@@ -4,7 +4,8 @@ import { formatInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
 import { epoch, recheckBy } from './context.js';
 import { withoutInstance } from './find.js';
-import { expectedExit, intervalOf } from './history/operation.js';
+import { expectedExit, failureId, intervalOf } from './history/operation.js';
+import { exitOf } from './history/record.js';
 import { intervalMs, toSeconds } from './interval.js';
 import { configWarning, note } from './log.js';
 import type { Cluster } from './model/cluster.js';
@@ -126,6 +127,6 @@ function blocksOnFailure(resource: Resource, node: Node, operation: Element | un
 function isFailureOf(id: string, task: string | undefined, interval: number, entry: Element): boolean {
   if (intervalOf(entry) !== interval || task?.toLowerCase() !== entry.get('operation')?.toLowerCase()) return false;
   const entryId = entry.id?.toLowerCase();
-  if (entryId === `${id}_last_failure_0`.toLowerCase()) return true;
-  return entryId === `${id}_${task}_${interval}`.toLowerCase() && int(entry.get('rc-code'), 0) !== expectedExit(entry);
+  if (entryId === failureId(id).toLowerCase()) return true;
+  return entryId === `${id}_${task}_${interval}`.toLowerCase() && exitOf(entry) !== expectedExit(entry);
 }

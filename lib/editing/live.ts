@@ -10,7 +10,6 @@ export {
   isSettled,
   pendingActions,
   resourcesInFlight,
-  transitionOf,
 } from './live/pending.js';
 export { type Phase, phaseTimeout } from './live/phase-timeout.js';
 export { resourcesToStop } from './live/removed.js';

@@ -2,6 +2,7 @@
 
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { endedActive } from '../../cib/cluster/history/operation.js';
+import { readEntry } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf } from '../../cib/cluster/model/relations.js';
@@ -41,16 +42,9 @@ function* inHistory({ history }: Cluster): IterableIterator<RecordedDuration> {
   for (const [node, resources] of history) {
     for (const [subject, resource] of resources) {
       for (const entry of resource.elements('lrm_rsc_op')) {
-        const ms = Number(entry.get('exec-time'));
-        if (!endedActive(entry) || !(ms >= 0)) continue;
-        yield {
-          subject,
-          action: entry.get('operation') ?? '',
-          intervalMs: Number(entry.get('interval')) || 0,
-          node,
-          ms,
-          at: 1000 * (Number(entry.get('last-rc-change')) || 0),
-        };
+        if (!endedActive(entry) || !entry.has('exec-time')) continue;
+        const { task, interval, took, time } = readEntry(entry);
+        if (took >= 0) yield { subject, action: task, intervalMs: interval, node, ms: took, at: time };
       }
     }
   }

@@ -1,26 +1,15 @@
 /** Reads the operations that a CIB or a patchset records. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
-import {
-  Execution,
-  effectiveExit,
-  expectedExit,
-  historyKey,
-  intervalOf,
-  isMaskedProbe,
-  isProbeEntry,
-  PROBE_RESULTS,
-  type ProbedState,
-} from '../../cib/cluster/history/operation.js';
-import { executionText, exitText } from '../../cib/cluster/history/text.js';
+import { effectiveExit, historyKey, isMaskedProbe } from '../../cib/cluster/history/operation.js';
+import { type EntryRecord, readEntry, resultName } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
-import { transitionOf } from '../editing/live.js';
 import { printable } from '../os/logging/printable.js';
 import type { ActionResult } from './outcome.js';
 
-export interface OperationRecord extends ActionResult {
+export interface OperationRecord extends ActionResult, Pick<EntryRecord, 'hasEnded' | 'found' | 'time'> {
   /** With the instance number of a unique clone. */
   readonly historyId: string;
   /** Identifies the request. All results of a recurring monitor share it. */
@@ -29,40 +18,30 @@ export interface OperationRecord extends ActionResult {
   readonly key: string;
   /** The transition's number, and its DC. */
   readonly transition: string;
-  readonly hasEnded: boolean;
   /** A probe has found that the resource cannot run on this node. That is normal for a node that need not run it. */
   readonly isMasked: boolean;
-  /** What a probe has found, unless it has failed. */
-  readonly found: ProbedState | undefined;
-  /** Milliseconds since 1970. */
-  readonly time: number;
 }
 
 export function recordOf(entry: Element, historyId: string, node: string): OperationRecord {
-  const status = Number(entry.get('op-status'));
-  const exit = effectiveExit(Number(entry.get('rc-code')));
-  const isProbe = isProbeEntry(entry);
-  const hasEnded = status !== Execution.pending && status !== Execution.cancelled;
-  const isExpected = isProbe ? PROBE_RESULTS.has(exit) : exit === expectedExit(entry);
-  const transitionKey = entry.get('transition-key') ?? '';
-  const request = `${node} ${historyKey(entry)} ${transitionKey}`;
-  const result = [status === Execution.done ? exitText(exit) : executionText(status), entry.get('exit-reason')];
+  const { action, interval, took, failed, hasEnded, found, time, ...record } = readEntry(entry);
+  const exit = effectiveExit(record.exit);
+  const request = `${node} ${historyKey(entry)} ${entry.get('transition-key') ?? ''}`;
   return {
     resource: withoutInstance(historyId),
     historyId,
     node,
-    interval: intervalOf(entry),
     request,
+    action,
+    interval,
+    took,
+    failed,
     hasEnded,
-    action: isProbe ? 'probe' : (entry.get('operation') ?? ''),
-    took: Number(entry.get('exec-time')) || 0,
-    failed: hasEnded && (status !== Execution.done || !isExpected),
-    result: printable(result.filter(Boolean).join(': ')),
-    key: `${request} ${status} ${exit}`,
-    transition: transitionOf(entry),
+    found,
+    time,
+    result: printable([resultName(record.status, exit), record.reason].filter(Boolean).join(': ')),
+    key: `${request} ${record.status} ${exit}`,
+    transition: `${record.transition}:${record.term}`,
     isMasked: isMaskedProbe(entry),
-    found: isProbe && status === Execution.done ? PROBE_RESULTS.get(exit) : undefined,
-    time: Number(entry.get('last-rc-change')) * 1000,
   };
 }
 

@@ -2,14 +2,16 @@ import { failures } from '../../cib/cluster/failcounts.js';
 import { findResource } from '../../cib/cluster/find.js';
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { byAge } from '../../cib/cluster/history/order.js';
+import { readEntry } from '../../cib/cluster/history/record.js';
+import { exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { FailureRecord, Node } from '../../cib/cluster/model/node.js';
 import { isGroup, printableId, topResource } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
-import { int } from '../../cib/number/int.js';
+import { ctime } from '../../cib/time/ctime.js';
 import type { Element } from '../../cib/xml/element.js';
 import { isFiltered } from './filter.js';
-import { includes, includesNode, type Names, type View } from './view.js';
+import { includes, includesNode, type Names, type Show, type View } from './view.js';
 
 export interface ShownHistory {
   /** The history id. */
@@ -58,10 +60,26 @@ function isShown(resource: Resource, only: Names): boolean {
 /** Omits notifications, and probes that found the resource stopped. */
 function shownOperations(cluster: Cluster, entry: Element): Element[] {
   const visible = [...entry.elements('lrm_rsc_op')].filter((operation) => {
-    const task = operation.get('operation');
-    if (task === 'notify') return false;
-    const probe = task === 'monitor' && (operation.get('interval') ?? '0') === '0';
-    return !(probe && int(operation.get('rc-code'), 0) === Exit.notRunning);
+    const { action, exit } = readEntry(operation);
+    return action !== 'notify' && !(action === 'probe' && exit === Exit.notRunning);
   });
   return byAge(visible.reverse(), cluster);
+}
+
+/** What the text and the XML show of an operation, under the names of the XML. */
+export function operationFields(operation: Element, { timing }: Show) {
+  const { action, exit, interval, time } = readEntry(operation);
+  const rc = Math.max(0, exit);
+  const duration = (name: string): string | undefined =>
+    timing && operation.has(name) ? `${operation.get(name)}ms` : undefined;
+  return {
+    call: operation.get('call-id'),
+    task: action,
+    rc,
+    rc_text: exitText(rc),
+    interval: interval === 0 ? undefined : `${interval}ms`,
+    'last-rc-change': timing && time > 0 ? ctime(time / 1000) : undefined,
+    'exec-time': duration('exec-time'),
+    'queue-time': duration('queue-time'),
+  };
 }

@@ -1,11 +1,11 @@
 import { historyKey, isMaskedProbe } from '../../cib/cluster/history/operation.js';
+import { exitOf } from '../../cib/cluster/history/record.js';
 import { exitText } from '../../cib/cluster/history/text.js';
 import { agentCapabilities } from '../../cib/cluster/model/agent.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { cloneOf, topResource } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { parseRole, Role, roleName } from '../../cib/cluster/model/role.js';
-import { int } from '../../cib/number/int.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseOperationKey } from './operation-key.js';
 import type { Show } from './view.js';
@@ -48,7 +48,7 @@ export function failedProbe(resource: Resource, node: string | undefined): Eleme
   });
 }
 
-export const probeText = (operation: Element): string => exitText(Math.max(0, int(operation.get('rc-code'), 0)));
+export const probeText = (operation: Element): string => exitText(exitOf(operation));
 
 export interface PrimitiveText {
   readonly name: string;

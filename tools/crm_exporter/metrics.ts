@@ -2,7 +2,8 @@
 import { blocksOf } from '../../cib/cluster/blocks.js';
 import { failureIndex } from '../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../cib/cluster/find.js';
-import { isFailureEntry } from '../../cib/cluster/history/operation.js';
+import { Execution, isFailureEntry } from '../../cib/cluster/history/operation.js';
+import { readEntry } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
@@ -123,13 +124,11 @@ function addOperations(metrics: Metrics, primitive: Primitive, node: Node): void
   const resource = withoutInstance(id);
   const histories = cluster.history.get(node.name);
   for (const entry of (histories?.get(historyId) ?? histories?.get(resource))?.elements('lrm_rsc_op') ?? []) {
-    const operation = entry.get('operation') ?? '';
-    const ms = Number(entry.get('exec-time'));
-    if (!(ms >= 0) || entry.get('op-status') === '-1' || isFailureEntry(entry)) continue;
-    const intervalMs = Number(entry.get('interval')) || 0;
+    const { task: operation, interval: intervalMs, took, status } = readEntry(entry);
+    if (!entry.has('exec-time') || took < 0 || status === Execution.pending || isFailureEntry(entry)) continue;
     const meta = metaOf(primitive, node, operation, intervalMs, findConfig(primitive, operation, intervalMs));
     const labels = { resource, node: node.name, operation, interval: `${intervalMs / 1000}s` };
-    metrics.add('operation_duration_seconds', labels, ms / 1000, Math.max);
+    metrics.add('operation_duration_seconds', labels, took / 1000, Math.max);
     metrics.add('operation_timeout_seconds', labels, Number(meta.get('timeout')) / 1000, Math.max);
   }
 }

@@ -1,6 +1,9 @@
 /** Whether a load balancer may send clients of a resource to this node. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
+import { Execution, Exit, effectiveExit } from '../../cib/cluster/history/operation.js';
+import { callOf } from '../../cib/cluster/history/order.js';
+import { readEntry } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, isGroup, isPrimitive, within } from '../../cib/cluster/model/relations.js';
@@ -15,15 +18,6 @@ import {
 import type { ClusterReading } from './reader.js';
 
 export type CheckedRole = 'started' | 'promoted' | 'unpromoted';
-
-const DONE = '0';
-/** The OCF exit statuses of an active resource, degraded or not. */
-const STATE_BY_EXIT: ReadonlyMap<string | undefined, RecordedState> = new Map([
-  ['0', 'unpromoted'],
-  ['190', 'unpromoted'],
-  ['8', 'promoted'],
-  ['191', 'promoted'],
-]);
 
 /** A primitive's role on a node. A positive check depends on one or more of these. */
 export interface Part {
@@ -100,12 +94,10 @@ type RecordedState = 'unknown' | 'changing' | 'down' | 'promoted' | 'unpromoted'
 export function recordedState({ history }: Cluster, node: string, id: string): RecordedState {
   const entries = history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
   if (entries.some(isPendingRoleChange)) return 'changing';
-  const [last] = entries
-    .filter((entry) => !isPendingEntry(entry))
-    .sort((a, b) => Number(b.get('call-id')) - Number(a.get('call-id')));
+  const [last] = entries.filter((entry) => !isPendingEntry(entry)).sort((a, b) => callOf(b) - callOf(a));
   if (!last) return 'unknown';
-  const operation = last.get('operation');
-  const state = STATE_BY_EXIT.get(last.get('rc-code'));
-  if (!state || last.get('op-status') !== DONE || operation === 'stop' || operation === 'migrate_to') return 'down';
-  return operation === 'promote' ? 'promoted' : state;
+  const { task, status, exit } = readEntry(last);
+  if (status !== Execution.done || task === 'stop' || task === 'migrate_to') return 'down';
+  if (effectiveExit(exit) === Exit.ok) return task === 'promote' ? 'promoted' : 'unpromoted';
+  return effectiveExit(exit) === Exit.runningPromoted ? 'promoted' : 'down';
 }

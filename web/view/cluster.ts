@@ -1,12 +1,12 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { historyKey } from '../../cib/cluster/history/operation.js';
+import { readEntry } from '../../cib/cluster/history/record.js';
 import { exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { outermost, primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
-import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { SecretSearch, secretsIn, type TextMask } from '../../cib/options/secret-text.js';
 import { maskedValue } from '../../cib/options/secrets.js';
@@ -163,17 +163,16 @@ function failureView(operation: Element, hide: TextMask): FailureView[] {
   const key = parseOperationKey(historyKey(operation));
   if (!key) return [];
   const node = operation.get('uname') ?? '';
-  const reason = operation.get('exit-reason') ?? '';
-  const seconds = int(operation.get('last-rc-change'), 0);
+  const { exit, reason, time } = readEntry(operation);
   return [
     {
       id: `${historyKey(operation)}@${node}`,
       resource: key.resource,
       node,
       task: key.task,
-      result: exitText(Math.max(0, int(operation.get('rc-code'), 0))),
-      ...(reason !== '' && { reason: hide(reason) }),
-      ...(seconds > 0 && { time: seconds * 1000 }),
+      result: exitText(exit),
+      ...(reason && { reason: hide(reason) }),
+      ...(time > 0 && { time }),
     },
   ];
 }

@@ -1,8 +1,11 @@
 /** Recent events, from the CIB and the fencing history. So every node lists the same ones, also after a reload. */
+
+import { Exit } from '../../cib/cluster/history/operation.js';
+import { callOf } from '../../cib/cluster/history/order.js';
+import { readEntry } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { operationsOn } from '../../cib/cluster/placement/instances.js';
-import { int } from '../../cib/number/int.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { primitivesIn } from '../../lib/status/rows/services.js';
 import { newestFirst } from './order.js';
@@ -57,12 +60,12 @@ interface ServiceAction {
 function lastActions(service: Resource): ServiceAction[] {
   const primitives = primitivesIn([service]);
   const actions = service.cluster.nodes.flatMap((node) => {
-    const entries = primitives
-      .flatMap((each) => operationsOn(each, node))
-      .filter((entry) => entry.get('rc-code') === '0' && Object.hasOwn(VERBS, entry.get('operation') ?? ''));
-    const last = entries.sort((a, b) => int(b.get('call-id'), 0) - int(a.get('call-id'), 0))[0];
-    const task = last?.get('operation') ?? '';
-    const time = 1000 * int(last?.get('last-rc-change'), 0);
+    const { task = '', time = 0 } =
+      primitives
+        .flatMap((each) => operationsOn(each, node))
+        .sort((a, b) => callOf(b) - callOf(a))
+        .map(readEntry)
+        .find(({ task, exit }) => exit === Exit.ok && Object.hasOwn(VERBS, task)) ?? {};
     return time > 0 ? { service: service.id, phrase: `${VERBS[task]} ${node.name}`, time, task } : [];
   });
   return actions.filter(

@@ -1,5 +1,4 @@
 import { SNAPSHOT_ELEMENT } from '../../document/snapshot.js';
-import { int } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { Cluster } from '../model/cluster.js';
@@ -9,15 +8,33 @@ import type { Primitive } from '../model/resource.js';
 import { findNode } from '../nodes.js';
 import { calculateDigests } from '../operations/digest.js';
 import { digestTask } from './kept-digests.js';
-import { intervalOf } from './operation.js';
+import { Exit, intervalOf } from './operation.js';
+import { exitOf, readEntry } from './record.js';
 
-/** The OCF results "invalid parameter" and "not configured". */
-const PARAMETER_ERRORS: ReadonlySet<number> = new Set([2, 6]);
+const PARAMETER_ERRORS: ReadonlySet<number> = new Set([Exit.invalidParameter, Exit.notConfigured]);
 
-/** Whether a history entry reports invalid parameters, and the resource's parameters have changed since. */
-export function isCorrectedError(cluster: Cluster, nodeName: string, historyId: string, entry: Element): boolean {
-  if (!PARAMETER_ERRORS.has(int(entry.get('rc-code'), 0))) return false;
-  const primitive = primitivesOf(cluster).find(({ xml }) => xml.id === withoutInstance(historyId));
+/** A result that no retry, cleanup or reboot cures: invalid parameters, or a missing feature, privilege or program. */
+export interface HardError {
+  readonly resource: string;
+  readonly node: string;
+  readonly action: string;
+  readonly exit: number;
+  /** It reports invalid parameters, and the resource's parameters have changed since. */
+  readonly isCorrected: boolean;
+}
+
+/** The hard errors in the history of a resource on a node. */
+export const hardErrorsIn = (cluster: Cluster, node: string, history: Element): HardError[] =>
+  history.elements('lrm_rsc_op').flatMap((entry) => {
+    const exit = exitOf(entry);
+    if (exit < Exit.invalidParameter || exit > Exit.notConfigured) return [];
+    const resource = withoutInstance(history.id ?? '');
+    const isCorrected = PARAMETER_ERRORS.has(exit) && hasNewParameters(cluster, node, resource, entry);
+    return { resource, node, action: readEntry(entry).action, exit, isCorrected };
+  });
+
+function hasNewParameters(cluster: Cluster, nodeName: string, resource: string, entry: Element): boolean {
+  const primitive = primitivesOf(cluster).find(({ xml }) => xml.id === resource);
   const node = findNode(cluster, nodeName);
   if (!primitive || !node || !hasNewDigest(primitive, node, entry)) return false;
   // The digest of a recurring operation also covers its timeout, so another entry must confirm the change.

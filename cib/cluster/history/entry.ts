@@ -1,5 +1,6 @@
 import { diskDigest } from '../../digest/digest.js';
 import { Element } from '../../xml/element.js';
+import { failureId, lastId } from './operation.js';
 
 /** The fields of a result that determine its history entries. */
 export interface RecordedResult {
@@ -22,10 +23,8 @@ export function entryIds({ resource, task, interval, failed, attributes }: Recor
   const key = `${resource}_${task}_${interval}`;
   // A migration also determines the state on another node, so the next operation must not replace it.
   if (task === 'migrate_to' || task === 'migrate_from') return [key];
-  const last = `${resource}_last_0`;
-  const lastFailure = `${resource}_last_failure_0`;
-  if (failed) return interval === 0 ? [lastFailure, last] : [lastFailure];
-  return [interval > 0 ? key : last];
+  if (failed) return interval === 0 ? [failureId(resource), lastId(resource)] : [failureId(resource)];
+  return [interval > 0 ? key : lastId(resource)];
 }
 
 const NON_PARAMETERS = new Set(['id', 'crm_feature_set', 'op-digest', 'on_node', 'on_node_uuid', 'pcmk_external_ip']);

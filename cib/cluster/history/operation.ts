@@ -117,9 +117,18 @@ export function intervalOf(xml: Element): number {
 }
 
 export const isProbeEntry = (xml: Element): boolean => xml.get('operation') === 'monitor' && intervalOf(xml) === 0;
-export const isLastEntry = ({ id = '' }: Element): boolean => id.endsWith('_last_0');
+
+const LAST = '_last_0';
+const LAST_FAILURE = '_last_failure_0';
+
+/** The entry of the last non-recurring operation. */
+export const lastId = (resource: string): string => resource + LAST;
+export const isLastEntry = ({ id = '' }: Element): boolean => id.endsWith(LAST);
 /** The copy of the last unexpected result. That may be a good probe which found the resource active. */
-export const isFailureEntry = ({ id = '' }: Element): boolean => id.endsWith('_last_failure_0');
+export const failureId = (resource: string): string => resource + LAST_FAILURE;
+export const isFailureEntry = ({ id = '' }: Element): boolean => id.endsWith(LAST_FAILURE);
+export const resourceOfFailureId = (id: string): string | undefined =>
+  id.endsWith(LAST_FAILURE) ? id.slice(0, -LAST_FAILURE.length) : undefined;
 
 const isMasked = (exit: number, execution: number | undefined): boolean =>
   exit === Exit.notInstalled || exit === Exit.invalidParameter || execution === Execution.notInstalled;

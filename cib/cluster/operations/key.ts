@@ -6,3 +6,6 @@ export const operationKey = (resource: string, task: string, intervalMs = 0): st
 export const taskKey = (task: string, intervalMs = 0): string => (intervalMs === 0 ? task : `${task}_${intervalMs}`);
 
 export const isProbe = (task: string, intervalMs: number): boolean => task === 'monitor' && intervalMs === 0;
+
+/** The name under which an operation is shown. */
+export const operationName = (task: string, intervalMs: number): string => (isProbe(task, intervalMs) ? 'probe' : task);

@@ -3,15 +3,15 @@ import { int } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { SentAction } from '../history/in-flight.js';
-import { intervalOf, isFailureEntry } from '../history/operation.js';
+import { isFailureEntry } from '../history/operation.js';
 import { isNewerFailure } from '../history/operation-result.js';
-import { isEndedMonitor, timeOf } from '../history/running.js';
+import { readEntry } from '../history/record.js';
+import { isEndedMonitor } from '../history/running.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import { primitivesOf } from '../model/relations.js';
 import type { Primitive } from '../model/resource.js';
 import { findConfig } from '../operations/config.js';
-import { isProbe } from '../operations/key.js';
 import { operationMeta } from '../operations/meta.js';
 import { onFailOf } from '../operations/on-fail.js';
 import { isPendingEntry, isReachable } from '../placement/instances.js';
@@ -76,14 +76,13 @@ function runningIn(history: Element): Element[] {
 }
 
 function begunBy(entry: Element): Begun {
-  const name = entry.get('operation') ?? '';
-  const interval = intervalOf(entry);
+  const { action: task, interval, time } = readEntry(entry);
   return {
     key: entry.get('transition-key') ?? '',
-    task: isProbe(name, interval) ? 'probe' : name,
+    task,
     resource: entry.parent?.id ?? '',
     interval,
-    since: timeOf(entry),
+    since: time / 1000,
   };
 }
 

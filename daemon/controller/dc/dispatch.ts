@@ -1,3 +1,4 @@
+import { failureId } from '../../../cib/cluster/history/operation.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import type { NodeRecord } from '../nodes/nodes.js';
@@ -71,7 +72,7 @@ export class Dispatcher {
     this.host.emit({ kind: 'clear-failures', filter: { resource: id, node, operation, interval } });
     // The host of a remote connection does not know the entries that an earlier host wrote.
     const isRemote = !this.host.nodes.byName(node);
-    this.erase(isRemote ? failurePath(node, id, predicate) : historyPath(node, id, `${id}_last_failure_0`) + predicate);
+    this.erase(isRemote ? failurePath(node, id, predicate) : historyPath(node, id, failureId(id)) + predicate);
   }
 
   /** If this migration is interrupted, the scheduler would pair its `migrate_to` with an old `migrate_from` entry. */

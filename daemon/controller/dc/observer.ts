@@ -1,3 +1,4 @@
+import { resourceOfFailureId } from '../../../cib/cluster/history/operation.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CompletionAction } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
@@ -45,7 +46,7 @@ export class CibObserver {
   private handleErasure({ entry, node, path }: Extract<Observation, { kind: 'forgotten' }>): void {
     const { dc } = this;
     const cancellation = cancellationOf(dc.transitions, entry, node);
-    const failed = /^(.*)_last_failure_0$/.exec(entry)?.[1];
+    const failed = resourceOfFailureId(entry);
     if (cancellation) cancellation.execution.confirm(cancellation.action.id, true);
     // A node erases an outdated failure as it begins an action. An abort would change the order of the remaining ones.
     else if (failed && dc.transitions.running.of(failed, node).length > 0)

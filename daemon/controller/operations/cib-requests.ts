@@ -1,4 +1,5 @@
 import { IN_FLIGHT } from '../../../cib/cluster/history/in-flight.js';
+import { failureId } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -19,7 +20,7 @@ export function historyPath(node: string, resource: string, entry?: string): str
  * @param predicate XPath predicates that the failure has to meet
  */
 export function failurePath(node: string, resource: string, predicate = ''): string {
-  const failure = `lrm_rsc_op[@id=${xpathLiteral(`${resource}_last_failure_0`)}]${predicate}`;
+  const failure = `lrm_rsc_op[@id=${xpathLiteral(failureId(resource))}]${predicate}`;
   const isReporter = `@interval!='0' and @transition-key=../${failure}/@transition-key`;
   return `${historyPath(node, resource)}/${failure}|${historyPath(node, resource)}/lrm_rsc_op[${isReporter}]`;
 }

@@ -8,7 +8,7 @@
  */
 
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
-import { Exit } from '../../../cib/cluster/history/operation.js';
+import { Exit, failureId, isFailureEntry, lastId } from '../../../cib/cluster/history/operation.js';
 import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -106,7 +106,7 @@ export class NodeHistory {
   begin(request: ResourceAction, action: GraphAction): void {
     const history = this.getOrCreate(request, action);
     if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
-    if (outdatesFailure(request, history)) this.erase(request.resource, `${request.resource}_last_failure_0`);
+    if (outdatesFailure(request, history)) this.erase(request.resource, failureId(request.resource));
     // A probe does not clear the migration source, because it may run before the migration has ended.
     const mayBeMarked = history.migrationSource || this.kind === 'inherited';
     if (mayBeMarked && (changesState(request) || request.interval > 0)) history.migrationSource = '';
@@ -117,7 +117,7 @@ export class NodeHistory {
   /** The recurring operations that have entries. */
   recurring(resource: string): { readonly action: string; readonly interval: number }[] {
     return [...(this.resources.get(resource)?.entries ?? [])]
-      .filter(([id]) => !id.endsWith('_last_failure_0'))
+      .filter(([, entry]) => !isFailureEntry(entry))
       .map(([, entry]) => ({ action: entry.get('operation') ?? '', interval: int(entry.get('interval'), 0) }))
       .filter(({ interval }) => interval !== 0);
   }
@@ -189,7 +189,7 @@ export class NodeHistory {
   /** A monitor whose first result was a failure is still pending in the CIB, even after a stop has ended it. */
   eraseFailedMonitor(resource: string): void {
     const entries = this.resources.get(resource)?.entries;
-    const failure = entries?.get(`${resource}_last_failure_0`);
+    const failure = entries?.get(failureId(resource));
     const id = failure?.get('operation_key') ?? '';
     if (!failure || failure.get('interval') === '0' || entries?.has(id)) return;
     this.emit({ kind: 'erase', xpath: `${historyPath(this.node.name, resource, id)}[@op-status='-1']` });
@@ -202,7 +202,7 @@ export class NodeHistory {
    */
   clearFailure(resource: string): void {
     const entries = this.resources.get(resource)?.entries;
-    const failure = entries?.get(`${resource}_last_failure_0`);
+    const failure = entries?.get(failureId(resource));
     if (!entries || !failure) return;
     entries.delete(failure.id as string);
     const id = failure.get('operation_key') ?? '';
@@ -252,7 +252,7 @@ export class NodeHistory {
     if (!half && isTarget && this.kind !== 'cluster') this.erase(resource, id);
     if (!history || !half || callOf(half) < 0 || !isSameName(half.get('migrate_target') ?? '', target)) return;
     // Until a later result has superseded it, only this entry shows that the resource is active here.
-    if (callOf(history.entries.get(`${resource}_last_0`)) > callOf(half)) this.erase(resource, id);
+    if (callOf(history.entries.get(lastId(resource))) > callOf(half)) this.erase(resource, id);
     else history.obsoleteMigration = half;
   }
 
@@ -305,7 +305,7 @@ export class NodeHistory {
     if (history?.entries.has(`${resource}_migrate_to_0`))
       this.emit({ kind: 'erase', xpath: migrationTargetsPath(id, resource) });
     for (const [entryId, entry] of history?.entries ?? [])
-      if (entry.get('interval') !== '0' && !entryId.endsWith('_last_failure_0') && !this.cancelled.has(entry))
+      if (entry.get('interval') !== '0' && !isFailureEntry(entry) && !this.cancelled.has(entry))
         this.forgotten.set(entryId, entry.get('transition-key'));
     this.resources.delete(resource);
     this.emit({ kind: 'forget', resource, node: this.kind === 'cluster' ? undefined : name });

@@ -1,4 +1,5 @@
-import { Exit } from '../../../cib/cluster/history/operation.js';
+import { Exit, failureId } from '../../../cib/cluster/history/operation.js';
+import { operationName } from '../../../cib/cluster/operations/key.js';
 import { int } from '../../../cib/number/int.js';
 import {
   type ActionResult,
@@ -15,7 +16,7 @@ import type { OperationResult } from './entry.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
 import { NeedlessStops } from './needless-stops.js';
 import { changesState, NodeHistory, type NodeKind } from './node-history.js';
-import { actionLabel, logResult } from './result-log.js';
+import { logResult } from './result-log.js';
 
 const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
 const UNRECORDED = new Set(['notify', 'cancel', 'delete', 'meta-data']);
@@ -97,7 +98,7 @@ export class NodeOperations {
       case 'clear-failure':
         history.eraseFailedMonitor(event.resource);
         history.clearFailure(event.resource);
-        history.erase(event.resource, `${event.resource}_last_failure_0`, { key: event.key, exitStatus: Exit.ok });
+        history.erase(event.resource, failureId(event.resource), { key: event.key, exitStatus: Exit.ok });
         break;
       case 'fail':
         this.fail(event.resource, event.agent, event.reason ?? 'Simulated failure');
@@ -184,7 +185,7 @@ export class NodeOperations {
 
   private begin({ action, key }: Ordered): void {
     const request = this.requestOf(action, key);
-    const what = actionLabel(request.action, request.interval);
+    const what = operationName(request.action, request.interval);
     this.log('notice', `Requesting local execution of ${what} operation for ${request.resource} on ${this.node.name}`);
     this.history.begin(request, action);
     if (changesState(request)) this.endRecurring(request.resource);

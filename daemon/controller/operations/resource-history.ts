@@ -1,10 +1,19 @@
 /** One resource's history on one node, and the rules for entries that would mislead the scheduler if they stayed. */
 
 import { keepDigests, leaveDigests } from '../../../cib/cluster/history/kept-digests.js';
-import { Exit, effectiveExit, MAY_BE_PROMOTED } from '../../../cib/cluster/history/operation.js';
+import {
+  Exit,
+  effectiveExit,
+  failureId,
+  isFailureEntry,
+  isLastEntry,
+  lastId,
+  MAY_BE_PROMOTED,
+} from '../../../cib/cluster/history/operation.js';
 import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { failureIdentity, PASSED_FAILURE } from '../../../cib/cluster/history/passed-failure.js';
-import { int } from '../../../cib/number/int.js';
+import { exitOf } from '../../../cib/cluster/history/record.js';
+import { timeOf } from '../../../cib/cluster/history/running.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { AgentReference, ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { OperationResult } from './entry.js';
@@ -40,7 +49,7 @@ export interface ResourceHistory {
 
 /** Whether the last operation was a successful stop, or a probe that found nothing. */
 export function isStopped({ entries }: ResourceHistory, resource: string): boolean {
-  const last = entries.get(`${resource}_last_0`);
+  const last = entries.get(lastId(resource));
   return last?.get('rc-code') === String(last?.get('operation') === 'stop' ? Exit.ok : Exit.notRunning);
 }
 
@@ -67,18 +76,18 @@ export function recordSuccess(
   if (action === 'monitor') return;
   // A change of the resource's state ends its recurring operations.
   for (const [id, entry] of history.entries) {
-    if (entry.get('interval') === '0' || id.endsWith('_last_failure_0')) continue;
+    if (entry.get('interval') === '0' || isFailureEntry(entry)) continue;
     history.entries.delete(id);
-    if (effectiveExit(int(entry.get('rc-code'), Exit.ok)) === Exit.runningPromoted)
+    if (effectiveExit(exitOf(entry)) === Exit.runningPromoted)
       history.endedPromotedMonitors = new Set(history.endedPromotedMonitors).add(id);
   }
 }
 
 /** Update a history for a recurring operation that has succeeded. */
 export function recordRecurringSuccess(history: ResourceHistory, { resource, action, interval }: ResourceAction): void {
-  const failure = history.entries.get(`${resource}_last_failure_0`);
+  const failure = history.entries.get(failureId(resource));
   if (failure?.get('operation_key') !== `${resource}_${action}_${interval}`) return;
-  const isRecovered = callOf(history.entries.get(`${resource}_last_0`)) > callOf(failure);
+  const isRecovered = callOf(history.entries.get(lastId(resource))) > callOf(failure);
   if (!isRecovered) history.passedFailure = failureIdentity(failure);
 }
 
@@ -90,7 +99,7 @@ export function recordRecurringSuccess(history: ResourceHistory, { resource, act
 export function keepRunningDigests(history: ResourceHistory, entry: Element, isInherited: boolean): void {
   const replaced = history.entries.get(entry.id as string);
   const wasPromotion = replaced?.get('operation') === 'promote';
-  if (entry.get('operation') === 'promote' && !wasPromotion && entry.id?.endsWith('_last_0'))
+  if (entry.get('operation') === 'promote' && !wasPromotion && isLastEntry(entry))
     history.beforePromotion = replaced?.get('op-digest') === entry.get('op-digest') ? undefined : replaced;
   const kept = (wasPromotion && history.beforePromotion) || replaced;
   if (isInherited && !kept?.has('op-digest')) leaveDigests(entry);
@@ -145,7 +154,6 @@ export function trackRole(
  * back, it would mistake a new failure for an old one.
  */
 export function dateAfterEarlierResults(entry: Element, { entries }: ResourceHistory): void {
-  const timeOf = (each: Element): number => int(each.get('last-rc-change'), 0);
   for (const [id, other] of entries)
     if (
       id !== entry.id &&
@@ -159,8 +167,8 @@ export function dateAfterEarlierResults(entry: Element, { entries }: ResourceHis
  * Whether the last failure must be erased when an operation begins, so that the scheduler does not react to it again.
  */
 export function outdatesFailure({ resource, action, interval }: ResourceAction, { entries }: ResourceHistory): boolean {
-  const failure = entries.get(`${resource}_last_failure_0`);
-  const last = entries.get(`${resource}_last_0`);
+  const failure = entries.get(failureId(resource));
+  const last = entries.get(lastId(resource));
   if (!failure) return false;
   const isRecovered = callOf(last) > callOf(failure);
   // A demotion overwrites the entry that shows the recovery.

@@ -1,5 +1,6 @@
 import { Execution, Exit } from '../../../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../../../cib/cluster/history/text.js';
+import { operationName } from '../../../cib/cluster/operations/key.js';
 import { formatInterval } from '../../../cib/time/interval.js';
 import type { ActionResult } from '../../../lib/clients/executor/executor.js';
 import type { ClusterEvent } from '../../../lib/os/logging/events.js';
@@ -8,10 +9,6 @@ import { readKey } from '../transition/key.js';
 import { hasFailed, lastChangeOf } from './entry.js';
 
 const HEALTHY: readonly number[] = [Exit.ok, Exit.runningPromoted, Exit.degraded, Exit.degradedPromoted];
-
-/** A monitor without an interval is a probe. */
-export const actionLabel = (action: string, interval: number): string =>
-  action === 'monitor' && interval === 0 ? 'probe' : action;
 
 /** The log entries and the structured event for an action's result. */
 export function logResult(result: ActionResult, node: string): LogEffect[] {
@@ -25,7 +22,7 @@ export function logResult(result: ActionResult, node: string): LogEffect[] {
     }[status as string] ?? executionText(Execution[status]);
   const level = status === 'done' ? 'notice' : status === 'cancelled' ? 'info' : 'error';
   const reason = exitReason !== '' && (status !== 'done' || exitStatus !== Exit.ok) ? ` (${exitReason})` : '';
-  const what = `Result of ${actionLabel(action, interval)} operation for ${resource} on ${node}`;
+  const what = `Result of ${operationName(action, interval)} operation for ${resource} on ${node}`;
   const text = `${what}: ${outcome}${reason} | call=${call} rc=${exitStatus}`;
   const event = status === 'cancelled' ? undefined : eventOf(result, node, outcome);
   const lines =
@@ -43,7 +40,7 @@ function eventOf(result: ActionResult, target: string, outcome: string): Cluster
   const { transition = -1, term: coordinator, expected = Exit.ok } = readKey(userData) ?? {};
   // The DC expects a probe to find nothing, but a healthy service is no failure.
   const isFound =
-    actionLabel(action, interval) === 'probe' && result.status === 'done' && HEALTHY.includes(result.exitStatus);
+    operationName(action, interval) === 'probe' && result.status === 'done' && HEALTHY.includes(result.exitStatus);
   const failed = !isFound && hasFailed(result, expected);
   return {
     kind: 'action',

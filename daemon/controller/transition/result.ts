@@ -1,4 +1,12 @@
-import { Execution, Exit, effectiveExit, historyKey, intervalOf } from '../../../cib/cluster/history/operation.js';
+import {
+  Execution,
+  Exit,
+  effectiveExit,
+  historyKey,
+  intervalOf,
+  isFailureEntry,
+  isLastEntry,
+} from '../../../cib/cluster/history/operation.js';
 import { exitText } from '../../../cib/cluster/history/text.js';
 import { int32 } from '../../../cib/number/int.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -65,7 +73,7 @@ export function judgeResult(
   const { expected } = key;
   const foreign = (reason: string, source: string, always = false): ResultVerdict => {
     // A failure is written as two entries, and counts once.
-    const failure = entry.id?.endsWith('_last_0') ? undefined : failureOf(entry, exit, expected, always);
+    const failure = isLastEntry(entry) ? undefined : failureOf(entry, exit, expected, always);
     return { abort: reason, failure, exit, expected, source };
   };
   if (key.transition === -1) return foreign('Unexpected event', 'initiated outside of the cluster', true);
@@ -89,7 +97,7 @@ export function judgeResult(
   if (!action) return foreign('Unknown event', 'unknown');
   if (execution.isConfirmed(key.action)) {
     // Later results of a recurring operation carry its original transition key.
-    const isNewFailure = isRecurring && exit !== expected && entry.id?.endsWith('_last_failure_0') === true;
+    const isNewFailure = isRecurring && exit !== expected && isFailureEntry(entry);
     return isNewFailure ? foreign('Change in recurring result', 'arrived after initial scheduling') : undefined;
   }
   // `on-fail=ignore` does not apply to probes: the rest of the transition relies on their expected results.

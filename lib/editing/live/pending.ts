@@ -1,6 +1,8 @@
 /** Pending and in-flight actions. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { Exit, intervalOf } from '../../../cib/cluster/history/operation.js';
+import { exitOf, readEntry } from '../../../cib/cluster/history/record.js';
 import { isEndedMonitor } from '../../../cib/cluster/history/running.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -43,21 +45,15 @@ export function operationsInFlight({ cib, actions }: Cluster): Element[] {
   // History names the instances of anonymous clones without their numbers.
   const postponed = new Set(actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
   return operationsIn(cib).filter((entry) => {
-    if (entry.get('rc-code') !== '193') return false;
-    if (entry.get('operation') !== 'monitor' || (entry.get('interval') ?? '0') === '0') return true;
-    const key = keyOf(entry);
+    if (exitOf(entry) !== Exit.unknown) return false;
+    if (entry.get('operation') !== 'monitor' || intervalOf(entry) === 0) return true;
+    const key = entry.get('operation_key');
     return key === undefined || !(isEndedMonitor(entry) || postponed.has(key));
   });
 }
 
 const operationsIn = (cib: Element): Element[] =>
   [...(cib.child('status')?.walk() ?? [])].filter(({ name }) => name === 'lrm_rsc_op');
-
-/** The number and the DC of an operation's transition. */
-export function transitionOf(entry: Element): string {
-  const [, number, , dc] = entry.get('transition-key')?.split(':') ?? [];
-  return `${number}:${dc}`;
-}
 
 /** By then the DC has seen a change, and has published the actions that it began before. */
 const PUBLICATION_MS = 8000;
@@ -76,7 +72,8 @@ export function sentActionsWatch(): (cluster: Cluster) => boolean {
     start ??= run.now;
     if (run.now - start >= PUBLICATION_MS && publishedActions(cluster).length > 0) return true;
     // A result that no transition asked for has the number -1.
-    for (const transition of operationsIn(cib).map(transitionOf)) if (!transition.startsWith('-')) seen.add(transition);
+    for (const { transition, term } of operationsIn(cib).map(readEntry))
+      if (transition !== -1) seen.add(`${transition}:${term}`);
     known ??= seen.size;
     return seen.size >= known + 2;
   };
@@ -99,7 +96,7 @@ export function historyOf(cluster: Cluster, id: string): Element[] {
 export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
   const scheduled = pendingActions(cluster).filter(({ task }) => !['monitor', 'delete'].includes(task));
   const running = operationsIn(cluster.cib).filter(
-    (entry) => entry.get('rc-code') === '193' && entry.get('operation') !== 'monitor',
+    (entry) => exitOf(entry) === Exit.unknown && entry.get('operation') !== 'monitor',
   );
   const published = publishedActions(cluster).filter(({ task }) => !['probe', 'monitor', 'delete'].includes(task));
   const names = new Set([
@@ -111,8 +108,6 @@ export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
   const busy = new Set(all.filter((each) => partNames(each).some((name) => names.has(name))).map(({ xml }) => xml.id));
   return ids.filter((id) => busy.has(id));
 }
-
-const keyOf = (entry: Element): string | undefined => entry.get('operation_key');
 
 /** Lists the pending actions in reverse order, as Pacemaker does. */
 export const pendingLines = (cluster: Cluster): string[] => [

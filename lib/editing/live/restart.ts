@@ -1,6 +1,8 @@
 /** Restarts resources for crm, pcs, crm_resource and the web UI: hold, await the stop, release, await the start. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { Exit, isLastEntry } from '../../../cib/cluster/history/operation.js';
+import { exitOf } from '../../../cib/cluster/history/record.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isClone, isPrimitive, outermost, topResource } from '../../../cib/cluster/model/relations.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
@@ -167,8 +169,8 @@ function displaced({ affected, before }: RestartPlan, after: Cluster): string[] 
 function keptRunning({ before, on }: RestartPlan, after: Cluster, id: string): boolean {
   const latestIn = (cluster: Cluster): string[] =>
     historyOf(cluster, id)
-      .filter((entry) => entry.id?.endsWith('_last_0') && (!on || entry.get('on_node') === on.node))
-      .filter((entry) => entry.get('operation') !== 'stop' && entry.get('rc-code') !== '7')
+      .filter((entry) => isLastEntry(entry) && (!on || entry.get('on_node') === on.node))
+      .filter((entry) => entry.get('operation') !== 'stop' && exitOf(entry) !== Exit.notRunning)
       .map((entry) => ['on_node', 'operation_key', 'transition-key'].map((name) => entry.get(name)).join(' '));
   const earlier = new Set(latestIn(before));
   return latestIn(after).some((key) => earlier.has(key));

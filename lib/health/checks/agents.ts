@@ -1,4 +1,7 @@
 /** Checks that each resource's software is installed wherever it may run, and that only the cluster starts it. */
+
+import { Exit, isLastEntry } from '../../../cib/cluster/history/operation.js';
+import { exitOf } from '../../../cib/cluster/history/record.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -11,8 +14,6 @@ import { schedule } from '../../scheduler/schedule.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { recipientsOf } from '../collect/alerts.js';
 import { agentSpec, configuredId, hostsOf, type Survey } from '../survey.js';
-
-const OCF_NOT_INSTALLED = '5';
 
 export function* checkAgents({ cluster, facts }: Survey): Iterable<HealthFinding> {
   // Ignore the status, in which a failed probe would ban the resource from the node and hide the problem.
@@ -97,5 +98,5 @@ function isAllowed(resource: Resource, node: Node, seen: Set<Resource>): boolean
 
 const reportedMissing = ({ history }: Cluster, node: string, resource: string): boolean =>
   [...(history.get(node)?.get(resource)?.elements('lrm_rsc_op') ?? [])].some(
-    (entry) => entry.get('rc-code') === OCF_NOT_INSTALLED && entry.id?.endsWith('_last_0'),
+    (entry) => exitOf(entry) === Exit.notInstalled && isLastEntry(entry),
   );

@@ -1,6 +1,7 @@
 /** Calculates an upper bound of the time from a failure to its detection. */
 
 import { endedActive, isProbeEntry } from '../../../cib/cluster/history/operation.js';
+import { readEntry } from '../../../cib/cluster/history/record.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { historiesOf, nodeStatesOf } from '../../simulation/causes/node-state.js';
 import { type Evidence, type FactOf, type Operation, ofKind, operationStart, pendingFencing } from './evidence.js';
@@ -70,8 +71,7 @@ async function lastMonitored(
     const input = await inputs.of(transition);
     const monitor = input && monitorIn(input.cib, onset);
     if (monitor) {
-      const interval = Number(monitor.get('interval'));
-      const took = Number(monitor.get('exec-time') ?? 0);
+      const { interval, took } = readEntry(monitor);
       return Math.max(seen ?? 0, transition.at - sincePreviousMonitor(interval, took));
     }
     transition = transitions.before(transition);

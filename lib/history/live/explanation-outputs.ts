@@ -1,13 +1,14 @@
 /** Adds to an explanation the output of the failed and slow operations behind it. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { Exit, intervalOf, isMaskedProbe } from '../../../cib/cluster/history/operation.js';
+import { exitOf } from '../../../cib/cluster/history/record.js';
+import { timeOf } from '../../../cib/cluster/history/running.js';
 import { topResource } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
-import { isProbe } from '../../../cib/cluster/operations/key.js';
+import { operationName } from '../../../cib/cluster/operations/key.js';
 import type { Wait } from '../../../cib/cluster/waits/wait.js';
 import { noticeTime } from '../../../cib/document/notices.js';
-import { int } from '../../../cib/number/int.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -90,8 +91,6 @@ async function outputSoFar(access: EventAccess, wait: Wait, quote: Quote): Promi
   return [{ resource, operation: task, nodes: [node], state: 'running', time: since, lines }];
 }
 
-const operationName = (action: string, interval: number): string => (isProbe(action, interval) ? 'probe' : action);
-
 /** Its own primitives and, if it does not run, those of its dependencies that do not either. */
 function suspectsOf(cluster: PresentCluster, { standings, chain, runs, node }: Explanation): Set<string> {
   const others = runs ? [] : chain.flatMap(({ other }) => subjectNamed(cluster, other)?.primitives ?? []);
@@ -112,8 +111,7 @@ function failuresInCib(
   { node, runs }: Explanation,
 ): FailedOperation[] {
   const rank = (entry: Element): number =>
-    2 * Number(entry.get('uname') === node) + Number(entry.get('rc-code') === `${Exit.notConfigured}`);
-  const timeOf = (entry: Element): number => 1000 * int(entry.get('last-rc-change'), 0);
+    2 * Number(entry.get('uname') === node) + Number(exitOf(entry) === Exit.notConfigured);
   return cluster.failedOperations
     .filter((entry) => !runs || !isMaskedProbe(entry))
     .sort((a, b) => rank(b) - rank(a) || timeOf(b) - timeOf(a))
@@ -122,7 +120,7 @@ function failuresInCib(
       node: entry.get('uname') ?? '',
       action: entry.get('operation') ?? '',
       intervalMs: intervalOf(entry),
-      time: timeOf(entry),
+      time: 1000 * timeOf(entry),
     }))
     .filter(({ resource }) => ids.has(resource))
     .slice(0, MAX_LOOKUPS);

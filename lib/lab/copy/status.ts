@@ -1,7 +1,8 @@
 /** Extracts the state that a lab copy inherits from the original's status, and lists the state that it cannot copy. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
+import { hardErrorsIn } from '../../../cib/cluster/history/corrected.js';
+import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -18,11 +19,6 @@ export interface CopiedInstance {
   readonly resource: string;
   readonly role: InstanceRole;
 }
-
-/** OCF results that a retry on the same node does not cure, such as "not installed". */
-const HARD_ERRORS = ['2', '3', '4', '5', '6'];
-/** OCF_ERR_CONFIGURED, which bans a resource from all nodes. */
-const NOT_CONFIGURED = '6';
 
 /** A node's transient attributes, except those that the daemons derive from the node's own state. */
 export function transientAttributes({ cib, resourcesById }: Cluster, { id, name }: Node): Record<string, string> {
@@ -81,22 +77,11 @@ export function promotionScores(
 
 export const hardErrors = (cluster: Cluster): Fault[] =>
   [...cluster.history].flatMap(([node, resources]) =>
-    [...resources].flatMap(([id, entry]) => {
-      const results = entry
-        .elements('lrm_rsc_op')
-        .filter((operation) => !isCorrectedError(cluster, node, id, operation))
-        .map((operation) => operation.get('rc-code') ?? '');
-      const exit = results.find((code) => HARD_ERRORS.includes(code));
-      return exit === undefined
-        ? []
-        : [
-            {
-              resource: withoutInstance(id),
-              action: 'start',
-              node: exit === NOT_CONFIGURED ? undefined : node,
-              exit: Number(exit),
-            },
-          ];
+    [...resources.values()].flatMap((history) => {
+      const error = hardErrorsIn(cluster, node, history).find(({ isCorrected }) => !isCorrected);
+      if (!error) return [];
+      const { resource, exit } = error;
+      return { resource, action: 'start', node: exit === Exit.notConfigured ? undefined : node, exit };
     }),
   );
 

@@ -1,16 +1,19 @@
 /** Records resource history as a controller does, so that the next scheduler run gets realistic input. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { isCorrectedError } from '../../../cib/cluster/history/corrected.js';
+import { hardErrorsIn } from '../../../cib/cluster/history/corrected.js';
 import { entryIds } from '../../../cib/cluster/history/entry.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { digestTask, keepDigests } from '../../../cib/cluster/history/kept-digests.js';
-import { Exit, expectedExit, intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
+import { Exit, expectedExit, intervalOf, isFailureEntry, lastId } from '../../../cib/cluster/history/operation.js';
+import { exitOf } from '../../../cib/cluster/history/record.js';
 import { isEndedMonitor } from '../../../cib/cluster/history/running.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { historiesIn } from '../../../cib/cluster/model/history.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
+import { isPendingEntry } from '../../../cib/cluster/placement/instances.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -52,7 +55,7 @@ export function record(
   for (const entry of history.elements()) entry.set('on_node', node.name);
   const resource = history.id ?? '';
   const keeps = task === 'demote' && primitive.cluster.safeguards;
-  const replaced = keeps ? history.child('lrm_rsc_op', `${resource}_last_0`)?.cloneShallow() : undefined;
+  const replaced = keeps ? history.child('lrm_rsc_op', lastId(resource))?.cloneShallow() : undefined;
   recordResult(
     history,
     { resource, task, intervalMs, exit, expected, node: node.name, reason: 'simulated failure' },
@@ -105,7 +108,7 @@ export function clearFailures(world: World, primitive: Primitive, node: Node): v
     node,
     (name) => nameOf(/^(?:fail-count|last-failure)-([^#]+)/.exec(name)?.[1] ?? '') === nameOf(primitive.id),
   );
-  const hasFailed = (entry: Element): boolean => entry.get('operation') !== 'monitor' && entry.get('rc-code') !== '0';
+  const hasFailed = (entry: Element): boolean => entry.get('operation') !== 'monitor' && exitOf(entry) !== Exit.ok;
   eraseHistory(world, primitive, node, (entry) => isFailureEntry(entry) || hasFailed(entry));
 }
 
@@ -115,7 +118,7 @@ export function clearFailures(world: World, primitive: Primitive, node: Node): v
  */
 export function completePending({ cib, simulated, assumptions }: World): boolean {
   const isPending = (entry: Element): boolean =>
-    entry.name === 'lrm_rsc_op' && entry.get('op-status') === '-1' && !isEndedMonitor(entry);
+    entry.name === 'lrm_rsc_op' && isPendingEntry(entry) && !isEndedMonitor(entry);
   const status = cib.child('status');
   if (!status?.some(isPending)) return false;
   for (const entry of [...status.walk()].filter(isPending)) {
@@ -132,28 +135,20 @@ export function setShutdownLock(world: World, { primitive, node }: Operation, si
   else history.unset('shutdown-lock');
 }
 
-/** The OCF results for invalid parameters, and for a missing feature, privilege or program. */
-const HARD_ERRORS: ReadonlySet<number> = new Set([2, 3, 4, 5, 6]);
-
 /** The hard errors in the status section, as faults that persist after a reboot or cleanup. */
 export function hostFaults({ cib, assumptions }: World, cluster: Cluster): Fault[] {
-  return (cib.child('status')?.elements('node_state') ?? []).flatMap((state) =>
-    (state.child('lrm')?.child('lrm_resources')?.elements() ?? []).flatMap((history) =>
-      history.elements().flatMap((entry) => {
-        const exit = int(entry.get('rc-code'), 0);
-        if (!HARD_ERRORS.has(exit)) return [];
-        const resource = withoutInstance(history.id ?? '');
-        if (isCorrectedError(cluster, state.get('uname') ?? '', resource, entry)) {
-          assumptions.add(`the new parameters of ${resource} are valid`);
-          return [];
-        }
-        const task = entry.get('operation') === 'monitor' && intervalOf(entry) === 0 ? 'monitor' : 'start';
-        const fault: Fault = { resource, task, node: state.get('uname'), exit };
-        // This result means that the configuration is invalid for every node.
-        return exit === Exit.notConfigured ? [fault, { ...fault, task: 'start', node: undefined }] : fault;
-      }),
-    ),
+  const errors = (cib.child('status')?.elements('node_state') ?? []).flatMap((state) =>
+    historiesIn(state).flatMap((history) => hardErrorsIn(cluster, state.get('uname') ?? '', history)),
   );
+  return errors.flatMap(({ resource, node, action, exit, isCorrected }) => {
+    if (isCorrected) {
+      assumptions.add(`the new parameters of ${resource} are valid`);
+      return [];
+    }
+    const fault: Fault = { resource, task: action === 'probe' ? 'monitor' : 'start', node, exit };
+    // This result means that the configuration is invalid for every node.
+    return exit === Exit.notConfigured ? [fault, { ...fault, task: 'start', node: undefined }] : fault;
+  });
 }
 
 /** The transient attributes that rules read. */

@@ -1,5 +1,6 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
+import { isFailureEntry, isMaskedProbe } from '../../../cib/cluster/history/operation.js';
+import { readEntry } from '../../../cib/cluster/history/record.js';
 import type { Colocation, Ticket } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
@@ -100,9 +101,8 @@ export const clearFailures = (resource: string, node: string | undefined): Edit 
 function isFailure(element: Element, resource: string): boolean {
   if (element.name === 'nvpair') return isInstanceOf(FAILURE.exec(element.get('name') ?? '')?.[1] ?? '', resource);
   if (element.name !== 'lrm_rsc_op' || !isInstanceOf(element.parent?.id ?? '', resource)) return false;
-  if (element.id?.includes('_last_failure_') || isMaskedProbe(element)) return true;
-  const expected = element.get('transition-key')?.split(':')[2];
-  return element.get('rc-code') !== (expected ?? '0') && !/_monitor_0$/.test(element.get('operation_key') ?? '');
+  const { action, failed, hasEnded } = readEntry(element);
+  return isFailureEntry(element) || isMaskedProbe(element) || (action !== 'probe' && (failed || !hasEnded));
 }
 
 /** @returns whether there was any */

@@ -1,7 +1,8 @@
 import { failures } from '../../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { Execution, intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
-import { executionText, exitText } from '../../../cib/cluster/history/text.js';
+import { Execution, isFailureEntry } from '../../../cib/cluster/history/operation.js';
+import { readEntry } from '../../../cib/cluster/history/record.js';
+import { exitText } from '../../../cib/cluster/history/text.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
@@ -25,8 +26,7 @@ export function blockingFailureText(primitive: Primitive): string | undefined {
   for (const node of primitive.activeNodes) {
     const entry = lastFailure(primitive, node);
     if (!entry) continue;
-    const task = entry.get('operation') ?? '';
-    const interval = intervalOf(entry);
+    const { task, interval } = readEntry(entry);
     const policy = operationMeta(primitive, node, task, interval, findConfig(primitive, task, interval)).get('on-fail');
     if (onFailOf(primitive, task, interval, policy) !== 'block') continue;
     const why =
@@ -39,18 +39,13 @@ export function blockingFailureText(primitive: Primitive): string | undefined {
 }
 
 /** @param other the failed resource, if it is not the one that is being explained */
-function resultOf(operation: Element, where: string, other: string | undefined): string {
-  const task = operation.get('operation') ?? '';
-  const name = task === 'monitor' && intervalOf(operation) === 0 ? 'probe' : task;
-  return `${name}${other ? ` of ${other}` : ''} failed${where} (${failureText(operation)})`;
-}
+const resultOf = (operation: Element, where: string, other: string | undefined): string =>
+  `${readEntry(operation).action}${other ? ` of ${other}` : ''} failed${where} (${failureText(operation)})`;
 
 /** The exit status means nothing after a timeout. */
 export function failureText(operation: Element): string {
-  const status = Number(operation.get('op-status'));
-  const result = status === Execution.timeout ? executionText(status) : exitText(Number(operation.get('rc-code')));
-  const reason = operation.get('exit-reason');
-  return reason ? `${result}: ${reason}` : result;
+  const { status, exit, result, reason } = readEntry(operation);
+  return (status === Execution.timeout ? result : exitText(exit)) + (reason ? `: ${reason}` : '');
 }
 
 /** Describes a ban caused by the fail count. */

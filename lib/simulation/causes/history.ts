@@ -1,12 +1,7 @@
 /** The differences between two resource histories of a node, with their fail counts. */
 
-import {
-  endedWith,
-  intervalOf,
-  isFailureEntry,
-  isProbeEntry,
-  PROBE_RESULTS,
-} from '../../../cib/cluster/history/operation.js';
+import { intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
+import { readEntry } from '../../../cib/cluster/history/record.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Difference, DifferenceOf, RecordedOperation } from './difference.js';
 import { attributesOf, historiesOf, restoreAttribute, restoreEntries } from './node-state.js';
@@ -21,13 +16,11 @@ export const isFailureAttribute = (name: string): boolean => FAILURE_ATTRIBUTE.t
 const resultOf = (entry: Element): string =>
   ['operation_key', 'transition-key', 'call-id', 'rc-code', 'op-status'].map((name) => entry.get(name)).join(' ');
 
-/** A probe that found a state has not failed, even if the DC expected another. */
-const isFailure = (entry: Element): boolean =>
-  isFailureEntry(entry) && !(isProbeEntry(entry) && [...PROBE_RESULTS.keys()].some((exit) => endedWith(entry, exit)));
+const isFailure = (entry: Element): boolean => isFailureEntry(entry) && !readEntry(entry).found;
 
 function operationOf(entry: Element, node: string): RecordedOperation {
-  const [, transition, , coordinator] = entry.get('transition-key')?.split(':') ?? [];
-  return { action: entry.get('operation') ?? '', node, transition: Number(transition), coordinator };
+  const { task, transition, term } = readEntry(entry);
+  return { action: task, node, transition, coordinator: term };
 }
 
 /** The names of the failure attributes that differ, by resource, and whether one of them is new or higher. */

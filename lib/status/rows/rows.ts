@@ -2,14 +2,13 @@
 import { failureIndex } from '../../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { historyKey } from '../../../cib/cluster/history/operation.js';
-import { executionText, exitText } from '../../../cib/cluster/history/text.js';
+import { readEntry } from '../../../cib/cluster/history/record.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, isGuest, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { parseRole, Role, roleName } from '../../../cib/cluster/model/role.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
-import { int } from '../../../cib/number/int.js';
 import { maskedValue } from '../../../cib/options/secrets.js';
 import { transientAttributes } from '../../../cib/view/view.js';
 import { shownFailures } from '../failures.js';
@@ -83,18 +82,17 @@ export function failureRows(cluster: Cluster, selection: RowSelection): Row<'fai
     if (!key || !node) return [];
     if (!selects(selected, key.resource, withoutInstance(key.resource)) || !selects(selection.node, node)) return [];
     const { exact, stripped } = failureIndex(cluster, node);
-    const exitCode = int(entry.get('rc-code'), 0);
-    const status = int(entry.get('op-status'), 0);
+    const { time, exit, result, reason = null } = readEntry(entry);
     return {
       resource: key.resource,
       node: node.name,
       operation: key.task,
       interval_ms: key.intervalMs,
       fail_count: (stripped.get(key.resource) ?? exact.get(key.resource))?.failCount ?? 0,
-      time: timeCell(int(entry.get('last-rc-change'), 0)),
-      exit_code: exitCode,
-      result: status === 0 ? exitText(exitCode) : executionText(status),
-      reason: entry.get('exit-reason') || null,
+      time: timeCell(time / 1000),
+      exit_code: exit,
+      result,
+      reason,
     };
   });
 }

@@ -1,10 +1,10 @@
 import { historyKey } from '../../../cib/cluster/history/operation.js';
+import { readEntry } from '../../../cib/cluster/history/record.js';
 import { executionText, exitText } from '../../../cib/cluster/history/text.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
 import { isGuest, printableId } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
-import { int } from '../../../cib/number/int.js';
 import { hashOrder } from '../../../cib/order/hash.js';
 import { ctime } from '../../../cib/time/ctime.js';
 import { formatDate } from '../../../cib/time/format.js';
@@ -17,11 +17,9 @@ import { shownFailures } from '../failures.js';
 import { shownFencing } from '../fencing.js';
 import { fencingXml } from '../fencing-history.js';
 import { shownResources } from '../filter.js';
-import { type ShownHistory, shownHistory } from '../history.js';
+import { operationFields, type ShownHistory, shownHistory } from '../history.js';
 import { featureSetOf, healthOf } from '../node-state.js';
 import { type Summary, summaryOf } from '../summary.js';
-import { nonNegativeInt } from '../text/failures.js';
-import { taskText } from '../text/history.js';
 import { shownTickets } from '../tickets.js';
 import { includesNode, type View } from '../view.js';
 import { around, element } from './make.js';
@@ -92,26 +90,8 @@ function entryXml({ id, resource, failures, operations }: ShownHistory, view: Vi
   return element(
     'resource_history',
     attributes,
-    operations.map((operation) => operationXml(operation, view)),
+    operations.map((operation) => element('operation_history', operationFields(operation, view.show))),
   );
-}
-
-function operationXml(operation: Element, { show }: View): Element {
-  const rc = Math.max(0, int(operation.get('rc-code'), 0));
-  const interval = operation.get('interval');
-  const changed = int(operation.get('last-rc-change'), 0);
-  const time = (name: string): string | undefined =>
-    show.timing && operation.has(name) ? `${operation.get(name)}ms` : undefined;
-  return element('operation_history', {
-    call: operation.get('call-id'),
-    task: taskText(operation),
-    rc,
-    rc_text: exitText(rc),
-    interval: interval === undefined || interval === '0' ? undefined : `${interval}ms`,
-    'last-rc-change': show.timing && changed > 0 ? ctime(changed) : undefined,
-    'exec-time': time('exec-time'),
-    'queue-time': time('queue-time'),
-  });
 }
 
 const OMITTED_TICKET_ATTRIBUTES = new Set(['last-granted', 'expires']);
@@ -229,21 +209,20 @@ function nodesXml(cluster: Cluster, view: View): Element {
 }
 
 function failureXml(operation: Element): Element {
-  const rc = nonNegativeInt(operation.get('rc-code'));
-  const changed = int(operation.get('last-rc-change'), 0);
+  const { exit, status, interval, time } = readEntry(operation);
   return element('failure', {
     [operation.has('operation_key') ? 'op_key' : 'id']: historyKey(operation),
     node: operation.get('uname'),
-    exitstatus: exitText(rc),
+    exitstatus: exitText(exit),
     exitreason: escapeReason(operation.get('exit-reason') ?? 'none'),
-    exitcode: rc,
+    exitcode: exit,
     call: operation.get('call-id'),
-    status: executionText(nonNegativeInt(operation.get('op-status'))),
-    ...(changed > 0 && {
-      'last-rc-change': formatDate(localTime(new Date(changed * 1000)), { zone: true }),
+    status: executionText(Math.max(0, status)),
+    ...(time > 0 && {
+      'last-rc-change': formatDate(localTime(new Date(time)), { zone: true }),
       queued: operation.get('queue-time'),
       exec: operation.get('exec-time'),
-      interval: nonNegativeInt(operation.get('interval')),
+      interval,
       task: operation.get('operation'),
     }),
   });

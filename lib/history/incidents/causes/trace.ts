@@ -1,3 +1,4 @@
+import { operationName } from '../../../../cib/cluster/operations/key.js';
 import type { Operation } from '../evidence.js';
 import { type Cause, type OtherCause, timeText } from '../incident.js';
 
@@ -29,8 +30,7 @@ export const extend = (trace: Trace, ...links: readonly string[]): Trace => ({
 
 export const extendByFault = (trace: Trace, link: string): Trace => ({ ...extend(trace, link), hasFault: true });
 
-export const actionName = ({ action, interval }: Operation): string =>
-  action === 'monitor' && interval === 0 ? 'probe' : action;
+export const actionName = ({ action, interval }: Operation): string => operationName(action, interval);
 
 export const operationText = (operation: Operation): string =>
   `${actionName(operation)} of ${operation.resource} on ${operation.target}`;

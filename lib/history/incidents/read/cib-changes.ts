@@ -123,7 +123,7 @@ class History {
     const [, status = '', exit = '', key] = /^(-?\d+):(\d+);(.*)/.exec(changes['transition-magic'] ?? '') ?? [];
     const name = (entry.get('operation_key') ?? id).slice(resource.length + 1);
     const [, action = 'last', interval = '0'] = /^(.+)_(\d+)$/.exec(name) ?? [];
-    // The action of a `_last_0` entry is unknown if the entry was created before the log begins.
+    // The action of a last operation's entry is unknown if the entry was created before the log begins.
     if (key === undefined || action.startsWith('last')) return;
     entry.set('operation', action).set('interval', interval).set('transition-key', key);
     const operation = operationOf(entry.set('op-status', status).set('rc-code', exit), resource, node);

@@ -1,7 +1,7 @@
 /** Reads a CIB's operation history, as a fallback for logs that are missing or begin later. */
 
-import { isFailureEntry, isProbeEntry, PROBE_RESULTS } from '../../../../cib/cluster/history/operation.js';
-import { executionText, exitText } from '../../../../cib/cluster/history/text.js';
+import { effectiveExit, isFailureEntry } from '../../../../cib/cluster/history/operation.js';
+import { readEntry } from '../../../../cib/cluster/history/record.js';
 import { historiesIn } from '../../../../cib/cluster/model/history.js';
 import { isMember } from '../../../../cib/cluster/node-state.js';
 import type { Element } from '../../../../cib/xml/element.js';
@@ -27,18 +27,11 @@ export function recordedOperations(cib: Element, wasUp: (node: string) => boolea
 }
 
 export function operationOf(entry: Element, resource: string, node: string): Operation | undefined {
-  const numberOf = (name: string): number => Number(entry.get(name) ?? 0);
-  const action = entry.get('operation') ?? '';
-  const interval = numberOf('interval');
-  const exit = numberOf('rc-code');
-  const status = numberOf('op-status');
-  const took = numberOf('exec-time');
+  const { task: action, interval, took, time, result, reason, ...record } = readEntry(entry);
   // The CIB records times in whole seconds. Round activating actions up and all others down, so that a stop sorts
   // before the start that follows it.
-  const at = 1000 * numberOf('last-rc-change') + took + (ACTIVATING.has(action) ? 999 : 0);
-  if (status < 0 || Number.isNaN(new Date(at).getTime())) return undefined;
-  const [, transition, expected = '0', coordinator] = entry.get('transition-key')?.split(':') ?? [];
-  const isProbe = isProbeEntry(entry);
+  const at = time + took + (ACTIVATING.has(action) ? 999 : 0);
+  if (!record.hasEnded || Number.isNaN(new Date(at).getTime())) return undefined;
   return {
     kind: 'action',
     at,
@@ -50,11 +43,12 @@ export function operationOf(entry: Element, resource: string, node: string): Ope
     action,
     interval,
     target: node,
-    transition: Number(transition),
-    coordinator,
-    took: Math.max(took, timeoutIn(entry.get('exit-reason') ?? '')),
-    result: status === 0 ? exitText(exit) : executionText(status),
-    reason: entry.get('exit-reason') || undefined,
-    failed: status !== 0 || (isProbe ? !PROBE_RESULTS.has(exit) : exit !== Number(expected) || isFailureEntry(entry)),
+    transition: record.transition,
+    coordinator: record.term,
+    took: Math.max(took, timeoutIn(reason ?? '')),
+    result,
+    reason,
+    // As in the event log, only a probe may find a resource degraded.
+    failed: record.failed || (!record.found && record.exit !== effectiveExit(record.exit)),
   };
 }
