@@ -48,7 +48,8 @@ export async function awaitGoals(
   goals: readonly Goal[] = [],
   onEnd?: (cluster: Cluster, isTimeout: boolean) => Promise<void>,
 ): Promise<boolean> {
-  const { missedGoal, NoDc, startDeferredBy, WaitTimeout } = await import('../lib/editing/live.js');
+  const { missedGoal, NoDc, WaitTimeout } = await import('../lib/editing/live.js');
+  const { startDeferredBy } = await import('../lib/services/wanted.js');
   try {
     const cluster = await idleCluster(session);
     await onEnd?.(cluster, false);

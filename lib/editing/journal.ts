@@ -4,6 +4,7 @@ export { changedIds } from './journal/changed-ids.js';
 export { dismissNotices, droppedChanges, droppedConfiguration, failedRollbacks } from './journal/dropped.js';
 export { changeCount, gapAt, gapNotes, gapsIn, gapText } from './journal/gaps.js';
 export { type ChangeSubject, type PastChange, pastChanges } from './journal/objects.js';
+export { overwrittenSince } from './journal/overwritten.js';
 export {
   changesSince,
   configurationAt,

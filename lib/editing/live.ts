@@ -1,5 +1,4 @@
 /** Reads the state of resources, restarts them, and waits for the outcome of a change. */
-export { startDeferredBy } from './live/deferred.js';
 export { foresee } from './live/foresee.js';
 export * from './live/goals.js';
 export { heldCopy } from './live/held.js';
@@ -17,4 +16,4 @@ export { lookup, type Match } from './live/resource-lookup.js';
 export { restartResources } from './live/restart.js';
 export type { RestartRequest } from './live/restart-plan.js';
 export { activeResources, currentState, instancesNamed, stateIn, unmanagedPart } from './live/state.js';
-export { NoDc, Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from './live/wait.js';
+export { DEFAULT_TIMEOUT_MS, NoDc, Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from './live/wait.js';

@@ -13,10 +13,12 @@ import { predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '
 import type { Goal } from '../editing/live.js';
 import { instancesNamed, pendingActions, resourcesInFlight } from '../editing/live.js';
 import type { Edits } from '../editing/workspace.js';
+import { causesOf, flattened } from '../services/causes.js';
+import { type Excuse, excuseOfChange, isExempt, isStoppedOnPurpose, plannedOutages, toRun, unmet } from './outages.js';
+import { type Need, needsOfState, placesIn } from './placement.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
 import type { ResultLog } from './result-log.js';
-import { downAmong, enabledAmong, withoutHeld } from './wanted.js';
 
 /** What a command has done. All is absent for a request to the fencer. */
 export interface Written {
@@ -35,10 +37,16 @@ export interface Written {
 export interface Expectation {
   readonly before: Cluster;
   readonly impact: Impact | undefined;
-  /** The configuration after the change. */
-  readonly cib: Element;
+  /** The new configuration with the earlier status. */
+  readonly after: Cluster;
   readonly epoch: number;
   readonly goals: readonly Goal[];
+  /** What ran before, under its new id. */
+  readonly ran: readonly Need[];
+  /** Whether the change may leave a resource down that it stops. */
+  readonly mayStop: Excuse;
+  /** The primitives that it may not, and certainly does. */
+  readonly doomed: ReadonlySet<string>;
   /** The primitives for which the change causes an action, probes and monitors included. */
   readonly scope: ReadonlySet<string>;
   /** Those whose history it erases. */
@@ -94,7 +102,7 @@ export async function expectationOf(
     ...planned,
     ...requested.flatMap((each) => [...within(each)].map(({ id }) => withoutInstance(id))),
   ]);
-  const unstarted = await withoutHeld(after, newlyWanted(before, after, edits, covered));
+  const unstarted = newlyWanted(before, after, edits, covered);
   const goals = [...judged, ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
   const busy = busyIn(before);
@@ -104,6 +112,7 @@ export async function expectationOf(
   );
   const failing = new Set(relapses.map(operationOf));
   const probed = new Set(edits?.erased?.map(({ resource }) => withoutInstance(resource)));
+  const newIds = new Map(edits?.renames);
   const rebalanced = rebalancedStarts(before, after);
   const scope = new Set([
     ...[...planned, ...withNewActions(before, after)].filter((name) => !rebalanced.has(name)),
@@ -120,7 +129,10 @@ export async function expectationOf(
     scope,
     busy,
     failing,
-    cib: after.cib,
+    after,
+    ran: needsOfState(placesIn(before)).map((need) => ({ ...need, name: newIds.get(need.name) ?? need.name })),
+    mayStop: excuseOfChange(before, after),
+    doomed: new Set(impact && plannedOutages(before, after, impact).map(({ name }) => name)),
     earlierRequests: log.earlierRequests,
   };
 }
@@ -148,8 +160,9 @@ function newlyWanted(
 ): string[] {
   if (!edits) return [];
   const unplanned = configuredPrimitives(after.cib).flatMap(({ id }) => (planned.has(id) ? [] : id));
-  const down = downAmong(after, unplanned);
   const formerId = (id: string): string => edits.renames?.find(([from, to]) => from && to === id)?.[0] ?? id;
-  const wanted = new Set(enabledAmong(before, down.map(formerId)));
-  return down.filter((id) => !wanted.has(formerId(id)));
+  const wasWanted = (id: string): boolean =>
+    !isStoppedOnPurpose(before, toRun(id)) &&
+    !flattened(causesOf(before, id)).some(({ kind }) => kind === 'unfinished');
+  return unmet(unplanned.map(toRun), after, isExempt).flatMap(({ name }) => (wasWanted(formerId(name)) ? [] : name));
 }

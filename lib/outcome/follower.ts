@@ -2,18 +2,18 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { runningOperations } from '../../cib/cluster/waits/operations.js';
-import { repeated } from '../../cib/order/lists.js';
+import { firstOf, repeated } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
-import { revisionOf } from '../editing/journal.js';
+import { overwrittenSince, revisionOf } from '../editing/journal.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../editing/live.js';
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
-import { type ActionResult, type Failure, MAX_NAMED, type Outcome } from './outcome.js';
-import { foundByProbes, type Need, outageLines, placesIn, unmet } from './placement.js';
+import { isExempt, outageLines, toRun, unmet } from './outages.js';
+import { type ActionResult, type Failure, MAX_NAMED, type Outcome, shortened } from './outcome.js';
+import { fencedSince, foundByProbes, type Need, placesIn } from './placement.js';
 import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 import type { ResultLog } from './result-log.js';
-import { downAmong, withoutHeld } from './wanted.js';
 
 /** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */
 export const OUTAGE_GRACE_MS = 60_000;
@@ -53,6 +53,8 @@ export class Follower {
   /** The results that are shown. */
   readonly actions: ActionResult[] = [];
   readonly revision: string | undefined;
+  private readonly fenced = new Set<string>();
+  private overwriting: { readonly epoch: string | undefined; readonly problems: Promise<string[]> } | undefined;
 
   private constructor(
     readonly log: ResultLog,
@@ -98,7 +100,7 @@ export class Follower {
         const isUp = (name: string): boolean => places.get(name)?.some(({ state }) => state === 'active') === true;
         return (name) => isOwn(name) || (declared.has(name) && !isUp(name));
       },
-      graceMs: (cluster) => graceOf(judge(expected, log.results, cluster)),
+      graceMs: (cluster) => graceOf(judge(expected, log.results, cluster), expected.doomed),
     };
     try {
       return await this.outcomeAt(await this.wait(ending, timeoutMs));
@@ -124,8 +126,8 @@ export class Follower {
       { ...context, timeoutMs },
       {
         andUntil: isOver,
-        orUntil(cluster) {
-          log.addStatus(cluster.cib);
+        orUntil: (cluster) => {
+          this.observe(cluster);
           if (givesUp(cluster)) return true;
           const isFencing = cluster.nodes.some(
             ({ name, unclean, running }) =>
@@ -138,25 +140,45 @@ export class Follower {
     );
   }
 
+  /** Takes note of a state, which may not last until the verdict. */
+  observe(cluster: Cluster): void {
+    this.log.addStatus(cluster.cib);
+    for (const node of fencedSince(this.expected.before, cluster)) this.fenced.add(node);
+  }
+
+  fencings = (): Pick<Outcome, 'fenced'> => (this.fenced.size > 0 ? { fenced: [...this.fenced] } : {});
+
+  /** A line if later commits have overwritten values of the change. */
+  overwritten({ cib }: Cluster): Promise<string[]> {
+    const { edits, version } = this.written;
+    const epoch = cib.get('epoch');
+    const find = async (): Promise<string[]> => {
+      if (!edits || !version || Number(epoch) === version.epoch) return [];
+      const lost = await overwrittenSince(this.log.client, edits, revisionOf(version));
+      return lost ? [`overwritten by ${lost.revision}: ${firstOf(lost.objects, MAX_NAMED)} (see \`crm cib log\`)`] : [];
+    };
+    if (!this.overwriting || this.overwriting.epoch !== epoch) this.overwriting = { epoch, problems: find() };
+    return this.overwriting.problems;
+  }
+
   /** The outcome, if the wait ends in this state. */
   async outcomeAt(cluster: Cluster, isTimeout = false): Promise<Outcome> {
     const { expected, log } = this;
     this.showResults();
-    log.addStatus(cluster.cib);
-    const { failures, unrelated, problems, deviations, disturbances, isOwn } = judge(expected, log.results, cluster);
+    this.observe(cluster);
+    const judgement = judge(expected, log.results, cluster);
+    const { failures, unrelated, problems, suspended, deviations, disturbances, isOwn } = judgement;
+    const overwritten = await this.overwritten(cluster);
     const isUnfinished = isTimeout || [...busyIn(cluster)].some(isOwn);
-    const hasFailed = failures.length > 0 || (!isTimeout && problems.length > 0);
-    const outages = hasFailed || isTimeout ? [] : await this.declaredOutages(cluster);
-    const success = deviations.length > 0 ? 'elsewhere' : 'as-planned';
+    const hasFailed = failures.length + overwritten.length > 0 || (!isTimeout && problems.length > 0);
+    const outages = hasFailed || isTimeout || suspended.length > 0 ? [] : this.declaredOutages(cluster);
+    const success = suspended.length > 0 ? 'unknown' : deviations.length > 0 ? 'elsewhere' : 'as-planned';
     const verdict = hasFailed || outages.length > 0 ? 'failed' : isTimeout ? 'timed-out' : success;
     // The cluster is still recovering from the failure, so its state would be outdated at once.
     const isCutShort = isUnfinished && !isTimeout && failures.length > 0;
     const earlier = new Set(recordedFailures(expected.before).map(({ key }) => key));
     const earlierFailures = recordedFailures(cluster).flatMap((each) => (earlier.has(each.key) ? resultOf(each) : []));
-    const stillDown = unmet(
-      hasFailed ? [] : earlierFailures.map(({ resource }) => ({ name: resource, asPrimary: false })),
-      cluster,
-    );
+    const stillDown = unmet(hasFailed ? [] : earlierFailures.map(({ resource }) => toRun(resource)), cluster);
     return {
       ...this.summary(verdict),
       ...(outages.length > 0 && { outages: outages.map(({ name }) => name), undo: undefined }),
@@ -168,6 +190,8 @@ export class Follower {
       }),
       failures: await this.quoted(failures),
       problems: [
+        ...overwritten,
+        ...shortened(suspended.map((name) => `${name} became unmanaged before its planned action`)),
         ...(isCutShort ? ['the cluster is still reacting to this failure'] : problems),
         ...outageLines([...outages, ...stillDown]).map((line) => `still ${line}`),
         ...(isTimeout ? awaitedLines(cluster) : []),
@@ -182,15 +206,13 @@ export class Follower {
   }
 
   /** The resources that the command's files want running, and that are down or have lost their primary. */
-  private async declaredOutages(cluster: Cluster): Promise<Need[]> {
+  private declaredOutages(cluster: Cluster): Need[] {
     const { declared = [] } = this.written;
-    if (declared.length === 0) return [];
-    const down = await withoutHeld(cluster, downAmong(cluster, declared));
     const unpromoted = recordedFailures(cluster)
       .filter(({ action, resource }) => action === 'promote' && declared.includes(resource))
       .map(({ resource }) => resource);
-    const needs = [...new Set([...down, ...unpromoted])].map((name) => ({ name, asPrimary: !down.includes(name) }));
-    return unmet(needs, cluster);
+    const needs = declared.map((name) => ({ name, asPrimary: unpromoted.includes(name) }));
+    return unmet(needs, cluster, isExempt);
   }
 
   private unknownOutcome({ message }: CibError): Outcome {
@@ -210,10 +232,10 @@ export class Follower {
     };
   }
 
-  private summary(verdict: Outcome['verdict']): Pick<Outcome, 'verdict' | 'revision' | 'actions' | 'undo'> {
+  private summary(verdict: Outcome['verdict']): Pick<Outcome, 'verdict' | 'revision' | 'actions' | 'undo' | 'fenced'> {
     const { revision } = this;
     const undo = revision && verdict !== 'as-planned' && verdict !== 'elsewhere' && `crm cib undo ${revision}`;
-    return { verdict, revision, actions: [...this.actions], ...(undo && { undo }) };
+    return { verdict, revision, actions: [...this.actions], ...this.fencings(), ...(undo && { undo }) };
   }
 
   private async quoted(failures: readonly OperationRecord[]): Promise<Failure[]> {
@@ -251,8 +273,11 @@ export class Follower {
   }
 }
 
-function graceOf({ failures, unrelated, outages, deviations, disturbances }: Judgement): number {
-  if (failures.length > 0) return 0;
+function graceOf(
+  { failures, unrelated, outages, deviations, disturbances }: Judgement,
+  doomed: ReadonlySet<string>,
+): number {
+  if (failures.length > 0 || outages.some(({ name }) => doomed.has(name))) return 0;
   if (outages.length > 0) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
   return deviations.length > 0 && disturbances.length === 0 ? REACTION_GRACE_MS : 0;
 }

@@ -3,14 +3,17 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isRemote } from '../../cib/cluster/model/node.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { operationWaits } from '../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../cib/cluster/waits/wait.js';
 import { equal } from '../../cib/xml/element.js';
-import { type Goal, missedGoal, placementOf, servingNodes, startDeferredBy } from '../editing/live.js';
+import { type Goal, missedGoal, placementOf, servingNodes } from '../editing/live.js';
+import { startDeferredBy } from '../services/wanted.js';
 import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
-import { shortened } from './outcome.js';
-import { deviationsFrom, type Need, needsOfPlan, needsOfState, outageLines, placesIn, unmet } from './placement.js';
+import { outageLines, unmet } from './outages.js';
+import { fencedText, shortened } from './outcome.js';
+import { deviationsFrom, fencedSince, type Need, needsOfPlan, placesIn } from './placement.js';
 import { type OperationRecord, recordedFailures } from './records.js';
 
 export interface Attribution {
@@ -24,17 +27,19 @@ export interface Attribution {
 export interface Judgement extends Attribution {
   readonly unrelated: readonly OperationRecord[];
   readonly outages: readonly Need[];
+  /** The primitives whose planned action had not run when the cluster stopped managing them. */
+  readonly suspended: readonly string[];
   readonly problems: readonly string[];
   readonly deviations: readonly string[];
 }
 
 const RECONFIGURED = 'the configuration was changed again meanwhile (see `crm cib log`)';
 
-function disturbancesOf({ before, cib, epoch }: Expectation, cluster: Cluster): string[] {
+function disturbancesOf({ before, after, epoch }: Expectation, cluster: Cluster): string[] {
   const [then, now] = [before, cluster].map(({ nodes }) =>
     nodes.filter((node) => !isRemote(node) && isReachable(node)).map(({ name }) => name),
   ) as [string[], string[]];
-  const written = cib.child('configuration');
+  const written = after.cib.child('configuration');
   const current = cluster.cib.child('configuration');
   const isAsWritten = Number(cluster.cib.get('epoch')) <= epoch && written && current && equal(written, current);
   // On Pacemaker, a cleanup sets this property.
@@ -45,11 +50,13 @@ function disturbancesOf({ before, cib, epoch }: Expectation, cluster: Cluster): 
       ?.elements('node_state')
       .find((state) => state.get('uname') === name)
       ?.get('boot-id');
+  const fenced = fencedSince(before, cluster);
   const hasLeft = (name: string): boolean => !now.includes(name) || bootOf(before, name) !== bootOf(cluster, name);
   return [
     ...(isAsWritten || isCleanup ? [] : [RECONFIGURED]),
+    ...fenced.map(fencedText),
     ...then
-      .filter(hasLeft)
+      .filter((name) => hasLeft(name) && !fenced.includes(name))
       .map((name) => `${name} was fenced or left the cluster meanwhile (see \`crm history node ${name}\`)`),
     ...now.filter((name) => !then.includes(name)).map((name) => `${name} joined the cluster meanwhile`),
   ];
@@ -84,13 +91,15 @@ export function attribute(expected: Expectation, results: readonly OperationReco
 }
 
 export function judge(expected: Expectation, results: readonly OperationRecord[], cluster: Cluster): Judgement {
-  const { before, impact, goals, busy } = expected;
+  const { impact, goals, busy, ran, mayStop } = expected;
   const attribution = attribute(expected, results, cluster);
   const { isOwn, disturbances } = attribution;
   const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
   const isUnplanned = (name: string): boolean => isOwn(name) && !planned.has(name) && !busy.has(name);
-  const kept = needsOfState(placesIn(before)).filter(({ name }) => isUnplanned(name));
-  const outages = unmet([...(impact ? needsOfPlan(impact).filter(({ name }) => isOwn(name)) : []), ...kept], cluster);
+  const kept = ran.filter(({ name }) => isUnplanned(name));
+  const promised = [...(impact ? needsOfPlan(impact).filter(({ name }) => isOwn(name)) : []), ...kept];
+  const stopped = ran.filter(({ name }) => isOwn(name) && planned.has(name));
+  const outages = [...unmet(promised, cluster), ...unmet(stopped, cluster, mayStop)];
   const down = new Set(outages.map(({ name }) => name));
   const counted = new Set(attribution.failures);
   for (const each of results) if (each.isMasked && down.has(each.resource)) counted.add(each);
@@ -106,6 +115,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
     failures: [...counted],
     unrelated: results.filter((each) => each.failed && !each.isMasked && !counted.has(each)),
     outages,
+    suspended: suspendedIn(expected, results, cluster).filter(isOwn),
     problems: [...outageLines(outages), ...shortened(texts(true))],
     deviations: [
       ...(deviations.length > 0 ? deviations : texts(false)),
@@ -114,16 +124,24 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   };
 }
 
+function suspendedIn({ impact }: Expectation, results: readonly OperationRecord[], cluster: Cluster): string[] {
+  const unmanaged = new Set(primitivesOf(cluster).flatMap(({ id, managed }) => (managed ? [] : withoutInstance(id))));
+  const done = new Set(results.flatMap((each) => (/^(?:stop|monitor|probe)$/.test(each.action) ? [] : each.resource)));
+  const due = impact ? needsOfPlan(impact).map(({ name }) => name) : [];
+  return [...new Set(due.filter((name) => unmanaged.has(name) && !done.has(name)))];
+}
+
 function missOf(
   goal: Goal,
   cluster: Cluster,
   disturbances: readonly string[],
 ): { text: string; isFailure: boolean } | undefined {
   const problem = missedGoal(cluster, goal);
-  if (problem === undefined) return undefined;
+  const runsElsewhere = 'before' in goal && servingNodes(placementOf(cluster, goal.id)).length > 0;
+  // A ban from the last node asks for the stop.
+  if (problem === undefined || (goal.kind === 'ban' && !runsElsewhere)) return undefined;
   const reasons = goal.kind === 'start' ? startDeferredBy(cluster, goal.id) : [];
   if (reasons.length > 0) return { text: `${problem} yet: ${reasons.join('; ')}`, isFailure: false };
-  const runsElsewhere = 'before' in goal && servingNodes(placementOf(cluster, goal.id)).length > 0;
   return {
     text: 'id' in goal ? `${problem} (see \`crm resource why ${goal.id}\`)` : problem,
     isFailure: !runsElsewhere && !disturbances.includes(RECONFIGURED),

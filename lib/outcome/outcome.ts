@@ -40,6 +40,8 @@ export interface Outcome {
   readonly found?: readonly string[] | undefined;
   /** Present if the change itself has worked, but the files want these resources running. */
   readonly outages?: readonly string[] | undefined;
+  /** The nodes that were fenced meanwhile. */
+  readonly fenced?: readonly string[] | undefined;
   readonly earlierFailures: readonly ActionResult[];
   readonly unrelatedFailures: readonly ActionResult[];
   /** The command that undoes a change that has failed. */
@@ -59,6 +61,8 @@ export interface TrialEnd {
   /** The actions of the recovery. */
   readonly actions?: readonly ActionResult[];
   readonly cleaned?: readonly ActionResult[];
+  /** The nodes that were fenced since the change. */
+  readonly fenced?: readonly string[] | undefined;
   readonly problems: readonly string[];
 }
 
@@ -73,6 +77,8 @@ export const MAX_NAMED = 8;
 
 export const shortened = (lines: readonly string[]): readonly string[] =>
   lines.length > MAX_NAMED ? [...lines.slice(0, MAX_NAMED), `and ${lines.length - MAX_NAMED} more`] : lines;
+
+export const fencedText = (node: string): string => `${node} was fenced meanwhile (see \`crm history node ${node}\`)`;
 
 export function actionText({ action, resource, node, failed, result, took }: ActionResult): string {
   const end = failed ? `FAILED: ${result}` : 'ok';
@@ -115,13 +121,15 @@ const HEADINGS: Readonly<Record<Outcome['verdict'], string>> = {
 /** A heading, and indented details. */
 export function verdictLines(outcome: Outcome): string[] {
   const { failures, problems, deviations, earlierFailures, unrelatedFailures, undo } = outcome;
+  const fenced = outcome.fenced?.map(fencedText) ?? [];
   const named = (label: string, results: readonly ActionResult[]): string[] =>
     results.length > 0 ? [`${label} (not counted): ${operationsText(results)}`] : [];
   const details = [
     ...shortened(outcome.found ?? []),
     ...failureLines(failures),
     ...problems,
-    ...shortened(deviations),
+    ...fenced,
+    ...shortened(deviations.filter((line) => !fenced.includes(line))),
     ...named('failed before the change', earlierFailures),
     ...named('failed meanwhile', unrelatedFailures),
     ...(undo ? [`to undo the change: ${undo}`] : []),
@@ -129,20 +137,20 @@ export function verdictLines(outcome: Outcome): string[] {
   return [headingOf(outcome), ...details.map(indented)];
 }
 
-function headingOf({ verdict, revision, actions, outages, found }: Outcome): string {
+function headingOf({ verdict, revision, actions, outages, found, fenced }: Outcome): string {
   const subject = revision ? `Change ${revision}` : 'The change';
   if (found?.length && hasWorked({ verdict })) return 'The probes found another state than the cluster had recorded.';
   if (found && verdict === 'as-planned' && actions.every(({ action }) => action === 'monitor'))
     return 'The probes found no change.';
   if (outages)
     return `${revision ? `${subject} has worked` : 'Nothing was changed'}, but not all resources of the files are running.`;
-  const isEmpty = verdict === 'as-planned' && !revision && actions.length === 0;
+  const isEmpty = verdict === 'as-planned' && !revision && actions.length === 0 && !fenced;
   return isEmpty ? 'Nothing was left to do.' : `${subject} ${HEADINGS[verdict]}.`;
 }
 
 const indented = (line: string): string => `  ${line}`;
 
-export function trialLines({ state, recovered, kept = [], cleaned = [], problems }: TrialEnd): string[] {
+export function trialLines({ state, recovered, kept = [], cleaned = [], fenced = [], problems }: TrialEnd): string[] {
   const recovery = `, ${recovered ? 'and the cluster has' : 'but the cluster has not'} recovered`;
   const heading = {
     confirmed: 'The change is confirmed.',
@@ -151,6 +159,7 @@ export function trialLines({ state, recovered, kept = [], cleaned = [], problems
     'rolled-back': `The change was ${kept.length > 0 ? 'partly ' : ''}rolled back${recovered === undefined ? '' : recovery}.`,
   }[state];
   const details = [
+    ...fenced.map(fencedText),
     ...kept.map((part) => `kept because of a later change: ${part}`),
     ...(cleaned.length > 0 ? [`cleaned up: ${operationsText(cleaned)}`] : []),
     ...problems,

@@ -3,11 +3,10 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { type Instance, instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
-import { isDisabled } from '../../cib/cluster/target-role.js';
-import { firstOf, groupBy } from '../../cib/order/lists.js';
+import { BOOT, FENCED_BOOT } from '../../cib/document/boots.js';
+import { groupBy } from '../../cib/order/lists.js';
 import type { Effect, Impact } from '../editing/impact.js';
-import { instancesNamed, startDeferredBy } from '../editing/live.js';
-import { MAX_NAMED } from './outcome.js';
+import { instancesNamed } from '../editing/live.js';
 import type { OperationRecord } from './records.js';
 
 /** The instances that are in service, by configured id. */
@@ -18,7 +17,7 @@ export const placesIn = (cluster: Cluster): Places =>
     withoutInstance(primitive.id),
   );
 
-const nodesOf = (places: Places, name: string, asPrimary: boolean): string[] =>
+export const nodesOf = (places: Places, name: string, asPrimary: boolean): string[] =>
   (places.get(name) ?? []).filter(({ isPromoted }) => isPromoted || !asPrimary).map(({ place }) => place.name);
 
 /** A resource has to run on some node, or to have a primary. */
@@ -38,36 +37,6 @@ export const needsOfPlan = ({ effects }: Impact): Need[] =>
 
 export const needsOfState = (places: Places): Need[] =>
   [...places].map(([name, instances]) => ({ name, asPrimary: instances.some(({ isPromoted }) => isPromoted) }));
-
-export function isStoppedOnPurpose(cluster: Cluster, name: string): boolean {
-  const [resource] = instancesNamed(cluster, name);
-  return !resource || resource.removed || isDisabled(resource) || startDeferredBy(cluster, name).length > 0;
-}
-
-/** The needs that are not met, unless somebody has stopped or deleted the resource, or what it depends on. */
-export function unmet(needs: readonly Need[], cluster: Cluster): Need[] {
-  const places = placesIn(cluster);
-  return needs
-    .filter(({ name, asPrimary }) => nodesOf(places, name, asPrimary).length === 0)
-    .filter(({ name }) => !isStoppedOnPurpose(cluster, name))
-    .map(({ name }) => ({ name, asPrimary: places.has(name), blockedOn: blockedNodes(cluster, name) }));
-}
-
-const blockedNodes = (cluster: Cluster, name: string): string[] =>
-  instancesNamed(cluster, name)
-    .flatMap(instancesWithin)
-    .flatMap(({ primitive, place }) => (primitive.blocked ? place.name : []));
-
-function stateText({ asPrimary, blockedOn = [] }: Need): string {
-  if (blockedOn.length > 0) return `blocked on ${blockedOn.join(', ')}, and may still run`;
-  return asPrimary ? 'not promoted' : 'not running';
-}
-
-export const outageLines = (needs: readonly Need[]): string[] =>
-  [...groupBy(needs, stateText)].map(([state, same]) => {
-    const names = [...new Set(same.map(({ name }) => name))];
-    return `${state}: ${firstOf(names, MAX_NAMED)} (see \`crm resource why ${names[0]}\`)`;
-  });
 
 /** A line for each planned action that has ended differently. */
 export function deviationsFrom(
@@ -115,4 +84,13 @@ export function foundByProbes(before: Cluster, results: readonly OperationRecord
       ? `${historyId} was found ${found} on ${node} (recorded as ${recorded})`
       : [];
   });
+}
+
+/** The nodes whose fencing the DC has recorded since an earlier state. Pacemaker records only that of remote nodes. */
+export function fencedSince(before: Cluster, cluster: Cluster): string[] {
+  const lastFencing = ({ cib }: Cluster, id: string): string | undefined =>
+    cib.child('status')?.child(FENCED_BOOT, id)?.get(BOOT) ??
+    cib.child('status')?.child('node_state', id)?.get('node_fenced');
+  const isNew = (id: string): boolean => ![undefined, '0', lastFencing(before, id)].includes(lastFencing(cluster, id));
+  return cluster.nodes.flatMap(({ id, name }) => (isNew(id) ? name : []));
 }

@@ -10,8 +10,9 @@ import { withClient } from '../clients/with-client.js';
 import { awaitedLines, WaitTimeout } from '../editing/live.js';
 import { isSpontaneous, loopingIn } from './expectation.js';
 import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS, repeats } from './follower.js';
+import { outageLines, toRun, unmet } from './outages.js';
 import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
-import { type Need, needsOfState, outageLines, placesIn, relocations, unmet } from './placement.js';
+import { type Need, needsOfState, placesIn, relocations } from './placement.js';
 import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 
 /** After any other failure, the state of the service is for an operator to judge. */
@@ -43,7 +44,7 @@ export async function followRecovery(
       .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
   const needs = needsOfState(placesIn(expected.before));
-  if (kept.length > 0) needs.push(...outcome.failures.map(({ resource }) => ({ name: resource, asPrimary: false })));
+  if (kept.length > 0) needs.push(...outcome.failures.map(({ resource }) => toRun(resource)));
   const outagesIn = (cluster: Cluster, isAffected = affected()): Need[] =>
     unmet(needs, cluster).filter(({ name }) => isAffected(name));
   const wait = (graceMs: (cluster: Cluster) => number): Promise<Cluster> =>
@@ -84,6 +85,7 @@ export async function followRecovery(
     recovered: problems.length === 0 && !repeats(again),
     actions: follower.actions.slice(outcome.actions.length),
     cleaned: cleaned.map(resultOf),
+    ...follower.fencings(),
     problems: [...remarks, ...problems],
   };
 }
@@ -92,8 +94,7 @@ export async function followRecovery(
 function withFailing(outages: readonly Need[], failures: readonly OperationRecord[], cluster: Cluster): Need[] {
   const names = new Set(failures.map(({ resource }) => resource));
   for (const { name } of outages) names.delete(name);
-  const needs = [...names].map((name) => ({ name, asPrimary: false }));
-  return [...outages, ...unmet(needs, cluster)];
+  return [...outages, ...unmet([...names].map(toRun), cluster)];
 }
 
 /** How a recovered cluster differs from the one before the change. */

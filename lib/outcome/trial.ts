@@ -1,21 +1,27 @@
 /** Ends a trial commit by its outcome: confirms it, or rolls it back. */
 
 import { booleanValue, isTrue } from '../../cib/options/boolean.js';
+import { firstOf } from '../../cib/order/lists.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { clusterOptions, configuredPrimitives, nodeAttributes, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../clients/cib/client.js';
+import { queryCib } from '../clients/cib/find.js';
 import { confirmTrial, pendingTrial } from '../clients/cib/trial.js';
-import type { Impact } from '../editing/impact.js';
+import { type Impact, scheduleConfigured, withStatus } from '../editing/impact.js';
 import { failedRollbacks, revisionOf } from '../editing/journal.js';
 import { waitUntil } from '../editing/live.js';
 import { wasRolledBack } from '../editing/shadow.js';
 import type { Edits } from '../editing/workspace.js';
+import { causeLines, causesOf } from '../services/causes.js';
 import { deadlinesOf } from './deadlines.js';
 import type { Follower } from './follower.js';
-import { hasWorked, type Outcome, operationsText, type TrialEnd } from './outcome.js';
+import { plannedOutages } from './outages.js';
+import { hasWorked, MAX_NAMED, type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
 import { followRecovery } from './recovery.js';
 import { type Rollback, rollBack } from './rollback.js';
-import { type Checks, verdictOf } from './verdict.js';
+import type { Checks } from './soak.js';
+import { verdictOf } from './verdict.js';
 
 /** The trial has ended, or another process has claimed it. */
 const TAKEN: ReadonlySet<CibError['code']> = new Set(['ENXIO', 'ETIME', 'EALREADY'] as const);
@@ -28,6 +34,24 @@ export function whyNoTrial({ base, cib, hasStatus }: Edits, impact: Impact | und
   const earlier = suspensionsIn(base);
   const isResumed = [...suspensionsIn(cib)].some(([subject, isSuspended]) => !isSuspended && earlier.get(subject));
   return isResumed ? 'it lets the cluster manage resources again, so its rollback could leave them stopped' : undefined;
+}
+
+/** @throws CibError `EINVAL` if the plan leaves an enabled resource down, so that the trial would only cause an outage */
+export async function refusePlannedOutage(
+  { base, cib }: Edits,
+  impact: Impact,
+  client: CibClient,
+  now: number,
+): Promise<void> {
+  if (!impact.effects.some(({ staysDown }) => staysDown)) return;
+  const status = (await queryCib(client)).child('status');
+  const before = await scheduleConfigured(withStatus(base, status), now);
+  const after = await scheduleConfigured(withStatus(cib, status), now);
+  const names = plannedOutages(before, after, impact).map(({ name }) => name);
+  if (names.length === 0) return;
+  const causes = shortened(causeLines(names.slice(0, MAX_NAMED).flatMap((name) => causesOf(after, name))));
+  const outage = `would leave ${firstOf(names, MAX_NAMED)} down; nothing was changed`;
+  throw new CibError('EINVAL', `--rollback-on-failure refuses a change that ${outage}`, {}, [...causes]);
 }
 
 /** For the cluster, each node and each primitive, whether a setting keeps the cluster from acting. */

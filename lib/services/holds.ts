@@ -63,8 +63,11 @@ function locationHolds(location: Location): string[] {
   return [...bans, ...targets.map(({ node }) => holdText('move', node.name))];
 }
 
-/** @param resources one resource, or all its instances in a clone */
-export function holdsOn(resources: readonly Resource[]): string[] {
+/**
+ * @param resources one resource, or all its instances in a clone
+ * @param needs those of its account
+ */
+export function holdsOn(resources: readonly Resource[], needs: readonly string[] = []): string[] {
   const family = familyOf(resources);
   const primitives = family.filter(isPrimitive).filter(({ removed }) => !removed);
   const holds = (Object.keys(HOLDS) as SettingHold[]).flatMap((kind) => {
@@ -77,7 +80,7 @@ export function holdsOn(resources: readonly Resource[]): string[] {
     holds.push(...locations.flatMap(locationHolds));
     for (const { ticket } of tickets) if (!ticket.granted || ticket.standby) holds.push(holdText('ticket', ticket.id));
   }
-  return [...new Set(holds)];
+  return [...needs.map((id) => holdText('needs', id)), ...new Set(holds)];
 }
 
 /** Whether a healthy service has a hold that somebody should end. A routine ban is part of its design. */

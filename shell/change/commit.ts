@@ -36,13 +36,16 @@ export async function commitObserved(
 }
 
 /** Adds to a reviewer what the trial and the verdict need. A dry run applies the safeguards at its end. */
-function observing(session: Session, { backend }: CibClient, reviewer: Reviewer): Reviewer {
+function observing(session: Session, client: CibClient, reviewer: Reviewer): Reviewer {
+  const { backend } = client;
   const { change, options, previews } = session;
   const isTrial = options.rollbackOnFailure && !previews && isGuarded(session, backend === 'shadow');
   const plannedTrial: Reviewer['planned'] = async (impact, edits) => {
-    const reason = (await import('../../lib/outcome/trial.js')).whyNoTrial(edits, impact);
+    const { refusePlannedOutage, whyNoTrial } = await import('../../lib/outcome/trial.js');
+    const reason = whyNoTrial(edits, impact);
     const refusal = `--rollback-on-failure cannot cover this change: ${reason}; nothing was changed (use --follow)`;
     if (reason) throw new CibError('ENOTSUP', refusal);
+    if (impact) await refusePlannedOutage(edits, impact, client, session.now().getTime());
     return reviewer.planned?.(impact, edits);
   };
   // A line that commits twice is judged by its first plan.

@@ -3,7 +3,7 @@
 import type { Follower, FollowerContext } from '../../lib/outcome/follower.js';
 import { isSuccess, type Outcome } from '../../lib/outcome/outcome.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
-import type { Checks } from '../../lib/outcome/verdict.js';
+import type { Checks } from '../../lib/outcome/soak.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';

@@ -31,6 +31,7 @@ export const OUTCOME_OUTPUT: Shape = object(
     outages: maybe(
       list('resource', text(), 'If the change itself has worked: what `apply` wants running, and is down'),
     ),
+    fenced: maybe(list('node', text(), 'The nodes that were fenced meanwhile')),
     earlierFailures: actions('Not counted'),
     unrelatedFailures: actions('Not counted'),
     undo: maybe(text('The command that undoes a change that has failed')),
@@ -41,6 +42,7 @@ export const OUTCOME_OUTPUT: Shape = object(
         actions: maybe(actions('Those of the recovery')),
         kept: maybe(list('part', text(), 'What later changes have kept in place')),
         cleaned: maybe(actions('The failures that were cleaned up')),
+        fenced: maybe(list('node', text(), 'The nodes that were fenced since the change')),
         problems: list('problem', text()),
       }),
     ),

@@ -5,7 +5,6 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, isGuest, printableId, within } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../cib/cluster/model/role.js';
-import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { promotedOf } from '../../cib/cluster/placement/services.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { groupBy } from '../../cib/order/lists.js';
@@ -15,12 +14,12 @@ import { attributeTest, levelsIn } from '../../lib/fencing/configuration.js';
 import { Topology, targetText } from '../../lib/fencing/topology.js';
 import { dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
+import { accountOf, nodeNames, primitivesIn } from '../../lib/services/account.js';
 import { familyOf, holdsOn } from '../../lib/services/holds.js';
-import { needsIn } from '../../lib/services/needs.js';
 import { agentText } from '../../lib/status/primitive.js';
 import type { Row } from '../../lib/status/rows/columns.js';
 import { failureRows, INTERNAL_ATTRIBUTE, nodeState } from '../../lib/status/rows/rows.js';
-import { conditionOf, nodeNames, primitivesIn, serviceRows, serviceState } from '../../lib/status/rows/services.js';
+import { serviceRows } from '../../lib/status/rows/services.js';
 import type { ValueOf } from '../answer/shape.js';
 import { nodeSettings, resourceSettings, withOverrides } from './settings.js';
 import type { DESCRIPTION } from './shape.js';
@@ -101,12 +100,10 @@ function relationsOf(
 function describeResource(view: ResourceView, { present, ruled, secret }: Sources): Description {
   const { id, kind, parent } = view;
   const parts = partsOf(present, view);
-  const primitivesOf = (part: string) => primitivesIn(parts.get(part) ?? []);
-  const primitives = primitivesOf(id);
-  const instances = primitives.flatMap(instancesWithin);
+  const primitives = primitivesIn(parts.get(id) ?? []);
+  const { state, instances, needs } = accountOf(parts.get(id) ?? []);
   const ruledCopies = partsOf(ruled, view).get(id) ?? [];
   const place = ruled.nodesById.get(instances[0]?.place.id ?? '');
-  const { state, needs } = conditionOf(parts.get(id) ?? [], needsIn(present));
   const description = view.element.get('description');
   return {
     id,
@@ -117,11 +114,11 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
     state,
     nodes: nodeNames(instances),
     promoted: nodeNames(promotedOf(instances)),
-    holds: [...needs, ...holdsOn(ruledCopies)],
+    holds: holdsOn(ruledCopies, needs),
     members: view
       .within()
       .filter((each) => each.isPrimitive && each.id !== id)
-      .map((each) => ({ id: each.id, state: serviceState(primitivesOf(each.id)) })),
+      .map((each) => ({ id: each.id, state: accountOf(parts.get(each.id) ?? []).state })),
     tags: tagsOf(present, [id, parent?.id, view.top.id]),
     settings: withOverrides(
       resourceSettings(view, { now: ruled.run.now, nodeAttributes: place?.attributes, secret }),
@@ -152,15 +149,15 @@ export function describeMembers(id: string, kind: string, ids: readonly string[]
   const members = ids.map((member) => {
     const view = viewsById.get(member);
     const node = cluster.nodesById.get(member);
-    const primitives = primitivesIn((view && partsOf(cluster, view).get(member)) ?? []);
-    return { id: member, primitives, state: view ? serviceState(primitives) : node ? nodeState(node) : 'configured' };
+    const copies = (view && partsOf(cluster, view).get(member)) ?? [];
+    return { id: member, copies, state: view ? accountOf(copies).state : node ? nodeState(node) : 'configured' };
   });
-  const primitives = members.flatMap((each) => each.primitives);
-  const instances = primitives.flatMap(instancesWithin);
+  const primitives = primitivesIn(members.flatMap(({ copies }) => copies));
+  const { state, instances } = accountOf(primitives);
   return {
     id,
     kind,
-    state: primitives.length > 0 ? serviceState(primitives) : 'configured',
+    state: primitives.length > 0 ? state : 'configured',
     nodes: nodeNames(instances),
     promoted: nodeNames(promotedOf(instances)),
     holds: [],

@@ -292,8 +292,8 @@ export interface Results {
   }> | Array<{
     /** The top-level resource */
     id: string;
-    /** down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured */
-    state: 'failed' | 'unreachable' | 'down' | 'degraded' | 'changing' | 'stopped' | 'running';
+    /** unknown: this partition has no quorum, and it may run in another; down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured */
+    state: 'failed' | 'unreachable' | 'unknown' | 'down' | 'degraded' | 'changing' | 'stopped' | 'running';
     /** Where it is active, separated by commas */
     nodes: string | null;
     /** Where it is promoted */
@@ -3011,6 +3011,10 @@ export interface Results {
     kind: 'primitive' | 'group' | 'clone' | 'bundle';
     /** The requested node */
     node?: string;
+    /** As in `get services` */
+    state: 'failed' | 'unreachable' | 'unknown' | 'down' | 'degraded' | 'changing' | 'stopped' | 'running';
+    /** If the state is unknown: where it may be running */
+    unseen?: Array<string>;
     /** Whether it will run on the requested node, or on any node if none was given */
     runs: boolean;
     /** Why it will not run, the root cause first */
@@ -3139,6 +3143,10 @@ export interface Results {
     kind: 'primitive' | 'group' | 'clone' | 'bundle';
     /** The requested node */
     node?: string;
+    /** As in `get services` */
+    state: 'failed' | 'unreachable' | 'unknown' | 'down' | 'degraded' | 'changing' | 'stopped' | 'running';
+    /** If the state is unknown: where it may be running */
+    unseen?: Array<string>;
     /** Whether it will run on the requested node, or on any node if none was given */
     runs: boolean;
     /** Why it will not run, the root cause first */

@@ -112,8 +112,8 @@ export interface Rows {
   services: {
     /** The top-level resource */
     id: string;
-    /** down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured */
-    state: 'failed' | 'unreachable' | 'down' | 'degraded' | 'changing' | 'stopped' | 'running';
+    /** unknown: this partition has no quorum, and it may run in another; down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured */
+    state: 'failed' | 'unreachable' | 'unknown' | 'down' | 'degraded' | 'changing' | 'stopped' | 'running';
     /** Where it is active, separated by commas */
     nodes: string | null;
     /** Where it is promoted */
@@ -222,6 +222,8 @@ export interface Outcome {
   found?: Array<string>;
   /** If the change itself has worked: what `apply` wants running, and is down */
   outages?: Array<string>;
+  /** The nodes that were fenced meanwhile */
+  fenced?: Array<string>;
   /** Not counted */
   earlierFailures: Array<ActionResult>;
   /** Not counted */
@@ -239,6 +241,8 @@ export interface Outcome {
     kept?: Array<string>;
     /** The failures that were cleaned up */
     cleaned?: Array<ActionResult>;
+    /** The nodes that were fenced since the change */
+    fenced?: Array<string>;
     problems: Array<string>;
   };
 }

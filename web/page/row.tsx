@@ -85,7 +85,7 @@ const MEMBER_STATES: Readonly<Record<ResourceView['state'], Condition>> = {
   running: { text: 'running', level: 'good' },
   busy: { text: 'changing', level: 'busy' },
   failed: { text: 'failed', level: 'critical' },
-  unknown: { text: 'unreachable', level: 'critical' },
+  unknown: { text: 'unknown', level: 'critical' },
   stopped: { text: 'not running', level: 'warning' },
   off: { text: 'stopped', level: 'off' },
 };

@@ -14,6 +14,7 @@ import { clusterOptions, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
+import { nodesOutOfSight } from '../../lib/services/account.js';
 import { connectivityText, shownAttributes } from '../../lib/status/attributes.js';
 import { shownFailures } from '../../lib/status/failures.js';
 import { fencingText, laterSuccess } from '../../lib/status/fencing-history.js';
@@ -58,8 +59,15 @@ export function viewOf(
     ({ state, action, time = 0 }) =>
       state === 'success' && action !== 'on' && time > Math.max(idleAt, cluster.run.now - RECOVERY_MS),
   );
+  const unseen = nodesOutOfSight(cluster);
   return {
-    summary: [{ ...summaryOf(cluster, secret), fenced: [...new Set(fenced.map(({ target }) => target))] }],
+    summary: [
+      {
+        ...summaryOf(cluster, secret),
+        ...(unseen.length > 0 && { unseen }),
+        fenced: [...new Set(fenced.map(({ target }) => target))],
+      },
+    ],
     nodes: cluster.nodes
       .map((node) => nodeView(cluster, node, secret))
       .sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),

@@ -91,7 +91,7 @@ const isBrokenByFailure = (service: ServiceView): boolean =>
 
 const lostText = (nodes: readonly string[]): string => `${nodes.join(', ')} ${nodes.length > 1 ? 'were' : 'was'} lost`;
 
-const OUTAGES = ['down', 'failed', 'unreachable', 'degraded'];
+const OUTAGES = ['down', 'failed', 'unreachable', 'degraded', 'unknown'];
 
 /** A service that needs another one comes after it. */
 function outageText(services: readonly ServiceView[]): string {
@@ -99,10 +99,12 @@ function outageText(services: readonly ServiceView[]): string {
   return OUTAGES.map((word) => ({ word, all: services.filter(({ state }) => state === word) }))
     .filter(({ all }) => all.length > 0)
     .sort((a, b) => Number(a.all.every(isDependent)) - Number(b.all.every(isDependent)))
-    .map(
-      ({ word, all }) =>
-        `${namesOf(all.sort((a, b) => isDependent(a) - isDependent(b)))} ${all.length > 1 ? 'are' : 'is'} ${word}`,
-    )
+    .map(({ word, all }) => {
+      const names = namesOf(all.sort((a, b) => isDependent(a) - isDependent(b)));
+      return word === 'unknown'
+        ? `the state of ${names} is unknown`
+        : `${names} ${all.length > 1 ? 'are' : 'is'} ${word}`;
+    })
     .join('; ');
 }
 

@@ -19,8 +19,10 @@ const LEVELS = ['critical', 'warning', 'notice'] as const;
 
 /** The problems of the cluster and its nodes, the most severe first. */
 export function problemsOf(view: ClusterView): Problem[] {
-  const waits = view.summary[0]?.waits ?? [];
-  const nodes = view.nodes.filter(({ id, state }) => state !== 'pending' || !waits.some(({ node }) => node === id));
+  const { waits = [], unseen = [] } = view.summary[0] ?? {};
+  const nodes = view.nodes
+    .filter(({ id }) => !unseen.includes(id))
+    .filter(({ id, state }) => state !== 'pending' || !waits.some(({ node }) => node === id));
   const found = [
     ...clusterProblems(view),
     ...nodes.flatMap(nodeProblems),
@@ -48,7 +50,12 @@ const waitProblem = ({ kind, ...wait }: WaitView): Problem => ({
 function* clusterProblems({ summary, fencing, nodes }: ClusterView): IterableIterator<Problem> {
   const [cluster] = summary;
   if (!cluster) return;
-  if (!cluster.quorum) yield { level: 'critical', text: 'No quorum: resources are not started in this partition' };
+  const partition = nodes.flatMap(({ id, kind }) => (kind === 'cluster' && !cluster.unseen?.includes(id) ? id : []));
+  if (cluster.unseen) {
+    const text = `No quorum: ${partition.join(', ') || 'this node'} cannot see ${cluster.unseen.join(', ')}`;
+    yield { level: 'critical', text };
+  } else if (!cluster.quorum)
+    yield { level: 'critical', text: 'No quorum: resources are not started in this partition' };
   const unclean = new Set(nodes.flatMap(({ id, state }) => (state === 'unclean' ? id : [])));
   for (const { target, state, settled, action } of fencing) {
     const verb = action === 'on' ? 'unfenced' : 'fenced';

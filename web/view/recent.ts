@@ -7,7 +7,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { operationsOn } from '../../cib/cluster/placement/instances.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
-import { primitivesIn } from '../../lib/status/rows/services.js';
+import { primitivesIn } from '../../lib/services/account.js';
 import { newestFirst } from './order.js';
 import { failureText } from './services.js';
 import type { EventView, FailureView, FencingView } from './view.js';

@@ -2,34 +2,44 @@ import { cloneOf, contentOf, instancesOf, isClone, isGroup, isPrimitive } from '
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
-import { outagesOf, placementOf } from '../../cib/cluster/placement/services.js';
-import { isDisabled } from '../../cib/cluster/target-role.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { hasReachedThreshold } from '../../lib/scheduler/assignment/criteria.js';
+import { accountOf } from '../../lib/services/account.js';
+import type { ServiceState } from '../../lib/services/states.js';
 import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';
 
 /** One row for each configured resource, however many instances it has. A cloned primitive shares its clone's row. */
-export function rowsOf(cluster: PresentCluster): ResourceView[] {
-  const { unpromoted } = outagesOf(cluster, placementOf(cluster));
-  return cluster.resources
-    .flatMap((resource) => rows([resource], 0, undefined))
-    .map((row) => (unpromoted.includes(row.child ?? row.id) ? { ...row, lacksPrimary: true } : row));
-}
+export const rowsOf = (cluster: PresentCluster): ResourceView[] =>
+  cluster.resources.flatMap((resource) => rows([resource], 0, undefined));
+
+const STATES: Readonly<Record<ServiceState, ResourceState>> = {
+  failed: 'failed',
+  unreachable: 'unknown',
+  unknown: 'unknown',
+  down: 'stopped',
+  degraded: 'running',
+  changing: 'busy',
+  stopped: 'off',
+  running: 'running',
+};
 
 /** @param instances of one configured resource */
 function rows(instances: readonly Resource[], depth: number, parent: string | undefined): ResourceView[] {
   const [first] = instances;
   if (!first) return [];
   const id = first.xml.id ?? first.id;
-  const base = { id, depth, ...(parent !== undefined && { parent }) };
+  const account = accountOf(instances);
+  const state = STATES[account.state === 'degraded' && account.down.length > 0 ? 'down' : account.state];
+  const lacksPrimary = account.unpromoted.length > 0;
+  const base = { id, depth, state, ...(parent !== undefined && { parent }), ...(lacksPrimary && { lacksPrimary }) };
   if (isPrimitive(first)) return [{ ...base, kind: first.kind, agent: agentText(first), ...conditionOf(instances) }];
   const children = partsOf(instances).flatMap((part) => rows(part, depth + 1, id));
   const [only, ...others] = children;
   // Users think of a cloned primitive as one resource.
   if (only?.agent !== undefined && others.length === 0 && isClone(first)) {
-    const { agent, state, places, flags, excluded } = only;
-    return [{ ...base, kind: first.kind, agent, child: only.id, state, places, flags, ...(excluded && { excluded }) }];
+    const { agent, places, flags, excluded } = only;
+    return [{ ...base, kind: first.kind, agent, child: only.id, places, flags, ...(excluded && { excluded }) }];
   }
   const direct = children.filter((row) => row.parent === id);
   return [
@@ -47,30 +57,17 @@ function partsOf(instances: readonly Resource[]): Resource[][] {
   return [...groupBy(parts, (each) => (each.isReplicaContainer ? 'container' : (each.xml.id ?? each.id))).values()];
 }
 
-type Condition = Pick<ResourceView, 'state' | 'places' | 'flags' | 'description' | 'excluded'>;
+type Condition = Pick<ResourceView, 'places' | 'flags' | 'description' | 'excluded'>;
 
 function conditionOf(instances: readonly Resource[]): Condition {
   const primitives = instances.filter(isPrimitive);
   const places = primitives.flatMap((each) => placesOf(each));
   const flags = [...new Set(primitives.flatMap((each) => [...flagsOf(each, undefined, {}), ...removedFlag(each)]))];
   const description = primitives[0]?.xml.get('description');
-  const isEnabled = primitives.some((each) => !isDisabled(each) && !each.removed);
-  const state: ResourceState = primitives.some((each) => each.failed || (each.blocked && each.activeNodes.length > 0))
-    ? 'failed'
-    : places.some((place) => place.state === 'busy')
-      ? 'busy'
-      : places.length > 0
-        ? places.every((place) => place.state === 'unknown')
-          ? 'unknown'
-          : 'running'
-        : isEnabled
-          ? 'stopped'
-          : 'off';
   const [first] = primitives;
   const excluded =
     first?.cluster.nodes.filter((node) => hasReachedThreshold(first, node)).map(({ name }) => name) ?? [];
   return {
-    state,
     places,
     flags,
     ...(description !== undefined && { description }),
@@ -90,12 +87,8 @@ function placesOf(resource: Resource & { kind: 'primitive' }): Place[] {
   });
 }
 
-/** The most severe first. */
-const BY_SEVERITY: readonly ResourceState[] = ['failed', 'stopped', 'unknown', 'busy', 'running', 'off'];
-
 /** The condition of a group, clone or bundle, derived from its children. */
 function summaryOf(children: readonly ResourceView[]): Condition {
-  const state = BY_SEVERITY.find((each) => children.some((row) => row.state === each)) ?? 'off';
   const all = children.flatMap(({ places }) => places);
   const nodes = groupBy(all, ({ node }) => node);
   const places = [...nodes].map(([node, found]): Place => {
@@ -107,5 +100,5 @@ function summaryOf(children: readonly ResourceView[]): Condition {
     return first as Place;
   });
   const common = children[0]?.flags.filter((flag) => children.every(({ flags }) => flags.includes(flag))) ?? [];
-  return { state, places, flags: common };
+  return { places, flags: common };
 }

@@ -1,14 +1,13 @@
 /** The rows of `crm get services`, each with the cause of its trouble. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import type { TextMask } from '../../cib/options/secret-text.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
-import { causesOf } from '../../lib/services/explain/cause.js';
-import { subjectNamed } from '../../lib/services/explain/subject.js';
+import { accountOf } from '../../lib/services/account.js';
+import { causeLines, causesOf } from '../../lib/services/causes.js';
 import { hasSubject, holdsInColumn, summarisedHolds } from '../../lib/services/hold.js';
+import { isSettled } from '../../lib/services/states.js';
 import type { Row } from '../../lib/status/rows/columns.js';
 import { rowsOf } from '../../lib/status/rows/rows.js';
-import { isSettled, primitivesIn, serviceState } from '../../lib/status/rows/services.js';
 import { newestFirst } from './order.js';
 import type { FailureView, ServiceView } from './view.js';
 
@@ -45,29 +44,22 @@ export const failureText = ({ task, resource, node, reason, result }: FailureVie
   `${task} of ${resource} failed on ${node}: ${reason ?? result}`;
 
 function causeOf(
-  { id, state, activity, promoted, holds: column }: Row<'services'>,
+  { id, activity, holds }: Row<'services'>,
   cluster: Cluster,
   failure: FailureView | undefined,
   scheduled: Cluster | undefined,
 ): string {
   const service = cluster.resourcesById.get(id);
-  if (!service) return '';
-  const holds = holdsInColumn(column);
-  if (state === 'unreachable') {
-    const lost = instancesWithin(service).filter((each) => each.state === 'unreachable');
-    return `${[...new Set(lost.map(({ node }) => node))].join(', ')} is unreachable`;
-  }
-  const isByFailure = state === 'failed' || activity === 'recovering' || hasSubject(holds, 'threshold');
+  const { state, down, unpromoted, needs, unseen } = accountOf(service ? [service] : []);
+  if (state === 'unreachable') return `${unseen.join(', ')} is unreachable`;
+  if (state === 'unknown') return `it may be running on ${unseen.join(' or ')}`;
+  const isByFailure = state === 'failed' || activity === 'recovering' || hasSubject(holdsInColumn(holds), 'threshold');
   if (failure && (isByFailure || isSettled(state))) return failureText(failure);
-  if (isSettled(state) || state === 'changing' || activity !== null) return '';
-  // The row of the dependency has the cause.
-  if (hasSubject(holds, 'needs')) return '';
-  const members = [...groupBy(primitivesIn([service]), ({ xml }) => xml.id)];
-  const down = members.flatMap(([member, copies]) => (serviceState(copies) === 'down' ? (member ?? []) : []));
-  const subject = scheduled && subjectNamed(scheduled, state === 'down' ? id : (down[0] ?? ''));
-  const causes = subject ? causesOf(subject, undefined).slice(0, MAX_CAUSES).join('; ') : '';
-  if (state === 'down') return causes;
-  if (down.length > 0) return [`${firstOf(down, 2)} stopped`, causes].filter(Boolean).join(': ');
-  if (state !== 'degraded' || hasSubject(holds, 'threshold')) return '';
-  return promoted === null ? 'no promoted instance' : 'too few promoted instances';
+  // The row of a dependency has the cause.
+  if (isSettled(state) || state === 'changing' || activity !== null || needs.length > 0) return '';
+  const causes = scheduled ? causeLines(causesOf(scheduled, state === 'down' ? id : (down[0] ?? id))) : [];
+  const lack = down.length > 0 ? `${firstOf(down, 2)} stopped` : unpromoted.length > 0 ? 'no promoted instance' : '';
+  const text = causes.slice(0, MAX_CAUSES).join('; ');
+  if (state === 'down') return text;
+  return lack ? [lack, text].filter(Boolean).join(': ') : isByFailure ? '' : 'too few promoted instances';
 }

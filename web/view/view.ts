@@ -31,6 +31,8 @@ export interface Summary extends Entry {
   /** Absent during an election. */
   readonly dc?: string;
   readonly quorum: boolean;
+  /** Without quorum: the nodes outside this partition. */
+  readonly unseen?: readonly string[];
   readonly maintenance: boolean;
   /** `stop-all-resources` is set. */
   readonly stopAll: boolean;

@@ -1,4 +1,5 @@
 import { INFINITY_SCORE } from '../../number/score.js';
+import { groupBy } from '../../order/lists.js';
 import type { Element } from '../../xml/element.js';
 import type { Node } from './node.js';
 import type { Resource } from './resource.js';
@@ -63,6 +64,7 @@ type Scores = ReadonlyMap<Node, number>;
 /** Records the origin of scores, for `RunOptions.explain`. */
 export class ScoreTrace {
   private entries: Contribution[] = [];
+  private index: ReadonlyMap<Resource, readonly Contribution[]> | undefined;
 
   add(resource: Resource, node: Node, score: number, cause: Cause, to: Contribution['to'] = 'placement'): void {
     if (score !== 0) this.entries.push({ resource, node, to, score, ...cause });
@@ -105,8 +107,9 @@ export class ScoreTrace {
     this.rewind(0, new Set([resource]));
   }
 
-  /** A resource's contributions, in order. */
-  of(resource: Resource): Contribution[] {
-    return this.entries.filter((entry) => entry.resource === resource);
+  /** A resource's contributions, in order, once the run has ended. */
+  of(resource: Resource): readonly Contribution[] {
+    this.index ??= groupBy(this.entries, (entry) => entry.resource);
+    return this.index.get(resource) ?? [];
   }
 }

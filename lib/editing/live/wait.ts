@@ -12,7 +12,7 @@ import { requestWithTimeout } from '../../command/daemon-request.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { hasActionInFlight, isSettled, pendingLines, progressText } from './pending.js';
 
-const DEFAULT_TIMEOUT_MS = 3_600_000;
+export const DEFAULT_TIMEOUT_MS = 3_600_000;
 const PROGRESS_INTERVAL_MS = 1000;
 const DC_REPLY_TIMEOUT_MS = 10_000;
 const ELECTION_TIMEOUT_MS = 20_000;

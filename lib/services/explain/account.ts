@@ -14,13 +14,8 @@ import { definitionOf, destinationOf, hostName, type Subject } from './subject.j
 
 /** Each node's score and its contributions. */
 export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccount[] {
-  const ledger = subject.resource.cluster.scoreTrace;
-  const known = new Map<Primitive, Contribution[]>();
-  const entriesOf = (primitive: Primitive): Contribution[] => {
-    const entries = known.get(primitive) ?? ledger?.of(primitive) ?? [];
-    known.set(primitive, entries);
-    return entries;
-  };
+  const entriesOf = (primitive: Primitive): readonly Contribution[] =>
+    primitive.cluster.scoreTrace?.of(primitive) ?? [];
   const unplaced = subject.primitives.filter((each) => groupOf(each) === subject.resource && !each.assigned);
   return nodes.flatMap((node) => {
     const first = representative(subject, node);
@@ -93,23 +88,31 @@ function accountOf(primitive: Primitive, node: Node, entries: readonly Contribut
     chosen: destinationOf(primitive)?.node === node,
     ...(score !== undefined && { score }),
     contributions: parts('placement'),
-    unavailable: statesOf(primitive.cluster, node),
+    unavailable: statesOf(primitive.cluster, node).map(({ text }) => text),
     ...(promotion.length > 0 && {
       promotion: { score: promotion.reduce((sum, part) => addScores(sum, part.score), 0), contributions: promotion },
     }),
   };
 }
 
-function statesOf(cluster: Cluster, node: Node): string[] {
-  const states: string[] = [];
-  if (node.unclean) states.push(node.online ? 'unclean' : 'unclean (offline, not yet fenced)');
-  else if (node.pending) states.push('pending');
-  else if (!node.online) states.push(holdOf(cluster, node) ? 'offline (held by fencing-loop-limit)' : 'offline');
+interface NodeState {
+  readonly kind: 'node' | 'standby' | 'maintenance';
+  readonly text: string;
+}
+
+/** The states that keep a node from running resources. */
+export function statesOf(cluster: Cluster, node: Node): NodeState[] {
+  const states: NodeState[] = [];
+  const add = (text: string, kind: NodeState['kind'] = 'node'): void => void states.push({ kind, text });
+  if (node.unclean) add(node.online ? 'unclean' : 'unclean (offline, not yet fenced)');
+  else if (node.pending) add('pending');
+  else if (!node.online) add(holdOf(cluster, node) ? 'offline (held by fencing-loop-limit)' : 'offline');
   // The scheduler treats a pending node as if it were in standby.
-  if (node.pending ? isTrue(node.attributes.get('standby')) : node.standby)
-    states.push(node.standbyOnFail ? 'in standby after a failure' : 'in standby');
-  if (node.maintenance) states.push('in maintenance');
-  if (node.shutdown && node.online) states.push('shutting down');
+  const isInStandby = node.pending ? isTrue(node.attributes.get('standby')) : node.standby;
+  if (isInStandby && node.standbyOnFail) add('in standby after a failure');
+  else if (isInStandby) add('in standby', 'standby');
+  if (node.maintenance) add('in maintenance', 'maintenance');
+  if (node.shutdown && node.online) add('shutting down');
   return states;
 }
 

@@ -1,6 +1,7 @@
 import type { Colocation } from '../../../cib/cluster/model/constraint.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
 import { accountsOf, withoutRepeatedFailures } from './account.js';
 import type { Link, NodeAccount, Part } from './explanation.js';
@@ -85,11 +86,15 @@ function colocated(
 function reasonsOf(subject: Subject, promoted: boolean): string[] {
   const places = subject.primitives.flatMap((each) => destinationOf(each) ?? []);
   const nodes = new Set(places.filter(({ role }) => !promoted || role === Role.promoted).map(({ node }) => node.name));
+  const present = subject.primitives.flatMap(instancesWithin).filter(({ isPromoted }) => isPromoted || !promoted);
+  const isPlanned = [...nodes].some(
+    (name) => !present.some(({ place, state }) => place.name === name && state === 'active'),
+  );
   const accounts = accountsOf(subject, subject.resource.cluster.nodes);
   const obstacles = obstaclesOf(subject).filter(({ kind }) => kind !== 'no-node');
   const tie = tieOf(subject, accounts);
   return [
-    `${subject.id} is ${promoted ? 'promoted' : 'placed'} on ${[...nodes].join(', ') || 'no node'}`,
+    `${subject.id} is ${isPlanned ? 'to be ' : ''}${promoted ? 'promoted' : 'placed'} on ${[...nodes].join(', ') || 'no node'}`,
     ...obstacles.map(({ text }) => text),
     ...accounts.flatMap((account) => (promoted && account.chosen ? promotionText(account) : placementText(account))),
     ...(tie === undefined ? [] : [tie]),

@@ -7,8 +7,9 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import type { WaitOptions } from '../../../cib/cluster/waits/waits.js';
 import { CibError } from '../../../cib/result/error.js';
+import { accountOf } from '../account.js';
+import { causeLines, causesOf } from '../causes.js';
 import { accountsOf } from './account.js';
-import { causesOf } from './cause.js';
 import { chainOf } from './chain.js';
 import { type Correction, crmCommand } from './correction.js';
 import type { Explanation } from './explanation.js';
@@ -57,12 +58,15 @@ export function explain(
     : undefined;
   const waits = waitsFor(subject, options);
   const tie = tieOf(subject, all);
+  const { state, unseen } = accountOf(subject.copies);
   return {
     resource,
     kind: subject.resource.kind,
     ...(node !== undefined && { node }),
     runs,
-    causes: runs ? [] : causesOf(subject, node),
+    state,
+    ...(state === 'unknown' && { unseen }),
+    causes: runs ? [] : causeLines(causesOf(cluster, resource, node)),
     standings: subject.primitives.map(standingOf),
     nodes: all,
     ...(tie !== undefined && { tie }),

@@ -1,5 +1,6 @@
 import type { Source } from '../../../cib/cluster/model/score-trace.js';
 import type { Wait } from '../../../cib/cluster/waits/wait.js';
+import type { ServiceState } from '../states.js';
 
 /** The reasons for a resource's placement, as data for text or JSON output. */
 export interface Explanation {
@@ -7,6 +8,10 @@ export interface Explanation {
   readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
   /** The node that was asked about. */
   readonly node?: string;
+  /** As in `get services`. */
+  readonly state: ServiceState;
+  /** If that is `unknown`: the nodes on which it may be running. */
+  readonly unseen?: readonly string[];
   /** Whether it will run after the transition: on the requested node, or else on any. */
   readonly runs: boolean;
   /** Why it will not run, the root cause first. Empty if it will. */

@@ -230,7 +230,7 @@ const staysDown = (resource: Resource): boolean =>
 /** Whether a missing member keeps a collective resource from counting as running. */
 function staysIncomplete(resource: Resource): boolean {
   if (!resource.actions.some(({ task, runnable }) => task === 'running' && !runnable)) return false;
-  return !isUp({ id: resource.id, resource, primitives: [...within(resource)].filter(isPrimitive) });
+  return !isUp({ resource, primitives: [...within(resource)].filter(isPrimitive) });
 }
 
 /** Rewords the scheduler's reason `unrunnable RESOURCE TASK`. */

@@ -10,7 +10,7 @@ function partsOf({ cib }: Cluster, id: string): Element[] {
 }
 
 /** Omits `#uname`, since the output already names the node. */
-const attributeOf = (part: Element): string | undefined =>
+export const attributeOf = (part: Element): string | undefined =>
   [part.get('attribute'), part.get('score-attribute')].find((name) => name !== undefined && name !== '#uname');
 
 /** For example ` (mounted ne yes; here mounted=no)`. Empty unless the ID is that of a rule on node attributes. */

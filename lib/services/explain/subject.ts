@@ -7,6 +7,7 @@ import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { latestAction } from '../../scheduler/actions/find.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
+import { primitivesIn } from '../account.js';
 import type { Standing } from './explanation.js';
 import { failureText } from './failure.js';
 import { stopCause } from './stop.js';
@@ -15,18 +16,19 @@ import { stopCause } from './stop.js';
 export interface Subject {
   readonly id: string;
   readonly resource: Resource;
+  /** That resource, or all its instances in a clone. */
+  readonly copies: readonly Resource[];
   readonly primitives: readonly Primitive[];
 }
 
 /** The resource of that id; undefined if there is none. */
 export function subjectNamed(cluster: Cluster, id: string): Subject | undefined {
-  const named: Resource[] = [];
+  const copies: Resource[] = [];
   const exact = cluster.resourcesById.get(id);
-  if (exact) named.push(exact);
-  else for (const top of cluster.resources) for (const each of within(top)) if (each.xml.id === id) named.push(each);
-  const [resource] = named;
-  if (!resource) return undefined;
-  return { id, resource, primitives: [...new Set(named.flatMap((each) => [...within(each)].filter(isPrimitive)))] };
+  if (exact) copies.push(exact);
+  else for (const top of cluster.resources) for (const each of within(top)) if (each.xml.id === id) copies.push(each);
+  const [resource] = copies;
+  return resource && { id, resource, copies, primitives: [...new Set(primitivesIn(copies))] };
 }
 
 export interface Destination {
@@ -116,7 +118,7 @@ export const definitionOf = ({ parent, xml }: Primitive): unknown =>
   parent && bundleOf(parent) === parent ? xml.get('type') : xml;
 
 /** Whether every primitive will have an instance running, on the node if one is given. */
-export function isUp({ resource, primitives }: Subject, node?: string): boolean {
+export function isUp({ resource, primitives }: Pick<Subject, 'resource' | 'primitives'>, node?: string): boolean {
   // A replica's connection may run on another node than its container.
   const configured = primitives.filter(
     (each) => !each.removed && !(each.parent === resource && bundleOf(each) && each.isRemoteConnection),

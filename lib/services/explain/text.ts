@@ -77,7 +77,9 @@ const ACTIVITIES: ReadonlyMap<string | undefined, string> = new Map([
 ]);
 
 /** Replaces the verdict while the resource's state is changing, or unknown. The scheduler assumes success. */
-function activityText({ resource, node, standings, waits = [] }: Explanation): string | undefined {
+function activityText({ resource, node, standings, unseen, waits = [] }: Explanation): string | undefined {
+  if (unseen?.some((name) => name === (node ?? name)))
+    return `The state of ${resource} is unknown: this partition has no quorum, and cannot see ${unseen.join(', ')}.`;
   const ids = new Set<string | undefined>(standings.map((each) => withoutInstance(each.resource)));
   const here = waits.filter((wait) => wait.node === (node ?? wait.node));
   const running = here.find((wait) => ids.has(wait.resource) && ACTIVITIES.has(wait.task));

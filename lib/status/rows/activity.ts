@@ -10,7 +10,8 @@ import { configuredIdOf, wantedRole } from '../../../cib/cluster/placement/servi
 import { int } from '../../../cib/number/int.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { stalledResources } from '../../scheduler/graph/stall.js';
-import type { Row, SERVICE_ACTIVITIES } from './columns.js';
+import type { SERVICE_ACTIVITIES } from '../../services/states.js';
+import type { Row } from './columns.js';
 
 export type Activity = (typeof SERVICE_ACTIVITIES)[number];
 

@@ -1,5 +1,7 @@
 /** The columns of `crm get`. They give the type of a row, its JSON schema, the order of the text and the help. */
+
 import { hasSubject } from '../../services/hold.js';
+import { SERVICE_ACTIVITIES, SERVICE_STATES } from '../../services/states.js';
 
 export interface Column {
   readonly type: 'text' | 'number' | 'flag';
@@ -13,11 +15,6 @@ const number = (about: string) => ({ type: 'number', about }) as const;
 const flag = (about: string) => ({ type: 'flag', about }) as const;
 const oneOf = (values: readonly string[], about: string) => ({ type: 'text', values, about }) as const;
 const orNull = <Plain extends Column>(column: Plain) => ({ ...column, isNullable: true }) as const;
-
-/** Worst first. */
-export const SERVICE_STATES = ['failed', 'unreachable', 'down', 'degraded', 'changing', 'stopped', 'running'] as const;
-
-export const SERVICE_ACTIVITIES = ['recovering', 'moving', 'restarting', 'starting', 'stopping'] as const;
 
 interface ServiceFacts {
   readonly state: string;
@@ -102,7 +99,7 @@ export const COLUMNS = {
     id: text('The top-level resource'),
     state: oneOf(
       SERVICE_STATES,
-      'down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured',
+      'unknown: this partition has no quorum, and it may run in another; down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured',
     ),
     nodes: orNull(text('Where it is active, separated by commas')),
     promoted: orNull(text('Where it is promoted')),

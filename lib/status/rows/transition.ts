@@ -6,7 +6,8 @@ import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import { holdsIn, isHeld, isRemovalHold, withoutHolds } from '../../../cib/merge/holds.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
-import { areAllSettled } from './services.js';
+import { accountOf } from '../../services/account.js';
+import { isSettled } from '../../services/states.js';
 
 /**
  * The transition that tells what the cluster is doing to its services. There is none if all are settled, for a shadow
@@ -18,7 +19,8 @@ export async function pendingTransition(
   cluster: Cluster,
   options: { readonly explain?: boolean } = {},
 ): Promise<Cluster | undefined> {
-  if (client.backend === 'shadow' || areAllSettled(cluster) || hasFencingFailed(cluster)) return undefined;
+  const isIdle = cluster.resources.every((top) => isSettled(accountOf([top]).state));
+  if (client.backend === 'shadow' || isIdle || hasFencingFailed(cluster)) return undefined;
   const live = liveSource(client);
   if (live && (await (await import('../../clients/cib/guard.js')).isSubjectToAcls(live))) return undefined;
   const { schedule } = await import('../../scheduler/schedule.js');

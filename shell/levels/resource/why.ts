@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { hasFullerText } from '../../../lib/services/explain/account.js';
 import type { Explanation } from '../../../lib/services/explain/explanation.js';
 import { explanationParts, explanationText } from '../../../lib/services/explain/text.js';
+import { SERVICE_STATES } from '../../../lib/services/states.js';
 import { oneOrList, oneOrListOf } from '../../answer/several.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { command } from '../../level.js';
@@ -77,6 +78,8 @@ const EXPLANATION = object({
   resource: text(),
   kind: oneOf(['primitive', 'group', 'clone', 'bundle']),
   node: maybe(text('The requested node')),
+  state: oneOf(SERVICE_STATES, 'As in `get services`'),
+  unseen: maybe(list('node', text(), 'If the state is unknown: where it may be running')),
   runs: flag('Whether it will run on the requested node, or on any node if none was given'),
   causes: list('cause', text(), 'Why it will not run, the root cause first'),
   standings: list('standing', PRIMITIVE_STATE, 'State of each primitive'),

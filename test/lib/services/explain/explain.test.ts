@@ -455,7 +455,7 @@ t.test('the chain of dependencies reaches the promotion score', async (t) => {
   const text = (score: string): string => explanationText(why(situation(score), 'website'));
   t.match(
     text('50'),
-    /website must run with address \(group web\).*promoted instance of dbs \(colocation with-db\)\n +dbs is promoted on n2.*n2: .*best: 50/s,
+    /website must run with address \(group web\).*promoted instance of dbs \(colocation with-db\)\n +dbs is to be promoted on n2.*n2: .*best: 50/s,
   );
   t.match(text('-50'), /address is placed on no node.*dbs is promoted on no node/s);
 });

@@ -1,0 +1,90 @@
+/** Which resources have to run after a change, and which of those do not. */
+import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import { instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { wantedRole } from '../../cib/cluster/placement/services.js';
+import { firstOf, groupBy } from '../../cib/order/lists.js';
+import { isRelocation } from '../../cib/references/relocation.js';
+import type { Impact } from '../editing/impact.js';
+import { instancesNamed } from '../editing/live.js';
+import { primitivesIn } from '../services/account.js';
+import { causesOf } from '../services/causes.js';
+import { dependsOnAgents, hasRoom, isHeld, startDeferredBy } from '../services/wanted.js';
+import { MAX_NAMED } from './outcome.js';
+import { type Need, nodesOf, placesIn } from './placement.js';
+
+/** Whether a resource may be down, or have no primary. */
+export type Excuse = (cluster: Cluster, need: Need) => boolean;
+
+/** Somebody has stopped or deleted the resource, or what it depends on. */
+export const isStoppedOnPurpose: Excuse = (cluster, { name, asPrimary }) => {
+  const [primitive] = primitivesIn(instancesNamed(cluster, name));
+  if (!primitive || primitive.removed) return true;
+  return (
+    wantedRole(primitive) < (asPrimary ? Role.promoted : Role.started) || startDeferredBy(cluster, name).length > 0
+  );
+};
+
+/** The cluster also stops managing a resource whose stop has failed. */
+const isUnmanaged = (cluster: Cluster, name: string): boolean =>
+  !instancesNamed(cluster, name).some(({ managed, blocked, failed }) => managed || (blocked && failed));
+
+/** The configuration wants it down for now. */
+export const isExempt: Excuse = (cluster, need) =>
+  isStoppedOnPurpose(cluster, need) || isUnmanaged(cluster, need.name) || isHeld(cluster, need.name);
+
+/** For what a change stops. A standby, ban or move asks for that, unless no other node would do anyway. */
+export function excuseOfChange(before: Cluster, after: Cluster): Excuse {
+  const exclusionsOf = ({ nodes, locations }: Cluster): string[] => [
+    ...nodes.flatMap(({ name, standby }) => (standby ? name : [])),
+    ...locations.flatMap(({ id, constraint = id }) => (isRelocation({ id: constraint }) ? constraint : [])),
+  ];
+  const earlier = new Set(exclusionsOf(before));
+  const isEvacuation = exclusionsOf(after).some((each) => !earlier.has(each));
+  return (cluster, need) => isExempt(cluster, need) || (isEvacuation && hasRoom(cluster, need.name));
+}
+
+export function unmet(needs: readonly Need[], cluster: Cluster, isExcused = isStoppedOnPurpose): Need[] {
+  const places = placesIn(cluster);
+  return needs
+    .filter(({ name, asPrimary }) => nodesOf(places, name, asPrimary).length === 0)
+    .map(({ name }) => ({ name, asPrimary: places.has(name), blockedOn: blockedNodes(cluster, name) }))
+    .filter((need) => !isExcused(cluster, need));
+}
+
+export const toRun = (name: string): Need => ({ name, asPrimary: false });
+
+/**
+ * The outages that a plan shows, and that no agent can prevent by setting an attribute.
+ * @param after the scheduler's result for the new configuration
+ */
+export function plannedOutages(before: Cluster, after: Cluster, { effects }: Impact): Need[] {
+  const isExcused = excuseOfChange(before, after);
+  const startsAgent = effects.some(({ what, to }) => to !== undefined && what !== 'Stop' && what !== 'Demote');
+  const needs = effects
+    .filter(({ staysDown }) => staysDown)
+    .map(({ what, subject }) => ({ name: withoutInstance(subject), asPrimary: what !== 'Stop' }));
+  return [...new Map(needs.map((need) => [need.name, need])).values()].filter(
+    (need) =>
+      !isExcused(after, need) &&
+      causesOf(after, need.name).length > 0 &&
+      !(startsAgent && dependsOnAgents(after, need.name)),
+  );
+}
+
+const blockedNodes = (cluster: Cluster, name: string): string[] =>
+  instancesNamed(cluster, name)
+    .flatMap(instancesWithin)
+    .flatMap(({ primitive, place }) => (primitive.blocked ? place.name : []));
+
+function stateText({ asPrimary, blockedOn = [] }: Need): string {
+  if (blockedOn.length > 0) return `blocked on ${blockedOn.join(', ')}, and may still run`;
+  return asPrimary ? 'not promoted' : 'not running';
+}
+
+export const outageLines = (needs: readonly Need[]): string[] =>
+  [...groupBy(needs, stateText)].map(([state, same]) => {
+    const names = [...new Set(same.map(({ name }) => name))];
+    return `${state}: ${firstOf(names, MAX_NAMED)} (see \`crm resource why ${names[0]}\`)`;
+  });

@@ -1,0 +1,177 @@
+/** Why a resource does not run, as data. Every cause is taken from the record of a scheduler run. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { withAncestors } from '../../cib/cluster/model/relations.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import type { Source } from '../../cib/cluster/model/score-trace.js';
+import { INFINITY_SCORE } from '../../cib/number/score.js';
+import { groupBy } from '../../cib/order/lists.js';
+import { isRelocation, UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
+import { hasRoom, needsOf } from '../scheduler/assignment/capacity.js';
+import { schedule } from '../scheduler/schedule.js';
+import { accountsOf, statesOf, withoutRepeatedFailures } from './explain/account.js';
+import { dependenciesOf } from './explain/chain.js';
+import { constraintOf } from './explain/edit.js';
+import type { NodeAccount, Obstacle, Part } from './explain/explanation.js';
+import { inactivePrerequisites, obstaclesOf } from './explain/obstacles.js';
+import { attributeOf } from './explain/rule.js';
+import { destinationOf, isUp, type Subject, subjectNamed } from './explain/subject.js';
+
+type LocationKind = 'location' | 'attribute-rule' | 'time-rule' | 'relocation' | 'unfinished';
+
+export interface Cause {
+  /** A `prerequisite` is a resource that has to start first. */
+  readonly kind: Obstacle['kind'] | Source | LocationKind | 'standby' | 'prerequisite';
+  readonly resource: string;
+  /** The node that it excludes. Without one, it holds for all nodes. */
+  readonly node?: string;
+  readonly text: string;
+  /** If it follows from the state of another resource: the causes of that. */
+  readonly because?: readonly Cause[];
+}
+
+const records = new WeakMap<Cluster, Cluster>();
+
+function recordOf(cluster: Cluster): Cluster {
+  if (cluster.scoreTrace) return cluster;
+  if (!records.has(cluster)) records.set(cluster, schedule(cluster.cib, { now: cluster.run.now, explain: true }));
+  return records.get(cluster) as Cluster;
+}
+
+/**
+ * @param cluster is scheduled again, once, unless it has a score trace
+ * @param node the node that was asked about, if any
+ */
+export function causesOf(cluster: Cluster, id: string, node?: string): Cause[] {
+  const subject = subjectNamed(recordOf(cluster), id);
+  return subject ? trace(subject, node, new Set()) : [];
+}
+
+function trace(subject: Subject, node: string | undefined, seen: Set<string>): Cause[] {
+  if (seen.has(subject.id)) return [];
+  seen.add(subject.id);
+  const all = obstaclesOf(subject).map(({ kind, resource = subject.id, text }): Cause => ({ kind, resource, text }));
+  const obstacles = all.filter(({ kind }) => kind !== 'no-node');
+  const isUnplaced = node !== undefined || all.length > obstacles.length;
+  const inherited = inheritedCauses(subject, node, isUnplaced, seen);
+  // The states of the nodes are reported once, with the first resource of the chain.
+  const accounts = (isUnplaced ? accountsOf(subject, nodesNamed(subject, node)) : []).filter(
+    ({ unavailable }) => inherited.length === 0 || unavailable.length === 0,
+  );
+  const hasOtherCause = inherited.length + obstacles.length > 0;
+  const causes = [
+    ...inherited,
+    ...obstacles.map((each) => (each.kind === 'ordering' && inherited.length > 0 ? { ...each, because: [] } : each)),
+    ...accounts.flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen)),
+  ];
+  return causes.length > 0 ? causes : all;
+}
+
+const nodesNamed = ({ resource }: Subject, node: string | undefined): Node[] =>
+  resource.cluster.nodes.filter(({ name }) => name === (node ?? name));
+
+function inheritedCauses(subject: Subject, node: string | undefined, isUnplaced: boolean, seen: Set<string>): Cause[] {
+  const awaited = new Set(subject.primitives.flatMap(inactivePrerequisites));
+  return dependenciesOf(subject).flatMap(({ on, promoted, kind, text }): Cause[] => {
+    const primary = subjectNamed(on.cluster, on.id);
+    if (!primary) return [];
+    const link = { resource: subject.id, text };
+    if (kind !== 'with' || !isUnplaced) {
+      const because = awaited.has(on) ? trace(primary, undefined, seen) : [];
+      return awaited.has(on) ? [{ ...link, kind: 'prerequisite', because }] : [];
+    }
+    if (!(promoted ? isPromoted(primary, node) : isUp(primary, node)))
+      return [{ ...link, kind: 'colocation', because: trace(primary, node, seen) }];
+    // The primary runs where the subject cannot, perhaps because it is banned from the other nodes.
+    const accounts = accountsOf(primary, nodesNamed(primary, node));
+    const because = accounts.flatMap((account) => nodeCauses(primary, account, true, seen));
+    return because.length > 0 ? [{ ...link, kind: 'colocation', because }] : [];
+  });
+}
+
+const isPromoted = ({ primitives }: Subject, node: string | undefined): boolean =>
+  primitives.map(destinationOf).some((next) => next?.role === Role.promoted && (!node || next.node.name === node));
+
+/** These sources pass on a ban that has another origin. */
+const INDIRECT: readonly Source[] = ['colocation', 'dependent', 'limit', 'ticket'];
+
+function nodeCauses(subject: Subject, account: NodeAccount, hasOtherCause: boolean, seen: Set<string>): Cause[] {
+  const { cluster } = subject.resource;
+  const { resource, node, score, contributions, unavailable } = account;
+  if (score === undefined) {
+    const kind = awaitsTimeRule(subject) ? 'time-rule' : 'location';
+    return [{ kind, resource, node, text: hasOtherCause ? '' : 'no constraint allows it there' }];
+  }
+  const negative = contributions.filter((part) => part.score < 0 && part.source !== 'role' && part.source !== 'node');
+  const infinite = negative.filter((part) => part.score <= -INFINITY_SCORE);
+  const bans = score >= 0 ? [] : infinite.length > 0 || unavailable.length > 0 ? infinite : negative;
+  const own = withoutRepeatedFailures(bans.filter(({ source }) => !INDIRECT.includes(source)));
+  const parts = own.length + unavailable.length > 0 || hasOtherCause ? own : bans;
+  return [
+    ...nodesNamed(subject, node).flatMap((each) => stateCauses(cluster, each, resource, seen)),
+    ...parts.map((part): Cause => ({ kind: kindOf(cluster, part), resource, node, text: part.text })),
+  ];
+}
+
+/** A remote or guest node is unavailable if the resource that provides it does not run. */
+function stateCauses(cluster: Cluster, node: Node, resource: string, seen: Set<string>): Cause[] {
+  const provider = node.remote && subjectNamed(cluster, (node.remote.container ?? node.remote).id);
+  const because = provider && !isUp(provider) ? trace(provider, undefined, seen) : [];
+  const states = statesOf(cluster, node).map((state) => ({
+    ...state,
+    ...(state.kind === 'node' && because.length > 0 && { because }),
+  }));
+  // The scheduler checks only the capacity of available nodes.
+  const primitive = cluster.options.placementStrategy !== 'default' && cluster.resourcesById.get(resource);
+  const isTooSmall = primitive && (node.standby || node.maintenance) && !hasRoom(node, needsOf(primitive));
+  const shortage = isTooSmall ? [{ kind: 'utilization', text: 'insufficient capacity (utilization)' } as const] : [];
+  return [...states, ...shortage].map((cause) => ({ ...cause, resource, node: node.name }));
+}
+
+function kindOf({ cib }: Cluster, { source, id = '' }: Pick<Part, 'source' | 'id'>): Cause['kind'] {
+  const constraint = source === 'location' ? constraintOf(cib, id) : undefined;
+  if (!constraint) return source;
+  if (constraint.some(({ name }) => name === 'date_expression')) return 'time-rule';
+  if (constraint.id?.endsWith(UNFINISHED_SUFFIX)) return 'unfinished';
+  if (isRelocation(constraint)) return 'relocation';
+  return constraint.some((part) => attributeOf(part) !== undefined) ? 'attribute-rule' : source;
+}
+
+/** In an opt-in cluster, a rule that allows no node now leaves nothing in the record. */
+const awaitsTimeRule = ({ resource }: Subject): boolean =>
+  [...withAncestors(resource)]
+    .flatMap(({ locations }) => locations)
+    .some(
+      ({ id, nodes }) => nodes.length === 0 && kindOf(resource.cluster, { source: 'location', id }) === 'time-rule',
+    );
+
+/** Whether a node would be left for the resource, if the selected causes were gone. */
+export function runsWithout(cluster: Cluster, causes: readonly Cause[], isGone: (cause: Cause) => boolean): boolean {
+  const allows = (node: string, cause: Cause): boolean => {
+    const { kind, because } = cause;
+    if ((cause.node ?? node) !== node) return true;
+    if (!because) return isGone(cause);
+    return kind === 'colocation' ? because.every((each) => allows(node, each)) : runsWithout(cluster, because, isGone);
+  };
+  return cluster.nodes.some(({ name }) => causes.every((cause) => allows(name, cause)));
+}
+
+/** The root causes first, then the dependencies that lead from them to the resource. */
+export const flattened = (causes: readonly Cause[]): Cause[] =>
+  causes.flatMap((cause) => [...flattened(cause.because ?? []), cause]);
+
+const MAX_NAMED_NODES = 4;
+
+/** A line for each cause, with the nodes that share it. */
+export function causeLines(causes: readonly Cause[]): string[] {
+  // An obstacle describes the ordering that leads to a prerequisite.
+  const worded = flattened(causes).filter(({ kind, text }) => kind !== 'prerequisite' && text !== '');
+  const groups = groupBy(worded, ({ resource, node, text }) => (node ? `${resource} ${text}` : text));
+  return [...groups.values()].map((same) => {
+    const { resource, text } = same[0] as Cause;
+    const names = [...new Set(same.flatMap(({ node }) => node ?? []))];
+    const more = names.length > MAX_NAMED_NODES ? ` and ${names.length - MAX_NAMED_NODES} more` : '';
+    const where = names.slice(0, MAX_NAMED_NODES).join(', ') + more;
+    return names.length > 0 ? `${resource} cannot run on ${where}: ${text}` : text;
+  });
+}

@@ -1,0 +1,18 @@
+/** Worst first. */
+export const SERVICE_STATES = [
+  'failed',
+  'unreachable',
+  'unknown',
+  'down',
+  'degraded',
+  'changing',
+  'stopped',
+  'running',
+] as const;
+
+export type ServiceState = (typeof SERVICE_STATES)[number];
+
+export const SERVICE_ACTIVITIES = ['recovering', 'moving', 'restarting', 'starting', 'stopping'] as const;
+
+/** Whether it runs as configured, or is stopped on purpose. */
+export const isSettled = (state: string): boolean => state === 'running' || state === 'stopped';
