@@ -1,6 +1,8 @@
 /** The one procedure by which a client or the cluster rolls a trial back. See docs/design/outcome.md. */
 
+import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
 import { updateNotices } from '../../cib/document/notices.js';
@@ -177,24 +179,30 @@ async function revert(rollback: Rollback): Promise<string[]> {
 
 /**
  * A blocked resource may still run. Without its `on-fail=block`, its node is fenced, or it starts under another name.
+ * An unmanaged resource must keep running, but its orphan would be stopped.
  * @throws CibError `EBUSY`
  */
 async function refuseIfUnsafe(client: CibClient, wanted: Element, now: number): Promise<void> {
   const current = await queryCib(client);
   const before = await scheduleConfigured(current, now);
   const active = activeResources(before);
-  const blocked = configuredPrimitives(current).filter(({ id }) => active.get(id)?.isBlocked);
-  if (blocked.length === 0) return;
+  const blocked = configuredPrimitives(current).flatMap(({ id }) => (active.get(id)?.isBlocked ? id : []));
+  const unmanaged = [...primitivesOf(before)].filter(({ managed, removed }) => !managed && !removed);
+  if (blocked.length + unmanaged.length === 0) return;
+  const refuse = (ids: readonly string[], problem: string, remedy: string): void => {
+    const places = ids.map((id) => `${id} on ${[...(active.get(id)?.nodes ?? [])].join(', ')}`).join('; ');
+    if (places) throw new CibError('EBUSY', `${problem}: ${places}; ${remedy}, and then run \`crm cib undo\``);
+  };
   const after = await scheduleConfigured(withStatus(wanted, current.child('status')), now);
   const staying = new Set(configuredPrimitives(wanted).map(({ id }) => id));
   const fenced = after.nodes.filter(({ name, unclean }) => unclean && !findNode(before, name)?.unclean);
-  const unsafe = blocked.filter(
-    ({ id }) => !staying.has(id) || fenced.some(({ name }) => active.get(id)?.nodes.has(name)),
+  const unsafe = blocked.filter((id) => !staying.has(id) || fenced.some(({ name }) => active.get(id)?.nodes.has(name)));
+  refuse(unsafe, 'blocked, and may still run', 'stop it by hand, clean it up');
+  const orphans = (after.graph?.synapses ?? []).flatMap(({ action: { task, resource } }) =>
+    task === 'stop' && resource?.removed ? withoutInstance(resource.id) : [],
   );
-  const places = unsafe.map(({ id }) => `${id} on ${[...(active.get(id)?.nodes ?? [])].join(', ')}`);
-  if (places.length === 0) return;
-  const remedy = 'stop it by hand, clean it up, and then run `crm cib undo`';
-  throw new CibError('EBUSY', `blocked, and may still run: ${places.join('; ')}; ${remedy}`);
+  const stopped = new Set(unmanaged.map(({ xml }) => xml.id ?? '').filter((id) => orphans.includes(id)));
+  refuse([...stopped], 'unmanaged or in maintenance mode, and would be stopped', 'manage it again');
 }
 
 /** A resource that has not stopped (`EBUSY`) may still do so after an election or a fencing. */

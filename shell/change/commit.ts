@@ -57,6 +57,7 @@ function observing(session: Session, client: CibClient, reviewer: Reviewer): Rev
       change.isAdmitted = true;
       await reviewer.approved?.(edits, impact);
       if (backend !== 'live' || !reportingOf(session)) return;
+      if (isTrial) await (await import('../../lib/outcome/first-probe.js')).probeNewPrimitives(client, edits, session);
       await (await import('./log.js')).openLog(session);
       change.written = { ...change.written, edits, ...(first ? { first } : { impact }) };
     },

@@ -14,6 +14,7 @@ writeFileSync(
 state=${directory}/$OCF_RESOURCE_INSTANCE.$OCF_RESKEY_CRM_meta_on_node
 case $1/$OCF_RESKEY_config in
   meta-data/*) echo '<resource-agent name="Server"><version>1.0</version><parameters><parameter name="config"><content type="string"/></parameter></parameters><actions><action name="stop" timeout="20s"/></actions></resource-agent>';;
+  monitor/invalid) echo "ocf-exit-reason:$OCF_RESOURCE_INSTANCE/$OCF_RESKEY_CRM_meta_clone_max is invalid" >&2; exit 6;;
   monitor/absent) echo 'ocf-exit-reason:no such program' >&2; exit 5;;
   start/bad) echo 'line 12: unknown directive' >&2; exit 1;;
   start/stuck | stop/stuck | start/jammed) exit 1;;
@@ -56,6 +57,24 @@ t.test('a resource that is installed on no node has failed', async (t) => {
     status: 3,
     output: /probe of new on node., node.: Not installed: no such program.*rolled back/s,
   });
+});
+
+t.test('a new resource is refused if the probe that the cluster would run here rejects it', async (t) => {
+  const deploy = (...lines: string[]) =>
+    sh(`printf '%s\\n' 'rsc_template base ocf:own:Server params config=invalid' '${lines.join("' '")}' >$T/new.crm
+      crm --rollback-on-failure --dry-run configure apply $T/new.crm type:alert >/dev/null 2>&1 || [ $? = 2 ]
+      crm --rollback-on-failure configure apply $T/new.crm type:alert`);
+  const revision = async (): Promise<string> => (await sh('crm cib log 1')).output;
+  const before = await revision();
+  t.match(await deploy('primitive odd @base', 'clone odds odd'), {
+    status: 1,
+    output: /the probe of odd on node1 reports an invalid configuration: odd\/2 is invalid; nothing was changed/,
+  });
+  t.equal(await revision(), before);
+  const elsewhere = 'location away odd resource-discovery=never -inf: node1';
+  const ruled = 'params 2: rule #uname eq node2 config=good';
+  t.match(await deploy(`primitive odd @base ${ruled}`, elsewhere), { status: 0, output: /is confirmed/ });
+  await sh('crm -w configure delete away odd base');
 });
 
 t.test('a rollback leaves no monitor pending on the node where it failed', async (t) => {
@@ -192,4 +211,11 @@ t.test('so is one whose blocking stop has not failed yet', async (t) => {
     crm configure confirm || :; echo >${gate}; wait $! || cat $T/jam.out; stonith_admin --history '*'`);
   t.match(output, /its rollback has failed.*blocked, and may still run: jam/s);
   t.notMatch(output, /reboot of/);
+});
+
+t.test('so is one that would stop a resource in maintenance mode', async (t) => {
+  const { output } = await sh(`printf 'configure\\nrename tried renamed\\ncommit confirm 5\\n' | crm --force
+    crm expect renamed started --timeout 60s; crm resource maintenance renamed on
+    crm configure rollback || ls $T/renamed.*`);
+  t.match(output, /in maintenance mode, and would be stopped: renamed on node.*renamed\.node/s);
 });
