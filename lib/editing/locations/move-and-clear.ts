@@ -1,12 +1,11 @@
 /** A move that leaves no constraint. The move and the removal of its constraint are simulated before either is made. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { within } from '../../../cib/cluster/model/relations.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { isSamePlacement, type MoveGoal, missedGoal, placementOf, servingNodes } from '../live/goals.js';
-import { currentState, instancesNamed, unmanagedPart } from '../live/state.js';
+import { currentState, partsOf, unmanagedPart } from '../live/state.js';
 import type { CommitEdits, Edits } from '../workspace/merge.js';
 import type { State } from './plan.js';
 import { type Relocations, relocateAll } from './relocate.js';
@@ -98,7 +97,6 @@ const foreseen = async ({ client, now }: MoveAndClear, cib: Element): Promise<St
 async function othersAffected({ client, id, now }: MoveAndClear, state: State, changed: Element): Promise<string[]> {
   const { predictTransition } = await import('../impact/predict.js');
   const { effects } = await predictTransition(state.cib, changed, now().getTime(), await client.installedScheduler?.());
-  const parts = instancesNamed(state.cluster, id).flatMap((each) => [...within(each)]);
-  const own = new Set(parts.map((part) => withoutInstance(part.id)));
+  const own = new Set(partsOf(state.cluster, [id]).map((part) => withoutInstance(part.id)));
   return [...new Set(effects.map(({ subject }) => withoutInstance(subject)))].filter((other) => !own.has(other));
 }
