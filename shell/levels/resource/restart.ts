@@ -13,48 +13,41 @@ import {
 import type { Operation } from '../../../lib/editing/operations.js';
 import { operate } from '../../change/immediate.js';
 import { reportingOf } from '../../change/options.js';
-import { command } from '../../level.js';
+import type { CommandResult } from '../../level.js';
 import { failure, rejection } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idleCluster, waiterOf } from '../../wait.js';
-import { selected, selection } from '../resource-selection.js';
+import { selected } from '../resource-selection.js';
 import { resourcesOf } from '../selector.js';
 import { setMeta } from './meta.js';
 
-export const RESTART = command({
-  name: 'restart',
-  summary: 'Restart resources',
-  help: 'Stops the resources with their dependants, waits, and lets what ran before start again, on its node and in its role where that is possible. Their configuration ends as it was, also after an error or Ctrl-C, so a stopped member of a group stays stopped. Tags and glob patterns select running resources. A stopped resource that is named itself is started.',
-  effect: 'edits',
-  grammar: selection(),
-  async run(words, session) {
-    if (!liveSource(await session.cib())) {
-      throw new CibError('ENOTCONN', 'waiting for resources to stop needs a running cluster on this node');
-    }
-    const workspace = await session.workspace();
-    const ids = await selected(session, words, 'templates', workspace);
-    const unknown = ids.find((id) => resourcesOf(workspace, id).length === 0);
-    if (unknown !== undefined) throw new CibError('ENXIO', `resource ${unknown} does not exist`);
-    // Without a DC, the resources would stop unexpectedly later, once a DC is elected.
-    if (!session.previews && (await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
-    const { cluster } = await currentState(await session.cib(), session.now());
-    const active = activeResources(cluster);
-    const running = ids.filter((id) => active.has(id));
-    const toStart = ids.filter((id) => !active.has(id) && words.includes(id));
-    const chosen = [...running, ...toStart];
-    requireManaged(cluster, chosen);
-    if (chosen.length === 0) return rejection('refused', `cannot restart ${ids.join(', ')}: not running`);
-    for (const id of ids.filter((each) => !chosen.includes(each))) {
-      session.say('info', `${id} is not running, and stays stopped`);
-    }
-    if (running.length > 0 && toStart.length > 0 && session.options.ifPlan !== undefined)
-      return rejection('refused', `--if-plan admits one change, but ${toStart.join(', ')} would be started by another`);
-    const problems = [...(await restart(session, running)), ...(await start(session, toStart))];
-    // It has waited by itself, and not for unrelated resources.
-    if (reportingOf(session) === 'wait') session.change.hasCommitted = false;
-    return problems.length > 0 ? failure(...problems) : undefined;
-  },
-});
+export async function restartSelected(session: Session, words: readonly string[]): Promise<CommandResult | undefined> {
+  if (!liveSource(await session.cib())) {
+    throw new CibError('ENOTCONN', 'waiting for resources to stop needs a running cluster on this node');
+  }
+  const workspace = await session.workspace();
+  const ids = await selected(session, words, 'templates', workspace);
+  const unknown = ids.find((id) => resourcesOf(workspace, id).length === 0);
+  if (unknown !== undefined) throw new CibError('ENXIO', `resource ${unknown} does not exist`);
+  // Without a DC, the resources would stop unexpectedly later, once a DC is elected.
+  if (!session.previews && (await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
+  const { cluster } = await currentState(await session.cib(), session.now());
+  const active = activeResources(cluster);
+  const running = ids.filter((id) => active.has(id));
+  const toStart = ids.filter((id) => !active.has(id) && words.includes(id));
+  const chosen = [...running, ...toStart];
+  requireManaged(cluster, chosen);
+  if (chosen.length === 0) return rejection('refused', `cannot restart ${ids.join(', ')}: not running`);
+  for (const id of ids.filter((each) => !chosen.includes(each))) {
+    session.say('info', `${id} is not running, and stays stopped`);
+  }
+  if (running.length > 0 && toStart.length > 0 && session.options.ifPlan !== undefined)
+    return rejection('refused', `--if-plan admits one change, but ${toStart.join(', ')} would be started by another`);
+  const problems = [...(await restart(session, running)), ...(await start(session, toStart))];
+  // It has waited by itself, and not for unrelated resources.
+  if (reportingOf(session) === 'wait') session.change.hasCommitted = false;
+  return problems.length > 0 ? failure(...problems) : undefined;
+}
 
 function requireManaged(cluster: Cluster, ids: readonly string[]): void {
   for (const id of ids) {

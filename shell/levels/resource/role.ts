@@ -41,6 +41,15 @@ export const STOP = command({
   run: (words, session) => startOrStop(session, words, 'stop'),
 });
 
+export const RESTART = command({
+  name: 'restart',
+  summary: 'Restart resources',
+  help: 'Stops the resources with their dependants, waits, and lets what ran before start again, on its node and in its role where that is possible. Their configuration ends as it was, also after an error or Ctrl-C, so a stopped member of a group stays stopped. Tags and glob patterns select running resources. A stopped resource that is named itself is started.',
+  effect: 'edits',
+  grammar: RESOURCES,
+  run: async (words, session) => (await import('./restart.js')).restartSelected(session, words),
+});
+
 async function setRole(session: Session, words: readonly string[], role: string): Promise<CommandResult> {
   const workspace = await session.workspace();
   const [first, node] = words;

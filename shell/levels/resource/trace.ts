@@ -2,7 +2,6 @@ import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { overrideKey, resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { dropTemplateCopies, ownOperations, templateOperations } from '../../../lib/editing/edits.js';
-import { activeResources, currentState } from '../../../lib/editing/live.js';
 import { assignIds, isInterval, makeId, sameInterval } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { editNow } from '../../change/immediate.js';
@@ -129,6 +128,7 @@ export const TRACE = command({
     if (!ok) return { failed: true };
     const { name } = selector;
     const what = name === undefined || name === 'monitor' ? 'non-monitor operations' : `the ${name} operation`;
+    const { activeResources, currentState } = await import('../../../lib/editing/live.js');
     // ACLs may hide the status, and the change is already committed.
     const state = await currentState(await session.cib(), session.now()).catch(ignoreCibError);
     const restarted = (name === undefined || name === 'start') && state ? activeResources(state.cluster) : undefined;
