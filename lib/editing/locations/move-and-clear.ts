@@ -1,10 +1,12 @@
 /** A move that leaves no constraint. The move and the removal of its constraint are simulated before either is made. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { isSamePlacement, type MoveGoal, missedGoal, placementOf, servingNodes } from '../live/goals.js';
+import { busyAmong } from '../live/pending.js';
 import { currentState, partsOf, unmanagedPart } from '../live/state.js';
 import type { CommitEdits, Edits } from '../workspace/merge.js';
 import type { State } from './plan.js';
@@ -36,6 +38,8 @@ export interface CheckedMove extends Edits {
   readonly goal: MoveGoal;
   /** The node that the constraint names. Those of other nodes stay. */
   readonly node: string | undefined;
+  /** Whether the constraint can be removed, even if the cluster is still busy. */
+  hasMoved(cluster: Cluster): boolean;
 }
 
 /**
@@ -52,7 +56,8 @@ export async function checkMove(move: MoveAndClear, state: State): Promise<Check
   if (others.length > 0) throw new MoveRefused('affects-others', others);
   const moved = await foreseen(move, cib);
   if (missedGoal(moved.cluster, goal) !== undefined) throw new MoveRefused('not-moved');
-  const checked = { base: state.cib, cib, goal, node: node ?? relocated[0]?.ban?.node };
+  const hasMoved = (cluster: Cluster): boolean => !missedGoal(cluster, goal) && busyAmong(cluster, [id]).length === 0;
+  const checked = { base: state.cib, cib, goal, hasMoved, node: node ?? relocated[0]?.ban?.node };
   if (!(await clearedCib(move, checked, moved))) throw new MoveRefused('moves-back');
   return checked;
 }

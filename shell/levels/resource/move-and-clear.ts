@@ -1,8 +1,7 @@
 /** `resource move --clear`. */
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
-import { busyAmong, missedGoal, stateIn } from '../../../lib/editing/live.js';
+import { missedGoal, stateIn } from '../../../lib/editing/live.js';
 import {
   type CheckedMove,
   checkMove,
@@ -60,14 +59,13 @@ export async function moveAndClear(
     return remarks(`${id} already runs on ${node}`);
   }
   if (!checked || session.previews) return {};
-  const { goal } = checked;
+  const { goal, hasMoved } = checked;
   let isLeft = true;
   const warn = async (): Promise<void> => {
     if (isLeft) session.say('warning', `the constraint stays until \`crm resource clear ${id}\``);
     isLeft = false;
   };
   onCancel(warn);
-  const hasMoved = (cluster: Cluster): boolean => !missedGoal(cluster, goal) && busyAmong(cluster, [id]).length === 0;
   // The plan id is that of the move.
   const commit: CommitEdits = (edits) => commitNow(session, edits, { intents, settings: { ifPlan: undefined } });
   try {

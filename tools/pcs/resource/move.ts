@@ -1,9 +1,8 @@
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { busyAmong, currentState, missedGoal, type Placement } from '../../../lib/editing/live.js';
+import { currentState, type Placement } from '../../../lib/editing/live.js';
 import {
   banLines,
   checkMove,
@@ -199,9 +198,7 @@ async function moveAndClear(context: PcsContext, id: string, node: string | unde
   if (context.copy) return reports.info('The constraint would be removed after the move');
   reports.info(`Location constraint to move resource '${id}' has been created`);
   const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
-  const hasMoved = (cluster: Cluster): boolean =>
-    !missedGoal(cluster, checked.goal) && busyAmong(cluster, [id]).length === 0;
-  const wait = (): Promise<Cluster> => waitUntilIdle(context, seconds, context.has('wait') ? undefined : hasMoved);
+  const wait = () => waitUntilIdle(context, seconds, context.has('wait') ? undefined : checked.hasMoved);
   await withSignalCleanup(wait, warnOfLeftover).catch(async (error: unknown) => {
     await warnOfLeftover();
     throw error;
