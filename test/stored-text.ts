@@ -85,7 +85,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'lib/editing/journal/blame.ts',
     'lib/editing/workspace/merge-conflict.ts',
     'lib/simulation/causes/',
-    'lib/editing/operations/attribute-targets.ts',
+    'lib/clients/cib/find.ts',
   ],
   [
     'looks for a name anywhere in the CIB, whichever object it applies to',

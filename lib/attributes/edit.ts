@@ -13,7 +13,7 @@ import {
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { createPair } from '../clients/cib/create-pair.js';
-import { findElements, findReadable } from '../clients/cib/find.js';
+import { findElements, findReadable, matchLines } from '../clients/cib/find.js';
 import { forced } from '../clients/cib/forced.js';
 import { overridesIn } from './overrides.js';
 import {
@@ -213,9 +213,7 @@ const optionsFor = ({ section }: AttributeLocation): CallOptions =>
   section === 'nodes' ? { withoutQuorum: true } : {};
 
 function reportMatches(found: readonly Element[], { name }: Selection, log: Log): void {
-  if (name === undefined) return;
-  log.note(`Multiple attributes match name=${name}`);
-  for (const pair of found) log.note(`  Value: ${pair.get('value') ?? '(null)'} \t(id=${pair.id ?? '<none>'})`);
+  if (name !== undefined) for (const line of matchLines(name, found)) log.note(line);
 }
 
 function nvpair({ id, name }: Selection, value?: string): Element {

@@ -20,6 +20,12 @@ export async function findElements(
 export const findReadable = async (client: CibClient, xpath: string): Promise<Element[]> =>
   (await findElements(client, xpath).catch(ignoreCode('EACCES'))) ?? [];
 
+/** Pacemaker's report of an ambiguous attribute. */
+export const matchLines = (name: string, pairs: readonly Element[]): string[] => [
+  `Multiple attributes match name=${name}`,
+  ...pairs.map((pair) => `  Value: ${pair.get('value') ?? '(null)'} \t(id=${pair.id ?? '<none>'})`),
+];
+
 /** ACLs have removed the attributes of the CIB's root. */
 export class HiddenRoot extends CibError {
   constructor() {

@@ -4,6 +4,7 @@ import { bundleOf, isClone, isPrimitive } from '../../../cib/cluster/model/relat
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { needsAssign, removableDefinition } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { matchLines } from '../../clients/cib/find.js';
 import type { Configuration } from '../workspace/configuration.js';
 import type { Remark } from './operation.js';
 
@@ -48,13 +49,7 @@ export class Pairs {
       .filter(({ id }) => setId === undefined || id === setId)
       .flatMap((each) => [...each.walk()])
       .filter((pair) => pair.name === 'nvpair' && pair.get('name') === name && (pairId ?? pair.id) === pair.id);
-    if (found.length > 1) {
-      const values = found.map((pair) => `  Value: ${pair.get('value') ?? '(null)'} \t(id=${pair.id ?? '<none>'})`);
-      this.remarks.push({
-        code: 'several-matches',
-        text: [`Multiple attributes match name=${name}`, ...values].join('\n'),
-      });
-    }
+    if (found.length > 1) this.remarks.push({ code: 'several-matches', text: matchLines(name, found).join('\n') });
     return found;
   }
 
