@@ -37,6 +37,8 @@ function requestedBy(intents: readonly Intent[], cib: Element): (effect: Effect)
   }
   return (effect) => {
     const { subject, from = subject, service = '' } = effect;
+    // No verb requests an outage until a failed fencing succeeds.
+    if (effect.delayed && effect.staysDown) return false;
     const element = configuration.findResource(withoutInstance(subject))?.element;
     // The replicas of a bundle are not in the configuration.
     const verb = element

@@ -23,13 +23,13 @@ export function actionDelay({ action, beganAt }: RunningAction, key: string): De
 export class DelayTimes {
   /** When the next delay will have lasted long enough. */
   deadline: number | undefined;
-  private known = new Map<string, { readonly dueAt: number; readonly since: number }>();
+  private known = new Map<string, { readonly dueAt: number; readonly since: number; readonly failures: number }>();
 
   constructor(private readonly minimumMs: number) {}
 
   /**
    * Called after every event.
-   * @returns the delays that have lasted for the minimum
+   * @returns the delays that have lasted for the minimum, or whose action has failed since they began
    */
   update(
     delays: readonly Delay[],
@@ -45,9 +45,11 @@ export class DelayTimes {
       const times = known.get(key) ?? {
         dueAt: start + this.minimumMs,
         since: time() - Math.round((now - start) / 1000),
+        failures,
       };
       this.known.set(key, times);
-      if (now >= times.dueAt) return [{ kind, since: times.since, failures, maxFailures, nodes, action }];
+      if (now >= times.dueAt || failures > times.failures)
+        return [{ kind, since: times.since, failures, maxFailures, nodes, action }];
       this.deadline = Math.min(this.deadline ?? Infinity, times.dueAt);
       return [];
     });

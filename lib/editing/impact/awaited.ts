@@ -1,4 +1,4 @@
-/** The running actions that a change must wait for, by the scheduler's rule. */
+/** What a change must wait for: running actions, by the scheduler's rule, and fencing that has failed. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { SENT_ACTION } from '../../../cib/cluster/history/in-flight.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -6,8 +6,10 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { delaysOf, type RunningOperation, runningOperations } from '../../../cib/cluster/waits/operations.js';
 import { Element } from '../../../cib/xml/element.js';
-import { rescheduled } from './course.js';
+import type { AgentModel } from '../../prediction/engine/agent-model.js';
+import { type Course, courseOf, rescheduled } from './course.js';
 import type { AwaitedAction, Effect } from './impact.js';
+import { isRoleChange } from './net.js';
 
 interface Running extends Pick<RunningOperation, 'sent'> {
   readonly action: AwaitedAction;
@@ -80,6 +82,40 @@ export function rebalancedStarts(before: Cluster, after: Cluster): Set<string> {
   return new Set(shifted.some(isTie) ? shifted.map(({ resource }) => withoutInstance(resource?.id ?? '')) : []);
 }
 
+/** The fencings and unfencings of the transition that the DC reports as failed. */
+const failedFencings = (cluster: Cluster): AwaitedAction[] =>
+  delaysOf(cluster).flatMap(({ kind, nodes: [node = ''], failures }) =>
+    failures > 0 && cluster.changes.some((change) => change.kind === 'node' && change.node === node)
+      ? { action: kind, node, failures }
+      : [],
+  );
+
+const operationsIn = ({ transitions }: Course): Set<string> =>
+  new Set(
+    transitions
+      .flatMap(({ operations }) => operations)
+      .map(({ task, primitive, node }) =>
+        [task.replace('migrate_from', 'start'), withoutInstance(primitive.id), node.name].join(),
+      ),
+  );
+
+/** Plays the commit again with the failed fencings still failing, and marks the operations that then do not run. */
+export function withDelays(effects: readonly Effect[], course: Course, agents: AgentModel): readonly Effect[] {
+  const nodes = failedFencings(course.commit.after).map(({ node }) => node);
+  if (nodes.length === 0) return effects;
+  const planned = operationsIn(course);
+  const possible = operationsIn(courseOf(course.commit, agents, nodes));
+  return effects.map((effect) => {
+    const { what, subject, from, to } = effect;
+    const steps = isRoleChange(effect) ? [what === 'Demote' ? 'demote' : 'promote'] : ['stop', 'start'];
+    const delayed = steps.filter((task) => {
+      const key = [task, withoutInstance(subject), task === 'stop' ? from : to].join();
+      return planned.has(key) && !possible.has(key);
+    });
+    return delayed.length > 0 ? { ...effect, delayed } : effect;
+  });
+}
+
 interface Runs {
   readonly before: () => Cluster;
   /** The scheduler's result for the stop that precedes the change. */
@@ -93,10 +129,13 @@ export function awaitedBy(
   { before, hold, after }: Runs,
   isPacemaker: boolean,
 ): AwaitedAction[] {
-  const running = effects.length > 0 ? runningIn(hold ?? after) : [];
-  if (running.length === 0) return [];
+  const failed = effects.some(({ delayed }) => delayed) ? failedFencings(after) : [];
+  const running = (effects.length > 0 ? runningIn(hold ?? after) : []).filter(
+    ({ action }) => action.resource !== undefined || !failed.some(({ node }) => node === action.node),
+  );
+  if (running.length === 0) return failed;
   const subjects = new Set(effects.map(({ subject }) => withoutInstance(subject)));
   for (const name of rebalancedStarts(before(), after)) subjects.delete(name);
   const keys = new Set((hold ? [hold, after] : [after]).flatMap((cluster) => keysAwaited(cluster, running, subjects)));
-  return running.filter(({ sent }) => isPacemaker || keys.has(sent.id)).map(({ action }) => action);
+  return [...failed, ...running.filter(({ sent }) => isPacemaker || keys.has(sent.id)).map(({ action }) => action)];
 }

@@ -35,9 +35,10 @@ export const rescheduled = (
   now = run.now,
 ): Cluster => schedule(withStatus(cib, status), { now, configurationCache, safeguards, noCounts: true });
 
-export function courseOf(commit: Commit, agents: AgentModel): Course {
+/** @param unfenceable the nodes whose fencing or unfencing fails */
+export function courseOf(commit: Commit, agents: AgentModel, unfenceable?: readonly string[]): Course {
   const { after, hold, isSingle = false } = commit;
-  const options = { agents, isSingle, origin: hold?.cluster };
+  const options = { agents, isSingle, origin: hold?.cluster, unfenceable };
   const stop = hold && reactionTo(hold.cluster, { ...options, held: hold.ids });
   const change = reactionTo(stop ? rescheduled(after, stop.status()) : after, options);
   const stops = stop?.transitions ?? [];

@@ -4,7 +4,7 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { type GroupIndex, groupIndex, wholeGroup } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type Effect, type Fold, GROUPS, type Impact, impactText, instanceNotes } from './impact.js';
+import { type Effect, type Fold, GROUPS, type Impact, impactText, notesOf } from './impact.js';
 import { withCause } from './summary.js';
 
 /** With more, the lines often wrap beyond a screen of 80x24. */
@@ -40,9 +40,14 @@ const withoutRepeatedCauses = (lines: readonly Effect[]): Effect[] =>
   lines.map((line, at) => (line.cause && line.cause === lines[at - 1]?.cause ? withCause(line, 'same cause') : line));
 
 const actionOf = (effect: Effect): string =>
-  [effect.what, effect.blocked, effect.uncertain, effect.interrupts, effect.alternatives, instanceNotes(effect)].join(
-    ' ',
-  );
+  [
+    effect.what,
+    effect.blocked,
+    effect.uncertain,
+    effect.interrupts,
+    effect.delayed && effect.staysDown,
+    notesOf(effect),
+  ].join(' ');
 const instanceOf = ({ subject }: Effect): string => subject.slice(withoutInstance(subject).length);
 
 /** @param keyOf undefined for an effect that keeps its own line */

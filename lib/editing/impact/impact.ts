@@ -29,7 +29,7 @@ export interface Impact {
   readonly [DOUBTS]?: readonly Doubt[];
   /** Why the transition cannot complete, if it could before the change. The effects that wait for ever are `blocked`. */
   readonly stalled?: string;
-  /** The running actions that some of the effects must wait for. */
+  /** The running actions and failed fencings that some of the effects must wait for. */
   readonly awaited?: readonly AwaitedAction[] | undefined;
   /** The effects come from the installed Pacemaker's scheduler, because it disagrees with ours. */
   readonly byPacemaker?: true;
@@ -47,6 +47,8 @@ export interface AwaitedAction {
   readonly resource?: string;
   readonly node: string;
   readonly timeoutSeconds?: number;
+  /** Only for a fencing or unfencing that has failed: the number of attempts. */
+  readonly failures?: number;
 }
 
 const MAX_NAMED_ACTIONS = 3;
@@ -56,8 +58,16 @@ function awaitedActionText({ action, resource, node, timeoutSeconds }: AwaitedAc
   return `${action} of ${resource === undefined ? node : `${resource} on ${node}`}${timeout}`;
 }
 
-const awaitedLines = ({ awaited }: Impact): string[] =>
-  awaited ? [`The change waits for the running ${firstOf(awaited.map(awaitedActionText), MAX_NAMED_ACTIONS)}`] : [];
+const failedFencingText = ({ action, node }: AwaitedAction): string =>
+  action === 'fencing'
+    ? `The fencing of ${node} has failed: nothing that requires fencing starts until ${node} is fenced`
+    : `The unfencing of ${node} has failed: nothing that requires unfencing starts there until it succeeds`;
+
+function awaitedLines({ awaited = [] }: Impact): string[] {
+  const running = firstOf(awaited.filter(({ failures }) => !failures).map(awaitedActionText), MAX_NAMED_ACTIONS);
+  const failed = awaited.filter(({ failures }) => failures).map(failedFencingText);
+  return running ? [...failed, `The change waits for the running ${running}`] : failed;
+}
 
 /** What a page shows beside the sections. */
 export const impactWarnings = (impact: Impact): string[] => [
@@ -115,8 +125,10 @@ export interface Effect {
   /** The action is required, but cannot run. */
   readonly blocked: boolean;
   readonly interrupts: boolean;
-  /** No instance of the resource remains, or no promoted one. */
+  /** No instance of the resource remains, or no promoted one; with `delayed`, until the fencing succeeds. */
   readonly staysDown?: true;
+  /** Its operations that wait for a failed fencing: `demote`, `stop`, `start` or `promote`. */
+  readonly delayed?: readonly string[];
   /** Whether the interruption happens depends on timing. */
   readonly uncertain?: true;
 }
@@ -194,13 +206,17 @@ const OUTCOMES: readonly (readonly [outcome: string, actions: RegExp])[] = [
   ['fenced', /^Fence \((?!on\))/],
 ];
 
-export function countText(effects: readonly Effect[]): string {
+/** @param countsServices instead of actions */
+export function countText(effects: readonly Effect[], countsServices = false): string {
+  const countOf = (some: readonly Effect[]): number =>
+    countsServices ? new Set(some.map(({ service, subject }) => service ?? subject)).size : some.length;
+  const certain = effects.filter(({ blocked, uncertain }) => !blocked && !uncertain);
   const counts = OUTCOMES.map(([outcome, actions]) => ({
     outcome,
-    count: effects.filter(({ what, blocked, uncertain }) => !blocked && !uncertain && actions.test(what)).length,
+    count: countOf(certain.filter(({ what }) => actions.test(what))),
   }));
-  counts.push({ outcome: 'blocked', count: effects.filter(({ blocked }) => blocked).length });
-  counts.push({ outcome: 'possible', count: effects.filter(({ uncertain }) => uncertain).length });
+  counts.push({ outcome: 'blocked', count: countOf(effects.filter(({ blocked }) => blocked)) });
+  counts.push({ outcome: 'possible', count: countOf(effects.filter(({ uncertain }) => uncertain)) });
   const shown = counts.filter((each, at) => at < 4 || each.count > 0);
   return `Total: ${shown.map((each) => `${each.count} ${each.outcome}`).join(', ')}`;
 }
@@ -213,18 +229,24 @@ export function instanceNotes({ role, what, subject, staysDown }: Effect): strin
 }
 
 export function notesOf(effect: Effect): string[] {
-  const { what, alternatives, blocked, uncertain } = effect;
+  const { what, alternatives, blocked, uncertain, delayed } = effect;
   const verb = /promote/i.test(what) ? 'be promoted' : 'start';
   const others = alternatives ? [`may ${verb} on ${alternatives.join(' or ')}`] : [];
   const certainty = blocked ? ['blocked'] : uncertain ? ['possible'] : [];
-  return [...instanceNotes(effect), ...others, ...certainty];
+  return [
+    ...instanceNotes(effect),
+    ...others,
+    ...certainty,
+    ...(delayed ? [`the ${delayed[0]} waits for fencing`] : []),
+  ];
 }
 
 export function effectText(effect: Effect): string {
   const { what, subject, from, to, reason: given, cause } = effect;
   const reason = cause ?? given;
   const place = from && to && from !== to ? ` from ${from} to ${to}` : (to ?? from) ? ` on ${to ?? from}` : '';
-  return [`${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}`, ...notesOf(effect)].join(' - ');
+  const notes = [...(effect.delayed && effect.staysDown ? ['stays down'] : []), ...notesOf(effect)];
+  return [`${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}`, ...notes].join(' - ');
 }
 
 /** The exit status of a plan that would change something. */

@@ -15,7 +15,7 @@ import { stallOf } from '../../scheduler/graph/stall.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Edits } from '../workspace/merge.js';
 import { doubtsAbout, otherCourses, withAlternatives } from './alternatives.js';
-import { awaitedBy } from './awaited.js';
+import { awaitedBy, withDelays } from './awaited.js';
 import { Causes, type Evidence } from './causes.js';
 import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
 import { withGroups } from './fold.js';
@@ -166,7 +166,7 @@ function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster
     effects = without(without(effects, pending, keyOf), without(pending, effects, keyOf));
   }
   const doubts = effects.length > 0 ? doubtsAbout(effects, course, others, clonesAwaitingScores(after, effects)) : [];
-  return { ...impactOf(effects, runs, doubts), ...outlookOf(base, course, unchanged) };
+  return { ...impactOf(withDelays(effects, course, agents), runs, doubts), ...outlookOf(base, course, unchanged) };
 }
 
 const MANAGEMENT_OPTIONS: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);

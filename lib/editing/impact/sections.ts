@@ -16,7 +16,7 @@ export interface PlanLine {
 export interface PlanSection {
   readonly heading: string;
   readonly lines: readonly PlanLine[];
-  /** The number of actions of each kind. */
+  /** The number of services with each kind of action. */
   readonly total?: string;
 }
 
@@ -35,7 +35,7 @@ export function sectionsOf(impact: Impact): PlanSection[] {
   const { effects, deferred = [], timed = [] } = impact;
   const linesOf = (some: readonly Effect[]): PlanLine[] => folding(impact)(some).map(lineOf);
   return [
-    { heading: 'Planned actions', lines: linesOf(effects), total: countText(effects) },
+    { heading: 'Planned actions', lines: linesOf(effects), total: countText(effects, true) },
     { heading: DEFERRED_HEADING, lines: linesOf(deferred) },
     ...timed.map((each) => ({ heading: timedHeading(each), lines: linesOf(each.effects) })),
   ].filter(({ lines }) => lines.length > 0);

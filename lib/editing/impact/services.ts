@@ -26,18 +26,22 @@ function roleOn(node: string | undefined, primitives: readonly Primitive[], inst
   return isPromotable ? 'Unpromoted' : 'Started';
 }
 
-/** The stops after which no instance remains, and the demotions after which no promoted one does. */
-function finalAmong(effects: readonly Effect[], instances: readonly Instance[]): Set<Effect> {
+/** The effects after which no instance remains, or no promoted one. An operation that is delayed does not happen. */
+function finalAmong(effects: readonly Effect[], all: readonly Instance[]): Set<Effect> {
   const happening = effects.filter(({ blocked, uncertain }) => !blocked && !uncertain);
-  const having = (verb: RegExp): Effect[] => happening.filter(({ what }) => verb.test(what));
-  const stops = having(/^Stop/);
-  const demotions = happening.filter(
-    ({ role, what, from, to }) => role === 'Promoted' && (what === 'Demote' || from !== to),
+  const timely = happening.filter(({ delayed }) => !delayed);
+  const having = (verb: RegExp): Effect[] => timely.filter(({ what }) => verb.test(what));
+  const unstarted = happening.filter(({ delayed }) => delayed?.includes('start'));
+  const stranded = unstarted.filter(({ from, delayed }) => from !== undefined && !delayed?.includes('stop'));
+  const instances = timely.length < happening.length ? all.filter(({ place }) => !place.unclean) : all;
+  const stops = [...having(/^Stop/), ...stranded];
+  const demotions = [...timely.filter(({ what, from, to }) => what === 'Demote' || from !== to), ...stranded].filter(
+    ({ role }) => role === 'Promoted',
   );
   const primaries = instances.filter(({ isPromoted }) => isPromoted);
   const leavesNone = stops.length >= instances.length + having(/^Start/).length;
   const leavesNoPrimary = demotions.length >= primaries.length && having(/promote/i).length === 0;
-  return new Set([...(leavesNone ? stops : []), ...(leavesNoPrimary ? demotions : [])]);
+  return new Set([...(leavesNone ? [...stops, ...unstarted] : []), ...(leavesNoPrimary ? demotions : [])]);
 }
 
 /** Adds `role` and `staysDown` to the effects on the primitives of one unit. */

@@ -28,7 +28,11 @@ interface Wakeup {
 function wakeupAt(time: number, previous: Course): Wakeup {
   const after = rescheduled(previous.commit.after, previous.status(), time * 1000);
   const course = courseOf({ after }, USUAL_AGENTS);
-  return { time, course, interruptions: effectsOfCourse(course, effectsOf(after)).filter(isInterruption) };
+  return {
+    time,
+    course,
+    interruptions: byService(effectsOfCourse(course, effectsOf(after)), after).filter(isInterruption),
+  };
 }
 
 /** A scheduler run can decide otherwise than the one before, if resources have moved since. */
@@ -87,7 +91,7 @@ export function outlookOf(base: Element, course: Course, unchanged: () => Course
   const needed = found.slice(0, found.findLastIndex(({ interruptions }) => interruptions.length > 0) + 1);
   const named = new Set<string>();
   let anyway: Course | undefined;
-  const timed = needed.flatMap(({ time, course: { commit }, interruptions }) => {
+  const timed = needed.flatMap(({ time, interruptions }) => {
     const other = wakeupAt(time, anyway ?? unchanged());
     anyway = other.course;
     const added = without(interruptions, other.interruptions, keyOf).filter((each) => !named.has(keyOf(each)));
@@ -98,7 +102,7 @@ export function outlookOf(base: Element, course: Course, unchanged: () => Course
       at: new Date(time * 1000).toISOString(),
       rules: [...new Set(rules.get(time))],
       ...(timers && { timers }),
-      effects: byService(added, commit.after),
+      effects: added,
     };
   });
   const [first] = found;

@@ -46,16 +46,18 @@ export interface ReactionOptions {
   readonly strays?: readonly Instance[] | undefined;
   /** Ends after the first transition. */
   readonly isSingle?: boolean;
+  /** The nodes whose fencing or unfencing fails. */
+  readonly unfenceable?: readonly string[] | undefined;
 }
 
-const WORKING: Infrastructure = {
+const workingExcept = (unfenceable: readonly string[]): Infrastructure => ({
   votes: undefined,
   panics: false,
   isDiskless: () => false,
-  fencing: () => ({ effect: 'fences', delay: { min: 0, max: 0 } }),
-  unfencingDevices: (target) => [target],
-  reconfigured: () => WORKING,
-};
+  fencing: (target) => ({ effect: unfenceable.includes(target) ? 'impossible' : 'fences', delay: { min: 0, max: 0 } }),
+  unfencingDevices: (target) => (unfenceable.includes(target) ? [] : [target]),
+  reconfigured: () => workingExcept(unfenceable),
+});
 
 const losesNode = ({ changes }: Cluster): boolean =>
   changes.some((change) => change.kind === 'node' && change.task !== 'Fence (on)');
@@ -81,13 +83,13 @@ export function wholeTransition(cluster: Cluster): Transition {
 
 /** @param first the scheduler's result for the changed CIB */
 export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
-  const { agents, origin = first, isSingle = false, strays = [] } = options;
+  const { agents, origin = first, isSingle = false, strays = [], unfenceable = [] } = options;
   const held = new Set<string | undefined>(agents.commitsEarly ? options.held : []);
   const transitions: Transition[] = [];
   let created: World | undefined;
   const world = (): World => {
     if (created) return created;
-    created = worldOf(first, WORKING, agents);
+    created = worldOf(first, workingExcept(unfenceable), agents);
     created.facts.strays = strays;
     completePending(created);
     return created;
@@ -116,7 +118,8 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
     const findsStray =
       strays.length > 0 &&
       whole.operations.some((each) => strayProbedBy(world(), { ...each, intervalMs: each.action.intervalMs }));
-    if ((!findsStray && (!mayAbort || isLast)) || world().controllers.length === 0) {
+    const mustPlay = findsStray || unfenceable.length > 0 || (mayAbort && !isLast);
+    if (!mustPlay || world().controllers.length === 0) {
       transitions.push(whole);
       return end([cluster]);
     }

@@ -23,6 +23,7 @@ export const EFFECT_OUTPUT: Shape = object({
   blocked: flag('The action is required but blocked'),
   interrupts: flag('A running resource is interrupted'),
   staysDown: maybe(flag('No instance of the resource remains, or no promoted one')),
+  delayed: maybe(list('operation', text(), 'Its operations that wait for a failed fencing')),
   uncertain: maybe(flag('Whether the interruption happens depends on timing')),
 });
 
@@ -39,8 +40,9 @@ export const IMPACT_OUTPUT = object({
         resource: maybe(text()),
         node: text(),
         timeoutSeconds: maybe(number()),
+        failures: maybe(number('Only for a fencing or unfencing that has failed: the number of attempts')),
       }),
-      'Running actions that the change must wait for',
+      'Running actions and failed fencings that the change must wait for',
     ),
   ),
   byPacemaker: maybe(

@@ -372,6 +372,13 @@ t.test('the DC publishes fencing that lasts, with its failures', async (t) => {
   t.equal(awaiting(node), '');
 });
 
+t.test('the DC publishes a failed fencing at once', async (t) => {
+  const node = new Bench();
+  node.group([1, 4, 5]);
+  node.step({ kind: 'fenced', ...node.fenceThenStart(3), result: { ...reboot('node3'), state: 'failed' } });
+  t.equal(awaiting(node), 'fencing 1000 1 10 node3');
+});
+
 t.test('the DC withdraws failed fencing that is no longer needed, but keeps its count', async (t) => {
   const node = new Bench();
   node.group([1, 4, 5]);

@@ -3,6 +3,8 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { predict } from '../../../lib/editing/impact/predict.js';
+import { meta, primitive } from '../../harness/cib.js';
+import { cibOf } from '../scheduler/placed.js';
 
 const NOW = Date.UTC(2026, 0, 1);
 
@@ -85,4 +87,19 @@ t.test('unfencing interrupts nothing', async (t) => {
   </primitive><primitive id="new" class="lsb" type="new"/></resources>`;
   const impact = await predict(parseXml(before), parseXml(before.replace('</resources>', resources)), NOW);
   t.match(impact, { effects: [{ what: 'Fence (on)' }], interrupts: false });
+});
+
+const STATEFUL = `<clone id="dbs">${primitive('db')}${meta('dbs', { promotable: 'true' })}</clone>`;
+
+t.test('a switchover by a time rule leaves a primary', async (t) => {
+  const later = `<rsc_location id="l" rsc="dbs"><rule id="r" role="Promoted" score="100">
+    <expression id="e" attribute="#uname" operation="eq" value="n2"/>
+    <date_expression id="d" operation="gt" start="2026-01-01 01:00:00Z"/></rule></rsc_location>`;
+  const transient = { n1: { 'master-db': '10' }, n2: { 'master-db': '5' } };
+  const withRule = (constraints: string) =>
+    parseXml(
+      cibOf({ nodes: ['n1', 'n2'], resources: STATEFUL, constraints, transient, active: { db: 'n1 promoted' } }),
+    );
+  const { timed } = await predict(withRule(''), withRule(later), NOW);
+  t.match(timed, [{ effects: [{ what: 'Demote', role: 'Promoted', staysDown: undefined }] }]);
 });
