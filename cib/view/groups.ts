@@ -13,7 +13,29 @@ export function groupIndex(cib: Element): GroupIndex {
   const groups = services
     .flatMap((service) => (service.name === 'group' ? [service] : service.elements('group')))
     .map((group) => ({ id: group.id ?? '', members: group.elements('primitive').map(({ id = '' }) => id) }));
-  return new Map(groups.flatMap((group) => group.members.map((id) => [id, group] as const)));
+  return indexByMember(groups);
+}
+
+/** As `groupIndex`, but with the top-level resource of each primitive. */
+export function serviceIndex(cib: Element): GroupIndex {
+  const services = (cib.child('configuration')?.child('resources')?.elements() ?? []).map((service) => ({
+    id: service.id ?? '',
+    members: [...service.walk()].filter(({ name }) => name === 'primitive').map(({ id = '' }) => id),
+  }));
+  return indexByMember(services);
+}
+
+export const indexByMember = (groups: readonly GroupMembers[]): GroupIndex =>
+  new Map(groups.flatMap((group) => group.members.map((id) => [id, group] as const)));
+
+/** Names resources briefly: a group stands for all its members. */
+export function shortNames(groups: GroupIndex, ids: readonly string[]): string[] {
+  const given = new Set(ids);
+  const names = ids.map((id) => {
+    const group = groups.get(id);
+    return group?.members.every((member) => given.has(member)) ? group.id : id;
+  });
+  return [...new Set(names)];
 }
 
 /** The group whose members are exactly these resources, if they are several. */

@@ -1,32 +1,38 @@
-/** Shortens a long health report for a terminal. */
+/** Words a health report for people: by service, instead of by primitive. */
 import { groupBy } from '../../cib/order/lists.js';
-import { type GroupIndex, wholeGroup } from '../../cib/view/view.js';
+import { type GroupIndex, shortNames, wholeGroup } from '../../cib/view/view.js';
 import type { Downtime } from '../prediction/downtime.js';
+import { downtimeText, serviceDowntimes } from '../prediction/downtime-text.js';
 import { finding, type HealthFinding } from './codes.js';
 
-/** A node's downtimes become one finding, and so does a finding that all members of a group have, with the same fix. */
-export function foldFindings(findings: readonly HealthFinding[], groups: GroupIndex): HealthFinding[] {
+/**
+ * A finding that all members of a service have, with the same fix, becomes one.
+ * @param isLong also gives each node only one line for its downtimes
+ */
+export function foldFindings(
+  findings: readonly HealthFinding[],
+  services: GroupIndex,
+  isLong: boolean,
+): HealthFinding[] {
   const keyOf = (each: HealthFinding): string | HealthFinding => {
     const { node, code, state, fix, resource = '', downtime } = each;
     if (downtime) return `downtime ${node}`;
-    const group = groups.get(resource);
-    return group ? JSON.stringify([node, code, state, fix, textAbout(each, group.id), group.id]) : each;
+    const service = services.get(resource);
+    return service ? JSON.stringify([node, code, state, fix, textAbout(each, service.id), service.id]) : each;
   };
   return [...groupBy(findings, keyOf).values()].flatMap((similar) => {
     const first = similar[0] as HealthFinding;
-    if (similar.length === 1) return first;
     if (first.downtime) {
-      const text = downtimesText(
-        similar.flatMap(({ downtime }) => downtime ?? []),
-        groups,
-      );
-      return finding('downtime', `if this node fails, downtime is ${text}`, { node: first.node });
+      const all = similar.flatMap(({ downtime }) => downtime ?? []);
+      const downtimes = serviceDowntimes(all, services);
+      const texts = isLong && downtimes.length > 1 ? [downtimesText(downtimes)] : downtimes.map(downtimeText);
+      return texts.map((text) => finding('downtime', `if this node fails, ${text}`, { node: first.node }));
     }
-    const group = wholeGroup(
-      groups,
-      similar.map(({ resource = '' }) => resource),
-    );
-    return group ? { ...first, text: textAbout(first, `group ${group.id}`) } : similar;
+    const ids = similar.map(({ resource = '' }) => resource);
+    if (first.code === 'no-failover' && ids.length === 1)
+      return { ...first, text: textAbout(first, shortNames(services, ids).join()) };
+    const service = wholeGroup(services, ids);
+    return service ? { ...first, text: textAbout(first, `service ${service.id}`) } : similar;
   });
 }
 
@@ -37,18 +43,11 @@ function textAbout({ text, resource }: HealthFinding, subject: string): string {
   return words.map((word) => (word === resource ? subject : word)).join('');
 }
 
-/** The longest come first. A group is down until its last member is back. */
-function downtimesText(downtimes: readonly Downtime[], groups: GroupIndex): string {
-  const services = [...groupBy(downtimes, ({ resource }) => groups.get(resource)?.id ?? resource).values()]
-    .map((members) => {
-      const ids = members.map(({ resource }) => resource);
-      const seconds = Math.max(...members.map((each) => each.seconds));
-      const isRecorded = members.every(({ unrecorded }) => unrecorded.length === 0);
-      const time = isRecorded ? `about ${seconds}s` : seconds > 0 ? `at least ${seconds}s` : 'unknown';
-      return { name: wholeGroup(groups, ids)?.id ?? ids.join(', '), seconds, time };
-    })
-    .sort((a, b) => b.seconds - a.seconds);
-  return [...groupBy(services, ({ time }) => time)]
-    .map(([time, same]) => `${time} for ${same.map(({ name }) => name).join(', ')}`)
-    .join('; ');
+function downtimesText(downtimes: readonly Downtime[]): string {
+  const timeOf = ({ seconds, unrecorded }: Downtime): string =>
+    unrecorded.length === 0 ? `about ${seconds}s` : seconds > 0 ? `at least ${seconds}s` : 'unknown';
+  const parts = [...groupBy(downtimes, timeOf)].map(
+    ([time, same]) => `${time} for ${same.map(({ resource }) => resource).join(', ')}`,
+  );
+  return `downtime is ${parts.join('; ')}`;
 }

@@ -4,8 +4,9 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { toleratingMonitors } from '../../cib/cluster/operations/tolerance.js';
 import { outagesIn, servesClients } from '../../cib/cluster/placement/services.js';
+import { groupIndex } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import { changeClauses, ResourceNames } from '../prediction/audit-text.js';
+import { changeClauses } from '../prediction/audit-text.js';
 import { type Downtime, predictDowntime, type Timing } from '../prediction/downtime.js';
 import { effectsOf } from '../prediction/engine/effects.js';
 import { type ClusterEvent, monitorOf } from '../prediction/engine/events.js';
@@ -205,7 +206,7 @@ function forecastClauses({ prediction, downtimes, monitorDelay }: Forecast): str
   );
   const clauses = changeClauses(
     { ...effectsOf({ ...prediction, before }), fenced: prediction.fenced },
-    new ResourceNames(prediction.cluster),
+    groupIndex(prediction.cib),
   );
   const [longest] = downtimes.toSorted((a, b) => b.seconds - a.seconds);
   if (!longest) return clauses;

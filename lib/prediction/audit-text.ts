@@ -1,10 +1,10 @@
 /** The text of `crm audit`: a summary that leads with the outages, or every consequence of every failure. */
 import { withoutInstance } from '../../cib/cluster/find.js';
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { groupOf, primitivesOf } from '../../cib/cluster/model/relations.js';
 import { groupBy } from '../../cib/order/lists.js';
+import { type GroupIndex, groupIndex, serviceIndex, shortNames } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
 import { type Consequence, causesOutage, harmsOnlyPinned, isHarmful } from './audit.js';
-import { downtimeText } from './downtime.js';
+import { downtimeText, serviceDowntimes } from './downtime-text.js';
 import type { Effects } from './engine/effects.js';
 
 const MAX_NAMES = 8;
@@ -77,8 +77,8 @@ const remarksOf = ({
   ...(detection === undefined ? [] : [`with max-fail-ignore, detection takes up to ${detection}s`]),
 ];
 
-/** A line for the failure, and one for each consequence. */
-export function consequenceText(consequence: Consequence): string {
+/** A line for the failure, and one for each consequence. With `services`, their members share a line. */
+export function consequenceText(consequence: Consequence, services?: GroupIndex): string {
   const { failure, downtime } = consequence;
   const what =
     failure.kind !== 'resource'
@@ -87,8 +87,10 @@ export function consequenceText(consequence: Consequence): string {
   const statements = [...outageStatements(consequence), ...recoveryStatements(consequence, true)];
   const lines = [
     ...remarksOf(consequence),
-    ...statements.map(([subject, [one]]) => `${subject} ${one}`),
-    ...downtime.map(downtimeText),
+    ...(services
+      ? clausesOf(statements, services, allNames)
+      : statements.map(([subject, [one]]) => `${subject} ${one}`)),
+    ...(services ? serviceDowntimes(downtime, services) : downtime).map(downtimeText),
   ];
   return `If ${what}:\n${(lines.length > 0 ? lines : ['no resource is affected']).map((line) => `  ${line}\n`).join('')}`;
 }
@@ -109,32 +111,7 @@ export function auditSummary(consequences: readonly Consequence[], faults: reado
   return `${count}: ${faults.length > 0 ? 'the errors above need attention' : 'no single point of failure'}.\n`;
 }
 
-/** Names resources briefly: a group stands for all its members. */
-export class ResourceNames {
-  private readonly groups = new Map<string, { readonly id: string; readonly members: readonly string[] }>();
-
-  constructor(cluster: Cluster) {
-    for (const primitive of primitivesOf(cluster)) {
-      const group = groupOf(primitive);
-      if (group)
-        this.groups.set(primitive.xml.id ?? '', {
-          id: group.xml.id ?? '',
-          members: group.children.map(({ xml }) => xml.id ?? ''),
-        });
-    }
-  }
-
-  groupOf = (resource: string): string | undefined => this.groups.get(resource)?.id;
-
-  shorten(resources: readonly string[]): string[] {
-    const given = new Set(resources);
-    const names = resources.map((resource) => {
-      const group = this.groups.get(resource);
-      return group?.members.every((member) => given.has(member)) ? group.id : resource;
-    });
-    return [...new Set(names)];
-  }
-}
+const allNames = (names: readonly string[]): string => names.join(', ');
 
 const listText = (names: readonly string[]): string =>
   names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '');
@@ -142,15 +119,18 @@ const listText = (names: readonly string[]): string =>
 const groupsOf = <Item>(items: readonly Item[], keyOf: (item: Item) => string) =>
   [...groupBy(items, keyOf).values()] as [Item, ...Item[]][];
 
-const clausesOf = (statements: readonly Statement[], names: ResourceNames, list = listText): string[] =>
+const clausesOf = (statements: readonly Statement[], names: GroupIndex, list = listText): string[] =>
   groupsOf(statements, ([, [one]]) => one).map((similar) => {
-    const subjects = names.shorten(similar.map(([subject]) => subject));
+    const subjects = shortNames(
+      names,
+      similar.map(([subject]) => subject),
+    );
     const [[, [one, many]]] = similar;
     return `${list(subjects)} ${subjects.length === 1 ? one : many}`;
   });
 
 /** What a deliberate event does. Every affected resource or its group is named. */
-export const changeClauses = (changes: Changes, names: ResourceNames): string[] =>
+export const changeClauses = (changes: Changes, names: GroupIndex): string[] =>
   clausesOf(
     [
       ...changes.down.map((resource): Statement => [resource, is('stopped')]),
@@ -158,10 +138,10 @@ export const changeClauses = (changes: Changes, names: ResourceNames): string[] 
       ...recoveryStatements(changes, true),
     ],
     names,
-    (subjects) => subjects.join(', '),
+    allNames,
   );
 
-function briefText(consequence: Consequence, names: ResourceNames): string {
+function briefText(consequence: Consequence, names: GroupIndex): string {
   const statements = isHarmful(consequence) ? outageStatements(consequence) : recoveryStatements(consequence, false);
   const clauses = clausesOf(statements, names);
   const [longest] = isHarmful(consequence) ? [] : consequence.downtime.toSorted((a, b) => b.seconds - a.seconds);
@@ -178,9 +158,9 @@ const subjectOf = ({ failure }: Consequence): string =>
  * Group members share a line, which shows their worst outage. A node's isolation is listed only if its consequences
  * differ from the node's failure.
  */
-function briefLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
+function briefLines(consequences: readonly Consequence[], names: GroupIndex): string[] {
   const keyOf = (each: Consequence): string => {
-    const group = each.failure.kind === 'resource' && names.groupOf(subjectOf(each));
+    const group = each.failure.kind === 'resource' && names.get(subjectOf(each))?.id;
     return `${each.failure.kind} ${group && isHarmful(each) ? group : briefText(each, names)}`;
   };
   const isLikeFailure = (each: Consequence): boolean =>
@@ -196,7 +176,7 @@ function briefLines(consequences: readonly Consequence[], names: ResourceNames):
     keyOf,
   ).map((similar) => {
     const worst = similar.reduce((a, b) => (outageStatements(b).length > outageStatements(a).length ? b : a));
-    const subjects = names.shorten(similar.map(subjectOf)).join(' or ');
+    const subjects = shortNames(names, similar.map(subjectOf)).join(' or ');
     const { kind } = worst.failure;
     const instances = similar.filter(
       ({ failure }) => failure.kind === 'resource' && withoutInstance(failure.resource) !== failure.resource,
@@ -212,11 +192,22 @@ function briefLines(consequences: readonly Consequence[], names: ResourceNames):
   });
 }
 
-function pinnedLines(consequences: readonly Consequence[], names: ResourceNames): string[] {
+/** What else happens if a failure takes down pinned resources; nothing if that is all. */
+function withoutPinned(consequence: Consequence): Consequence[] {
+  const isAll = consequence.pinned.length > 0 && recoveryStatements(consequence, false).length === 0;
+  return isAll ? [] : [{ ...consequence, down: [] }];
+}
+
+function pinnedLines(consequences: readonly Consequence[], names: GroupIndex): string[] {
   const failures = consequences.filter(({ failure }) => failure.kind !== 'isolation');
   return groupsOf(failures, ({ failure }) => failure.node).map(
     (similar) =>
-      `Only on ${similar[0].failure.node}: ${listText(names.shorten(similar.flatMap(({ pinned }) => pinned)))}`,
+      `Only on ${similar[0].failure.node}: ${listText(
+        shortNames(
+          names,
+          similar.flatMap(({ pinned }) => pinned),
+        ),
+      )}`,
   );
 }
 
@@ -229,19 +220,28 @@ export const assumptionsText = (assumptions: readonly string[]): string =>
     [...new Set(assumptions)].map((text) => `  ${text}`),
   );
 
-export function auditDetails(consequences: readonly Consequence[], cluster: Cluster, isFull: boolean): string {
+/** @param isOnTerminal names services; a pipe gets primitives and groups */
+export function auditDetails(
+  consequences: readonly Consequence[],
+  cib: Element,
+  isFull: boolean,
+  isOnTerminal = false,
+): string {
   const doubled = consequences.filter(({ twice }) => twice.length > 0);
   const outages = consequences.filter((each) => each.twice.length === 0 && isHarmful(each) && !harmsOnlyPinned(each));
   const pinned = consequences.filter(harmsOnlyPinned);
   const recovered = consequences.filter((each) => !isHarmful(each));
   const assumptions = assumptionsText(consequences.flatMap((each) => each.assumptions));
-  if (isFull) return [...doubled, ...outages, ...pinned, ...recovered].map(consequenceText).join('') + assumptions;
-  const names = new ResourceNames(cluster);
+  const services = isOnTerminal ? serviceIndex(cib) : undefined;
+  const sorted = [...doubled, ...outages, ...pinned, ...recovered];
+  if (isFull) return sorted.map((each) => consequenceText(each, services)).join('') + assumptions;
+  const names = services ?? groupIndex(cib);
+  const besidesPinned = consequences.filter((each) => harmsOnlyPinned(each) || !isHarmful(each)).flatMap(withoutPinned);
   return [
     section('Split brain:', briefLines(doubled, names)),
     section('Lasting outages:', briefLines(outages, names)),
     section('Pinned resources, which are not recovered on another node:', pinnedLines(pinned, names)),
-    section('Recovered:', briefLines(recovered, names)),
+    section('Recovered:', briefLines(besidesPinned, names)),
     assumptions,
   ].join('');
 }

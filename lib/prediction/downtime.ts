@@ -65,7 +65,8 @@ export function predictDowntime(
   const downtimes = new Map<string, Downtime>();
   let elapsed = INSTANT;
   let migrations = new Map<string, CriticalPath>();
-  for (const { cluster, operations, performed, resumed = [] } of transitions) {
+  for (const { cluster, operations, performed, resumed = [], callsHeld } of transitions) {
+    if (callsHeld) elapsed = { ...elapsed, unrecorded: ['the start of a held node', ...elapsed.unrecorded] };
     const graph = cluster.graph ?? { synapses: [] };
     const paths = criticalPaths(
       graph,
@@ -177,14 +178,4 @@ function downtimeOf(resource: string, path: CriticalPath, { detectionMs }: Timin
     recovery,
     unrecorded: detectionMs === undefined ? ['detection', ...path.unrecorded] : path.unrecorded,
   };
-}
-
-export function downtimeText({ resource, seconds, detection, fencing, recovery, unrecorded }: Downtime): string {
-  if (seconds === 0 && unrecorded.length > 0) {
-    return `${resource} is down for an unknown time (not recorded: ${unrecorded.join(', ')})`;
-  }
-  const parts = `detection ${detection}s, fencing ${fencing}s, recovery ${recovery}s`;
-  return unrecorded.length === 0
-    ? `${resource} is down for about ${seconds}s (${parts})`
-    : `${resource} is down for at least ${seconds}s (${parts}; not recorded: ${unrecorded.join(', ')})`;
 }

@@ -4,13 +4,13 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Renames } from '../../cib/merge/recorded.js';
+import { groupIndex, shortNames } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Environment } from '../os/environment.js';
 import { savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
-import { ResourceNames } from './audit-text.js';
 import { baseline, type Prediction } from './engine/predict.js';
 import { relatedIds, restrictedTo } from './engine/related.js';
 import { infrastructureOf } from './infrastructure.js';
@@ -53,7 +53,7 @@ export function addedExposures(
     schedule(base, { now }),
     harmful.map(({ failure }) => failure.node),
   );
-  const names = new ResourceNames(after);
+  const groups = groupIndex(cib);
   const newIds = new Map(renames);
   return harmful.flatMap((consequence) => {
     const { failure, stalled, losesQuorum } = consequence;
@@ -66,7 +66,7 @@ export function addedExposures(
     const isNewStall = !ids && stalled !== undefined && old?.stalled === undefined;
     const reason = stalled ?? (losesQuorum ? 'the cluster has no quorum' : undefined);
     return resources.length > 0 || isNewStall
-      ? { node: failure.node, resources: names.shorten(resources), ...(reason !== undefined && { reason }) }
+      ? { node: failure.node, resources: shortNames(groups, resources), ...(reason !== undefined && { reason }) }
       : [];
   });
 }

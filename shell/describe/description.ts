@@ -1,4 +1,5 @@
 /** What the CIB says about one resource or node, as plain data. */
+import { holdOf } from '../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Location } from '../../cib/cluster/model/constraint.js';
 import type { Node } from '../../cib/cluster/model/node.js';
@@ -183,6 +184,7 @@ function describeNode(node: Node, { present, ruled, secret }: Sources): Descript
   const { name, remote } = node;
   const ruledNode = ruled.nodesById.get(node.id) ?? node;
   const settings = nodeSettings(elementOf(present, node), { now: ruled.run.now, secret });
+  const modes = (['standby', 'maintenance', 'shutdown'] as const).filter((mode) => ruledNode[mode]);
   const provider = remote && (bundleOf(remote) ?? remote.container ?? remote);
   return {
     id: name,
@@ -192,7 +194,7 @@ function describeNode(node: Node, { present, ruled, secret }: Sources): Descript
     dc: node === present.dc,
     nodes: [],
     promoted: [],
-    holds: (['standby', 'maintenance', 'shutdown'] as const).filter((hold) => ruledNode[hold]),
+    holds: holdOf(present, node) ? [...modes, 'fencing-loop-limit'] : modes,
     members: serviceRows(present, selection, []).map(({ id, state }) => ({ id, state })),
     tags: tagsOf(present, [node.id]),
     settings: settings.filter((each) => !INTERNAL_ATTRIBUTE.test(each.name)),

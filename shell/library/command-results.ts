@@ -229,6 +229,8 @@ export interface Results {
     health: 'red' | 'yellow' | 'green';
     /** It is online, in a partition with quorum */
     quorate: boolean;
+    /** It is offline because fencing-loop-limit keeps it out of the cluster */
+    held: boolean;
   }> | Array<{
     /** The primitive */
     resource: string;
@@ -1132,13 +1134,15 @@ export interface Results {
       interrupts: boolean;
       /** Why the transition cannot complete */
       stalled?: string;
-      /** Running actions that the change must wait for */
+      /** Running actions and failed fencings that the change must wait for */
       awaited?: Array<{
         /** start, probe, notify, fencing … */
         action: string;
         resource?: string;
         node: string;
         timeoutSeconds?: number;
+        /** Only for a fencing or unfencing that has failed: the number of attempts */
+        failures?: number;
       }>;
       /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
       byPacemaker?: boolean;
@@ -1739,13 +1743,15 @@ export interface Results {
       interrupts: boolean;
       /** Why the transition cannot complete */
       stalled?: string;
-      /** Running actions that the change must wait for */
+      /** Running actions and failed fencings that the change must wait for */
       awaited?: Array<{
         /** start, probe, notify, fencing … */
         action: string;
         resource?: string;
         node: string;
         timeoutSeconds?: number;
+        /** Only for a fencing or unfencing that has failed: the number of attempts */
+        failures?: number;
       }>;
       /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
       byPacemaker?: boolean;
@@ -1778,13 +1784,15 @@ export interface Results {
     interrupts: boolean;
     /** Why the transition cannot complete */
     stalled?: string;
-    /** Running actions that the change must wait for */
+    /** Running actions and failed fencings that the change must wait for */
     awaited?: Array<{
       /** start, probe, notify, fencing … */
       action: string;
       resource?: string;
       node: string;
       timeoutSeconds?: number;
+      /** Only for a fencing or unfencing that has failed: the number of attempts */
+      failures?: number;
     }>;
     /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
     byPacemaker?: boolean;
@@ -1816,13 +1824,15 @@ export interface Results {
       interrupts: boolean;
       /** Why the transition cannot complete */
       stalled?: string;
-      /** Running actions that the change must wait for */
+      /** Running actions and failed fencings that the change must wait for */
       awaited?: Array<{
         /** start, probe, notify, fencing … */
         action: string;
         resource?: string;
         node: string;
         timeoutSeconds?: number;
+        /** Only for a fencing or unfencing that has failed: the number of attempts */
+        failures?: number;
       }>;
       /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
       byPacemaker?: boolean;
@@ -3805,6 +3815,8 @@ interface Effect {
   interrupts: boolean;
   /** No instance of the resource remains, or no promoted one */
   staysDown?: boolean;
+  /** Its operations that wait for a failed fencing */
+  delayed?: Array<string>;
   /** Whether the interruption happens depends on timing */
   uncertain?: boolean;
 }

@@ -44,6 +44,8 @@ export interface Rows {
     health: 'red' | 'yellow' | 'green';
     /** It is online, in a partition with quorum */
     quorate: boolean;
+    /** It is offline because fencing-loop-limit keeps it out of the cluster */
+    held: boolean;
   };
   failures: {
     /** The primitive */
@@ -172,13 +174,15 @@ export interface Plan {
     interrupts: boolean;
     /** Why the transition cannot complete */
     stalled?: string;
-    /** Running actions that the change must wait for */
+    /** Running actions and failed fencings that the change must wait for */
     awaited?: Array<{
       /** start, probe, notify, fencing … */
       action: string;
       resource?: string;
       node: string;
       timeoutSeconds?: number;
+      /** Only for a fencing or unfencing that has failed: the number of attempts */
+      failures?: number;
     }>;
     /** The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's */
     byPacemaker?: boolean;
@@ -319,6 +323,8 @@ interface Effect {
   interrupts: boolean;
   /** No instance of the resource remains, or no promoted one */
   staysDown?: boolean;
+  /** Its operations that wait for a failed fencing */
+  delayed?: Array<string>;
   /** Whether the interruption happens depends on timing */
   uncertain?: boolean;
 }

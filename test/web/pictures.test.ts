@@ -5,8 +5,9 @@ import type { Step } from '../../lib/history/incidents/incident.js';
 import { constraintViews } from '../../web/view/constraints.js';
 import { componentsOf } from '../../web/view/graph.js';
 import { rowsOf } from '../../web/view/resources.js';
-import { laneOf } from '../../web/view/timeline.js';
-import { cibWith, meta, pairs } from '../harness/cib.js';
+import { serviceIndexOf } from '../../web/view/service-index.js';
+import { laneOf, serviceLanes } from '../../web/view/timeline.js';
+import { cibWith, meta, pairs, primitive } from '../harness/cib.js';
 
 const set = (ids: string, attributes = ''): string =>
   `<resource_set id="set-${ids}" ${attributes}>${[...ids].map((id) => `<resource_ref id="${id}"/>`).join('')}</resource_set>`;
@@ -82,4 +83,16 @@ t.test('a constraint with sets shows its score and node', async (t) => {
     <rsc_colocation id="c" score="-INFINITY">${set('c')}${set('d')}</rsc_colocation>`;
   const texts = constraintViews(parseXml(cibWith({ constraints }))).map(({ text }) => text);
   t.same(texts, ['a b: each prefers n1 (5)', 'c with d: anti-colocated']);
+});
+
+t.test('an incident has one bar for each service', async (t) => {
+  const resources = `<group id="shop">${primitive('a')}${primitive('b')}</group><clone id="dbs">${primitive('db')}</clone>`;
+  const view = { resources: rowsOf(unpack(parseXml(cibWith({ resources })), { now: 0 })) };
+  const interruptions = ['b', 'db:1', 'a', 'deleted', 'b'].map((resource) => ({ resource }));
+  t.same(
+    serviceLanes(interruptions as never, serviceIndexOf(view as never)).map(
+      (lane) => `${lane.service}: ${lane.interruptions.map(({ resource }) => resource)}`,
+    ),
+    ['shop: b,b', 'dbs: db:1', 'deleted: deleted'],
+  );
 });

@@ -93,13 +93,13 @@ interface HeadProps {
   readonly name: string | undefined;
 }
 
-const NodeHead = ({ node: { id, state, text, isDc }, name }: HeadProps) => (
+const NodeHead = ({ node: { id, state, text, isDc, held }, name }: HeadProps) => (
   <th scope="col" class={`node ${state}`}>
     <a class="name" href={linkTo('node', id)} title={id}>
       {name}
     </a>
     <span class="state">
-      {text}
+      {held ? 'held' : text}
       {isDc && (
         <>
           {' · '}

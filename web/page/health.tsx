@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { HealthFinding } from '../../lib/health/codes.js';
+import { foldFindings } from '../../lib/health/fold.js';
 import { pcsLineOf } from '../view/fixes.js';
+import { serviceIndexOf } from '../view/service-index.js';
 import type { ClusterView } from '../view/view.js';
 import { CommandButton } from './change.js';
 import { get, post } from './request.js';
@@ -9,8 +11,11 @@ const SECTIONS: Readonly<Record<string, (finding: HealthFinding) => boolean>> = 
   Errors: ({ state }) => state === 'error',
   Warnings: ({ state }) => state === 'warning',
   'Predicted downtime': ({ code }) => code === 'downtime',
-  Passed: ({ state, code }) => state === 'ok' && code !== 'downtime',
+  Suggestions: ({ state, fix }) => state === 'ok' && fix !== undefined,
+  Passed: ({ state, code, fix }) => state === 'ok' && code !== 'downtime' && fix === undefined,
 };
+
+const MAX_SHORT_REPORT = 20;
 
 /** The readiness check. Opening the view reads only the CIB; nodes and fence devices are queried on request. */
 export function Health({ view }: { readonly view: ClusterView }) {
@@ -27,6 +32,8 @@ export function Health({ view }: { readonly view: ClusterView }) {
   };
   // A fix changes the configuration, or clears failures.
   useEffect(() => load(get('health')), [view.summary[0]?.revision, view.failures.length]);
+  const all = report?.findings ?? [];
+  const findings = foldFindings(all, serviceIndexOf(view), all.length > MAX_SHORT_REPORT);
   return (
     <>
       <p>
@@ -44,7 +51,7 @@ export function Health({ view }: { readonly view: ClusterView }) {
         </p>
       )}
       {Object.entries(SECTIONS).map(([title, belongs]) => (
-        <Section key={title} title={title} findings={report?.findings.filter(belongs) ?? []} />
+        <Section key={title} title={title} findings={findings.filter(belongs)} />
       ))}
     </>
   );

@@ -1,7 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
+import type { GroupIndex } from '../../cib/view/view.js';
 import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from '../../lib/history/incidents/format.js';
 import type { Incident, Interruption } from '../../lib/history/incidents/incident.js';
 import type { IncidentList } from '../queries/incidents.js';
+import { serviceIndexOf } from '../view/service-index.js';
+import { serviceLanes } from '../view/timeline.js';
 import type { ClusterView } from '../view/view.js';
 import { get } from './request.js';
 import { Timeline } from './timeline.js';
@@ -20,6 +23,7 @@ export function Incidents({ view }: { readonly view: ClusterView }) {
   };
   useEffect(load, []);
   const nodes = view.nodes.filter(({ kind }) => kind === 'cluster').map(({ id }) => id);
+  const services = serviceIndexOf(view);
   return (
     <>
       <p>
@@ -41,6 +45,7 @@ export function Incidents({ view }: { readonly view: ClusterView }) {
           key={incident.start + incident.cause.text}
           incident={incident}
           nodes={nodes}
+          services={services}
           isFirst={index === 0}
         />
       ))}
@@ -51,27 +56,29 @@ export function Incidents({ view }: { readonly view: ClusterView }) {
 interface CardProps {
   readonly incident: Incident;
   readonly nodes: readonly string[];
+  readonly services: GroupIndex;
   readonly isFirst: boolean;
 }
 
-function IncidentCard({ incident, nodes, isFirst }: CardProps) {
+function IncidentCard({ incident, nodes, services, isFirst }: CardProps) {
   const { start, planned } = incident;
   const interruptions = longestFirst(incident.interruptions);
   const [isOpen, setOpen] = useState(isFirst);
   const [index, select] = useState(0);
   const selected = interruptions[index];
-  const count = new Set(interruptions.map(({ resource }) => resource)).size;
+  const lanes = serviceLanes(interruptions, services);
   const longest = interruptions[0] && downText(interruptions[0]);
   return (
     <details class="incident" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         <b>{incidentTitle(incident)}</b>{' '}
         <span class="soft">
-          {new Date(start).toLocaleString()} · {count === 1 ? selected?.resource : `${count} resources`} · {longest}
+          {new Date(start).toLocaleString()} · {lanes.length === 1 ? lanes[0]?.service : `${lanes.length} services`} ·{' '}
+          {longest}
           {planned && ' · planned'}
         </span>
       </summary>
-      {isOpen && <Timeline incident={incident} nodes={nodes} />}
+      {isOpen && <Timeline incident={incident} nodes={nodes} lanes={lanes} />}
       {isOpen && selected && (
         <section class="account" aria-label={`Why ${selected.resource} was down`}>
           <select aria-label="Resource" value={index} onChange={(event) => select(Number(event.currentTarget.value))}>

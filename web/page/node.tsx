@@ -12,12 +12,13 @@ interface Props {
 }
 
 export function NodePanel({ view, node }: Props) {
-  const { id, kind, state, text, isDc, standby, maintenance, attributes, utilization } = node;
+  const { id, kind, state, text, held, isDc, standby, maintenance, attributes, utilization } = node;
   const run = useCommands();
   const propose = useContext(Changes);
   const active = view.resources.filter(
     (each) => each.agent !== undefined && each.places.some((place) => place.node === id),
   );
+  const events = view.events.filter((event) => event.node === id);
   return (
     <Panel
       title={id}
@@ -35,8 +36,9 @@ export function NodePanel({ view, node }: Props) {
           Fence
         </button>
       </div>
-      {view.events
-        .filter((event) => event.node === id)
+      {held && <p class="note warning">{`${id} ${held}. Remove the cause before you start it.`}</p>}
+      {events
+        .filter((event) => event === events.find((each) => each.text === event.text))
         .map(({ id: key, text, time }) => (
           <p key={key} class="note warning">
             {text} at {new Date(time).toLocaleString()}. <a href="#/incidents">Incidents</a> has the cause.

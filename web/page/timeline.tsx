@@ -1,23 +1,24 @@
-import { downText, longestFirst, secondsText } from '../../lib/history/incidents/format.js';
+import { downText, secondsText } from '../../lib/history/incidents/format.js';
 import type { Incident, Interruption, Step } from '../../lib/history/incidents/incident.js';
-import { type Axis, axisOf, laneOf } from '../view/timeline.js';
+import { type Axis, axisOf, laneOf, type ServiceLane } from '../view/timeline.js';
 
-const MAX_RESOURCES = 6;
+const MAX_SERVICES = 6;
 const MAX_LABELS = 6;
 
 interface Props {
   readonly incident: Incident;
   /** These nodes get a lane even if they have no steps. */
   readonly nodes: readonly string[];
+  readonly lanes: readonly ServiceLane[];
 }
 
-/** An incident over time: a lane per node with its operations, then how long each resource was down. */
-export function Timeline({ incident, nodes }: Props) {
+/** An incident over time: a lane per node with its operations, then how long each service was down. */
+export function Timeline({ incident, nodes, lanes }: Props) {
   const { cause, steps, interruptions } = incident;
   const axis = axisOf(incident);
   const involved = [...steps.map(({ node }) => node), ...interruptions.map(({ from }) => from)];
-  const shown = longestFirst(interruptions).slice(0, MAX_RESOURCES);
-  const more = interruptions.length - shown.length;
+  const shown = lanes.slice(0, MAX_SERVICES);
+  const more = lanes.length - shown.length;
   const causeAt = { left: `${axis.percent(Date.parse(cause.time))}%` };
   return (
     <figure class="timeline" aria-label="Timeline">
@@ -51,11 +52,18 @@ export function Timeline({ incident, nodes }: Props) {
           </div>
         );
       })}
-      {shown.map((each) => (
-        <DowntimeLane key={each.resource + each.start} interruption={each} axis={axis} />
+      {shown.map((lane) => (
+        <div key={lane.service} class="lane downtime">
+          <span title={lane.service}>{lane.service}</span>
+          <div class="track">
+            {lane.interruptions.map((each) => (
+              <DowntimeRow key={each.from + each.start} interruption={each} axis={axis} />
+            ))}
+          </div>
+        </div>
       ))}
       <figcaption class="soft">
-        {more > 0 && <span>{more} more resources were down.</span>}
+        {more > 0 && <span>{more} more services were down.</span>}
         {cause.node !== undefined && <span class="key first">first cause</span>}
         <span class="key operation">operation</span>
         <span class="key fencing">fencing</span>
@@ -93,28 +101,23 @@ function StepBar({ step, axis }: { readonly step: Step; readonly axis: Axis }) {
   );
 }
 
-function DowntimeLane({ interruption, axis }: { readonly interruption: Interruption; readonly axis: Axis }) {
-  const { resource, downtime } = interruption;
+function DowntimeRow({ interruption, axis }: { readonly interruption: Interruption; readonly axis: Axis }) {
+  const { downtime } = interruption;
   const start = Date.parse(interruption.start);
   const fallbackEnd = interruption.deleted ? start : Number.POSITIVE_INFINITY;
   const end = interruption.end === undefined ? fallbackEnd : Date.parse(interruption.end);
   const detection = downtime?.detection ?? 0;
   const text = downText(interruption);
   return (
-    <div class="lane downtime">
-      <span title={resource}>{resource}</span>
-      <div class="track">
-        <div class="row">
-          {detection > 0 && (
-            <span class="span undetected" style={extent(axis, start - 1000 * detection, start)}>
-              <span>up to {secondsText(detection)}</span>
-            </span>
-          )}
-          <span class="span down" style={extent(axis, start, end)} title={text}>
-            <span>{text}</span>
-          </span>
-        </div>
-      </div>
+    <div class="row">
+      {detection > 0 && (
+        <span class="span undetected" style={extent(axis, start - 1000 * detection, start)}>
+          <span>up to {secondsText(detection)}</span>
+        </span>
+      )}
+      <span class="span down" style={extent(axis, start, end)} title={text}>
+        <span>{text}</span>
+      </span>
     </div>
   );
 }

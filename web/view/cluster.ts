@@ -1,4 +1,5 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
+import { holdOf } from '../../cib/cluster/held-nodes.js';
 import { historyKey } from '../../cib/cluster/history/operation.js';
 import { readEntry } from '../../cib/cluster/history/record.js';
 import { exitText } from '../../cib/cluster/history/text.js';
@@ -132,6 +133,7 @@ function nodeView(cluster: Cluster, node: Node, secret: RegExp): NodeView {
     kind: node.kind,
     state: stateOf(node),
     text: stateText(node),
+    held: holdOf(cluster, node),
     isDc: node.isDc,
     standby: node.standby,
     maintenance: node.maintenance,

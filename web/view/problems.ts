@@ -83,7 +83,7 @@ function* clusterProblems({ summary, fencing, nodes }: ClusterView): IterableIte
     yield { level: 'notice', text: 'Fencing is disabled: data is at risk if a node hangs' };
 }
 
-function nodeProblems({ id, state, text, health, kind }: NodeView): Problem[] {
+function nodeProblems({ id, state, text, health, kind, held }: NodeView): Problem[] {
   // Only the text says that an unclean node still answers, since the views of 0.6.0 have no field for that.
   if (state === 'unclean')
     return [
@@ -98,7 +98,7 @@ function nodeProblems({ id, state, text, health, kind }: NodeView): Problem[] {
     return [
       {
         level: kind === 'cluster' ? 'warning' : 'notice',
-        text: `${id} is offline`,
+        text: `${id} is ${held ? 'held by fencing-loop-limit' : 'offline'}`,
         node: id,
         isCause: kind === 'cluster',
       },

@@ -75,6 +75,8 @@ export interface NodeView extends Entry {
   readonly state: NodeState;
   /** The state as `crm_mon` prints it. */
   readonly text: string;
+  /** Why `fencing-loop-limit` keeps it offline, as a predicate for its name. */
+  readonly held?: string | undefined;
   readonly isDc: boolean;
   readonly standby: boolean;
   readonly maintenance: boolean;

@@ -76,7 +76,7 @@ export class Branch {
   }
 
   /** No edit was ever made or attempted, so committing it means restoring it. */
-  get isSnapshot(): boolean {
+  get isBackup(): boolean {
     const { shadow, base } = this;
     return !this.hasEdits && !base.wasEdited && !shadow.isMarked && shadow.cib.get('epoch') === base.cib.get('epoch');
   }

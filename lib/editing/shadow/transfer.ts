@@ -115,7 +115,7 @@ function writeRebased(branch: Branch, { base: current, cib, renames }: Edits, st
     ...base,
     cib: current,
     renames,
-    wasEdited: !branch.isSnapshot,
+    wasEdited: !branch.isBackup,
     committed: undefined,
     trial: undefined,
   };

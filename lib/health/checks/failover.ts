@@ -4,7 +4,7 @@ import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/rela
 import { outagesIn } from '../../../cib/cluster/placement/services.js';
 import { Element } from '../../../cib/xml/element.js';
 import { audit } from '../../prediction/audit.js';
-import { downtimeText } from '../../prediction/downtime.js';
+import { downtimeText } from '../../prediction/downtime-text.js';
 import { baseline, type Prediction } from '../../prediction/engine/predict.js';
 import { infrastructureOf } from '../../prediction/infrastructure.js';
 import { canFence, fencingPlan } from '../../protection/fencing-plan.js';

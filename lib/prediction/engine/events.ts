@@ -50,6 +50,7 @@ const ASSUMED_MONITOR_INTERVAL_MS = 10_000;
 export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent): void {
   switch (event.kind) {
     case 'node-fails':
+      world.facts.held = world.facts.held.filter((name) => name !== event.node.name);
       world.endStrays(event.node);
       failNode(world, event.node);
       if (event.node.kind === 'remote' && !cluster.options.fencingEnabled) failStops(world, event.node);

@@ -50,6 +50,8 @@ export interface PlayedTransition {
   resumed?: readonly Action[];
   /** A node was fenced, unfenced or shut down. */
   changesNodes: boolean;
+  /** It stands for the wait until the held nodes have joined. */
+  readonly callsHeld?: true;
   /** A probe has found an instance, or a promotion score has changed. */
   hasNewState?: boolean;
   /** The fenced nodes, each with its minimum and maximum fencing delay in seconds. */

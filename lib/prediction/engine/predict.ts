@@ -1,5 +1,6 @@
 /** The prediction: applies events to a cluster, then plays transitions until it is idle. No input is changed. */
 
+import { holdOf } from '../../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -69,6 +70,7 @@ export function worldOf(cluster: Cluster, infrastructure: Infrastructure, agents
     crashed: new Set<string>(),
     strays: [],
     isolated: [],
+    held: [],
     connectivity: new Map(),
     quorum,
   };
@@ -93,6 +95,8 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure, agent
   const present = world.members;
   for (const node of members) if (!present.includes(node) && node.running.length === 0) world.powerOff(node);
   world.facts.faults = hostFaults(world, cluster);
+  // Without quorum, the held nodes have been called already, in vain.
+  if (cluster.quorate) world.facts.held = members.filter((node) => holdOf(cluster, node)).map(({ name }) => name);
   if (!isNew && cluster.changes.some((change) => change.kind === 'node' || !change.blocked))
     world.assumptions.add('the pending actions complete first');
   const maintained = new Set(primitivesOf(cluster).map((primitive) => attributeOf(primitive)));
@@ -147,15 +151,14 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
       });
     }
     const reason = whyIdle(transitions, cluster, hasNeverRun(origin.cib) || world.facts.strays.length > 0);
-    if (reason !== undefined) {
-      world.assumptions.add(reason);
-      return predictionOf(world, cluster, { before, transitions, stalled: undefined });
+    const played = reason === undefined ? play(world, origin, cluster) : undefined;
+    if (played && (played.operations.length > 0 || played.changesNodes)) transitions.push(played);
+    else if (world.callHeldNodes())
+      transitions.push({ cluster, operations: [], performed: [], fencings: [], changesNodes: true, callsHeld: true });
+    else {
+      if (reason !== undefined) world.assumptions.add(reason);
+      return predictionOf(world, cluster, { before, transitions, stalled: played && stallText(cluster) });
     }
-    const played = play(world, origin, cluster);
-    if (played.operations.length === 0 && !played.changesNodes) {
-      return predictionOf(world, cluster, { before, transitions, stalled: stallText(cluster) });
-    }
-    transitions.push(played);
   }
 }
 

@@ -83,11 +83,8 @@ function divide(
   return predictSides(
     from,
     sides.map((members) => {
-      const lost = nodeEvents(
-        from,
-        'node-fails',
-        from.members.filter((name) => !members.includes(name)),
-      );
+      const others = from.members.filter((name) => !members.includes(name));
+      const lost = nodeEvents(from, 'node-fails', members === withDevice ? others : [...others, ...from.facts.held]);
       return {
         from,
         members,

@@ -68,6 +68,8 @@ export interface Facts {
   strays: readonly Instance[];
   /** Remote nodes that run, but cannot be reached. */
   isolated: readonly string[];
+  /** The nodes that `fencing-loop-limit` holds, and that a call would reach. */
+  held: readonly string[];
   /** The values that ping resources will find when they start, by node and attribute. */
   readonly connectivity: Map<string, string>;
   quorum: QuorumState;
@@ -229,10 +231,23 @@ export class World {
     this.endStrays(node);
     for (const [name, value] of this.facts.off.get(node.name) ?? []) this.setAttribute(node, name, value);
     this.facts.off.delete(node.name);
+    this.facts.held = this.facts.held.filter((name) => name !== node.name);
     if (node.kind !== 'cluster') return;
     if (isFirst) this.eraseStatus();
     this.simulated.setOnline(state, true);
     this.hasNewMembers = true;
+  }
+
+  /** A controller without quorum calls the held nodes. Returns whether one has joined. */
+  callHeldNodes(): boolean {
+    const { held, quorum } = this.facts;
+    if (held.length === 0 || quorum.isQuorate || this.controllers.length === 0) return false;
+    for (const node of this.nodes.filter(({ name }) => held.includes(name))) {
+      this.assumptions.add(`${node.name}, which fencing-loop-limit holds, joins when the others lose quorum`);
+      this.powerOn(node);
+    }
+    this.updateQuorum();
+    return true;
   }
 
   /** The status is not stored, so the first node of a stopped cluster knows no tickets and no other node. */

@@ -58,6 +58,7 @@ export const COLUMNS = {
     id: text('The node id'),
     health: oneOf(['red', 'yellow', 'green'], 'From its #health attributes; green without a node-health-strategy'),
     quorate: flag('It is online, in a partition with quorum'),
+    held: flag('It is offline because fencing-loop-limit keeps it out of the cluster'),
   },
   failures: {
     resource: text('The primitive'),

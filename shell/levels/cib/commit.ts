@@ -108,8 +108,8 @@ export async function branchToMerge(
   if (mode === 'replace') return undefined;
   if (mode === 'merge' || prefer !== undefined) return Branch.require(shadow, client);
   const branch = await Branch.open(shadow, client);
-  // With staged edits, the user means to commit those, not to restore a snapshot.
-  return branch?.isSnapshot && !hasStagedEdits(session, shadow) ? undefined : branch;
+  // With staged edits, the user means to commit those, not to restore a backup.
+  return branch?.isBackup && !hasStagedEdits(session, shadow) ? undefined : branch;
 }
 
 export const changeOfCopy = async (shadow: Shadow, branch: Branch | undefined, client: CibClient): Promise<Change> =>

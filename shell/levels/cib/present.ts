@@ -23,7 +23,7 @@ export async function editsOfCommit(
   branch: Branch | undefined,
 ): Promise<Edits> {
   const { cib: current } = await readCurrent(client);
-  if (!branch || branch.isSnapshot) return replacing(current, withoutStaleHolds(shadow.cib, current));
+  if (!branch || branch.isBackup) return replacing(current, withoutStaleHolds(shadow.cib, current));
   const merged = await branch.reconciler({ prefer: 'mine' }).merge(current);
   if (merged.conflicts.length > 0) {
     for (const line of await branch.reconciler({ secret: await secretNames(session) }).conflicts(current))

@@ -49,7 +49,7 @@ async function statusOf(session: Session, name: string | undefined): Promise<Sta
       author: shadow.base?.author,
       unverifiedSudoUser: shadow.base?.sudoUser,
       cluster: revisionIn(current),
-      commit: !branch || branch.isSnapshot ? 'replace' : 'merge',
+      commit: !branch || branch.isBackup ? 'replace' : 'merge',
       mine: await planOf(base, shadow.cib, secret, branch?.base.renames),
       theirs: await planOf(base, current, secret, renames),
       conflicts: branch?.hasEdits ? await branch.reconciler({ secret }).conflicts(current) : [],
@@ -75,7 +75,7 @@ function statusText(status: Status, { console, isOnTerminal }: Session): string 
     section('Changes in the copy', mine),
     section('Changes in the cluster', theirs),
     ...conflicts.map((conflict) => `${console.paint.state.warn('Conflict')} in ${conflict}\n`),
-    commit === 'replace' ? "The copy is a snapshot: committing it reverts the cluster's changes.\n" : '',
+    commit === 'replace' ? "The copy is a backup: committing it reverts the cluster's changes.\n" : '',
   ].join('');
 }
 
@@ -136,7 +136,7 @@ async function rowOf(session: Session, name: string, client: CibClient, current:
   const notes = [
     session.env['CIB_shadow'] === name && 'in use',
     !branch && 'no base',
-    branch?.isSnapshot && 'snapshot',
+    branch?.isBackup && 'backup',
     shadow.base?.author && authorText(shadow.base.author, shadow.base.sudoUser),
   ];
   return [

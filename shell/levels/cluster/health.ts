@@ -1,5 +1,5 @@
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import { groupIndex } from '../../../cib/view/view.js';
+import { serviceIndex } from '../../../cib/view/view.js';
 import { CODES, type HealthFinding } from '../../../lib/health/codes.js';
 import { commandsOf } from '../../../lib/protection/fixes.js';
 import { flag, list, maybe, object, oneOf, text } from '../../answer/shape.js';
@@ -24,7 +24,7 @@ const COMPONENTS = ['hawk2', 'sbd', 'sles16'];
 export const HEALTH = command({
   name: 'health',
   summary: 'Check that the cluster is ready to fail over',
-  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict. On a terminal, a long report folds members into their group; \`health | cat\` lists them all.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.`,
+  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict. On a terminal, it folds members into their service; \`health | cat\` lists them all.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.`,
   examples: ['health', 'health --strict', 'health --local', 'health --drill'],
   effect: ({ options }) => (options.fix ? 'acts' : 'inspects'),
   grammar: withOptions(OPTIONS, oneWordOf('<component>', COMPONENTS)),
@@ -77,13 +77,13 @@ export const HEALTH = command({
   },
 });
 
-/** On a terminal, folds a report that may not fit. Most findings take two rows. */
+/** On a terminal, names services, and shortens a report that may not fit. Most findings take two rows. */
 async function fitted(session: Session, findings: HealthFinding[]): Promise<HealthFinding[]> {
-  const isLong = session.isOnTerminal && 2 * findings.length > (session.console.rows ?? 0);
-  if (!isLong || !findings.some(({ resource }) => resource)) return findings;
+  const isLong = 2 * findings.length > (session.console.rows ?? 0);
+  if (!session.isOnTerminal || !findings.some(({ resource }) => resource)) return findings;
   const reply = await (await session.cib()).call({ operation: 'query' }).catch(ignoreCibError);
   if (!reply?.output) return findings;
-  return (await import('../../../lib/health/fold.js')).foldFindings(findings, groupIndex(reply.output));
+  return (await import('../../../lib/health/fold.js')).foldFindings(findings, serviceIndex(reply.output), isLong);
 }
 
 function findingText({ node, state, text, code, fix, inspect }: HealthFinding, { paint }: Console): string {

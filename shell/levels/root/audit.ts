@@ -90,7 +90,8 @@ export const AUDIT = command({
     progress?.('');
     const summary = auditSummary(consequences, faults);
     if (consequences.length === 0) session.say('error', summary.trimEnd());
-    else if (isText) session.console.out(summary + auditDetails(consequences, start.cluster, given.has('full')));
+    else if (isText)
+      session.console.out(summary + auditDetails(consequences, start.cib, given.has('full'), session.isOnTerminal));
     const failsAudit = (each: Consequence): boolean =>
       isHarmful(each) && !(given.has('allow-pinned') && harmsOnlyPinned(each));
     const findsHarm = consequences.some(failsAudit);

@@ -441,12 +441,11 @@ export const BROKEN: Broken = {
     'node-offline',
     'quorum-at-risk',
   ],
-  'a node that is held': [
+  'a node that is held, and would return for quorum': [
     {
       stateOfN2: 'in_ccm="false" crmd="offline" join="down" expected="down"',
       notices: '<fencing_record id="2-b" node="2" boot="b" time="1" outcome="held" count="2"/>',
     },
-    'no-failover',
     'node-held',
   ],
   'a lost node that is not fenced yet': [

@@ -2,7 +2,7 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { audit, type Consequence } from '../../../lib/prediction/audit.js';
-import { auditSummary, consequenceText } from '../../../lib/prediction/audit-text.js';
+import { auditDetails, auditSummary, consequenceText } from '../../../lib/prediction/audit-text.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { cibOf, type Situation } from '../scheduler/placed.js';
 import { baselineOf } from './baseline.js';
@@ -100,4 +100,47 @@ t.test('a promotion elsewhere is reported', async (t) => {
   const lost = consequences({ resources, constraints: score('n1', 20) + score('n3', 10) }, 'nodes');
   t.match(consequenceText(lost['n1'] as Consequence), 'db is promoted on n3 instead of n1');
   t.same(lost['n2']?.promoted, []);
+});
+
+const HELD = '<fencing_record id="3-b" node="3" boot="b" time="1" outcome="held" count="2"/>';
+
+t.test('a held node returns for quorum', async (t) => {
+  const withStatus = (status: string, options: Record<string, string> = { 'fencing-enabled': 'true' }) => {
+    const resources = `${primitive('x')}<primitive id="power" class="stonith" type="fence_power"/>`;
+    const xml = cibOf({ resources, options, nodes: ['n1', 'n2', '!n3'], active: { x: 'n1' }, status });
+    const start = baselineOf(
+      parseXml(xml.replace(/(crmd="offline" join="down") expected="member"/, '$1 expected="down"')),
+    );
+    const timing = { detectionMs: 1000, fencing: () => ({ ms: 1000, isKnown: true }), operationMs: () => 1000 };
+    return [...audit(start, { nodes: ['n1'], isolation: true, resources: false, timing })];
+  };
+  const [failure, isolation] = withStatus(HELD);
+  for (const each of [failure, isolation]) {
+    t.match(each, { losesQuorum: false, fenced: ['n1'], moved: [{ resource: 'x' }] });
+    t.same([each?.down, each?.twice], [[], []]);
+  }
+  t.match(failure?.assumptions.join(), 'n3, which fencing-loop-limit holds');
+  t.same(failure?.downtime[0]?.unrecorded, ['the start of a held node']);
+  t.match(withStatus('')[0], { down: ['x'], losesQuorum: true }, 'a node that is only offline does not');
+  t.match(withStatus(HELD, FENCED)[0], { losesAllNodes: true }, 'diskless SBD resets the others first');
+});
+
+t.test('a pinned resource hides nothing else, and a terminal gets services', async (t) => {
+  const cib = parseXml(
+    cibOf({
+      options: FENCED,
+      resources: `<clone id="backups">${primitive('backup')}</clone><group id="shop">${primitive('a')}${primitive('b')}</group>`,
+      constraints: `${never('backups', 'n2')}${never('backups', 'n3')}<rsc_location id="home" rsc="shop" node="n1" score="9"/>`,
+      active: { backup: 'n1', a: 'n1', b: 'n1' },
+    }),
+  );
+  const timing = { detectionMs: 1000, fencing: () => ({ ms: 1000, isKnown: true }), operationMs: () => 1000 };
+  const found = [...audit(baselineOf(cib), { nodes: ['n1'], resources: false, timing })];
+  t.match(
+    auditDetails(found, cib, false),
+    /Only on n1: backup\n\nRecovered:\nIf node n1 fails: shop moves to n\d; down/,
+  );
+  t.match(auditDetails(found, cib, false, true), 'Only on n1: backups\n');
+  t.match(auditDetails(found, cib, true), /a is down for about 3s.*\n {2}b is down for about 4s/);
+  t.match(auditDetails(found, cib, true, true), /shop moves from n1.*\n.*\n {2}shop is down for about 4s.*\n(?! )/);
 });

@@ -15,7 +15,7 @@ import { largeCib } from '../../harness/large-cib/cib.js';
 import { scaled } from '../../harness/scale.js';
 import { onlineCib } from '../../harness/stepped-cluster.js';
 import { commandOf, type Placed, problemsOf } from '../answer/validate.js';
-import { bench, CONFIGURE } from '../harness.js';
+import { bench, CONFIGURE, SMALL } from '../harness.js';
 
 const now = Date.UTC(2024, 0, 1);
 
@@ -99,6 +99,15 @@ t.test('in a pipe, cut, awk and read see the same fields', async (t) => {
   }
 });
 
+t.test('a held node is offline, and says why', async (t) => {
+  const held = '<fencing_record id="2-b" node="2" boot="b" time="1" outcome="held" count="2"/>';
+  const { run, stdout } = bench(t.testdir(), { cib: SMALL.replace('<status/>', `<status>${held}</status>`), now });
+  await run('get nodes');
+  t.match(stdout(), /^alpha\t.*\tfalse\nbeta\toffline\t.*\ttrue\n$/);
+  await run('describe beta');
+  t.match(stdout(), /Held by:? +fencing-loop-limit/);
+});
+
 t.test('a node has its health and the quorum', async (t) => {
   const { run, stdout, file } = bench(t.testdir(), {
     cib: CIB.replace('name="pingd" value="100"', 'name="#health-disk" value="red"'),
@@ -107,7 +116,7 @@ t.test('a node has its health and the quorum', async (t) => {
   const lastFields = async (): Promise<string[] | null> => {
     stdout();
     await run('get nodes');
-    return stdout().match(/\w+\t\w+$/gm);
+    return stdout().match(/\w+\t\w+(?=\t\w+$)/gm);
   };
   t.same(await lastFields(), ['green\ttrue', 'green\ttrue']);
   await run('configure property node-health-strategy=migrate-on-red');

@@ -78,8 +78,8 @@ t.test('health names a group for all its members', async (t) => {
         unrecorded: resource === 'a' ? ['start'] : [],
       },
     });
-  const texts = (findings: ReturnType<typeof down>[]) => foldFindings(findings, groups).map(({ text }) => text);
-  t.same(texts(SHOP.members.map(down)), ['group shop is down']);
+  const texts = (findings: ReturnType<typeof down>[]) => foldFindings(findings, groups, true).map(({ text }) => text);
+  t.same(texts(SHOP.members.map(down)), ['service shop is down']);
   t.same(texts(['b', 'c'].map(down)), ['b is down', 'c is down']);
   t.same(texts([...SHOP.members, 'db'].map(slow)), [
     'if this node fails, downtime is about 3s for db; at least 2s for shop',

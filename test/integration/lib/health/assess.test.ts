@@ -7,7 +7,7 @@ import { parseXml } from '../../../../cib/xml/parse.js';
 import { assess } from '../../../../lib/health/assess.js';
 import { CODES } from '../../../../lib/health/codes.js';
 import { shellLine } from '../../../../lib/os/processes/shell-line.js';
-import { downtimeText } from '../../../../lib/prediction/downtime.js';
+import { downtimeText } from '../../../../lib/prediction/downtime-text.js';
 import { meta, primitive } from '../../../harness/cib.js';
 import { built } from '../../../harness/crm.js';
 import { problemCodes } from '../../../harness/health.js';

@@ -39,7 +39,7 @@ export const CIB_ROWS: LevelRows = {
     ],
     restore: [{ run: 'cib restore 0.1.0', fails: true, prints: /the change history requires a running cluster/ }],
     status: [
-      { run: ['cib new test', 'cib status'], prints: /Changes in the copy: none\n.*none\nThe copy is a snapshot/ },
+      { run: ['cib new test', 'cib status'], prints: /Changes in the copy: none\n.*none\nThe copy is a backup/ },
       { run: 'cib status', fails: true, prints: /no shadow copy is in use/ },
     ],
     rebase: [

@@ -190,7 +190,7 @@ scenario('rebase and reset move the base; delete leaves no file', async (t) => {
   t.match(await crm('cib status s'), /copy:\n~ primitive a\n.*\n.*\nChanges in the cluster: none\n$/);
   for (const name of ['shadow.s', '.base.s']) t.equal(statSync(file(name)).mode & 0o777, 0o600);
   await crm('cib reset s');
-  t.match(await crm('cib status s'), /none\n.*none\nThe copy is a snapshot/);
+  t.match(await crm('cib status s'), /none\n.*none\nThe copy is a backup/);
   await crm('cib delete s');
   t.same(
     readdirSync(env.CIB_shadow_dir).filter((name) => name.endsWith('.s')),
