@@ -1,5 +1,6 @@
 /** Fencing erases a node's failures from the CIB, including the failed stop that led to it. Controllers remember them. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { endedActive } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
@@ -29,6 +30,7 @@ const MAX_FAILURES = 16;
 
 /**
  * The last recent failed stop of each resource that is still in the CIB or got its node fenced, newest first.
+ * A stop is omitted once that node has run the resource again.
  * @throws CibError
  */
 export async function failedStops(
@@ -43,7 +45,9 @@ export async function failedStops(
   const current = failures.filter((each) => each.action === 'stop' && isCurrent(cluster, each));
   if (current.length === 0) return [];
   const history = (await fencingHistory(context).catch(ignoreCibError)) ?? [];
-  const stops = current.filter((stop) => isInCib(cluster, stop) || causedFencing(cluster, stop, history));
+  const stops = current.filter(
+    (stop) => isInCib(cluster, stop) || (causedFencing(cluster, stop, history) && !isRepaired(cluster, stop)),
+  );
   return stops
     .filter((stop) => stops.find(({ resource }) => resource === stop.resource) === stop)
     .map((stop) => ({ stop, trigger: triggerOf(cluster, stop, failures) }));
@@ -65,6 +69,10 @@ const isInCib = ({ failedOperations }: Cluster, { resource, target }: ActionReco
       entry.get('uname') === target &&
       withoutInstance(entry.get('rsc-id') ?? '') === withoutInstance(resource),
   );
+
+/** The fencing has erased the node's history, so a success there is newer. A successful stop shows a repair too. */
+const isRepaired = ({ history }: Cluster, { resource, target }: ActionRecord): boolean =>
+  history.get(target)?.get(resource)?.elements('lrm_rsc_op').some(endedActive) === true;
 
 function causedFencing(cluster: Cluster, stop: ActionRecord, history: readonly FencingAction[]): boolean {
   const node = findNode(cluster, stop.target);

@@ -122,6 +122,17 @@ t.test('a failed stop and its trigger outlast the fencing', async (t) => {
   t.equal((await quoted('db', { ...BASE, nodes: ['n1', 'n2', '!n3'] }, log(7200))).length, 5, 'or while it is offline');
 });
 
+t.test('a failed stop is past once its node has run the resource again', async (t) => {
+  const log = [failure('stop', 'n3', 'busy', 600), fenced('n3', 590)];
+  const running: Incident = { ...BASE, active: { db: 'n3' } };
+  const stoppedAgain: Incident = { ...BASE, operations: [['db', 'stop', 'n3', 0]] };
+  for (const repaired of [running, stoppedAgain]) {
+    t.same(await quoted('db', repaired, log), []);
+    t.same(await hints(repaired, log), []);
+  }
+  t.match(await quoted('db', { ...BASE, active: { db: 'n1' } }, log), [/^Output of the failed stop/]);
+});
+
 t.test('a failure that did not cause the stop is not quoted', async (t) => {
   const old = failure('start', 'n3', 'typo', 61);
   const heading = /^Output of the failed stop/;
