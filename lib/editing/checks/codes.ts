@@ -88,6 +88,10 @@ export const CODES = {
   // Settings
   'attribute-unknown': ['warning', 'The cluster has no such property, meta attribute or option of an operation.'],
   'attribute-misplaced': ['warning', 'A meta attribute is in a list where the cluster does not read it.'],
+  'health-agent-stops': [
+    'warning',
+    'A health agent lacks `allow-unhealthy-nodes`, or a member has it instead of its clone or group.',
+  ],
   'attribute-overridden': [
     'warning',
     "A setting has no effect, because another one takes precedence. A note in `check` if that depends on Pacemaker's release.",

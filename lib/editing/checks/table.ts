@@ -11,6 +11,7 @@ import { identityFindings } from './cluster-identity.js';
 import { checkFailIgnore } from './fail-ignore.js';
 import { disabledFencing } from './fencing.js';
 import { type CheckFinding, finding } from './finding.js';
+import { healthFindings } from './health.js';
 import { heuristicsFindings } from './heuristics.js';
 import { checkIgnored } from './ignored.js';
 import { checkMisplaced } from './misplaced.js';
@@ -117,6 +118,7 @@ export const CHECKS: readonly Check[] = [
   { run: unreportedTypos, when: checksObjects, existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
   { run: ({ workspace }) => overriddenRules(workspace.cib), when: ranksSets, existing: 'omit' },
+  { run: ({ workspace, now }) => healthFindings(workspace.cib, now.getTime()), existing: 'omit' },
   { run: ({ workspace }) => disabledFencing(workspace.cib), existing: 'omit' },
   {
     run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),

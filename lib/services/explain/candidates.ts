@@ -17,6 +17,7 @@ import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { ALLOW_UNHEALTHY, exposedAgents } from '../../scheduler/health-agents.js';
 import { accountsOf } from './account.js';
 import { chainOf } from './chain.js';
 import {
@@ -221,9 +222,20 @@ function* nodeStateEdits(cluster: Cluster, { node: requested }: Findings): Itera
       });
     }
     for (const attribute of attributes.keys()) {
-      if (attribute.startsWith('#health')) yield clearHealthAttribute(cluster.cib, name, attribute);
+      if (attribute.startsWith('#health')) yield* healthEdits(cluster.cib, name, attribute);
     }
   }
+}
+
+/** An agent must run on the unhealthy node to reset its attribute. */
+function* healthEdits(cib: Element, node: string, name: string): IterableIterator<Edit> {
+  const needed: Edit[] = [];
+  for (const { resource, attribute } of exposedAgents(cib)) {
+    const edit = setMeta(resource.top.id, ALLOW_UNHEALTHY, 'true');
+    if (attribute === name) needed.push(edit);
+    yield edit;
+  }
+  yield together([...needed, clearHealthAttribute(cib, node, name)]);
 }
 
 function* orderingRemovals(cib: Element, { resource, primitives }: Subject): IterableIterator<Edit> {

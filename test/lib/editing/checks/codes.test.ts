@@ -131,6 +131,7 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'timeout-short': file('primitive a Web op start timeout=1s'),
   'attribute-unknown': file('property batch-limt=3'),
   'attribute-misplaced': file('op_defaults migration-threshold=1'),
+  'health-agent-stops': file('primitive a Web meta allow-unhealthy-nodes=true; clone c a'),
   'attribute-overridden': file('op_defaults day: rule date gt 2001-01-01 timeout=2; op_defaults timeout=1'),
   'value-invalid': file('primitive a Web meta is-managed=flase'),
   'duration-invalid': file('primitive a Web op start timeout=long'),

@@ -531,6 +531,11 @@ t.test('no command is suggested that would have no effect', async (t) => {
     "crm node attribute n1 delete '#health-disk'",
   );
   t.match(why({ ...health, transient: red }, 'x', 'n1').remedy, { change: /^fix the problem/, command: /^$/ });
+  const agent = '<clone id="cpus"><primitive id="cpu" class="ocf" provider="pacemaker" type="HealthCPU"/></clone>';
+  const monitored = { ...health, resources: resources + agent, transient: { n1: { '#health-cpu': 'red' } } };
+  const command = 'crm resource meta cpus set allow-unhealthy-nodes true';
+  t.match(why(monitored, 'cpus', 'n1').remedy, { change: /^set allow-unhealthy-nodes of cpus to true$/, command });
+  t.match(why(monitored, 'x', 'n1').remedy, { change: /^set allow-unhealthy-nodes .* and fix the problem/, command });
 });
 
 t.test('node names match in any case', async (t) => {
