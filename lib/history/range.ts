@@ -11,8 +11,10 @@ export const isBounded = ({ since, until }: TimeRange): boolean => since !== und
 
 export const secondOf = (time: number): number => Math.floor(time / 1000);
 
-export const isWithin = (time: number, { since = -Infinity, until = Infinity }: TimeRange): boolean =>
-  secondOf(since) <= secondOf(time) && secondOf(time) <= secondOf(until);
+export const overlaps = (start: number, end: number, { since = -Infinity, until = Infinity }: TimeRange): boolean =>
+  secondOf(since) <= secondOf(end) && secondOf(start) <= secondOf(until);
+
+export const isWithin = (time: number, range: TimeRange): boolean => overlaps(time, time, range);
 
 /** A line of a log that has no timestamp inherits that of the previous line. */
 export function linesWithin(lines: readonly string[], range: TimeRange, now: Date): readonly string[] {

@@ -1,8 +1,11 @@
-/** The last changes of an object, from the cluster's journal. */
+/** What only a running cluster knows of an object: its last changes, and the last fencing of a node. */
 import { ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../lib/clients/cib/client.js';
+import { isSameName } from '../../lib/clients/membership/registry.js';
 import { pastChanges, readJournal, revisionOf } from '../../lib/editing/journal.js';
+import type { EventContext } from '../../lib/history/live/access.js';
+import { fencingHistory } from '../../lib/history/live/failed-fencing.js';
 import type { Description } from './description.js';
 
 export type RecentChange = NonNullable<Description['changes']>[number];
@@ -30,4 +33,18 @@ export async function recentChanges(
     if (changes.length === MAX_CHANGES) break;
   }
   return changes;
+}
+
+export async function lastFencing(
+  context: EventContext,
+  { id, kind }: Description,
+): Promise<Description['lastFencing']> {
+  if (kind !== 'node' || (await context.cib()).backend !== 'live') return undefined;
+  const history = await fencingHistory(context).catch(ignoreCibError);
+  const last = history?.find(
+    ({ target, action, state }) => isSameName(target, id) && action !== 'on' && state === 'success',
+  );
+  if (!last) return undefined;
+  const { completedAt = 0, action, delegate, device } = last;
+  return { time: new Date(completedAt).toISOString(), action, delegate, device };
 }

@@ -106,6 +106,7 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
   const ruledCopies = partsOf(ruled, view).get(id) ?? [];
   const place = ruled.nodesById.get(instances[0]?.place.id ?? '');
   const description = view.element.get('description');
+  const locations = familyOf(ruledCopies).flatMap((each) => each.locations);
   return {
     id,
     kind,
@@ -129,7 +130,8 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
       present.cib,
       view.within().map((each) => each.id),
     ),
-    locations: scoresOf(familyOf(ruledCopies).flatMap(({ locations }) => locations)),
+    locations: scoresOf(locations),
+    unmatchedRules: [...new Set(locations.filter(({ nodes }) => nodes.length === 0).map((each) => each.id))],
     ...relationsOf(ruled, id),
     failures: newestFirst(failureRows(present, { resource: new Set(primitives) })),
   };

@@ -74,6 +74,7 @@ export const DESCRIPTION = object({
     }),
     'The location scores in effect',
   ),
+  unmatchedRules: maybe(list('rule', text(), 'Its location rules that match no node')),
   fencingLevels: maybe(
     list(
       'level',
@@ -92,6 +93,17 @@ export const DESCRIPTION = object({
     'What may stop with it, through any number of mandatory dependencies',
   ),
   failures: tableShape('failures') as Shape<readonly Row<'failures'>[]>,
+  lastFencing: maybe(
+    object(
+      {
+        time: text('ISO 8601, in UTC'),
+        action: text(),
+        delegate: maybe(text('The node that carried it out')),
+        device: maybe(text()),
+      },
+      'The last successful fencing of a node that the running cluster remembers',
+    ),
+  ),
   changes: maybe(
     list(
       'change',

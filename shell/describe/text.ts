@@ -94,6 +94,13 @@ const failureLines = ({ id, failures }: Description): Part[] => [
   failures.length > MAX_FAILURES && `and ${failures.length - MAX_FAILURES} more; see \`get failures ${id}\``,
 ];
 
+function fencedText({ id, lastFencing }: Description): Part {
+  if (!lastFencing) return undefined;
+  const { time, action, delegate, device } = lastFencing;
+  const what = joined(' ', timeText(time), action, delegate && `by ${delegate}`, device && `with ${device}`);
+  return `${what}; see \`history why ${id}\``;
+}
+
 const stateText = ({ id, kind, state, nodes, promoted, dc }: Description): string =>
   joined(
     '; ',
@@ -137,6 +144,7 @@ export function descriptionText(description: Description): string {
   if (description.definition !== undefined) return objectText(description);
   const { id, kind, type, parent, at, settings, needs, neededBy, members, stopsWith } = description;
   const isNode = kind === 'node';
+  const unmatched = description.unmatchedRules?.join(', ');
   const usual = isNode || description.nodes.length > 0 ? 'running' : description.state;
   const related = (all: readonly Dependency[], side: 'needs' | 'dependent', avoids: boolean): string[] =>
     dependencyLines(
@@ -160,7 +168,7 @@ export function descriptionText(description: Description): string {
     ...field('Meta', ...settingLines(settings, 'meta')),
     ...field(isNode ? 'Capacity' : 'Uses', ...settingLines(settings, 'utilization')),
     ...field('Operations', ...settingLines(settings, 'op')),
-    ...field('Locations', ...locationLines(description)),
+    ...field('Locations', ...locationLines(description), unmatched && `no node matches (${unmatched})`),
     ...field(
       'Fencing',
       ...(description.fencingLevels ?? []).map(
@@ -173,6 +181,7 @@ export function descriptionText(description: Description): string {
     ...field('Needed by', ...related(neededBy, 'dependent', false)),
     ...field('Avoided by', ...related(neededBy, 'dependent', true)),
     ...field('Also stops', stopsWith.flatMap((each) => (each.whole ? each.service : each.resources)).join(', ')),
+    ...field('Fenced', fencedText(description)),
     ...field('Failures', ...failureLines(description)),
     ...field('Changes', ...changeLines(description)),
   ];

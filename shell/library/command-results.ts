@@ -372,6 +372,8 @@ export interface Results {
       score: number;
       role?: string;
     }>;
+    /** Its location rules that match no node */
+    unmatchedRules?: Array<string>;
     /** The levels that fence the node, or use the device */
     fencingLevels?: Array<{
       target: string;
@@ -444,6 +446,15 @@ export interface Results {
       /** The agent's own message */
       reason: string | null;
     }>;
+    /** The last successful fencing of a node that the running cluster remembers */
+    lastFencing?: {
+      /** ISO 8601, in UTC */
+      time: string;
+      action: string;
+      /** The node that carried it out */
+      delegate?: string;
+      device?: string;
+    };
     /** Newest first; absent without a journal */
     changes?: Array<{
       revision: string;
@@ -503,6 +514,8 @@ export interface Results {
       score: number;
       role?: string;
     }>;
+    /** Its location rules that match no node */
+    unmatchedRules?: Array<string>;
     /** The levels that fence the node, or use the device */
     fencingLevels?: Array<{
       target: string;
@@ -575,6 +588,15 @@ export interface Results {
       /** The agent's own message */
       reason: string | null;
     }>;
+    /** The last successful fencing of a node that the running cluster remembers */
+    lastFencing?: {
+      /** ISO 8601, in UTC */
+      time: string;
+      action: string;
+      /** The node that carried it out */
+      delegate?: string;
+      device?: string;
+    };
     /** Newest first; absent without a journal */
     changes?: Array<{
       revision: string;
@@ -1925,8 +1947,9 @@ export interface Results {
     /** It followed an operator's action or the configuration, and nothing failed */
     planned: boolean;
     interruptions: Array<{
+      /** For a fencing, the node */
       resource: string;
-      change: 'stop' | 'move' | 'restart' | 'demotion' | 'migration' | 'recovery';
+      change: 'stop' | 'move' | 'restart' | 'demotion' | 'migration' | 'recovery' | 'fencing';
       /** Node */
       from: string;
       /** Node on which it was started or promoted next */
@@ -2024,8 +2047,9 @@ export interface Results {
     }>;
   }>;
   'history why': {
+    /** For a fencing, the node */
     resource: string;
-    change: 'stop' | 'move' | 'restart' | 'demotion' | 'migration' | 'recovery';
+    change: 'stop' | 'move' | 'restart' | 'demotion' | 'migration' | 'recovery' | 'fencing';
     /** Node */
     from: string;
     /** Node on which it was started or promoted next */

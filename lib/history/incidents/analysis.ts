@@ -7,6 +7,7 @@ import { maskedValue, withMaskedParts } from '../../../cib/options/secrets.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { renamesBetween } from '../../editing/objects.js';
 import { configurationMask, QUOTED_LINES, type Quote, quoting } from '../live/quote.js';
+import { isBounded, overlaps, type TimeRange } from '../range.js';
 import { Causes } from './causes/causes.js';
 import { commitsBetween } from './causes/commits.js';
 import { actionName, causeKey, failureText } from './causes/trace.js';
@@ -31,6 +32,8 @@ import { Transitions } from './transitions.js';
 /** The maximum length of a causal chain. The middle of a longer chain is omitted. */
 const MAX_LINKS = 6;
 const PLANNED: ReadonlySet<Cause['kind']> = new Set(['commit', 'time', 'join', 'shutdown', 'cleanup']);
+/** How long after an outage another one may begin for the same cause. */
+const SAME_CAUSE_MS = 300_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 const isMigration = ({ onset, end }: Outage): boolean =>
@@ -87,10 +90,10 @@ export class Analysis {
     this.byResource = groupBy(operations, ({ resource, interval }) => (interval === 0 ? resource : undefined));
   }
 
-  /** Oldest first. */
-  async incidents(): Promise<Incident[]> {
+  /** The incidents that overlap a period, oldest first. */
+  async incidents(range: TimeRange = {}): Promise<Incident[]> {
     const byCause = new Map<string, { interruptions: Interruption[]; spans: Set<Span>; hasFault: boolean }>();
-    for (const outage of this.outages.filter((each) => !each.isPartial && !isMigration(each))) {
+    for (const outage of await this.outagesAround(range)) {
       const finding = await this.classify(outage);
       if (!finding || finding.isPartial || finding.isFenceDevice) continue;
       const { cause, hasFault = false } = await this.causes.of(outage);
@@ -101,7 +104,7 @@ export class Analysis {
       const onset = outage.onset.kind === 'action' && this.operations.get(outage.onset);
       for (const span of [...(onset ? [onset] : []), ...(await this.spansOf(outage))]) group.spans.add(span);
     }
-    return [...byCause.values()].map(({ interruptions, spans, hasFault }): Incident => {
+    const incidents = [...byCause.values()].map(({ interruptions, spans, hasFault }): Incident => {
       const [{ start, cause }] = interruptions as [Interruption];
       const ends = interruptions.map((each) => each.end ?? (each.deleted ? each.start : undefined));
       const steps = [...spans].sort((a, b) => a.start - b.start).map(stepOf);
@@ -116,6 +119,41 @@ export class Analysis {
         steps,
       };
     });
+    return incidents.filter(({ start, end }) => overlaps(Date.parse(start), end ? Date.parse(end) : NEVER, range));
+  }
+
+  /** The outages of a period, and those that may share their causes. Each one costs replays of the scheduler. */
+  private async outagesAround(range: TimeRange): Promise<Outage[]> {
+    const all = this.outages.filter((each) => !each.isPartial && !isMigration(each));
+    if (!isBounded(range)) return all;
+    const { present } = this.evidence;
+    const endOf = (outage: Outage): number =>
+      outage.end?.at ?? (present && !present.get(latestIdOf(outage))?.isConfigured ? outage.start : NEVER);
+    const isIn = (outage: Outage, period: TimeRange): boolean =>
+      overlaps(outage.start, Math.max(outage.start, endOf(outage)), period);
+    const periods = [range];
+    for (const outage of all.filter((each) => isIn(each, range))) {
+      const { cause } = await this.causes.of(outage);
+      periods.push({ since: Date.parse(cause.time), until: (outage.end?.at ?? outage.start) + SAME_CAUSE_MS });
+    }
+    return all.filter((outage) => periods.some((period) => isIn(outage, period)));
+  }
+
+  /** The last fencing of a node that ended by `time`. */
+  async lastFencing(node: string, time: number): Promise<Interruption | undefined> {
+    const fenced = ofKind(this.evidence.facts, 'fenced').findLast(
+      ({ target, succeeded, action, at }) => target === node && succeeded && action !== 'on' && at <= time,
+    );
+    if (!fenced) return undefined;
+    const { cause, otherCauses, chain, gaps } = await this.causes.traceNodeDown(fenced);
+    const start = timeText(fenced.at);
+    const subject = { resource: node, change: 'fencing', from: node, partial: false, deleted: false } as const;
+    return this.withOutputs({ ...subject, start, end: start, cause, otherCauses, chain, placement: [], gaps });
+  }
+
+  private withOutputs(interruption: Interruption): Interruption {
+    const outputs = outputsOf(interruption, this.evidence.facts, this.quote);
+    return outputs.length > 0 ? { ...interruption, outputs } : interruption;
   }
 
   /**
@@ -142,9 +180,7 @@ export class Analysis {
       if (!finding || weight(finding) <= weight(chosen)) continue;
       if ((await this.causes.of(outage)).cause.time === cause.time) chosen = finding;
     }
-    const interruption = await this.interruption(chosen);
-    const outputs = outputsOf(interruption, this.evidence.facts, this.quote);
-    return outputs.length > 0 ? { ...interruption, outputs } : interruption;
+    return this.withOutputs(await this.interruption(chosen));
   }
 
   /** @returns undefined if the resource had been deleted before */

@@ -26,6 +26,8 @@ function placeText({ change, from, to }: Interruption): string {
       return `migrated from ${from} to ${to}`;
     case 'recovery':
       return `found running again on ${from}, without a start`;
+    case 'fencing':
+      return 'was fenced';
     case 'demotion':
       if (to === undefined) return `no longer promoted on ${from}`;
       return to === from ? `promoted again on ${to}` : `promoted on ${to} instead of ${from}`;
@@ -34,12 +36,23 @@ function placeText({ change, from, to }: Interruption): string {
 
 const causeText = ({ kind, text }: Cause): string => (kind === 'unknown' ? 'cause unknown' : text);
 
-/** The title gives the cause, a commit's first change, and any fencing that the cause does not imply. */
+/** The last failure on a node before its fencing. */
+function failureBeforeFencing(node: string, chain: readonly string[]): string[] {
+  const earlier = chain.slice(0, Math.max(0, chain.indexOf(`${node} was fenced`)));
+  return earlier.filter((link) => link.includes(` on ${node} failed: `)).slice(-1);
+}
+
+/** The title gives the cause, a commit's first change, and any fencing that the cause does not imply, with its reason. */
 export function incidentTitle({ cause, interruptions, steps }: Incident): string {
   const change = cause.kind === 'commit' ? (interruptions[0]?.chain.slice(0, 1) ?? []) : [];
   const implied = cause.kind === 'node-lost' || cause.kind === 'fencing' ? cause.node : undefined;
-  const fenced = steps.filter(({ kind, failed, node }) => kind === 'fencing' && !failed && node !== implied);
-  return [causeText(cause), ...change, ...new Set(fenced.map(({ node }) => `${node} was fenced`))].join('; ');
+  const fencing = steps
+    .filter(({ kind, failed, node }) => kind === 'fencing' && !failed && node !== implied)
+    .flatMap(({ node }) => [
+      ...interruptions.flatMap(({ chain }) => failureBeforeFencing(node, chain)),
+      `${node} was fenced`,
+    ]);
+  return [...new Set([causeText(cause), ...change, ...fencing])].join('; ');
 }
 
 /** `1.5s`, `1.5s to 4.0s`, `at least 1.5s` or `up to 4.0s`. */
@@ -95,7 +108,7 @@ const outputLines = ({ outputs = [] }: Interruption): string[] => [
 
 /** The lines that follow the cause, by heading. */
 export function sectionsOf(interruption: Interruption): Readonly<Record<string, readonly string[]>> {
-  const { otherCauses, chain, placement, downtime, gaps } = interruption;
+  const { change, otherCauses, chain, placement, downtime, gaps } = interruption;
   return {
     Also: otherCauses.map(
       ({ text, sufficient }) => `${text} (${sufficient ? 'sufficient by itself' : 'also necessary'})`,
@@ -103,7 +116,7 @@ export function sectionsOf(interruption: Interruption): Readonly<Record<string, 
     Chain: chain,
     Output: outputLines(interruption),
     Placement: placement,
-    Downtime: downtime ? downtimeLines(downtime) : [withoutDowntime(interruption)],
+    Downtime: downtime ? downtimeLines(downtime) : change === 'fencing' ? [] : [withoutDowntime(interruption)],
     Evidence: gaps,
   };
 }

@@ -34,8 +34,11 @@ export interface OtherCause extends Cause {
   readonly sufficient: boolean;
 }
 
-/** `recovery`: a monitor found the resource running again, although the cluster had not started it. */
-export const CHANGES = ['stop', 'move', 'restart', 'demotion', 'migration', 'recovery'] as const;
+/**
+ * `recovery`: a monitor found the resource running again, although the cluster had not started it. `fencing`: the
+ * subject is a node.
+ */
+export const CHANGES = ['stop', 'move', 'restart', 'demotion', 'migration', 'recovery', 'fencing'] as const;
 
 /** One resource ceased to run, or to be promoted, on a node. */
 export interface Interruption {

@@ -54,7 +54,7 @@ const DOWNTIME = object(
 const OUTPUT = object({ resource: text(), operation: text(), node: text(), lines: list('line', text()) });
 
 const INTERRUPTION = object({
-  resource: text(),
+  resource: text('For a fencing, the node'),
   change: oneOf(CHANGES),
   from: text('Node'),
   to: maybe(text('Node on which it was started or promoted next')),
@@ -127,14 +127,10 @@ export const INCIDENTS = command<InRange<typeof ALL, string[]>, Incident[] | str
   async run({ input: words, options, range }, session) {
     const explorer = await explorerIn(session, range, currentExplorer);
     requireResources(explorer.report, words);
-    const { from = 0, to = Number.POSITIVE_INFINITY } = explorer;
+    const { from, to } = explorer;
     const { analysis, messages } = await analyse(explorer, session);
-    const all = await analysis.incidents();
-    const value = (words.length === 0 ? all : incidentsOf(all, subjectsIn(explorer.report, words))).filter(
-      ({ start, end }) => {
-        return Date.parse(start) / 1000 <= to && (end === undefined || Date.parse(end) / 1000 >= from);
-      },
-    );
+    const all = await analysis.incidents({ since: from && 1000 * from, until: to && 1000 * to });
+    const value = words.length === 0 ? all : incidentsOf(all, subjectsIn(explorer.report, words));
     if (value.length === 0) messages.push({ level: 'info', text: 'no incidents found' });
     if (session.options.format !== 'text') return { value, messages };
     const full = incidentsText(value, Number.POSITIVE_INFINITY);
@@ -170,8 +166,8 @@ const isResourceName = async (session: Session, time = ''): Promise<boolean> =>
 
 export const WHY = command({
   name: 'why',
-  summary: 'Explain the last stop, move, restart or demotion of a resource',
-  help: 'Shows the first cause, the chain from it to the resource, the last lines of failed operations, why the new node was chosen, and what the downtime consists of. Of several resources, a tag or a pattern, explains the last interruption of any. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
+  summary: 'Explain the last stop, move, restart or demotion of a resource, or the fencing of a node',
+  help: 'Shows the first cause, the chain from it to the resource, the last lines of failed operations, why the new node was chosen, and what the downtime consists of. Of several resources, a tag or a pattern, explains the last interruption of any. Of a node, explains its last fencing. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
   examples: ['why website', 'why website 03:15', 'why website "2026-08-23 14:00"'],
   effect: 'inspects',
   grammar: RESOURCES_AND_TIME,
@@ -186,7 +182,9 @@ export const WHY = command({
     const { primitives, containers, unknown } = subjectsIn(explorer.report, words);
     const { analysis, messages } = await analyse(explorer, session);
     const until = given ?? 1000 * (explorer.to ?? Number.MAX_SAFE_INTEGER);
-    const value = await analysis.last(primitives, until, containers);
+    const node = words.length === 1 ? unknown[0] : undefined;
+    const value =
+      (await analysis.last(primitives, until, containers)) ?? (node && (await analysis.lastFencing(node, until)));
     // The logs outlast a resource, so an unknown one is an error only if they lack it too.
     const found = await Promise.all(
       unknown.map((id) => (primitives.length === 1 ? value : analysis.last([id], until))),
@@ -194,13 +192,15 @@ export const WHY = command({
     const missing = unknown.find((_, at) => !found[at]);
     if (value && missing === undefined) return { value, messages };
     for (const { level, text } of messages) session.say(level, text);
-    if (missing !== undefined) throw new CibError('ENXIO', `resource ${missing} not found`);
+    const isNode = node !== undefined && explorer.report.nodes.includes(node);
+    if (missing !== undefined && !isNode) throw new CibError('ENXIO', `resource ${missing} not found`);
     const advice =
       explorer.to === undefined
         ? '; give a time to search further back'
         : ` before ${stampText(explorer.to)}; \`history limit\` removes that limit`;
+    const sought = isNode ? 'fencing' : 'stop, move, restart or demotion';
     const range = time === undefined ? advice : ` before ${time}`;
-    throw new CibError('ENXIO', `no stop, move, restart or demotion of ${words.join(', ')} found${range}`);
+    throw new CibError('ENXIO', `no ${sought} of ${words.join(', ')} found${range}`);
   },
   output: INTERRUPTION,
   render: { text: interruptionText },

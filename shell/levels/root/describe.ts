@@ -33,7 +33,7 @@ export const DESCRIBE = command<Question, Description | Description[] | string>(
   readsStatus: true,
   later: true,
   summary: 'Describe resources, nodes and constraints: state, settings, dependencies',
-  help: `Shows the state, each configured setting that is in effect with its origin (own, template, group, clone, defaults, rule, or scheduler if that overrides the value), the location scores, the fencing levels, what the resource needs and what needs it, and its last failures. "Also stops" lists all that may stop with it, through any number of mandatory dependencies. A running cluster adds the last changes, from its latest 100; \`cib log\` has more. For a tag or template, it lists the members or users; \`tag:TAG\` or a pattern describes each object that it selects. For a constraint, it shows the definition, the resources and the effect. Any other object has only its definition and changes.
+  help: `Shows the state, each configured setting that is in effect with its origin (own, template, group, clone, defaults, rule, or scheduler if that overrides the value), the location scores and the rules that match no node, the fencing levels, what the resource needs and what needs it, and its last failures. "Also stops" lists all that may stop with it, through any number of mandatory dependencies. A running cluster adds the last fencing of a node, and the last changes, from its latest 100; \`cib log\` has more. For a tag or template, it lists the members or users; \`tag:TAG\` or a pattern describes each object that it selects. For a constraint, it shows the definition, the resources and the effect. Any other object has only its definition and changes.
 
 Secrets are masked, and staged edits are not included. Rules on node attributes are evaluated for the first node that runs the resource. --node selects a remote node instead of its connection resource.
 
@@ -44,12 +44,16 @@ ${AT_HELP} The state and the failures remain the present ones.`,
   output: oneOrListOf('description', DESCRIPTION),
   async run(question, session) {
     const { describeAll } = await import('../../describe/subjects.js');
-    const { recentChanges } = await import('../../describe/changes.js');
+    const { lastFencing, recentChanges } = await import('../../describe/changes.js');
     const secret = await (await import('../secrets.js')).secretNames(session);
     const stored = await wholeCib(session);
     const descriptions: Description[] = [];
     for (const found of describeAll(await clusterFor(session, true, stored), stored, question, secret))
-      descriptions.push({ ...found, changes: await recentChanges(await session.cib(), stored, found.id, secret) });
+      descriptions.push({
+        ...found,
+        lastFencing: await lastFencing(session, found),
+        changes: await recentChanges(await session.cib(), stored, found.id, secret),
+      });
     if (session.options.format !== 'text') return { value: oneOrList(descriptions) };
     const { descriptionText } = await import('../../describe/text.js');
     return { value: descriptions.map(descriptionText).join('\n') };

@@ -22,6 +22,8 @@ const cib = onlineCib({
     <rsc_order id="soft" kind="Optional" first="db" then="other"/>
     <rsc_colocation id="near" rsc="report" with-rsc="site" score="INFINITY"/>
     <rsc_ticket id="geo" rsc="other" ticket="paris"/>
+    <rsc_location id="uplink" rsc="other"><rule id="no-uplink" score="-INFINITY">
+      <expression id="ping" attribute="pingd" operation="eq" value="0"/></rule></rsc_location>
     <rsc_location id="any" rsc-pattern="^we" node="n1" score="5"/>
     <rsc_location id="cli-ban-vip-on-n2" rsc="vip" node="n2" score="-INFINITY"/>`,
   defaults: `<tags><tag id="apps"><obj_ref id="web"/></tag></tags>
@@ -43,7 +45,7 @@ const CASES: readonly (readonly [line: string, ...expected: string[]])[] = [
   ['describe db', 'other (optional order soft)', 'Also stops: web, report\n', 'Held by:    stop\n'],
   ['describe vip', 'Also stops: site, report\n'],
   ['describe report', 'Also needs: vip, db\n'],
-  ['describe other', 'paris (ticket geo)'],
+  ['describe other', 'paris (ticket geo)', 'Locations:  no node matches (no-uplink)\n'],
   ['describe N2', 'node n2\nState:      online\n', 'vip -INFINITY (cli-ban-vip-on-n2)'],
   ['describe base', 'Used by:    site\n'],
   ['describe apps', 'tag apps\n', 'Members:    web\n'],

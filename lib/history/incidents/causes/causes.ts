@@ -137,7 +137,8 @@ export class Causes {
     return origin('failure', at, `a probe found ${resource} ${change} on ${node}`, { node, resource });
   }
 
-  private traceNodeDown(onset: Loss): Promise<Trace> | Trace {
+  /** Calls must not overlap. */
+  traceNodeDown(onset: Loss): Promise<Trace> | Trace {
     const request = pendingFencing(this.events, onset.target, onset.at);
     if (request) return this.traceFencing(request);
     return onset.kind === 'fenced' ? fencingOf(onset) : lossOf(onset.target, onset.at);

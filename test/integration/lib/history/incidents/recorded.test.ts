@@ -18,7 +18,9 @@ import { join } from 'node:path';
 import t from 'tap';
 import { setLocalZone } from '../../../../../cib/time/local.js';
 import { Analysis } from '../../../../../lib/history/incidents/analysis.js';
-import type { Incident } from '../../../../../lib/history/incidents/incident.js';
+import type { Evidence } from '../../../../../lib/history/incidents/evidence.js';
+import { incidentTitle } from '../../../../../lib/history/incidents/format.js';
+import type { Incident, Interruption } from '../../../../../lib/history/incidents/incident.js';
 import { readEvidence } from '../../../../../lib/history/incidents/read/report.js';
 import { interruptionText } from '../../../../../lib/history/incidents/text.js';
 import { openReport } from '../../../../../lib/history/timeline/report.js';
@@ -30,21 +32,26 @@ const GOLDEN = join(repository(import.meta.dirname), 'test/golden/incidents');
 const NODES = ['node1', 'node2', 'node3'];
 
 /** @param damage edits the unpacked report */
-async function incidentsIn(name: string, damage = (_directory: string): void => {}): Promise<Incident[]> {
+async function analysed<Result>(
+  name: string,
+  ask: (evidence: Evidence) => Promise<Result>,
+  damage?: (directory: string) => void,
+): Promise<Result> {
   const scratch = mkdtempSync(join(tmpdir(), 'incidents-'));
   setLocalZone(() => () => 0);
   try {
     copyFileSync(join(GOLDEN, `${name}.tar.gz`), join(scratch, `${name}.tar.gz`));
     const { directory } = openReport(join(scratch, `${name}.tar.gz`));
-    damage(directory);
-    return await new Analysis(
-      (await readEvidence({ ...openReport(directory), collected: new Date(2026, 11, 31) })).evidence,
-    ).incidents();
+    damage?.(directory);
+    return await ask((await readEvidence({ ...openReport(directory), collected: new Date(2026, 11, 31) })).evidence);
   } finally {
     setLocalZone(() => undefined);
     rmSync(scratch, { recursive: true });
   }
 }
+
+const incidentsIn = (name: string, damage?: (directory: string) => void): Promise<Incident[]> =>
+  analysed(name, (evidence) => new Analysis(evidence).incidents(), damage);
 
 function editEvents(directory: string, node: string, edit: (time: number) => number | undefined): void {
   const file = join(directory, node, 'events.jsonl');
@@ -75,6 +82,47 @@ t.test('every staged incident has its cause', async (t) => {
     t.notOk(found.includes(-1), name);
     rest = rest.slice(Math.max(...found) + 1);
   }
+});
+
+t.test('a period has the same incidents as the whole, and its analysis reads fewer inputs', async (t) => {
+  await analysed('lab', async (evidence) => {
+    const inputsRead = async (since: number | undefined, until?: number): Promise<[Incident[], number]> => {
+      const read = new Set<unknown>();
+      const inputs: Evidence['inputs'] = {
+        beforeLogs: () => evidence.inputs.beforeLogs(),
+        of(transition) {
+          read.add(transition);
+          return evidence.inputs.of(transition);
+        },
+      };
+      return [await new Analysis({ ...evidence, inputs }).incidents({ since, until }), read.size];
+    };
+    const secondOf = (time: string): number => Math.floor(Date.parse(time) / 1000);
+    for (const time of lab.flatMap(({ start, end = start }) => [start, end])) {
+      const expected = lab.filter(
+        ({ start, end = time }) => secondOf(start) <= secondOf(time) && secondOf(time) <= secondOf(end),
+      );
+      t.same((await inputsRead(Date.parse(time), Date.parse(time)))[0], expected, time);
+    }
+    const [, whole] = await inputsRead(undefined);
+    const [, last] = await inputsRead(Date.parse(lab.at(-1)?.start ?? ''));
+    t.ok(last < whole / 2, `${last} of ${whole} inputs`);
+  });
+});
+
+t.test('a fencing is explained by the failed stop before it', async (t) => {
+  const stop = 'stop of queue on node2 failed: Error occurred (disk is full)';
+  t.match(lab.map(incidentTitle).join('\n'), `(disk is full); ${stop}; node2 was fenced\n`);
+  const { end = '' } = lab.find((each) => incidentTitle(each).includes(stop)) ?? {};
+  await analysed('lab', async (evidence) => {
+    const found = await new Analysis(evidence).lastFencing('node2', Date.parse(end));
+    t.match(found, { resource: 'node2', change: 'fencing', cause: { kind: 'failure', resource: 'queue' } });
+    const text = interruptionText(found as Interruption);
+    t.match(text, ` node2 was fenced\nCause: `);
+    t.match(text, `Chain:     ${stop}\n`);
+    t.notMatch(text, 'Downtime');
+    t.equal(await new Analysis(evidence).lastFencing('node2', 0), undefined);
+  });
 });
 
 t.test('the explanations match the golden files', async (t) => {
