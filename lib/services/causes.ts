@@ -54,15 +54,15 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
   const obstacles = all.filter(({ kind }) => kind !== 'no-node');
   const isUnplaced = node !== undefined || all.length > obstacles.length;
   const inherited = inheritedCauses(subject, node, isUnplaced, seen);
-  // The states of the nodes are reported once, with the first resource of the chain.
-  const accounts = (isUnplaced ? accountsOf(subject, nodesNamed(subject, node)) : []).filter(
-    ({ unavailable }) => inherited.length === 0 || unavailable.length === 0,
-  );
+  const accounts = isUnplaced ? accountsOf(subject, nodesNamed(subject, node)) : [];
   const hasOtherCause = inherited.length + obstacles.length > 0;
   const causes = [
     ...inherited,
     ...obstacles.map((each) => (each.kind === 'ordering' && inherited.length > 0 ? { ...each, because: [] } : each)),
-    ...accounts.flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen)),
+    ...accounts
+      .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
+      // The states of the nodes are reported once, with the first resource of the chain.
+      .filter(({ kind }) => inherited.length === 0 || !['node', 'standby', 'maintenance'].includes(kind)),
   ];
   return causes.length > 0 ? causes : all;
 }

@@ -3,7 +3,8 @@ import { ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { queryCib } from '../../clients/cib/find.js';
-import { changedObjects } from '../objects/changes.js';
+import { changedObjects, type ObjectChange } from '../objects/changes.js';
+import { Configuration } from '../workspace/configuration.js';
 import { type Edits, mergeConfigurations, theirsFor } from '../workspace/merge.js';
 import { configurationAt, entriesAfter, readJournal, revisionIn, revisionOf } from './past.js';
 
@@ -14,6 +15,11 @@ export interface Overwritten {
   readonly revision: string;
 }
 
+const includes = (whole: Element | undefined, part: Element): boolean =>
+  whole !== undefined &&
+  part.attributes().every(([name, value]) => whole.get(name) === value) &&
+  part.elements().every((child) => whole.elements(child.name).some((each) => includes(each, child)));
+
 /** @param written the revision that the edits led to */
 export async function overwrittenSince(
   client: CibClient,
@@ -21,9 +27,19 @@ export async function overwrittenSince(
   written: string,
 ): Promise<Overwritten | undefined> {
   const edits = { base, cib, renames };
+  const own = new Map(changedObjects(base, cib, renames).map((object) => [object.id, object]));
+  const earlier = new Configuration(base);
+  // The merge takes a new object as a whole, with its place, so it would also undo what a later commit has added.
+  const isLost = ({ id, earlier: present }: ObjectChange): boolean => {
+    const object = own.get(id);
+    if (!object) return !earlier.find(id);
+    return object.change !== 'create' || !includes(present?.element, object.element);
+  };
   const lostIn = async (later: Element): Promise<string[]> => {
     const again = await mergeConfigurations(edits, await theirsFor(client, edits, later), 'mine');
-    return changedObjects(later, again.cib).map(({ id }) => id);
+    return changedObjects(later, again.cib)
+      .filter(isLost)
+      .map(({ id }) => id);
   };
   const current = await queryCib(client);
   const objects = await lostIn(current);

@@ -1,0 +1,208 @@
+/** A verdict confirms a state: nothing is down because of the change, its values are in effect, and it was watched. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { Element } from '../../../cib/xml/element.js';
+import { type Caller, onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
+
+const DUMMY = 'ocf:pacemaker:Dummy';
+const SITE = `
+  node n1 utilization memory=10
+  node n2 utilization memory=10
+  property placement-strategy=utilization
+  primitive db ${DUMMY} params fake=1 utilization memory=1 op monitor interval=2s
+  primitive ip ${DUMMY}
+  primitive app ${DUMMY} op monitor interval=2s
+  group web ip app
+  order db-first db web
+  primitive copy ${DUMMY}
+  clone copies copy
+  primitive pg ocf:pacemaker:Stateful
+  clone pgs pg meta promotable=true
+  location pg-primary pgs role=Promoted 100: n1
+  primitive pool ${DUMMY}
+  colocation pool-with-pg inf: pool pgs:Promoted
+  primitive pinned ${DUMMY}
+  location pin pinned -inf: n2
+`.replaceAll(/node (n\d)/g, 'node $1: $1');
+
+async function site(t: Test) {
+  const home = t.testdir();
+  const cluster = new SteppedCluster(home, onlineCib({}));
+  const file = join(home, 'site.crm');
+  const load = (options: string, text: string, caller?: Caller) => {
+    writeFileSync(file, `${text.replaceAll(/^ +/gm, '')}\n`);
+    return cluster.run(`crm ${options} configure load update ${file}`, caller);
+  };
+  t.match(await load('-F -w', SITE), { status: 0 }, 'set-up');
+  /** A colleague runs these lines at the sleeps of a command, by their number. */
+  const meanwhile = (lines: Record<number, string>): Caller => {
+    let sleeps = 0;
+    return {
+      async step(kind) {
+        const line = kind === 'sleep' && lines[++sleeps];
+        if (line) t.match(await cluster.run(`crm ${line}`), { status: 0 }, line);
+      },
+    };
+  };
+  return { cluster, load, meanwhile };
+}
+
+const FAULTS = [
+  ['configure location net db rule -inf: not_defined pingdd', /db, ip, app/, /not_defined pingdd/],
+  ['configure location net app rule -inf: defined #uname', /app/, /constraint net/],
+  ['configure location net copies rule -inf: not_defined pingdd', /copy/, /not_defined pingdd/],
+  ['configure location net pgs rule role=Promoted -inf: not_defined pingdd', /pg|pool/, /can be promoted/],
+  ['configure location off pinned -inf: n1', /pinned/, /constraint off/],
+  ['configure set db.utilization.memory 60', /db, ip, app/, /insufficient capacity/],
+] as const;
+
+for (const [line, down, cause] of FAULTS)
+  for (const standby of ['', 'n2']) {
+    t.test(`${line} fails${standby && ', also beside a node in standby'}`, async (t) => {
+      const { cluster } = await site(t);
+      if (standby) await cluster.run(`crm -w node standby ${standby}`);
+      const before = cluster.configuration;
+      const refused = await cluster.run(`crm --rollback-on-failure ${line}`);
+      t.match(refused, { status: 1, output: /refuses a change that would leave .* down; nothing was changed/ });
+      t.match(refused.output, cause);
+      t.equal(cluster.configuration, before);
+      const { status, output } = await cluster.run(`crm --follow ${line}`);
+      t.equal(status, 3);
+      t.match(/was written, but failed.*/s.exec(output)?.[0], down);
+    });
+  }
+
+for (const lines of [
+  ['resource stop db'],
+  ['resource stop ip'],
+  ['resource stop pgs'],
+  ['resource demote pgs'],
+  ['resource ban pinned n1'],
+  ['node standby n1'],
+  ['node standby n1', 'node standby n2'],
+  ['resource ban db n1', 'resource ban db n2'],
+  ['configure property stop-all-resources=true'],
+  ['configure set copies.meta.clone-max 0'],
+  ['configure rsc_ticket held site: db'],
+  ['configure location night db rule -inf: date lt 2999-01-01'],
+  ['node standby n2', 'configure location off db -inf: n1'],
+  ['configure rename db base'],
+])
+  t.test(`what ${lines.join('; ')} stops is no failure`, async (t) => {
+    const { cluster } = await site(t);
+    for (const line of lines)
+      t.match(await cluster.run(`crm -F --follow ${line}`), { status: 0, output: /went as planned/ }, line);
+  });
+
+t.test('an old ban does not excuse a rule', async (t) => {
+  const { cluster } = await site(t);
+  await cluster.run('crm -w resource ban db n2');
+  t.match(await cluster.run('crm --follow configure location off db -inf: n1'), { status: 3 });
+});
+
+t.test('a standby does not excuse a rule of the same change', async (t) => {
+  const { load } = await site(t);
+  const change = 'node n2: n2 attributes standby=on utilization memory=10\nlocation net db rule -inf: not_defined x';
+  t.match(await load('--follow', change), { status: 3, output: /not running: db/ });
+});
+
+t.test('a new agent gets the time to set the attribute of a new rule', async (t) => {
+  const { cluster, load } = await site(t);
+  const pair = new Element('nvpair', { id: 'link', name: 'link', value: '1' });
+  const set = new Element('instance_attributes', { id: 'status-n1' }, [pair]);
+  const input = new Element('node_state', { id: 'n1' }, [new Element('transient_attributes', { id: 'n1' }, [set])]);
+  const step = async (kind: string) => {
+    if (kind === 'sleep' && cluster.isIdle && !cluster.running.has('db@n1'))
+      await cluster.call({ operation: 'modify', section: 'status', input });
+  };
+  const change = `primitive watch ${DUMMY}\nlocation here watch inf: n1\nlocation net db rule -inf: not_defined link`;
+  t.match(
+    await load('--rollback-on-failure', change),
+    { output: /Protocol not supported/ },
+    'only the trial is missing',
+  );
+  const { status, output } = await load('--follow', change, { step });
+  t.equal(status, 0, output);
+  t.match(output, /Stop +db/);
+  t.ok(cluster.running.has('db@n1'));
+});
+
+t.test('an unfinished copy may be cloned', async (t) => {
+  const { cluster } = await site(t);
+  t.match(await cluster.run('crm --follow configure copy db db2'), { status: 0 });
+  t.match(await cluster.run('crm --follow configure clone db2s db2'), { status: 0 });
+});
+
+const SET = 'configure set db.params.fake 2';
+const CREATE = `configure primitive new ${DUMMY} params fake=1`;
+const ADD = 'configure modgroup web add pinned';
+
+for (const [change, colleague, lost] of [
+  [SET, 'configure set db.params.fake 1', 'db'],
+  [SET, 'configure set db.params.fake 3', 'db'],
+  [SET, 'configure unset db.params.fake', 'db'],
+  [SET, 'configure set db.params.state x'],
+  [SET, 'configure set db.meta.priority 1'],
+  [SET, 'configure property batch-limit=5'],
+  [SET, 'resource stop db'],
+  [SET, '-F configure rename ip address'],
+  [CREATE, 'configure set new.params.fake 2', 'new'],
+  [CREATE, '-F configure delete new', 'new'],
+  [CREATE, 'configure set new.meta.priority 1'],
+  [CREATE, 'configure set new.params.state x'],
+  [CREATE, 'configure location home new 5: n1'],
+  [CREATE, 'configure modgroup web add new'],
+  [ADD, 'configure modgroup web remove pinned', 'web'],
+  [ADD, 'configure modgroup web add pool before ip'],
+  ['configure delete pin', 'configure location pin pinned -inf: n2', 'pin'],
+  ['resource stop db', 'resource start db', 'db'],
+] as const)
+  t.test(`${change}, and then ${colleague}`, async (t) => {
+    const { cluster, meanwhile } = await site(t);
+    const { status, output } = await cluster.run(`crm -F --soak 10s ${change}`, meanwhile({ 12: colleague }));
+    if (!lost) return void t.equal(status, 0, output);
+    t.equal(status, 3);
+    t.match(output, new RegExp(`overwritten by 0\\.${cluster.root.get('epoch')}\\.\\d+: .*\\b${lost}\\b`));
+  });
+
+for (const [suspend, resume] of [
+  ['maintenance on', 'maintenance off'],
+  ['resource maintenance db on', 'resource maintenance db off'],
+  ['node maintenance n1', 'node ready n1'],
+  ['configure set db.monitor.enabled false', 'configure set db.monitor.enabled true'],
+] as const)
+  t.test(`a soak does not count the time after ${suspend}`, async (t) => {
+    const { cluster, meanwhile } = await site(t);
+    await cluster.run('crm -w resource move db n1');
+    const soak = (value: number, lines: Record<number, string>) =>
+      cluster.run(`crm -o core.idle_timeout=100 --soak 10s configure set db.params.fake ${value}`, meanwhile(lines));
+    t.match(await soak(2, { 20: suspend, 90: resume }), { status: 0, output: /soak is paused while db/ });
+    t.match(await soak(3, { 20: suspend }), { status: 3, output: /the soak has not ended, since db/ });
+  });
+
+t.test('a resource without a monitor soaks in maintenance mode, and so does a change that begins it', async (t) => {
+  const { cluster, meanwhile } = await site(t);
+  const caller = meanwhile({ 20: 'resource maintenance pinned on' });
+  t.match(await cluster.run('crm --soak 10s configure set pinned.params.fake 2', caller), { status: 0 });
+  t.match(await cluster.run('crm --soak 10s resource maintenance db on'), { status: 0 });
+});
+
+t.test('a restart that maintenance mode has forestalled is not confirmed', async (t) => {
+  const { cluster, meanwhile } = await site(t);
+  t.match(await cluster.run(`crm --follow ${SET}`, meanwhile({ 1: 'maintenance on' })), {
+    status: 3,
+    output: /db became unmanaged before its planned action/,
+  });
+});
+
+t.test('the verdict names a node that was fenced meanwhile', async (t) => {
+  const { cluster } = await site(t);
+  const status = cluster.root.child('status') as Element;
+  const step = async (kind: string) => {
+    if (kind === 'sleep' && !status.child('fenced_boot'))
+      status.append(new Element('fenced_boot', { id: 'n2', 'boot-id': 'old' }));
+  };
+  t.match(await cluster.run(`crm --follow ${SET}`, { step }), { status: 0, output: /n2 was fenced meanwhile/ });
+  t.notMatch((await cluster.run('crm --follow configure set db.params.fake 3')).output, /fenced/);
+});
