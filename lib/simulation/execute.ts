@@ -1,6 +1,7 @@
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
+import { addTo } from '../../cib/order/lists.js';
 import { Heap } from '../os/heap.js';
 
 export type ActionResult =
@@ -105,12 +106,6 @@ export function executeTimed(
 /** The indexes of the synapses that depend on an action, by its ID. */
 function dependentsOf(synapses: readonly Synapse[]): Map<number, number[]> {
   const dependents = new Map<number, number[]>();
-  synapses.forEach(({ inputs }, index) => {
-    for (const { id } of inputs) {
-      const known = dependents.get(id);
-      if (known) known.push(index);
-      else dependents.set(id, [index]);
-    }
-  });
+  for (const [index, { inputs }] of synapses.entries()) for (const { id } of inputs) addTo(dependents, id, index);
   return dependents;
 }

@@ -5,6 +5,7 @@ import { byAge } from '../../cib/cluster/history/order.js';
 import { readEntry } from '../../cib/cluster/history/record.js';
 import { exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { historiesIn } from '../../cib/cluster/model/history.js';
 import type { FailureRecord, Node } from '../../cib/cluster/model/node.js';
 import { isGroup, printableId, topResource } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
@@ -39,7 +40,7 @@ export function shownHistory(cluster: Cluster, view: View): NodeHistory[] {
 }
 
 function* historyOf(cluster: Cluster, node: Node, state: Element, view: View): IterableIterator<ShownHistory> {
-  for (const entry of state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? []) {
+  for (const entry of historiesIn(state)) {
     const { id } = entry;
     const resource = id === undefined ? undefined : findResource(cluster, id);
     if (id === undefined || !resource || !isShown(resource, view.onlyResources)) continue;

@@ -11,6 +11,7 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { roleName } from '../../cib/cluster/model/role.js';
 import { findConfig } from '../../cib/cluster/operations/config.js';
 import { metaOf } from '../../cib/cluster/operations/shared-meta.js';
+import { operationsOn } from '../../cib/cluster/placement/instances.js';
 import { failedRollbacksIn } from '../../cib/document/trial.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { HealthFinding } from '../../lib/health/codes.js';
@@ -120,10 +121,8 @@ function addResource(metrics: Metrics, primitive: Primitive): void {
 }
 
 function addOperations(metrics: Metrics, primitive: Primitive, node: Node): void {
-  const { cluster, id, historyId = id } = primitive;
-  const resource = withoutInstance(id);
-  const histories = cluster.history.get(node.name);
-  for (const entry of (histories?.get(historyId) ?? histories?.get(resource))?.elements('lrm_rsc_op') ?? []) {
+  const resource = withoutInstance(primitive.id);
+  for (const entry of operationsOn(primitive, node)) {
     const { task: operation, interval: intervalMs, took, status } = readEntry(entry);
     if (!entry.has('exec-time') || took < 0 || status === Execution.pending || isFailureEntry(entry)) continue;
     const meta = metaOf(primitive, node, operation, intervalMs, findConfig(primitive, operation, intervalMs));

@@ -4,6 +4,7 @@ import { executionText } from '../../cib/cluster/history/text.js';
 import { whereActive } from '../../cib/cluster/kinds/status.js';
 import { agentCapabilities } from '../../cib/cluster/model/agent.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { historiesIn } from '../../cib/cluster/model/history.js';
 import { isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { findNode } from '../../cib/cluster/nodes.js';
@@ -55,7 +56,7 @@ function findOperations(cluster: Cluster, { resource, node, active }: Scope): Op
     const known = findNode(cluster, name);
     // Without fencing, the history of an offline node is ignored.
     if (!known || !(known.online || cluster.options.fencingEnabled)) continue;
-    for (const history of state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? []) {
+    for (const history of historiesIn(state)) {
       const { id = '' } = history;
       if (resource !== undefined && id !== resource) continue;
       const entries = byAge(history.elements('lrm_rsc_op'), cluster);

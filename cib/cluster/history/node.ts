@@ -5,6 +5,7 @@ import { toSeconds } from '../interval.js';
 import { configError, note } from '../log.js';
 import type { OnFail } from '../model/action.js';
 import type { Cluster } from '../model/cluster.js';
+import { historiesIn } from '../model/history.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
@@ -28,7 +29,7 @@ export interface HistoryProgress {
 
 /** Derives the state of a node's resources from its history. */
 export function unpackNodeHistory(cluster: Cluster, node: Node, state: Element, stopNeeded: Resource[]): void {
-  const entries = state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [];
+  const entries = historiesIn(state);
   let anyContained = false;
   for (const entry of entries) {
     const resource = unpackHistory(cluster, node, entry, stopNeeded);

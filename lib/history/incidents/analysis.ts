@@ -22,7 +22,15 @@ import {
   type Span,
   stepOf,
 } from './downtime.js';
-import { type Evidence, type Fact, type Operation, ofKind, operationStart, type Transition } from './evidence.js';
+import {
+  type Evidence,
+  type Fact,
+  fencingsIn,
+  type Operation,
+  ofKind,
+  operationStart,
+  type Transition,
+} from './evidence.js';
 import { type Cause, type FailureOutput, type Incident, type Interruption, timeText } from './incident.js';
 import { isScheduledStop, latestIdOf, type Outage, outagesIn } from './outages.js';
 import { Replays } from './replay/replays.js';
@@ -141,9 +149,7 @@ export class Analysis {
 
   /** The last fencing of a node that ended by `time`. */
   async lastFencing(node: string, time: number): Promise<Interruption | undefined> {
-    const fenced = ofKind(this.evidence.facts, 'fenced').findLast(
-      ({ target, succeeded, action, at }) => target === node && succeeded && action !== 'on' && at <= time,
-    );
+    const fenced = fencingsIn(this.evidence.facts).findLast(({ target, at }) => target === node && at <= time);
     if (!fenced) return undefined;
     const { cause, otherCauses, chain, gaps } = await this.causes.traceNodeDown(fenced);
     const start = timeText(fenced.at);

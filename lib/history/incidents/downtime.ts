@@ -1,6 +1,6 @@
 /** Splits downtime into fencing time, agent execution time and idle time. */
 import { actionName, operationText } from './causes/trace.js';
-import { type Fact, type Operation, ofKind, operationStart, pendingFencing } from './evidence.js';
+import { type Fact, fencingsIn, type Operation, ofKind, operationStart, pendingFencing } from './evidence.js';
 import { type Downtime, type Step, timeText } from './incident.js';
 import { foundStopped, type Outage } from './outages.js';
 
@@ -37,9 +37,7 @@ export function certainlyDownSince(
 ): number {
   if (onset.kind !== 'lost' && onset.kind !== 'fenced') return start;
   const times = [
-    ...ofKind(facts, 'fenced').filter(
-      ({ target, succeeded, action }) => target === node && succeeded && action !== 'on',
-    ),
+    ...fencingsIn(facts).filter(({ target }) => target === node),
     ...ofKind(facts, 'started').filter((fact) => fact.node === node),
     ...ofKind(facts, 'action').filter(
       (each) =>

@@ -69,6 +69,10 @@ export interface ResourceState {
 export const ofKind = <Kind extends Fact['kind']>(facts: readonly Fact[], kind: Kind): FactOf<Kind>[] =>
   facts.filter((fact): fact is FactOf<Kind> => fact.kind === kind);
 
+/** The successful fencings, without unfencing. */
+export const fencingsIn = (facts: readonly Fact[]): FactOf<'fenced'>[] =>
+  ofKind(facts, 'fenced').filter(({ succeeded, action }) => succeeded && action !== 'on');
+
 export const operationStart = ({ at, took }: Operation): number => at - took;
 
 /** The request to fence a node that was pending at a time. */

@@ -1,4 +1,4 @@
-import { type Fact, type FactOf, ofKind } from './evidence.js';
+import { type Fact, type FactOf, fencingsIn, ofKind } from './evidence.js';
 
 type Loss = FactOf<'lost'>;
 
@@ -50,7 +50,7 @@ class Members {
 function lossTimes(facts: readonly Fact[]): Map<Loss, number> {
   const losses = ofKind(facts, 'lost');
   const quorum = ofKind(facts, 'quorum');
-  const fenced = ofKind(facts, 'fenced').filter(({ succeeded, action }) => succeeded && action !== 'on');
+  const fenced = fencingsIn(facts);
   const isQuorate = ({ node, at }: Loss): boolean =>
     !quorum.some((fact) => fact.node === node && !fact.quorate && Math.abs(fact.at - at) <= SAME_MEMBERSHIP_MS);
   const survives = (own: Loss, other: Loss): boolean => {

@@ -1,3 +1,4 @@
+import { isProbe, operationName } from '../../../cib/cluster/operations/key.js';
 import { describeRefusal } from '../../../cib/document/blocks.js';
 import { type ClusterEvent, describeIgnored } from '../../os/logging/events.js';
 import { QUOTED_LINES, quoting } from '../live/quote.js';
@@ -77,11 +78,11 @@ type ActionEvent = Extract<ClusterEvent, { kind: 'action' }>;
 
 /** Earlier releases have logged such a probe as failed. */
 const findsRunning = ({ action, interval, result }: ActionEvent): boolean =>
-  action === 'monitor' && interval === 0 && /^(?:ok|promoted|master)(?: \(degraded\))?$/i.test(result);
+  isProbe(action, interval) && /^(?:ok|promoted|master)(?: \(degraded\))?$/i.test(result);
 
 function actionText(event: ActionEvent): string {
   const { resource, action, interval, target, result, failed, reason, output, took } = event;
-  const what = `${action === 'monitor' && interval === 0 ? 'probe' : action} of ${resource} on ${target}`;
+  const what = `${operationName(action, interval)} of ${resource} on ${target}`;
   if (findsRunning(event)) return `${what} found it running after ${duration(took)}: ${result}`;
   const detail = [...new Set([...(reason ? [reason] : []), ...quote(output, QUOTED_LINES)])].join(' | ');
   return `${what} ${failed ? 'FAILED' : 'ended'} after ${duration(took)}: ${result}${failed && detail ? ` (${detail})` : ''}`;

@@ -9,6 +9,7 @@ import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../../cib/cluster/operations/meta.js';
 import { onFailOf } from '../../../cib/cluster/operations/on-fail.js';
+import { operationsOn } from '../../../cib/cluster/placement/instances.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 
@@ -24,7 +25,7 @@ export function banText({ resource, node, failure = { resource, node }, detail }
 /** The failure that has blocked a resource, and why the cluster does not recover from it. */
 export function blockingFailureText(primitive: Primitive): string | undefined {
   for (const node of primitive.activeNodes) {
-    const entry = lastFailure(primitive, node);
+    const entry = operationsOn(primitive, node).find(isFailureEntry);
     if (!entry) continue;
     const { task, interval } = readEntry(entry);
     const policy = operationMeta(primitive, node, task, interval, findConfig(primitive, task, interval)).get('on-fail');
@@ -53,7 +54,7 @@ function countText(primitive: Primitive, node: Node, other: string | undefined):
   const unknown = `${other ?? 'it'} failed there`;
   const { failCount } = failures(primitive, node, { effective: true, contained: true });
   if (failCount <= 0) return unknown;
-  const last = lastFailure(primitive, node);
+  const last = operationsOn(primitive, node).find(isFailureEntry);
   if (failCount < INFINITY_SCORE) {
     const threshold = `fail count${other ? ` of ${other}` : ''} reached the limit (migration-threshold=${primitive.migrationThreshold})`;
     return last ? `${threshold}; most recently, ${resultOf(last, '', other)}` : threshold;
@@ -72,10 +73,4 @@ function isFatal({ id }: Primitive, { attributes }: Node, task: string): boolean
     const [, resource = '', operation] = /^fail-count-([^#]+)#(.+)_0$/.exec(name) ?? [];
     return operation === task && value === 'INFINITY' && withoutInstance(resource) === withoutInstance(id);
   });
-}
-
-function lastFailure({ cluster, id, historyId = id }: Primitive, node: Node): Element | undefined {
-  const histories = cluster.history.get(node.name);
-  const entries = histories?.get(historyId) ?? histories?.get(withoutInstance(historyId));
-  return entries?.elements('lrm_rsc_op').find(isFailureEntry);
 }
