@@ -208,10 +208,7 @@ t.test('settings are read through the view', async (t) => {
 });
 
 t.test("one module knows the ids of a resource's last operation and last failure", async (t) => {
-  t.same(
-    matching(all, /_last_(?:0|failure)/).filter((path) => path !== 'lib/outcome/wanted.ts'),
-    ['cib/cluster/history/operation.ts'],
-  );
+  t.same(matching(all, /_last_(?:0|failure)/), ['cib/cluster/history/operation.ts']);
 });
 
 t.test('no function has more than 70 lines', async (t) => {
