@@ -32,7 +32,7 @@ export interface Cause {
 
 const records = new WeakMap<Cluster, Cluster>();
 
-function recordOf(cluster: Cluster): Cluster {
+export function recordOf(cluster: Cluster): Cluster {
   if (cluster.scoreTrace) return cluster;
   if (!records.has(cluster)) records.set(cluster, schedule(cluster.cib, { now: cluster.run.now, explain: true }));
   return records.get(cluster) as Cluster;

@@ -6,7 +6,6 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { delaysOf, type RunningOperation, runningOperations } from '../../../cib/cluster/waits/operations.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { AgentModel } from '../../prediction/engine/agent-model.js';
 import { type Course, courseOf, rescheduled } from './course.js';
 import type { AwaitedAction, Effect } from './impact.js';
 import { isRoleChange } from './net.js';
@@ -100,11 +99,11 @@ const operationsIn = ({ transitions }: Course): Set<string> =>
   );
 
 /** Plays the commit again with the failed fencings still failing, and marks the operations that then do not run. */
-export function withDelays(effects: readonly Effect[], course: Course, agents: AgentModel): readonly Effect[] {
+export function withDelays(effects: readonly Effect[], course: Course): readonly Effect[] {
   const nodes = failedFencings(course.commit.after).map(({ node }) => node);
   if (nodes.length === 0) return effects;
   const planned = operationsIn(course);
-  const possible = operationsIn(courseOf(course.commit, agents, nodes));
+  const possible = operationsIn(courseOf(course.commit, course.agents, { unfenceable: nodes }));
   return effects.map((effect) => {
     const { what, subject, from, to } = effect;
     const steps = isRoleChange(effect) ? [what === 'Demote' ? 'demote' : 'promote'] : ['stop', 'start'];

@@ -5,14 +5,12 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Renames } from '../../../cib/merge/recorded.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { schedule } from '../../scheduler/schedule.js';
-import { accountsOf } from '../../services/explain/account.js';
 import { hasExtraCopies } from '../../services/explain/stop.js';
-import { subjectNamed } from '../../services/explain/subject.js';
 import { configurationDifferences } from '../../simulation/causes/configuration.js';
 import { CauseSearch } from '../../simulation/causes/search.js';
 import { configurationText } from '../../simulation/causes/text.js';
 import type { Effect } from './impact.js';
+import { recordedCauses } from './recorded.js';
 import { decisionOf } from './summary.js';
 
 type Moment = 'before' | 'after';
@@ -41,11 +39,8 @@ export class Causes {
   private hasDeletions = false;
   private renames: ReadonlyMap<string, string> | undefined;
   private formerIds: ReadonlyMap<string, string> | undefined;
-  private readonly underlying: UnderlyingCauses;
 
-  constructor(private readonly evidence: Evidence) {
-    this.underlying = new UnderlyingCauses(evidence.cluster, evidence.earlier);
-  }
+  constructor(private readonly evidence: Evidence) {}
 
   /** @returns undefined if nothing can be added to the scheduler's reason */
   async of(effect: Effect): Promise<string[] | undefined> {
@@ -61,9 +56,17 @@ export class Causes {
     ];
     const more = texts.length > MAX_NAMED_EDITS ? [`${texts.length - MAX_NAMED_EDITS} more edits`] : [];
     const copies = resource && hasExtraCopies(resource) ? [`it is active on ${resource.activeNodes.length} nodes`] : [];
-    const underlying = texts.length > 0 ? this.underlying.of(effect).filter((text) => !texts.includes(text)) : [];
+    const underlying = texts.length > 0 ? this.underlying(effect).filter((text) => !texts.includes(text)) : [];
     const causes = [...texts.slice(0, MAX_NAMED_EDITS), ...more, ...(copies.length > 0 ? copies : underlying)];
     return causes.length > 0 ? causes : undefined;
+  }
+
+  /** An edit that makes the cluster manage a resource again only releases its actions, which have their own causes. */
+  private underlying(effect: Effect): readonly string[] {
+    const { cluster, earlier } = this.evidence;
+    const { subject, causes, reason } = effect;
+    if (earlier?.resourcesById.get(subject)?.managed !== false) return [];
+    return recordedCauses(() => cluster, effect) ?? causes ?? (reason === undefined ? [] : [reason]);
   }
 
   private newSearch(): CauseSearch {
@@ -106,40 +109,3 @@ export class Causes {
 
 const lineageOf = (resource: Resource | undefined): string[] =>
   resource ? [withoutInstance(resource.id), ...lineageOf(resource.parent)] : [];
-
-/** The scores that a user or a failure has given, as opposed to those that follow from other resources. */
-const OWN_SOURCES: readonly string[] = ['location', 'health', 'failure', 'ticket'];
-
-/** An edit that makes the cluster manage a resource again only releases its actions. This finds their own causes. */
-class UnderlyingCauses {
-  private traced: Cluster | undefined;
-
-  /** The scheduler's results after and before the edits. */
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly earlier: Cluster | undefined,
-  ) {}
-
-  /** @returns nothing for a resource that was managed before the edits */
-  of(effect: Effect): readonly string[] {
-    const { subject, from, to, causes, reason } = effect;
-    if (this.earlier?.resourcesById.get(subject)?.managed !== false) return [];
-    if (causes) return causes;
-    const placement = from !== undefined && to !== undefined && from !== to ? this.ofMove(effect) : [];
-    return placement.length > 0 || reason === undefined ? placement : [reason];
-  }
-
-  private ofMove({ subject: id, from, to }: Effect): string[] {
-    this.traced ??= schedule(this.cluster.cib, { now: this.cluster.run.now, explain: true });
-    const subject = subjectNamed(this.traced, id);
-    const nodes = this.traced.nodes.filter(({ name }) => name === from || name === to);
-    const accounts = subject ? accountsOf(subject, nodes) : [];
-    const states = accounts.find(({ node }) => node === from)?.unavailable ?? [];
-    if (states.length > 0) return states.map((state) => `${from} is ${state}`);
-    return accounts.flatMap(({ node, contributions }) =>
-      contributions
-        .filter(({ source, score }) => OWN_SOURCES.includes(source) && (node === from ? score < 0 : score > 0))
-        .map(({ text }) => text),
-    );
-  }
-}

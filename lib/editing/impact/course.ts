@@ -1,14 +1,20 @@
 /** The course of a commit: the stop of the resources that it removes, and then the change, until the cluster is idle. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { printableId } from '../../../cib/cluster/model/relations.js';
-import { firstOf, groupBy } from '../../../cib/order/lists.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type AgentModel, maySetScore } from '../../prediction/engine/agent-model.js';
-import { type Reaction, reactionTo, type Transition, wholeTransition } from '../../prediction/engine/change.js';
+import type { AgentModel } from '../../prediction/engine/agent-model.js';
+import {
+  type Reaction,
+  type ReactionOptions,
+  reactionTo,
+  type Transition,
+  wholeTransition,
+} from '../../prediction/engine/change.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { withStatus } from './edits.js';
 import type { Effect } from './impact.js';
 import { isRoleChange, type NetEffects, nameIn, nameOf, netEffects } from './net.js';
+import { recordedCauses } from './recorded.js';
 import { effectOf, effectsOf, withCause, without } from './summary.js';
 
 export interface Commit {
@@ -22,12 +28,11 @@ export interface Commit {
 
 export interface Course extends Reaction {
   readonly commit: Commit;
+  readonly agents: AgentModel;
   /** Those of the transitions that precede the change. */
   readonly stops: readonly Transition[];
   readonly net: NetEffects;
 }
-
-const MAX_NAMED_RESOURCES = 3;
 
 export const rescheduled = (
   { cib, run, configurationCache, safeguards }: Cluster,
@@ -35,15 +40,18 @@ export const rescheduled = (
   now = run.now,
 ): Cluster => schedule(withStatus(cib, status), { now, configurationCache, safeguards, noCounts: true });
 
-/** @param unfenceable the nodes whose fencing or unfencing fails */
-export function courseOf(commit: Commit, agents: AgentModel, unfenceable?: readonly string[]): Course {
+export function courseOf(
+  commit: Commit,
+  agents: AgentModel,
+  variant: Pick<ReactionOptions, 'unfenceable' | 'explains'> = {},
+): Course {
   const { after, hold, isSingle = false } = commit;
-  const options = { agents, isSingle, origin: hold?.cluster, unfenceable };
+  const options = { agents, isSingle, origin: hold?.cluster, ...variant };
   const stop = hold && reactionTo(hold.cluster, { ...options, held: hold.ids });
   const change = reactionTo(stop ? rescheduled(after, stop.status()) : after, options);
   const stops = stop?.transitions ?? [];
   const transitions = [...stops, ...change.transitions];
-  return { ...change, commit, stops, transitions, net: netEffects(transitions) };
+  return { ...change, commit, agents, stops, transitions, net: netEffects(transitions) };
 }
 
 /** Whether a transition summary names every node on which a resource is interrupted. It names one of a multiply active one. */
@@ -59,24 +67,33 @@ const unlistedRoleChanges = (summary: readonly Effect[], net: readonly Effect[])
  * @param summary of `commit.after`, with the causes
  */
 export function effectsOfCourse(course: Course, summary: readonly Effect[]): Effect[] {
-  const { commit, net, transitions, isEndless } = course;
+  const { commit, agents, net, stops, transitions, isEndless } = course;
   if (isEndless) return [...summary];
   const direct = netEffects([wholeTransition(commit.after)]);
   const lines = groupBy(summary, (effect) => nameIn(commit.after, effect));
-  const later = transitions.flatMap(({ cluster }) =>
-    effectsOf(cluster).map((effect) => ({ effect, name: nameIn(cluster, effect) })),
+  const later = transitions.flatMap(({ cluster }, at) =>
+    effectsOf(cluster).map((effect) => ({ effect, at, name: nameIn(cluster, effect) })),
   );
   const laterLines = groupBy(later, ({ name }) => name);
-  const causeOf = laterCauses(course);
+  const held = new Set(stops.flatMap(({ operations }) => operations.map(({ primitive }) => nameOf(primitive))));
+  let replay: Course | undefined;
+  // The status of a transition has changed since, so only a replay gives its record.
+  const recordAt = (at: number): Cluster =>
+    ((replay ??= courseOf(commit, agents, { explains: true })).transitions[at] as Transition).cluster;
+  const laterCauses = (name: string, { from }: Effect): string | readonly string[] | undefined => {
+    if (held.has(name)) return commit.hold?.cause;
+    const line = laterLines.get(name)?.find(({ effect }) => effect.from === from);
+    return line && (recordedCauses(() => recordAt(line.at), line.effect) ?? line.effect.causes);
+  };
   const explained = (name: string, effect: Effect): Effect => {
     const own = lines.get(name)?.filter(({ interrupts }) => interrupts || !effect.interrupts) ?? [];
     const line = own.find(({ from }) => from === effect.from) ?? own[0];
-    const { reason, causes } = line ?? laterLines.get(name)?.[0]?.effect ?? {};
+    const { reason } = line ?? laterLines.get(name)?.[0]?.effect ?? {};
     // A later scheduler run may have given the instance another number.
     const { subject } = own.find(({ from, to }) => (effect.from ? from === effect.from : to === effect.to)) ?? effect;
     return withCause(
       { ...effect, subject, ...(reason !== undefined && { reason }) },
-      line?.causes ?? causeOf(name) ?? causes,
+      line?.causes ?? laterCauses(name, effect),
     );
   };
   const replaced = new Set<string>();
@@ -111,20 +128,4 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
     ...first,
     ...[...added].flatMap(([name, effects]) => (lines.has(name) ? [] : effects)),
   ];
-}
-
-/** The causes of the effects that the change's own transition lacks. */
-function laterCauses({ commit, stops, transitions }: Course): (name: string) => string | undefined {
-  if (transitions.length === 1) return () => undefined;
-  const held = new Set(stops.flatMap(({ operations }) => operations.map(({ primitive }) => nameOf(primitive))));
-  const operations = transitions.flatMap((each) => each.operations);
-  const [cleared, scored] = [
-    operations.filter(({ task }) => task === 'clear_failcount'),
-    operations.filter(({ action }) => maySetScore(action)),
-  ].map((found) => firstOf([...new Set(found.map(({ primitive }) => printableId(primitive)))], MAX_NAMED_RESOURCES));
-  const stop = commit.hold?.cause;
-  const abort = cleared
-    ? `the failures of ${cleared} are cleared`
-    : scored && `the promotion scores of ${scored} change`;
-  return (name) => (held.has(name) ? stop : abort || stop);
 }

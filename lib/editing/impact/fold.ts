@@ -75,7 +75,7 @@ function foldMembers(effects: readonly Effect[], groups: GroupIndex): Effect[] {
     // That members follow each other needs no mention.
     const causes = causesOf(all).filter(
       (cause) =>
-        !subjects.includes(/^(?:required|unrunnable|it must run with|colocation with) (\S+)/.exec(cause)?.[1] ?? ''),
+        !subjects.includes(/^(?:required|unrunnable|\S+ must run with|colocation with) (\S+)/.exec(cause)?.[1] ?? ''),
     );
     const subject = group ? `group ${group.id}${instanceOf(first)}` : subjects.join(', ');
     return withCause({ ...first, subject }, [...new Set(causes)]);

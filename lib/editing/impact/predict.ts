@@ -166,7 +166,7 @@ function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster
     effects = without(without(effects, pending, keyOf), without(pending, effects, keyOf));
   }
   const doubts = effects.length > 0 ? doubtsAbout(effects, course, others, clonesAwaitingScores(after, effects)) : [];
-  return { ...impactOf(withDelays(effects, course, agents), runs, doubts), ...outlookOf(base, course, unchanged) };
+  return { ...impactOf(withDelays(effects, course), runs, doubts), ...outlookOf(base, course, unchanged) };
 }
 
 const MANAGEMENT_OPTIONS: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);

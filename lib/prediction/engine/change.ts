@@ -47,7 +47,9 @@ export interface ReactionOptions {
   /** Ends after the first transition. */
   readonly isSingle?: boolean;
   /** The nodes whose fencing or unfencing fails. */
-  readonly unfenceable?: readonly string[] | undefined;
+  readonly unfenceable?: readonly string[];
+  /** The further scheduler runs record their scores. */
+  readonly explains?: boolean;
 }
 
 const workingExcept = (unfenceable: readonly string[]): Infrastructure => ({
@@ -90,6 +92,7 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
   const world = (): World => {
     if (created) return created;
     created = worldOf(first, workingExcept(unfenceable), agents);
+    if (options.explains) created.run = { ...created.run, explain: true };
     created.facts.strays = strays;
     completePending(created);
     return created;

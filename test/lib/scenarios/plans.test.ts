@@ -194,3 +194,31 @@ t.test('the end of maintenance mode is not the whole cause', async (t) => {
     t.match(await planOf(cluster, 'property maintenance-mode=false'), expected, edit);
   }
 });
+
+t.test('a later action has the cause that its own transition records', async (t) => {
+  const statements = [
+    POWER,
+    DATABASE,
+    service('web'),
+    'primitive flag ocf:pacemaker:attribute params name=up',
+    'location flag-home flag inf: node1',
+    'location web-up web rule -inf: not_defined up or up eq 0',
+    'location db-up dbs rule -inf: not_defined up or up eq 0',
+  ];
+  const cluster = await clusterOf(t.testdir(), statements.join('\n'));
+  start(cluster);
+  const said = await planOf(cluster, 'set flag.meta.target-role Stopped');
+  t.match(said, /Stop +web on node1 \(location constraint web-up .*\bup\b.*\)\n/);
+  t.notMatch(said, 'promotion scores');
+});
+
+t.test('a demotion after maintenance mode names the missing scores', async (t) => {
+  const cluster = await clusterOf(t.testdir(), [POWER, DATABASE].join('\n'));
+  start(cluster);
+  await cluster.run('configure property maintenance-mode=true');
+  rewrite(cluster, /<nvpair [^>]*name="master-db"[^>]*>/g, '');
+  t.match(
+    await planOf(cluster, 'property maintenance-mode=false'),
+    /Demote +db:\d .*\(maintenance-mode is false; no instance of dbs can be promoted: no promotion score exists/,
+  );
+});
