@@ -1,6 +1,6 @@
 /** The text of `crm audit`: a summary that leads with the outages, or every consequence of every failure. */
 import { withoutInstance } from '../../cib/cluster/find.js';
-import { groupBy } from '../../cib/order/lists.js';
+import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { type GroupIndex, groupIndex, serviceIndex, shortNames } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type Consequence, causesOutage, harmsOnlyPinned, isHarmful } from './audit.js';
@@ -113,8 +113,7 @@ export function auditSummary(consequences: readonly Consequence[], faults: reado
 
 const allNames = (names: readonly string[]): string => names.join(', ');
 
-const listText = (names: readonly string[]): string =>
-  names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '');
+const listText = (names: readonly string[]): string => firstOf(names, MAX_NAMES);
 
 const groupsOf = <Item>(items: readonly Item[], keyOf: (item: Item) => string) =>
   [...groupBy(items, keyOf).values()] as [Item, ...Item[]][];

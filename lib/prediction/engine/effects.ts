@@ -8,6 +8,7 @@ import {
   promotedOf,
   servesClients,
 } from '../../../cib/cluster/placement/services.js';
+import { withoutEach } from '../../../cib/order/lists.js';
 import type { Prediction } from './predict.js';
 
 export interface Shift {
@@ -86,15 +87,7 @@ const shiftOf = (resource: string, before: readonly string[], after: readonly st
   to: without(after, before),
 });
 
-/** Multiset difference: each item of `removed` removes one occurrence from `list`. */
-function without(list: readonly string[], removed: readonly string[]): string[] {
-  const rest = [...removed];
-  return list.filter((each) => {
-    const at = rest.indexOf(each);
-    if (at >= 0) rest.splice(at, 1);
-    return at < 0;
-  });
-}
+const without = (list: readonly string[], removed: readonly string[]): string[] => withoutEach(list, removed, String);
 
 /** Why the cluster cannot complete its recovery, other than for the lack of quorum. */
 export function blockageOf({ cluster, stalled, unfenced, hasQuorum, fencingProblems }: Prediction): string | undefined {
