@@ -126,7 +126,7 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
     node,
     check: 'disk',
     state: full.length > 0 ? 'warning' : 'ok',
-    text: full.length > 0 ? [...new Set(full)].join(', ') : 'enough free disk space',
+    text: full.length > 0 ? [...new Set(full)].join(', ') : 'enough free disk space on / and /var',
   });
   const shortage = await commitWarning(runner, host);
   if (shortage) checks.push({ node, check: 'memory', state: 'warning', text: shortage });

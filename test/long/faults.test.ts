@@ -37,11 +37,12 @@ const SELECTED = new RegExp(process.env['CELLS'] ?? '');
 
 type NamedCell = readonly [string, Cell];
 
-function selectedCells(name: string, { outcomes, extraCells }: Service): NamedCell[] {
+function selectedCells(name: string, { outcomes, extraCells, load }: Service): NamedCell[] {
   const common = Object.entries(FAULTS).map(
     ([key, fault]): NamedCell => [key, { fault, ...outcomes[key as FaultName] }],
   );
-  return [...common, ...Object.entries(extraCells ?? {})]
+  const loaded = load ? common.map(([key, cell]): NamedCell => [`bulk-${key}`, { ...cell, load }]) : [];
+  return [...common, ...loaded, ...Object.entries(extraCells ?? {})]
     .map(([key, cell]): NamedCell => [`${name}/${key}`, cell])
     .filter(([key]) => SELECTED.test(key));
 }

@@ -109,10 +109,10 @@ function* nodeHealth(cluster: Cluster): Iterable<Obstacle> {
   for (const node of healthStrategy === 'none' ? [] : hostsOf(cluster)) {
     for (const [name, value] of node.attributes) {
       const score = name.startsWith('#health') ? (parseScore(value, healthScores) ?? 0) : 0;
-      if (score >= 0) continue;
-      const effect = score <= -INFINITY_SCORE ? 'it cannot take over' : `its score is lowered by ${-score}`;
+      if (score >= 0 && !(name.startsWith('#health') && /^yellow$/i.test(value))) continue;
+      const effect = score <= -INFINITY_SCORE ? ', so it cannot take over' : `, so its score is lowered by ${-score}`;
       yield {
-        finding: finding('node-unhealthy', `its health attribute ${name} is ${value}, so ${effect}`, {
+        finding: finding('node-unhealthy', `its health attribute ${name} is ${value}${score < 0 ? effect : ''}`, {
           node: node.name,
         }),
         name: `${name}=${value} of ${node.name}`,

@@ -9,6 +9,8 @@ export const RECOVERY_TIMEOUT_MS = 900_000;
 export abstract class Client {
   readonly acknowledged: number[] = [];
   private failures = 0;
+  private servedAt = 0;
+  private longestGapMs = 0;
   private lastError: unknown;
   private isStopped = false;
 
@@ -23,11 +25,20 @@ export abstract class Client {
     this.isStopped = true;
   }
 
+  /** @returns what gives the longest time from now on without an acknowledged request, in seconds */
+  measureDowntime(): () => number {
+    this.servedAt = performance.now();
+    this.longestGapMs = 0;
+    return () => Math.round(this.longestGapMs / 1000);
+  }
+
   private async send(): Promise<void> {
     for (let id = 1; !this.isStopped; id++) {
       try {
         await this.request(id);
         this.acknowledged.push(id);
+        this.longestGapMs = Math.max(this.longestGapMs, performance.now() - this.servedAt);
+        this.servedAt = performance.now();
       } catch (error) {
         this.failures++;
         this.lastError = error;

@@ -51,6 +51,7 @@ export async function setUpPostgresql(hosts: DebianHosts): Promise<void> {
     'Prepare the nodes',
     'Keep a crashed primary out of the cluster',
     'Create the database and copy it',
+    'Let PAF notice a dead server',
   ];
   for (const heading of [...headings, 'Create the resources']) await followManual(hosts, PAGE, heading);
   await waitForReplication(hosts);

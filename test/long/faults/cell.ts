@@ -5,6 +5,7 @@ import { resetFencingCounts } from '../../harness/debian/cluster.js';
 import type { DebianHosts } from '../../harness/debian/hosts.js';
 import { DatabaseWriter } from '../../harness/debian/mariadb.js';
 import { activeHost, assertStartsResource } from '../../harness/debian/outages.js';
+import { assertTimeoutsAmple, type BulkLoad, beginLoad, endThrottling } from './load.js';
 import type { Fault, FaultName, Site } from './table.js';
 
 /** What a recipe promises for a fault. */
@@ -20,6 +21,8 @@ export const NOT_FENCED: Outcome = { fencings: [0] };
 
 export interface Cell extends Outcome {
   readonly fault: Fault;
+  /** The fault strikes during this. */
+  readonly load?: BulkLoad | undefined;
 }
 
 export interface Service {
@@ -44,6 +47,8 @@ export interface Service {
    */
   complete(hosts: DebianHosts): Promise<readonly string[]>;
   readonly outcomes: Readonly<Record<FaultName, Outcome>>;
+  /** With it, each cell also runs under that load. */
+  readonly load?: BulkLoad | undefined;
   /** Cases that only this service has. */
   readonly extraCells?: Readonly<Record<string, Cell>>;
 }
@@ -62,10 +67,15 @@ export async function runCell(t: Test, hosts: DebianHosts, service: Service, cli
   const site = { hosts, victim, survivor, client, processes: service.processes, disk: service.sharedDisk ?? victim };
 
   await resetFencingCounts(hosts, survivor);
+  const start = Date.now();
+  if (cell.load) await beginLoad(site, cell.load);
+  const downtime = client.measureDowntime();
   await cell.fault.inject(site);
   await cell.operator?.(t, site);
   await assertServed(t, client, cell.operator ? 'after the operator has acted' : 'unaided', [undefined]);
+  t.comment(`downtime of ${t.name}: ${downtime()} s`);
   t.comment(await hosts.run(survivor, 'crm_mon -1rf'));
+  endThrottling(hosts);
   await hosts.boot(victim);
   // The victim must not block the cluster, whether it has rejoined or stays out.
   await assertStartsResource(t, hosts, survivor, () => cell.fault.release?.(t, site));
@@ -74,6 +84,10 @@ export async function runCell(t: Test, hosts: DebianHosts, service: Service, cli
   await service.rejoin?.(t, site);
   await hosts.run(survivor, 'crm resource cleanup');
   await assertServed(t, client, 'by the complete cluster', await service.complete(hosts));
+  if (cell.load) {
+    await assertTimeoutsAmple(t, hosts, survivor, start);
+    await hosts.run(await activeHost(hosts), cell.load.remove);
+  }
 
   const fenced = hosts.fenced.splice(0);
   const others = fenced.filter((entry) => entry !== `reboot ${victim}`);

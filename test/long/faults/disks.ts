@@ -5,7 +5,7 @@ import type { DebianHosts } from '../../harness/debian/hosts.js';
 
 /** The size of a client's rows, with which a database soon notices that its disk is full. */
 export const ROW_BYTES = 8000;
-const SIZE = '2G';
+const SIZE = '4G';
 /** A disk is shrunk to this much free space before it is filled. */
 const FILLER_MIB = 4;
 

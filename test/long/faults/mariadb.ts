@@ -7,6 +7,7 @@ import { DATABASE_ADDRESS, DatabaseWriter, MARIADB, MARIADB_PACKAGES } from '../
 import { disableThrottling, waitForDatabase } from '../../harness/debian/outages.js';
 import { assertUnnoticed, FENCED, NOT_FENCED, type Service } from './cell.js';
 import { freeDisk, moveToDisk, ROW_BYTES } from './disks.js';
+import type { BulkLoad } from './load.js';
 
 /** The server, then the script that would restart it. */
 const PROCESSES = 'pid=$(pidof -s mariadbd); echo $pid; ps -o ppid= $pid';
@@ -38,7 +39,16 @@ async function createBundleDatabase(hosts: DebianHosts): Promise<DatabaseWriter>
   return new DatabaseWriter(MARIADB, ROW_BYTES);
 }
 
+/** Galera replicates a transaction at its commit, so the load has a hundred of them. */
+const LOAD: BulkLoad = {
+  ports: [4567],
+  write: `mariadb app -e 'CREATE TABLE bulk (id INT PRIMARY KEY, data LONGTEXT)'
+    for id in $(seq 100); do echo "INSERT INTO bulk VALUES ($id, REPEAT('x', 1000000));"; done | mariadb app`,
+  remove: "mariadb app -e 'DROP TABLE IF EXISTS bulk'",
+};
+
 export const GALERA: Service = {
+  load: LOAD,
   packages: MARIADB_PACKAGES,
   processes: PROCESSES,
   async setUp(hosts) {
@@ -68,6 +78,7 @@ export const GALERA: Service = {
 
 export const ANSIBLE: Service = {
   ...GALERA,
+  load: undefined,
   packages: ['ansible', ...MARIADB_PACKAGES],
   clientPackages: MARIADB_PACKAGES,
   async setUp(hosts) {
@@ -82,6 +93,7 @@ export const ANSIBLE: Service = {
 
 export const GALERA_BUNDLE: Service = {
   ...GALERA,
+  load: undefined,
   packages: PODMAN_PACKAGES,
   clientPackages: MARIADB_PACKAGES,
   async setUp(hosts) {

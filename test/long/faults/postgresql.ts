@@ -16,6 +16,7 @@ import { eventually, pauseBeforeRetry } from '../../harness/eventually.js';
 import { holdFencing } from '../../harness/vm/faults.js';
 import { FENCED, NOT_FENCED, type Service } from './cell.js';
 import { fillDisk, moveToDisk, ROW_BYTES, shrinkDisk } from './disks.js';
+import type { BulkLoad } from './load.js';
 import { FAULTS, type Fault, type Site } from './table.js';
 
 const DATA = '/var/lib/postgresql/15/main';
@@ -101,7 +102,30 @@ const WITH_OLD_GUARD: Fault = {
   repair: ({ hosts, victim }) => hosts.run(victim, `cp /root/guard ${GUARD}; systemctl start pacemaker`),
 };
 
+/** The primary's monitor finds both standbys disconnected, and then its node dies. */
+const WITHOUT_STANDBYS: Fault = {
+  async inject(site) {
+    const { hosts, victim, survivor } = site;
+    const refuse = `sed -i '1i host replication all all reject' /etc/postgresql/15/main/pg_hba.conf`;
+    const disconnect = psql('SELECT pg_reload_conf(), pg_terminate_backend(pid) FROM pg_stat_replication');
+    await hosts.run(victim, `${refuse}; ${disconnect}`);
+    await hosts.until(survivor, 'crm cluster health', /#health-pgsql-commits is yellow/);
+    await hosts.until(survivor, 'crm status', new RegExp(`${victim}: online \\(health is YELLOW`));
+    await hosts.until(survivor, 'crm_mon -1A', /(?:master-pgsqld\s+: -1000.*){2}/s);
+    await FAULTS['power-cut'].inject(site);
+    await hosts.until(survivor, 'crm resource why pgsql', /every promotion score is negative/);
+  },
+  repair: ({ hosts, victim }) => hosts.run(victim, 'sed -i 1d /etc/postgresql/15/main/pg_hba.conf'),
+};
+
+const LOAD: BulkLoad = {
+  ports: [5432],
+  write: psql("CREATE TABLE bulk AS SELECT repeat('x', 1000) FROM generate_series(1, 100000)"),
+  remove: psql('DROP TABLE IF EXISTS bulk'),
+};
+
 export const POSTGRESQL: Service = {
+  load: LOAD,
   packages: POSTGRESQL_PACKAGES,
   processes: `pid=$(head -n 1 ${DATA}/postmaster.pid); echo $pid; pgrep -P $pid`,
 
@@ -109,7 +133,7 @@ export const POSTGRESQL: Service = {
     await hosts.each((host) => hosts.run(host, 'systemctl stop postgresql@15-main'));
     await hosts.each((host) => moveToDisk(hosts, host, '/var/lib/postgresql'));
     await setUpPostgresql(hosts);
-    await followManual(hosts, PAGE, 'Move the primary off a full disk');
+    await followManual(hosts, PAGE, 'Watch the disk and the commits');
     return postgresqlWriter(ROW_BYTES);
   },
 
@@ -118,7 +142,8 @@ export const POSTGRESQL: Service = {
     await hosts.run(survivor, 'crm resource cleanup pgsql');
     const reason = await reasonToCopy(site);
     t.comment(reason ?? `${victim} needs no copy`);
-    if (reason) await hosts.run(victim, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
+    if (reason)
+      await hosts.run(victim, `${blocksOf(PAGE, 'Recover a crashed primary')[0].script}rm -r ${DATA}.crashed-*`);
   },
 
   async complete(hosts) {
@@ -141,6 +166,12 @@ export const POSTGRESQL: Service = {
     'cut-during-shutdown': { ...FENCED, fault: CUT_DURING_SHUTDOWN },
     'old-guard': { fencings: [2], fault: WITH_OLD_GUARD },
     'low-disk': { ...NOT_FENCED, fault: LOW_DISK },
+    'bulk-low-disk': { ...NOT_FENCED, fault: LOW_DISK, load: LOAD },
+    'no-standby': {
+      ...FENCED,
+      fault: WITHOUT_STANDBYS,
+      operator: (_, { hosts, survivor }) => hosts.run(survivor, blocksOf(PAGE, 'Recover without a primary')[0].script),
+    },
     'full-wal': { ...FENCED, fault: FULL_WAL },
   },
 };
