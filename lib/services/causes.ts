@@ -13,7 +13,7 @@ import { accountsOf, statesOf, withoutRepeatedFailures } from './explain/account
 import { dependenciesOf } from './explain/chain.js';
 import { constraintOf } from './explain/edit.js';
 import type { NodeAccount, Obstacle, Part } from './explain/explanation.js';
-import { inactivePrerequisites, obstaclesOf } from './explain/obstacles.js';
+import { blockersOf, obstaclesOf } from './explain/obstacles.js';
 import { attributeOf } from './explain/rule.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './explain/subject.js';
 
@@ -53,33 +53,38 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
   const all = obstaclesOf(subject).map(({ kind, resource = subject.id, text }): Cause => ({ kind, resource, text }));
   const obstacles = all.filter(({ kind }) => kind !== 'no-node');
   const isUnplaced = node !== undefined || all.length > obstacles.length;
-  const inherited = inheritedCauses(subject, node, isUnplaced, seen);
-  const accounts = isUnplaced ? accountsOf(subject, nodesNamed(subject, node)) : [];
-  const hasOtherCause = inherited.length + obstacles.length > 0;
-  const causes = [
-    ...inherited,
-    ...obstacles.map((each) => (each.kind === 'ordering' && inherited.length > 0 ? { ...each, because: [] } : each)),
-    ...accounts
-      .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
-      // The states of the nodes are reported once, with the first resource of the chain.
-      .filter(({ kind }) => inherited.length === 0 || !['node', 'standby', 'maintenance'].includes(kind)),
+  const followed = [
+    ...(isUnplaced ? ['with'] : []),
+    ...(all.some(({ kind }) => kind === 'unpromoted') ? ['promoted-with'] : []),
   ];
-  return causes.length > 0 ? causes : all;
+  const inherited = inheritedCauses(subject, node, followed, seen);
+  const hasOtherCause = inherited.length + obstacles.length > 0;
+  const bans = (isUnplaced ? accountsOf(subject, nodesNamed(subject, node)) : [])
+    .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
+    // The states of the nodes are reported once, with the first resource of the chain.
+    .filter(({ kind }) => inherited.length === 0 || !['node', 'standby', 'maintenance'].includes(kind));
+  const causes = [...inherited, ...obstacles, ...bans];
+  if (causes.every(({ kind }) => kind === 'ordering')) return causes.length > 0 ? causes : all;
+  // An action that waits for another one only passes a cause on.
+  return causes.map((cause) => (cause.kind === 'ordering' ? { ...cause, because: [] } : cause));
 }
 
 const nodesNamed = ({ resource }: Subject, node: string | undefined): Node[] =>
   resource.cluster.nodes.filter(({ name }) => name === (node ?? name));
 
-function inheritedCauses(subject: Subject, node: string | undefined, isUnplaced: boolean, seen: Set<string>): Cause[] {
-  const awaited = new Set(subject.primitives.flatMap(inactivePrerequisites));
-  return dependenciesOf(subject).flatMap(({ on, promoted, kind, text }): Cause[] => {
-    const primary = subjectNamed(on.cluster, on.id);
+/** @param followed the kinds of colocations that matter */
+function inheritedCauses(
+  subject: Subject,
+  node: string | undefined,
+  followed: readonly string[],
+  seen: Set<string>,
+): Cause[] {
+  const { cluster } = subject.resource;
+  const colocations = dependenciesOf(subject).filter(({ kind }) => followed.includes(kind));
+  const colocated = colocations.flatMap(({ on, promoted, text }): Cause[] => {
+    const primary = subjectNamed(cluster, on.id);
     if (!primary) return [];
     const link = { resource: subject.id, text };
-    if (kind !== 'with' || !isUnplaced) {
-      const because = awaited.has(on) ? trace(primary, undefined, seen) : [];
-      return awaited.has(on) ? [{ ...link, kind: 'prerequisite', because }] : [];
-    }
     if (!(promoted ? isPromoted(primary, node) : isUp(primary, node)))
       return [{ ...link, kind: 'colocation', because: trace(primary, node, seen) }];
     // The primary runs where the subject cannot, perhaps because it is banned from the other nodes.
@@ -87,6 +92,10 @@ function inheritedCauses(subject: Subject, node: string | undefined, isUnplaced:
     const because = accounts.flatMap((account) => nodeCauses(primary, account, true, seen));
     return because.length > 0 ? [{ ...link, kind: 'colocation', because }] : [];
   });
+  const prerequisites = blockersOf(subject).flatMap(({ id }) => subjectNamed(cluster, id) ?? []);
+  // An obstacle has the text.
+  const link = { kind: 'prerequisite', resource: subject.id, text: '' } as const;
+  return [...colocated, ...prerequisites.map((each) => ({ ...link, because: trace(each, undefined, seen) }))];
 }
 
 const isPromoted = ({ primitives }: Subject, node: string | undefined): boolean =>
@@ -109,17 +118,25 @@ function nodeCauses(subject: Subject, account: NodeAccount, hasOtherCause: boole
   const parts = own.length + unavailable.length > 0 || hasOtherCause ? own : bans;
   return [
     ...nodesNamed(subject, node).flatMap((each) => stateCauses(cluster, each, resource, seen)),
-    ...parts.map((part): Cause => ({ kind: kindOf(cluster, part), resource, node, text: part.text })),
+    ...parts.map((part): Cause => {
+      // A member also gets the colocations of later members.
+      const because = part.source === 'colocation' ? causesIfDown(cluster, part.other, seen) : undefined;
+      return { kind: kindOf(cluster, part), resource, node, text: part.text, ...(because && { because }) };
+    }),
   ];
+}
+
+function causesIfDown(cluster: Cluster, id: string | undefined, seen: Set<string>): Cause[] | undefined {
+  const subject = id === undefined ? undefined : subjectNamed(cluster, id);
+  return subject && !isUp(subject) ? trace(subject, undefined, seen) : undefined;
 }
 
 /** A remote or guest node is unavailable if the resource that provides it does not run. */
 function stateCauses(cluster: Cluster, node: Node, resource: string, seen: Set<string>): Cause[] {
-  const provider = node.remote && subjectNamed(cluster, (node.remote.container ?? node.remote).id);
-  const because = provider && !isUp(provider) ? trace(provider, undefined, seen) : [];
+  const because = causesIfDown(cluster, (node.remote?.container ?? node.remote)?.id, seen);
   const states = statesOf(cluster, node).map((state) => ({
     ...state,
-    ...(state.kind === 'node' && because.length > 0 && { because }),
+    ...(state.kind === 'node' && because?.length && { because }),
   }));
   // The scheduler checks only the capacity of available nodes.
   const primitive = cluster.options.placementStrategy !== 'default' && cluster.resourcesById.get(resource);
@@ -164,8 +181,7 @@ const MAX_NAMED_NODES = 4;
 
 /** A line for each cause, with the nodes that share it. */
 export function causeLines(causes: readonly Cause[]): string[] {
-  // An obstacle describes the ordering that leads to a prerequisite.
-  const worded = flattened(causes).filter(({ kind, text }) => kind !== 'prerequisite' && text !== '');
+  const worded = flattened(causes).filter(({ text }) => text !== '');
   const groups = groupBy(worded, ({ resource, node, text }) => (node ? `${resource} ${text}` : text));
   return [...groups.values()].map((same) => {
     const { resource, text } = same[0] as Cause;

@@ -24,7 +24,7 @@ const HOLDS: Kinds = [
   'unfinished',
 ];
 /** These end by themselves, or follow from another cause. */
-const PASSING: Kinds = ['safeguard', 'joining', 'fencing', 'unpromoted'];
+const PASSING: Kinds = ['safeguard', 'joining', 'fencing', 'unpromoted', 'removed'];
 /** What is neither a rule nor a capacity nor a failure. */
 const CIRCUMSTANCES: Kinds = [...HOLDS, ...PASSING, 'node', 'relocation'];
 

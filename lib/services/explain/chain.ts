@@ -12,8 +12,8 @@ import { tieOf } from './tie.js';
 /** A resource that affects another's placement, with a description. */
 interface Dependency {
   readonly on: Resource;
-  /** A mandatory colocation, a mandatory ordering, or any other colocation. */
-  readonly kind: 'with' | 'after' | 'other';
+  /** A mandatory colocation, one of the promoted role, a mandatory ordering, or any other colocation. */
+  readonly kind: 'with' | 'promoted-with' | 'after' | 'other';
   readonly promoted: boolean;
   readonly constraint?: string;
   readonly text: string;
@@ -78,7 +78,7 @@ function colocated(
   const action = dependentRole === Role.promoted ? 'be promoted' : 'run';
   const unpromoted = primaryRole === Role.unpromoted ? 'an unpromoted instance of ' : '';
   const text = `${name} ${verb} ${action} with ${promoted ? 'the promoted instance of ' : unpromoted}${primary.id} (${origin}${scope})`;
-  const kind = score >= INFINITY_SCORE && dependentRole !== Role.promoted ? 'with' : 'other';
+  const kind = score < INFINITY_SCORE ? 'other' : dependentRole === Role.promoted ? 'promoted-with' : 'with';
   return { on: primary, kind, promoted, ...(!isImplicit && { constraint: id }), text };
 }
 

@@ -211,6 +211,16 @@ function rootsOf(action: Action, seen: Set<Action>): Action[] {
   return roots;
 }
 
+/** The other resources whose unrunnable actions block its start or promotion. */
+export function blockersOf({ primitives }: Subject): Resource[] {
+  const blocked = primitives
+    .flatMap(({ actions }) => actions)
+    .filter(({ task, runnable }) => !runnable && (task === 'start' || task === 'promote'));
+  const roots = blocked.flatMap((action) => rootsOf(action, new Set())).flatMap(({ resource }) => resource ?? []);
+  const isOwn = (root: Resource): boolean => primitives.some((each) => [...withAncestors(each)].includes(root));
+  return [...new Set([...primitives.flatMap(inactivePrerequisites), ...roots])].filter((root) => !isOwn(root));
+}
+
 function* prerequisiteObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   for (const first of inactivePrerequisites(primitive)) {
     const why = targetRole(first) === Role.stopped ? ': its target-role is Stopped' : '';
