@@ -66,7 +66,6 @@ export async function assertTimeoutsAmple(t: Test, hosts: DebianHosts, host: str
     )
     .sort((a, b) => b.share - a.share);
   const [worst] = uses;
-  t.ok(worst && worst.share <= 0.5, `the tightest timeout: ${worst?.what} took ${worst?.took} ms`, {
-    uses: uses.slice(0, 5),
-  });
+  t.comment(`the tightest timeout of ${t.name}: ${worst?.what} took ${worst?.took} ms`);
+  t.ok(worst && worst.share <= 0.5, 'no action uses over half of its timeout', { uses: uses.slice(0, 5) });
 }
