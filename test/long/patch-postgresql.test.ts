@@ -1,10 +1,12 @@
 /** `crm cluster patch` on three hosts with the PostgreSQL recipe, while a client writes. */
 import t, { type Test } from 'tap';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { followManual } from '../harness/debian/manual.js';
 import { activeHost } from '../harness/debian/outages.js';
 import { assertPatched, patchLine, patchWithReboots } from '../harness/debian/patch.js';
 import {
   assertNoLostRows,
+  PAGE,
   POSTGRESQL_PACKAGES,
   postgresqlWriter,
   psql,
@@ -13,6 +15,7 @@ import {
 } from '../harness/debian/postgresql.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
+const READY = '/usr/local/sbin/postgresql-caught-up';
 const writer = postgresqlWriter();
 
 /** PostgreSQL begins a new timeline with each promotion. */
@@ -41,6 +44,15 @@ const STAGES: Record<string, Stage> = {
     await setUpPostgresql(hosts);
     await writer.start();
     await assertNoLostRows(t, writer);
+  },
+
+  async "a run with the recipe's check"(t, hosts) {
+    await followManual(hosts, PAGE, 'Patch the nodes');
+    await checkRun(t, hosts, async ([first, , primary]) => {
+      t.not((await hosts.attempt(primary, READY)).status, 0, 'the check fails without a WAL receiver');
+      t.notMatch(await hosts.run(first, patchLine(`--ready pgsqld=${READY}`)), 'may not show');
+      await assertPatched(t, hosts);
+    });
   },
 
   async 'a member of haclient cannot patch'(t, hosts) {
