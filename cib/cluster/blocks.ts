@@ -9,9 +9,18 @@ import type { Cluster } from './model/cluster.js';
 import { bundleOf, within } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 import { Role } from './model/role.js';
+import { faultText, secretFaults } from './secret-faults.js';
 
 export interface Block {
-  readonly kind: 'peer' | 'interlock' | 'fenced-boot' | 'held-node' | 'migration' | 'promotion' | 'in-flight';
+  readonly kind:
+    | 'peer'
+    | 'interlock'
+    | 'fenced-boot'
+    | 'held-node'
+    | 'migration'
+    | 'promotion'
+    | 'secret'
+    | 'in-flight';
   /** The resource id without an instance number. Undefined if the block affects all resources. */
   readonly resource?: string;
   readonly text: string;
@@ -33,6 +42,7 @@ export const blocksOf = (cluster: Cluster): Block[] => [
   ...heldNodes(cluster),
   ...migrationsFromFencedNodes(cluster),
   ...blockedPromotions(cluster),
+  ...nodesWithoutSecret(cluster),
   ...operationsInFlight(cluster),
 ];
 
@@ -100,6 +110,16 @@ function* blockedPromotions({ resources }: Cluster): IterableIterator<Block> {
           release: `Fence ${node}, or repair the instance and run: crm_resource --cleanup --resource ${resource} --node ${node}`,
         };
       }
+}
+
+function* nodesWithoutSecret(cluster: Cluster): IterableIterator<Block> {
+  for (const fault of secretFaults(cluster))
+    yield {
+      kind: 'secret',
+      resource: withoutInstance(fault.resource.id),
+      text: `${fault.node.name} ${faultText(fault)}, and cannot run it`,
+      release: `While ${fault.node.name} is up, run on a node that has the current secret: cibsecret sync`,
+    };
 }
 
 function* operationsInFlight(cluster: Cluster): IterableIterator<Block> {

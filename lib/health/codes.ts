@@ -48,6 +48,7 @@ export const CODES = {
   'node-unhealthy': ['takeover', 'warning'],
   'node-standby': ['takeover', 'warning'],
   'leftover-constraint': ['takeover', 'warning'],
+  'secret-missing': ['takeover', 'warning'],
   'fail-count': ['takeover', 'warning'],
   maintenance: ['takeover', 'warning'],
   'ordering-cycle': ['takeover', 'error'],

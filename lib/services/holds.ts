@@ -5,6 +5,7 @@ import { isPrimitive, printableId, within } from '../../cib/cluster/model/relati
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { governorsOf } from '../../cib/cluster/placement/services.js';
+import { secretFaults } from '../../cib/cluster/secret-faults.js';
 import { isDisabled, targetRole } from '../../cib/cluster/target-role.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { isRelocation, MOVE_PREFIX } from '../../cib/references/relocation.js';
@@ -25,6 +26,11 @@ export function thresholdNodes(primitives: readonly Primitive[]): string[] {
   const distinct = [...new Map(primitives.map((each) => [printableId(each), each])).values()];
   return failing.filter((node) => distinct.some((each) => hasReachedThreshold(each, node))).map(({ name }) => name);
 }
+
+const nodesWithoutSecret = (family: readonly Resource[]): string[] =>
+  (family[0] ? secretFaults(family[0].cluster) : [])
+    .filter(({ resource }) => family.includes(resource))
+    .map(({ node }) => node.name);
 
 export interface Ban {
   readonly node: string;
@@ -75,6 +81,7 @@ export function holdsOn(resources: readonly Resource[], needs: readonly string[]
     return held.map((each) => holdText(kind, held.length === primitives.length ? undefined : printableId(each)));
   });
   if (resources[0]?.cluster.options.stopAll) holds.push(holdText('stop-all-resources'));
+  holds.push(...nodesWithoutSecret(family).map((node) => holdText('secret', node)));
   holds.push(...thresholdNodes(primitives).map((node) => holdText('threshold', node)));
   for (const { locations, tickets } of family) {
     holds.push(...locations.flatMap(locationHolds));

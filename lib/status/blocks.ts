@@ -1,11 +1,13 @@
 import { blockWarnings } from '../../cib/cluster/blocks.js';
 import { IN_FLIGHT } from '../../cib/cluster/history/in-flight.js';
-import { MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
+import { isWithoutSecret } from '../../cib/cluster/history/missing-secret.js';
+import { Execution, MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { type RefusalNotice, readRefusals, readWaits } from '../../cib/document/blocks.js';
 import { FENCED_BOOT, isInFencedBoot } from '../../cib/document/boots.js';
 import { FENCING_RECORD, FENCING_RECORDS } from '../../cib/document/fencings.js';
 import { MIGRATION, TRACKED } from '../../cib/document/migrations.js';
+import { OUTDATED_SECRET } from '../../cib/document/outdated-secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
@@ -16,8 +18,9 @@ const FENCED_BOOTS = `/cib/status/${FENCED_BOOT}`;
 const MARKER_PATHS = [
   `${FENCING_RECORDS}[@outcome='held']`,
   `${STATES}/lrm[@${IN_FLIGHT}]`,
-  `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_PROMOTED}]`,
+  `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_PROMOTED} or @op-status='${Execution.noSecrets}']`,
   `/cib/status/${MIGRATION}[not(@${TRACKED})]`,
+  `/cib/status/${OUTDATED_SECRET}`,
 ];
 
 export interface BlockReport {
@@ -35,6 +38,8 @@ const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolea
 const isMarked = (element: Element): boolean =>
   element.has(IN_FLIGHT) ||
   element.has(MAY_BE_PROMOTED) ||
+  isWithoutSecret(element) ||
+  element.name === OUTDATED_SECRET ||
   element.name === FENCING_RECORD ||
   (element.name === MIGRATION && !element.has(TRACKED));
 

@@ -1,6 +1,7 @@
 import { diskDigest } from '../../cib/digest/digest.js';
 import { FENCED_BOOT } from '../../cib/document/boots.js';
 import { emptyCib } from '../../cib/document/empty.js';
+import { OUTDATED_SECRET } from '../../cib/document/outdated-secrets.js';
 import { applyPatch } from '../../cib/patch/apply.js';
 import { VERSION_ATTRIBUTES, type VersionTriple, versionIn, versionOf } from '../../cib/patch/patchset.js';
 import { CibError } from '../../cib/result/error.js';
@@ -430,6 +431,6 @@ const isStatusChange = (change: Element): boolean => /^\/cib\/status(?![^/[])/.t
 function dropStatus(root: Element): boolean {
   const status = section(root, 'status');
   const count = status.children.length;
-  status.children.splice(0, count, ...status.elements(FENCED_BOOT));
+  status.children.splice(0, count, ...status.elements(FENCED_BOOT), ...status.elements(OUTDATED_SECRET));
   return status.children.length < count;
 }

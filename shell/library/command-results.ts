@@ -302,7 +302,7 @@ export interface Results {
     promoted: string | null;
     /** The number of its rows in `get failures` */
     failures: number;
-    /** Separated by commas: needs:ID (a dependency that is stopped, not promoted, or missing on a node), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources */
+    /** Separated by commas: needs:ID (a dependency that is stopped, not promoted, or missing on a node), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), secret:NODE (its secret is missing or outdated), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources */
     holds: string | null;
     /** What the cluster is doing, unless the state is running or stopped. Absent if it does nothing, in a shadow copy, and for users whom ACLs restrict */
     activity: 'recovering' | 'moving' | 'restarting' | 'starting' | 'stopping' | null;

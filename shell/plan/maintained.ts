@@ -1,5 +1,6 @@
 /** State that the cluster and its agents keep in the configuration. In a saved file, this state is stale or missing. */
 
+import { isSecretBan } from '../../cib/document/outdated-secrets.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import { addTo } from '../../cib/order/lists.js';
@@ -50,9 +51,10 @@ const nameOf = (pair: Element): string => pair.get('name') ?? '';
 
 const pairsIn = (object: Element): Element[] => [...object.walk()].filter(({ name }) => name === 'nvpair');
 
-/** DRBD's fence-peer handler and `cluster patch` keep an outdated replica from being promoted with such a constraint. */
-export const isAgentConstraint = ({ name, id }: Element): boolean =>
-  name === 'rsc_location' && /^(drbd-fence-by|cluster-patch-ban)-/.test(id ?? '');
+/** With such a constraint, DRBD's fence-peer handler, `cluster patch` and `cibsecret` exclude an outdated node. */
+export const isAgentConstraint = (element: Element): boolean =>
+  isSecretBan(element) ||
+  (element.name === 'rsc_location' && /^(drbd-fence-by|cluster-patch-ban)-/.test(element.id ?? ''));
 
 /**
  * - `agent`: the file's value is ignored

@@ -63,6 +63,8 @@ export class Reality {
   readonly revoked = new Set<string>();
   /** Milliseconds that an action takes, if it is slow by nature. */
   durationOf = (_node: string, _action: ResourceAction): number | undefined => undefined;
+  /** The result of an action that changes nothing, because the node's secret is missing or wrong. */
+  secretFailure = (_node: string, _action: ResourceAction): Execution | undefined => undefined;
   needsDisk = (_resource: string): boolean => true;
   /** The action that an agent is performing, by `NODE RESOURCE`. */
   readonly performing = new Map<string, string>();
@@ -209,6 +211,11 @@ class SimulatedAgents implements Agents {
       return this.journal.track(action, () => units.start(action));
     }
     if (devices && action.agent.standard === 'stonith') return this.runDevice(action, devices);
+    const failure = this.reality.secretFailure(this.node, action);
+    if (failure) {
+      const ended = new Promise<Execution>((end) => this.host.after(this.random.between(0, 300), () => end(failure)));
+      return { ended, kill() {} };
+    }
     const survives = this.reality.agentsSurvive && action.action !== 'monitor' && action.agent.standard === 'ocf';
     return survives ? this.journal.track(action, (onSpawn) => this.run(action, onSpawn)) : this.run(action);
   }

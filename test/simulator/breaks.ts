@@ -1,5 +1,6 @@
 import { CONSENT_BREAKS } from './consent-breaks.js';
 import { IN_FLIGHT_BREAKS } from './in-flight-breaks.js';
+import { SECRET_BREAKS } from './secret-breaks.js';
 
 /** A replacement in a compiled file. */
 export interface Edit {
@@ -12,7 +13,15 @@ export interface Edit {
 export interface Break extends Edit {
   readonly name: string;
   /** Which simulation finds it. */
-  readonly story: 'engine' | 'cib' | 'consent' | 'operator' | 'replication' | 'stack' | 'stack without fencing';
+  readonly story:
+    | 'engine'
+    | 'cib'
+    | 'consent'
+    | 'operator'
+    | 'replication'
+    | 'secrets'
+    | 'stack'
+    | 'stack without fencing';
   /** The scripted scenario that finds it. */
   readonly scenario?: string;
   /** Further edits, where a fix has several parts. */
@@ -1354,4 +1363,5 @@ export const BREAKS: readonly Break[] = [
   },
   ...CONSENT_BREAKS,
   ...IN_FLIGHT_BREAKS,
+  ...SECRET_BREAKS,
 ];

@@ -49,6 +49,10 @@ async function playerOf({ story, scenario }: Break, query: string): Promise<(see
     const { judgeConsent }: typeof import('./stack/consent.js') = await import(`./stack/consent.js${query}`);
     return async (seed) => void (await judgeConsent(seed));
   }
+  if (story === 'secrets') {
+    const { playSecret }: typeof import('./stack/secrets.js') = await import(`./stack/secrets.js${query}`);
+    return async (seed) => void (await playSecret(seed));
+  }
   if (story === 'operator') {
     const { OperatorStory }: Operators = await import(`./cib-operator-story.js${query}`);
     return (seed) => new OperatorStory(seed).play();

@@ -11,7 +11,7 @@ import { cibsecret } from '../../tools/cibsecret/main.js';
 import { runEmbedded } from '../../tools/embedded.js';
 import type { PcsContext } from '../../tools/pcs/cli/context.js';
 import { setupContext } from '../../tools/pcs/system/setup-context.js';
-import type { Sections } from '../harness/cib.js';
+import { pairs, primitive, type Sections } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 
 const SECTIONS: Sections = {
@@ -104,9 +104,10 @@ t.test('other nodes get a copy', async (t) => {
   const succeed = `exec ${markedCommand('', [])}`;
   program('ssh', `case $* in *' down '*) exit 255;; esac; printf '%s\\n' "$*" >> ${log}; ${succeed}`);
   program('sh', 'PATH=/usr/bin:/bin exec /bin/sh "$@"');
+  const banned = 'Banned bare from down until `cibsecret sync` updates the secret';
   t.same(await run('set bare key s5'), {
     ...done,
-    stdout: `Node down is down - you'll need to update it with \`cibsecret sync\` later\nSyncing ${file} to up ...\n`,
+    stdout: `Node down is down - you'll need to update it with \`cibsecret sync\` later\n${banned}\nSyncing ${file} to up ...\n`,
   });
   t.match(readFileSync(log, 'utf8'), `set-secret ${secrets} bare key'`, 'one command changes both files');
   t.notMatch(readFileSync(log, 'utf8'), /StrictHostKeyChecking=no|\bs5\b/);
@@ -116,16 +117,17 @@ t.test('other nodes get a copy', async (t) => {
   t.match(await run('--no-cib sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
 
   const ban = '<rsc_location id="cibsecret-outdated-bare-on-down" rsc="bare" node="down" score="-INFINITY"/>';
-  await run('set bare key s5');
-  t.notMatch(cib.text, 'rsc_location', 'a new or unchanged secret leaves no outdated copy');
+  const record = '<outdated_secret id="bare:down" resource="bare" node="down"/>';
+  t.match(cib.text, record, 'a secret that is new here may have an older copy there');
+  t.notMatch((await run('set bare key s5')).stdout, 'Banned', 'an unchanged secret leaves no outdated copy');
   t.match(await run('set bare key s6'), { code: 0, stdout: /Banned bare from down until `cibsecret sync`/ });
   t.match(cib.text, ban, 'the node that keeps the old secret may not run the resource');
   t.equal(cib.text.split('<rsc_location').length, 2);
   await run('sync');
   t.match(cib.text, ban, 'while it is down');
   program('ssh', `printf '%s\\n' "$*" >> ${log}; ${succeed}`);
-  t.match(await run('sync'), { code: 0, stdout: /Removed the ban of bare from down\n$/ });
-  t.notMatch(cib.text, 'rsc_location');
+  t.match(await run('sync'), { code: 0, stdout: /\.\.\.\nRemoved the ban of bare from down\n$/ });
+  t.notMatch(cib.text, /rsc_location|outdated_secret/);
 
   const env = { ...world, CRM_CONFIG_FILE: join(cib.directory, 'crm.conf') };
   writeFileSync(env.CRM_CONFIG_FILE, '[core]\nhosts = alice@up\n');
@@ -169,11 +171,15 @@ t.test('the node that has missed a change does not spread its old secret', async
   const ban = `<rsc_location id="cibsecret-outdated-bare-on-me" rsc="bare" node="${hostname()}" score="-INFINITY"/>`;
   cib.reset({ ...SECTIONS, nodes: `<node id="1" uname="up"/><node id="2" uname="${hostname()}"/>`, constraints: ban });
   t.match(await run('sync'), { code: 1, stdout: /^$/, stderr: /missed a change.*cibsecret-outdated-bare-on-me/s });
+  const status = `<outdated_secret id="bare:me" resource="bare" node="${hostname()}"/>`;
+  cib.reset({ ...SECTIONS, nodes: `<node id="1" uname="up"/><node id="2" uname="${hostname()}"/>`, status });
+  t.match(await run('sync'), { code: 1, stderr: /missed a change.*<outdated_secret id="bare:me"/s }, 'without its ban');
 });
 
 t.test('without quorum, a secret changes although no ban can be added', async (t) => {
-  cib.reset({ ...SECTIONS, nodes: '<node id="1" uname="down"/>' });
-  await run('set bare key old');
+  const resources = primitive('bare', pairs('instance_attributes', 'p', { key: 'lrm://' }));
+  cib.reset({ resources, nodes: '<node id="1" uname="down"/>' });
+  await run('--no-cib set bare key old');
   writeFileSync(join(cib.directory, 'bin', 'ssh'), '#!/bin/sh\nexit 255\n');
   const withoutQuorum: typeof cibsecret = {
     ...cibsecret,

@@ -1,9 +1,11 @@
+import { isSecretBan } from '../../cib/document/outdated-secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { removeCommand, setCommand } from '../../lib/agents/secret-changes.js';
 import { SECRET, type SecretStore } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Context } from '../../lib/command/context.js';
-import { banOutdated, removeBans, requireUpToDate } from './outdated.js';
+import { cleanUpFailures } from './cleanup.js';
+import { markOutdated, requireUpToDate, unmarkOutdated } from './outdated.js';
 import { affectedParameters, getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
 import type { Peers } from './peers.js';
 
@@ -68,32 +70,37 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   }
   if (current !== SECRET) await checkSharing(job, resource, parameter);
   await peers.check();
-  // Before the files change, so that a repetition of an interrupted command still sees the old value.
-  if (current === SECRET && store.get(resource, parameter) !== secret) await banFromMissed(job, resource);
   const earlier = store.get(resource, parameter);
+  // Before the files change, so that a repetition of an interrupted command still sees the old value.
+  const marks = current === SECRET && earlier === secret ? [] : await markMissed(job, resource);
   await writeFiles(job, resource, parameter, secret);
   if (!client) return;
   await setParameter(client, resource, parameter, SECRET).catch(async (error: unknown) => {
     // The user has declined the change at crm's prompt.
-    if (error instanceof CibError && error.code === 'ECANCELED')
+    if (error instanceof CibError && error.code === 'ECANCELED') {
       await (earlier === undefined
         ? removeFiles(job, resource, parameter)
         : writeFiles(job, resource, parameter, earlier));
+      if (marks.length > 0) await unmarkOutdated(client, ({ xml }) => marks.includes(xml.id ?? ''));
+    }
     throw error;
   });
   for (const id of await plainTextIds(client, resource, parameter))
     job.context.warn(`warning: another value of ${parameter} remains in the CIB, in nvpair ${id}\n`);
 }
 
-async function banFromMissed({ client, peers, context, note }: Job, resource: string): Promise<void> {
+/** @returns the ids of the new records and bans */
+async function markMissed({ client, peers, context, note }: Job, resource: string): Promise<readonly string[]> {
   const nodes = peers.missed.join(', ');
   try {
-    const banned = client && (await banOutdated(client, resource, peers.missed));
-    if (banned) note(`Banned ${banned} from ${nodes} until \`cibsecret sync\` updates the secret`);
+    const marked = client && (await markOutdated(client, resource, peers.missed));
+    if (marked) note(`Banned ${marked.banned} from ${nodes} until \`cibsecret sync\` updates the secret`);
+    return marked?.added ?? [];
   } catch (error) {
     if (!(error instanceof CibError) || error.code !== 'no_quorum') throw error;
     const advice = 'run `cibsecret sync` here before the cluster starts there';
     context.warn(`warning: cannot ban ${resource} from ${nodes} without quorum; ${advice}\n`);
+    return [];
   }
 }
 
@@ -155,8 +162,12 @@ async function sync({ client, store, peers, context, note }: Job): Promise<undef
   if (client) await requireUpToDate(client, context);
   await peers.check();
   await peers.sync(store);
-  for (const ban of client ? await removeBans(client, peers.reached) : [])
-    note(`Removed the ban of ${ban.get('rsc')} from ${ban.get('node')}`);
+  if (!client) return;
+  const removed = await unmarkOutdated(client, ({ node }) => peers.reached.includes(node));
+  const bans = removed.filter(({ xml }) => isSecretBan(xml));
+  const unbanned = removed.filter(({ node }) => !bans.some((ban) => ban.node === node));
+  for (const { resource, node } of [...bans, ...unbanned]) note(`Removed the ban of ${resource} from ${node}`);
+  await cleanUpFailures(client, context, note);
 }
 
 function writeFiles({ store, peers }: Job, resource: string, parameter: string, secret: string): Promise<void> {

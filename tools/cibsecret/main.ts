@@ -42,7 +42,7 @@ Sub-commands:
   get <resource-id> <resource-parameter>          show the secret
   set <resource-id> <resource-parameter> [value]  set the secret (default: prompt, or read a pipe)
   stash <resource-id> <resource-parameter>        move a value from the CIB into a secret
-  sync                                            copy all secrets to the other nodes
+  sync                                            copy all secrets to the other nodes, and lift their bans
   unstash <resource-id> <resource-parameter>      put the secret back into the CIB`,
   formats: ['text', 'xml', 'json', 'none'],
   positional: { title: 'subcommand', many: true },

@@ -1,8 +1,14 @@
 /**
  * A node that misses the change of a secret keeps the old one. With that, a start and the following stop can fail, and
- * get the node fenced. So the resource is banned there until `sync` has reached the node.
+ * get the node fenced. So it is recorded as outdated until `sync` has reached it. See docs/design/secrets.md.
  */
 import { hostname } from 'node:os';
+import {
+  OUTDATED_SECRET,
+  type OutdatedSecret,
+  outdatedSecretsIn,
+  SECRET_BAN_PREFIX,
+} from '../../cib/document/outdated-secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { resourcesIn, sectionIn } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
@@ -13,54 +19,65 @@ import { controllerNodeName } from '../../lib/command/daemons.js';
 import { changeCib } from '../../lib/editing/workspace.js';
 import { withoutDomain } from '../../lib/os/net/host-name.js';
 
-const PREFIX = 'cibsecret-outdated-';
+export interface Marked {
+  /** The id of the banned resource, which contains the one with the secret. */
+  readonly banned: string;
+  /** The ids of the records and bans that are new. */
+  readonly added: readonly string[];
+}
 
-/** @returns the id of the banned resource, which contains `id`; undefined if no ban is needed */
-export async function banOutdated(
+/** @returns undefined if no node needs to be excluded */
+export async function markOutdated(
   client: CibClient,
   id: string,
   nodes: readonly string[],
-): Promise<string | undefined> {
+): Promise<Marked | undefined> {
   if (nodes.length === 0) return undefined;
-  let banned: string | undefined;
+  let marked: Marked | undefined;
   await changeCib(client, (cib) => {
     const resource = resourcesIn(cib).find((each) => each.id === id);
-    const constraints = sectionIn(cib, 'constraints');
     // A fence device's stop needs no secret, and a ban would keep the node from trying to fence.
-    if (!resource || !constraints || resource.isFenceDevice) return;
-    banned = resource.top.id;
+    if (!resource || resource.isFenceDevice) return;
+    const banned = resource.top.id;
+    const added: string[] = [];
+    const add = (section: Element | undefined, element: Element): void => {
+      if (!section || section.child(element.name, element.id)) return;
+      added.push(section.append(element).id as string);
+    };
     for (const node of nodes) {
-      const banId = sanitizeId(`${PREFIX}${banned}-on-${node}`);
-      if (constraints.child('rsc_location', banId)) continue;
-      constraints.append(new Element('rsc_location', { id: banId, rsc: banned, node, score: '-INFINITY' }));
+      // No resource id contains a colon.
+      add(cib.child('status'), new Element(OUTDATED_SECRET, { id: `${id}:${node}`, resource: id, node }));
+      const ban = { id: sanitizeId(`${SECRET_BAN_PREFIX}${banned}-on-${node}`), rsc: banned, node, score: '-INFINITY' };
+      add(sectionIn(cib, 'constraints'), new Element('rsc_location', ban));
     }
+    marked = { banned, added };
   });
-  return banned;
+  return marked;
 }
 
-const bansIn = (cib: Element): Element[] =>
-  (sectionIn(cib, 'constraints')?.elements('rsc_location') ?? []).filter(({ id }) => id?.startsWith(PREFIX));
+/** @returns the removed records and bans */
+export async function unmarkOutdated(
+  client: CibClient,
+  matches: (outdated: OutdatedSecret) => boolean,
+): Promise<OutdatedSecret[]> {
+  let removed: OutdatedSecret[] = [];
+  await changeCib(client, (cib) => {
+    removed = outdatedSecretsIn(cib).filter(matches);
+    for (const { xml } of removed) xml.remove();
+  });
+  return removed;
+}
 
 /** @throws CibError if this node has missed a change, which its `sync` would undo on all other nodes */
 export async function requireUpToDate(client: CibClient, context: Context): Promise<void> {
-  const bans = bansIn((await client.call({ operation: 'query' })).output as Element);
-  if (bans.length === 0) return;
+  const all = outdatedSecretsIn((await client.call({ operation: 'query' })).output as Element);
+  if (all.length === 0) return;
   const name = await controllerNodeName(context);
   const names = name === undefined ? [hostname(), withoutDomain(hostname())] : [name];
-  const ban = bans.find((each) => names.includes(each.get('node') ?? ''));
-  if (!ban) return;
-  throw new CibError('error', `Cannot sync: this node has missed a change of a secret of ${ban.get('rsc')}`, {}, [
-    `Run \`cibsecret sync\` on another node. To copy this node's secrets anyway, first delete the constraint ${ban.id}`,
+  const own = all.filter(({ node }) => names.includes(node));
+  if (!own[0]) return;
+  throw new CibError('error', `Cannot sync: this node has missed a change of a secret of ${own[0].resource}`, {}, [
+    "Run `cibsecret sync` on another node. To copy this node's secrets anyway, first run:",
+    ...own.map(({ xml }) => `  cibadmin --delete --xml-text '<${xml.name} id="${xml.id}"/>'`),
   ]);
-}
-
-/** @returns the removed constraints */
-export async function removeBans(client: CibClient, nodes: readonly string[]): Promise<Element[]> {
-  if (nodes.length === 0) return [];
-  let bans: Element[] = [];
-  await changeCib(client, (cib) => {
-    bans = bansIn(cib).filter((each) => nodes.includes(each.get('node') ?? ''));
-    for (const ban of bans) ban.remove();
-  });
-  return bans;
 }

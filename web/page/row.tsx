@@ -98,6 +98,7 @@ const HOLDS: Readonly<Record<string, string>> = {
   maintenance: '$ in maintenance',
   unmanaged: '$ unmanaged',
   blocked: '$ blocked',
+  secret: 'no current secret on $',
   threshold: 'too many failures on $',
   ban: 'banned from $',
   'ban-promoted': 'not promoted on $',

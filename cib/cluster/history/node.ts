@@ -5,13 +5,13 @@ import { toSeconds } from '../interval.js';
 import { configError, note } from '../log.js';
 import type { OnFail } from '../model/action.js';
 import type { Cluster } from '../model/cluster.js';
-import { historiesIn } from '../model/history.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
 import { targetRole } from '../target-role.js';
 import { findByHistory } from './find-resource.js';
 import { noteArriving } from './migration.js';
+import { requirePrecaution } from './missing-secret.js';
 import { intervalOf } from './operation.js';
 import { applyOperation } from './operation-result.js';
 import { activeSpan, byAge } from './order.js';
@@ -25,11 +25,17 @@ export interface HistoryProgress {
   lastFailure: Element | undefined;
   readonly stopNeeded: Resource[];
   readonly needsProbe: boolean;
+  /** A failure for want of a secret has only banned the resource from this node. */
+  isConfined?: boolean;
 }
 
-/** Derives the state of a node's resources from its history. */
-export function unpackNodeHistory(cluster: Cluster, node: Node, state: Element, stopNeeded: Resource[]): void {
-  const entries = historiesIn(state);
+/** Derives the state of a node's resources from these `lrm_resource` elements. */
+export function unpackNodeHistory(
+  cluster: Cluster,
+  node: Node,
+  entries: readonly Element[],
+  stopNeeded: Resource[],
+): void {
   let anyContained = false;
   for (const entry of entries) {
     const resource = unpackHistory(cluster, node, entry, stopNeeded);
@@ -60,6 +66,7 @@ function unpackHistory(cluster: Cluster, node: Node, entry: Element, stopNeeded:
   const progress: HistoryProgress = { onFail: 'ignore', lastFailure: undefined, stopNeeded, needsProbe };
   const sorted = byAge(operations, cluster);
   for (const operation of sorted) applyOperation(resource, node, operation, progress);
+  if (progress.isConfined) requirePrecaution(resource, node, sorted);
   noteRecurring(resource, node, sorted);
   applyHistoryState(resource, node, progress);
   noteArriving(resource, node, entry);

@@ -30,6 +30,8 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   const operation = readOperation(resource, node, xml);
   if (!operation) return;
   const isInFlight = noteInFlight(operation);
+  // A precautionary stop changes no instance.
+  if (progress.isConfined && operation.task === 'stop' && operation.execution === Execution.pending) return;
   if (isInFlight) applyInFlight(operation, progress);
   // An operation can run for longer than `failure-timeout`.
   const expired = !isInFlight && checkExpiry(operation);
@@ -40,7 +42,7 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   if (masked) maskProbe(operation, reported, progress);
   else if (operation.execution === Execution.pending) applyPending(operation, progress.lastFailure);
   else if (operation.execution === Execution.done) updateState(operation, operation.exit, progress);
-  else if (!(lacksSecret(operation) && confineToNode(operation))) applyError(operation, progress);
+  else if (!(lacksSecret(operation) && confineToNode(operation, progress))) applyError(operation, progress);
   if (!hasPassed(xml)) return;
   const success = { ...operation, exit: operation.expected, execution: Execution.done };
   remapResult(success, progress, false);

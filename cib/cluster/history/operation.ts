@@ -190,5 +190,8 @@ export const PROBE_RESULTS: ReadonlyMap<number, ProbedState> = new Map([
 /** Set on a failed stop if the instance may be promoted, because the stop replaces the entries that showed its role. */
 export const MAY_BE_PROMOTED = 'may-be-promoted';
 
-/** The meta attribute of a stop for which `isPrecaution` holds. */
+/** The meta attribute of a stop that only follows a probe without the secret, while other nodes run the resource. */
 export const PRECAUTION = 'precautionary_stop';
+
+/** The meta attribute of a probe or stop on a node that has missed a change of the resource's secret. */
+export const OUTDATED = 'outdated_secret';

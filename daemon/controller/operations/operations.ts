@@ -16,6 +16,7 @@ import type { OperationResult } from './entry.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
 import { NeedlessStops } from './needless-stops.js';
 import { changesState, NodeHistory, type NodeKind } from './node-history.js';
+import { withOutdatedSecret } from './outdated-secret.js';
 import { logResult } from './result-log.js';
 
 const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
@@ -280,7 +281,8 @@ export class NodeOperations {
     } else this.recordEnd(result);
   }
 
-  private recordEnd(reported: ActionResult): void {
+  private recordEnd(ended: ActionResult): void {
+    const reported = withOutdatedSecret(ended);
     const isNeedless = this.needlessStops.includes(reported);
     if (isNeedless) {
       const what = `${reported.request.resource} on ${this.node.name}`;

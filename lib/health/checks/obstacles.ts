@@ -4,6 +4,8 @@ import { failures } from '../../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluster/model/relations.js';
+import { faultText, secretFaults } from '../../../cib/cluster/secret-faults.js';
+import { outdatedSecretsIn } from '../../../cib/document/outdated-secrets.js';
 import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
@@ -23,6 +25,7 @@ export interface Obstacle {
 
 export const obstaclesIn = (cluster: Cluster): Obstacle[] => [
   ...constraints(cluster),
+  ...secrets(cluster),
   ...failCounts(cluster),
   ...nodeModes(cluster),
   ...nodeHealth(cluster),
@@ -48,6 +51,28 @@ function* constraints({ cib, locations }: Cluster): Iterable<Obstacle> {
       }),
       name: id,
       matches: (element) => element.id === id,
+    };
+  }
+}
+
+function* secrets(cluster: Cluster): Iterable<Obstacle> {
+  const marks = outdatedSecretsIn(cluster.cib);
+  for (const fault of secretFaults(cluster)) {
+    const { kind, node } = fault;
+    const resource = configuredId(fault.resource);
+    const own = marks.filter((mark) => mark.node === node.name).map(({ xml }) => xml.id);
+    const isFailure = (element: Element): boolean =>
+      element.name === 'lrm_resource'
+        ? element.id === printableId(fault.resource)
+        : element.get('name')?.split(/[:#]/)[0] === `fail-count-${resource}`;
+    yield {
+      finding: finding('secret-missing', `${faultText(fault)}, and cannot run it`, {
+        node: node.name,
+        resource,
+        fix: 'cibsecret sync',
+      }),
+      name: `the ${kind} secret of ${resource} on ${node.name}`,
+      matches: (element) => own.includes(element.id ?? '') || (isFailure(element) && isOfNode(element, node)),
     };
   }
 }

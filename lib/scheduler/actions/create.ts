@@ -25,9 +25,18 @@ export function resourceAction(
   optional: boolean,
   { intervalMs = 0, name = task }: NewAction = {},
 ): Action {
-  const { cluster } = resource;
   const key = taskKey(name, intervalMs);
-  const action = existing(resource, key, node) ?? newAction(resource, key, { task, name, intervalMs, node, optional });
+  const action =
+    existing(resource, key, node) ?? listed(newAction(resource, { task, name, intervalMs, node, optional }), key);
+  return updated(action, optional);
+}
+
+/** A required action that its resource does not list, so that no constraint, group or clone orders it. */
+export const separateAction = (resource: Resource, task: string, node: Node): Action =>
+  updated(newAction(resource, { task, name: task, intervalMs: 0, node, optional: false }), false);
+
+function updated(action: Action, optional: boolean): Action {
+  const { cluster } = action.resource as Resource;
   if (isUnmanagedAction(action)) action.add(ActionFlag.optional);
   else if (!optional) action.clear(ActionFlag.optional);
   if (action.config && action.node && !action.attributesEvaluated) {
@@ -64,7 +73,7 @@ interface Details {
   readonly optional: boolean;
 }
 
-function newAction(resource: Resource, key: string, { task, name, intervalMs, node, optional }: Details): Action {
+function newAction(resource: Resource, { task, name, intervalMs, node, optional }: Details): Action {
   const { cluster } = resource;
   const flags = ActionFlag.runnable | (optional ? ActionFlag.optional : 0);
   const action = new Action(
@@ -85,6 +94,11 @@ function newAction(resource: Resource, key: string, { task, name, intervalMs, no
   action.failRole = roleAfterFailure(resource, task, action.onFail);
   cluster.nextActionId++;
   cluster.actions.push(action);
+  return action;
+}
+
+function listed(action: Action, key: string): Action {
+  const resource = action.resource as Resource;
   resource.actions.push(action);
   const others = resource.actionsByTask.get(key);
   if (others) others.push(action);

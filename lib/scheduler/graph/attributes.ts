@@ -1,5 +1,3 @@
-import { isPrecaution } from '../../../cib/cluster/history/missing-secret.js';
-import { PRECAUTION } from '../../../cib/cluster/history/operation.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -41,7 +39,6 @@ export function actionAttributes(action: Action, located: boolean): Map<string, 
   for (let ancestor: Resource | undefined = resource; ancestor; ancestor = ancestor.parent) {
     kindOf(ancestor).addMeta(ancestor, (name, value) => found.set(name, value));
   }
-  if (action.task === 'stop' && resource && node && isPrecaution(resource, node)) addMeta(PRECAUTION, 'true');
   if (resource) addHost(action, resource, addMeta);
   return found;
 }

@@ -1,6 +1,7 @@
 /** Which actions must not wait for a probe or for an operation in flight. */
 
 import { epoch } from '../../../cib/cluster/context.js';
+import { lacksSecretOn } from '../../../cib/cluster/history/missing-secret.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
@@ -74,12 +75,16 @@ export function withInputs(synapses: readonly Synapse[], actions: readonly Actio
 function mustStop({ resource, node }: Action): boolean {
   if (!resource || !node) return false;
   if (node.unclean || node.standbyOnFail || node.staysFenced) return true;
-  if (resource.failed || resource.removed || resource.activeNodes.length > 1) return true;
+  if (resource.removed || ((resource.failed || resource.activeNodes.length > 1) && !isUnseen(resource))) return true;
   if (node.shutdown && epoch(resource.cluster) >= shutdownDeadline(resource.cluster, node)) return true;
   const tickets = [...withAncestors(resource)].flatMap((each) => each.tickets);
   if (resource.banned && tickets.some(({ ticket }) => !ticket.granted || ticket.standby)) return true;
   return resource.meta.get('target-role')?.toLowerCase() === 'stopped';
 }
+
+/** It counts as active only for want of a secret. A probe may yet find it elsewhere, which makes the stop a precaution. */
+const isUnseen = (resource: Resource): boolean =>
+  resource.activeNodes.length > 0 && resource.activeNodes.every((node) => lacksSecretOn(resource, node));
 
 const hasOwnCause = (action: Action): boolean =>
   mustStop(action) || Boolean(action.node?.shutdown || action.node?.standby || action.resource?.banned);

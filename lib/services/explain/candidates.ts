@@ -13,6 +13,7 @@ import {
 } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
+import { isSecretBan } from '../../../cib/document/outdated-secrets.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
 import { sectionEntries } from '../../../cib/view/view.js';
@@ -177,7 +178,7 @@ function* constraintRemovals(
       for (const { source, id, score } of contributions) {
         if (!sources.includes(source) || id === undefined || !matches(score)) continue;
         const constraint = constraintOf(cib, id);
-        if (constraint) yield removeConstraint(constraint);
+        if (constraint && !isSecretBan(constraint)) yield removeConstraint(constraint);
       }
     }
   }

@@ -107,7 +107,7 @@ export const COLUMNS = {
     failures: number('The number of its rows in `get failures`'),
     holds: orNull(
       text(
-        'Separated by commas: needs:ID (a dependency that is stopped, not promoted, or missing on a node), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources',
+        'Separated by commas: needs:ID (a dependency that is stopped, not promoted, or missing on a node), stop, demote, maintenance, unmanaged or blocked (with :MEMBER if not for all), secret:NODE (its secret is missing or outdated), threshold:NODE (migration-threshold reached), ban:NODE, ban-promoted:NODE, move:NODE, ticket:ID, stop-all-resources',
       ),
     ),
     activity: orNull(

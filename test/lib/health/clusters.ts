@@ -301,6 +301,11 @@ export const BROKEN_IN_CIB: Broken = {
     'recovery-blocked',
   ],
   'a ban from an aborted patch run': [{ constraints: ban('n2', 'cluster-patch-ban-web-on-n2') }, 'leftover-constraint'],
+  'an outdated secret on the only spare node': [
+    { ...PAIR, constraints: ban('n2', 'cibsecret-outdated-web-on-n2') },
+    'secret-missing',
+    'recovery-blocked',
+  ],
   'a ban from one of two spare nodes': [{ constraints: banUntil('2100-01-01') }, 'leftover-constraint'],
   'a ban from the only spare node': [{ ...PAIR, constraints: ban('n2') }, 'leftover-constraint', 'recovery-blocked'],
   'the spare node in standby': [{ ...PAIR, attributes: { n2: { standby: 'on' } } }, 'node-standby', 'recovery-blocked'],

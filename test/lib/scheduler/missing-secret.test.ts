@@ -60,7 +60,7 @@ t.test('in a group that runs on another node', async (t) => {
       .map(({ action }) => `${action.key} ${action.node?.name}`);
   };
   const probed = changes(['db', 'monitor', 'n2', 1]);
-  t.same(probed, ['db_stop_0 n2', 'ip_start_0 n1', 'ip_stop_0 n1'], 'any stop of a member restarts the later ones');
+  t.same(probed, ['db_stop_0 n2'], 'the later members keep running');
   t.same(changes(['db', 'monitor', 'n2', 1], ['db', 'stop', 'n2', 0]), [], 'the stop is not repeated');
   t.same(changes(['db', 'stop', 'n2', 1]), [], 'a failed stop leaves the dependants running');
 });
@@ -153,4 +153,39 @@ t.test('a node that lacks the secret gets no monitor of the stopped role, which 
     actions?.filter(({ key }) => key === 'db_monitor_11000').map(({ node }) => node?.name),
     ['n3'],
   );
+});
+
+/** The actions that change a resource, after the probe of `db` on n1 has lacked its secret. */
+function afterProbeOnN1(
+  incident: Incident,
+  elsewhere: readonly NonNullable<Incident['active']>[],
+): string[] | undefined {
+  const cib = incidentCib({ ...incident, operations: [['db', 'monitor', 'n1', 1]] });
+  const listsIn = (root: Element): Element[] => [...root.walk()].filter(({ name }) => name === 'lrm_resources');
+  for (const active of elsewhere)
+    for (const [at, list] of listsIn(incidentCib({ ...incident, active })).entries())
+      for (const history of list.elements()) listsIn(cib)[at]?.append(history.clone());
+  for (const entry of cib.walk()) {
+    if (entry.id === 'db_last_failure_0') entry.set('op-status', `${Execution.noSecrets}`);
+    if (entry.name === 'lrm_resource' && entry.id === 'vm') entry.set('type', 'remote');
+  }
+  const cluster = schedule(cib, { now: 1e12, safeguards: true });
+  t.equal(stallOf(cluster), undefined);
+  return cluster.graph?.synapses
+    .filter(({ action }) => !action.pseudo && action.task !== 'monitor')
+    .map(({ action }) => `${action.task} ${action.node?.name}`);
+}
+
+t.test('a node that lacks the secret takes no place in a clone', async (t) => {
+  const meta = pairs('meta_attributes', 'm', { promotable: 'true', 'clone-max': '2', notify: 'true' });
+  const incident = {
+    resources: `<clone id="c">${meta}${primitive('db')}</clone>`,
+    attributes: { n3: { 'master-db': '10' } },
+  };
+  t.same(afterProbeOnN1(incident, [{ db: 'n2' }, { db: 'n3 promoted' }]), ['stop n1']);
+});
+
+t.test('a virtual machine and its guest node keep running elsewhere', async (t) => {
+  const resources = primitive('db', pairs('meta_attributes', 'm', { 'remote-node': 'vm' }));
+  t.same(afterProbeOnN1({ resources }, [{ db: 'n2', vm: 'n2' }]), ['stop n1']);
 });

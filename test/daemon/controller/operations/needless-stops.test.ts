@@ -64,3 +64,13 @@ t.test('it stays a failure', async (t) => {
     t.notOk(isStoppedAfter([sign, ['stop', NO_SECRET], ['start', REFUSED]]), name);
   }
 });
+
+t.test('with an outdated secret', async (t) => {
+  const outdated = { CRM_meta_outdated_secret: 'true' };
+  const denied: Step = ['monitor', { exitStatus: 1 }];
+  for (const stop of [{ exitStatus: 1 }, { status: 'timeout', exitStatus: 1 }] as const) {
+    t.ok(isStoppedAfter([denied], { ...outdated, ...PRECAUTION }, { stop }), 'a precaution may fail');
+    t.notOk(isStoppedAfter([denied], outdated, { stop }), 'another stop may not');
+    t.notOk(isStoppedAfter([['monitor', {}]], { ...outdated, ...PRECAUTION }, { stop }), 'nor if it was seen running');
+  }
+});
