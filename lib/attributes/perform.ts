@@ -107,7 +107,7 @@ async function prepare(client: CibClient, request: AttributeRequest, context: Co
     setType: request.utilization ? 'utilization' : undefined,
   };
   const job = { client, request, scope, selection: { id: request.id, name: request.name } };
-  if (section === 'tickets' || section.toLowerCase() === 'crm_config') return { ...checkOptions(job), place };
+  if (/^(?:tickets|crm_config|op_defaults|rsc_defaults)$/i.test(section)) return { ...checkOptions(job), place };
   const name = await targetNode(request.node, context);
   try {
     const node = await findNode(client, name);

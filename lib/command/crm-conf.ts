@@ -70,7 +70,7 @@ const NAMES_BY_OPTION = new Map<string, RegExp | undefined>();
 /** The built-in names and those of a value of `core.obscure_pattern`. Undefined if that value is empty. */
 export function obscuredNames(option: string): RegExp | undefined {
   if (!NAMES_BY_OPTION.has(option)) {
-    const patterns = option.split(/[\s|]+/).filter(Boolean);
+    const patterns = option.split(/[\s|,"']+/).filter(Boolean);
     NAMES_BY_OPTION.set(option, patterns.length > 0 ? secretNamesWith(patterns.map(glob)) : undefined);
   }
   return NAMES_BY_OPTION.get(option);

@@ -9,7 +9,7 @@ import { overwrittenSince, revisionOf } from '../editing/journal.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../editing/live.js';
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
-import { isExempt, outageLines, toRun, unmet } from './outages.js';
+import { barredAmong, isExempt, outageLines, toRun, unmet } from './outages.js';
 import { type ActionResult, type Failure, MAX_NAMED, type Outcome, shortened } from './outcome.js';
 import { fencedSince, foundByProbes, type Need, placesIn } from './placement.js';
 import { type OperationRecord, recordedFailures, resultOf } from './records.js';
@@ -212,7 +212,13 @@ export class Follower {
       .filter(({ action, resource }) => action === 'promote' && declared.includes(resource))
       .map(({ resource }) => resource);
     const needs = declared.map((name) => ({ name, asPrimary: unpromoted.includes(name) }));
-    return unmet(needs, cluster, isExempt);
+    return [
+      ...unmet(needs, cluster, isExempt),
+      ...barredAmong(
+        declared.filter((name) => !unpromoted.includes(name)),
+        cluster,
+      ),
+    ];
   }
 
   private unknownOutcome({ message }: CibError): Outcome {

@@ -53,6 +53,14 @@ export function unmet(needs: readonly Need[], cluster: Cluster, isExcused = isSt
     .filter((need) => !isExcused(cluster, need));
 }
 
+/** The running resources whose promotion the constraints forbid. An agent may have its reasons to set no score. */
+export const barredAmong = (names: readonly string[], cluster: Cluster): Need[] =>
+  unmet(
+    names.map((name) => ({ name, asPrimary: true })),
+    cluster,
+    (_, need) => !need.asPrimary || isStoppedOnPurpose(cluster, need) || hasRoom(cluster, need.name),
+  );
+
 export const toRun = (name: string): Need => ({ name, asPrimary: false });
 
 /**

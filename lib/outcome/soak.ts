@@ -40,20 +40,21 @@ const hasMonitor = (primitive: Primitive): boolean =>
 const isWatched = (primitive: Primitive): boolean =>
   hasMonitor(primitive) && !primitive.maintenance && !primitive.activeNodes.some(({ maintenance }) => maintenance);
 
-/** The primitives whose monitors test a change. Those that the change itself suspends do not. */
-function testedBy({ after, scope, impact }: Expectation): Set<string> {
-  const deferred = new Set(impact?.deferred?.map(({ subject }) => withoutInstance(subject)));
-  const isTested = (name: string, primitive: Primitive): boolean =>
-    deferred.has(name) ? hasMonitor(primitive) : scope.has(name) && isWatched(primitive);
-  return new Set(
-    primitivesOf(after).flatMap((each) => (isTested(withoutInstance(each.id), each) ? withoutInstance(each.id) : [])),
-  );
-}
+const nameOf = ({ id }: Primitive): string => withoutInstance(id);
+const placeOf = (primitive: Primitive): string => `${nameOf(primitive)} ${primitive.activeNodes[0]?.name}`;
 
-const unwatchedAmong = (names: ReadonlySet<string>, cluster: Cluster): string[] =>
-  primitivesOf(cluster)
-    .filter((each) => each.activeNodes.length > 0 && names.has(withoutInstance(each.id)) && !isWatched(each))
-    .map(({ id }) => withoutInstance(id));
+/** @returns what finds the change's primitives that run unwatched, unless the change itself has suspended them */
+function watchOf({ after, scope, impact }: Expectation): (cluster: Cluster) => string[] {
+  const deferred = new Set(impact?.deferred?.map(({ subject }) => withoutInstance(subject)));
+  const monitored = primitivesOf(after).filter(hasMonitor);
+  const tested = new Set(monitored.map(nameOf).filter((name) => scope.has(name) || deferred.has(name)));
+  const suspended = new Set(monitored.filter((each) => !isWatched(each) && !deferred.has(nameOf(each))).map(placeOf));
+  return (cluster) =>
+    primitivesOf(cluster)
+      .filter((each) => each.activeNodes.length > 0 && tested.has(nameOf(each)))
+      .filter((each) => !isWatched(each) && !suspended.has(placeOf(each)))
+      .map(nameOf);
+}
 
 interface Problem {
   readonly verdict: Outcome['verdict'];
@@ -67,7 +68,7 @@ export async function soak(follower: Follower, checks: Checks, trial?: TrialLimi
   const now = (): number => context.now().getTime();
   const start = now();
   const deadline = trial?.deadlines?.verdict ?? start + soakMs + (context.timeoutMs || DEFAULT_TIMEOUT_MS);
-  const tested = soakMs > 0 ? testedBy(expected) : new Set<string>();
+  const unwatchedIn = soakMs > 0 ? watchOf(expected) : () => [];
   let hasPassed = false;
   let watchedMs = 0;
   let checkedAt = start;
@@ -85,7 +86,7 @@ export async function soak(follower: Follower, checks: Checks, trial?: TrialLimi
     follower.observe(cluster);
     const hasFailed = attribute(expected, log.results, cluster).failures.length > 0;
     if (hasFailed || context.isInterrupted?.() || (await follower.overwritten(cluster)).length > 0) return true;
-    const unwatched = firstOf([...new Set(unwatchedAmong(tested, cluster))], MAX_NAMED);
+    const unwatched = firstOf([...new Set(unwatchedIn(cluster))], MAX_NAMED);
     if (hasPassed && !isPaused && !unwatched) watchedMs += now() - checkedAt;
     checkedAt = now();
     if (unwatched && !isPaused) context.warn?.(`the soak is paused while ${unwatched} is not monitored\n`);

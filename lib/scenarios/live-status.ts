@@ -6,6 +6,7 @@ import { requestWithTimeout } from '../command/daemon-request.js';
 import type { Daemons } from '../command/daemons.js';
 import { isRecurring } from '../scheduler/orderings/remote.js';
 import { schedule } from '../scheduler/schedule.js';
+import { nodesOutOfSight } from '../services/account.js';
 import { presentFailure, presentScene } from './present.js';
 import { nodeNames, servicesNamed } from './progress.js';
 import type { StateExpectation } from './scenario.js';
@@ -44,7 +45,8 @@ function unknownState(cluster: Cluster, expectation: StateExpectation): StepFail
   const services = expectation.resource && servicesNamed(scene, expectation.resource.id);
   const isMeant = (name: string): boolean => names?.includes(name) ?? true;
   const unseen = cluster.nodes.find(
-    ({ name, unclean }) => unclean && isMeant(name) && !cluster.history.get(name)?.size,
+    ({ name, unclean }) =>
+      unclean && isMeant(name) && (!cluster.history.get(name)?.size || nodesOutOfSight(cluster).includes(name)),
   );
   if (unseen) return new StepFailure(`${unseen.name} is unclean, and has not reported its resources`);
   const { actions } = cluster.graph ? cluster : schedule(cluster.cib, cluster.run);

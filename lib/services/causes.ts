@@ -1,9 +1,13 @@
 /** Why a resource does not run, as data. Every cause is taken from the record of a scheduler run. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
-import { withAncestors } from '../../cib/cluster/model/relations.js';
+import { isPrimitive, withAncestors } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import type { Source } from '../../cib/cluster/model/score-trace.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { governorsOf } from '../../cib/cluster/placement/services.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { isRelocation, UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
@@ -14,8 +18,9 @@ import { dependenciesOf } from './explain/chain.js';
 import { constraintOf } from './explain/edit.js';
 import type { NodeAccount, Obstacle, Part } from './explain/explanation.js';
 import { blockersOf, obstaclesOf } from './explain/obstacles.js';
-import { attributeOf } from './explain/rule.js';
+import { attributeOf, ruleFacts } from './explain/rule.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './explain/subject.js';
+import { familyOf } from './holds.js';
 
 type LocationKind = 'location' | 'attribute-rule' | 'time-rule' | 'relocation' | 'unfinished';
 
@@ -25,6 +30,8 @@ export interface Cause {
   readonly resource: string;
   /** The node that it excludes. Without one, it holds for all nodes. */
   readonly node?: string;
+  /** It excludes only the promotion there. */
+  readonly isOfPromotion?: boolean;
   readonly text: string;
   /** If it follows from the state of another resource: the causes of that. */
   readonly because?: readonly Cause[];
@@ -53,17 +60,15 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
   const all = obstaclesOf(subject).map(({ kind, resource = subject.id, text }): Cause => ({ kind, resource, text }));
   const obstacles = all.filter(({ kind }) => kind !== 'no-node');
   const isUnplaced = node !== undefined || all.length > obstacles.length;
-  const followed = [
-    ...(isUnplaced ? ['with'] : []),
-    ...(all.some(({ kind }) => kind === 'unpromoted') ? ['promoted-with'] : []),
-  ];
+  const isUnpromoted = all.some(({ kind }) => kind === 'unpromoted');
+  const followed = [...(isUnplaced ? ['with'] : []), ...(isUnpromoted ? ['promoted-with'] : [])];
   const inherited = inheritedCauses(subject, node, followed, seen);
   const hasOtherCause = inherited.length + obstacles.length > 0;
   const bans = (isUnplaced ? accountsOf(subject, nodesNamed(subject, node)) : [])
     .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
     // The states of the nodes are reported once, with the first resource of the chain.
     .filter(({ kind }) => inherited.length === 0 || !['node', 'standby', 'maintenance'].includes(kind));
-  const causes = [...inherited, ...obstacles, ...bans];
+  const causes = [...inherited, ...obstacles, ...bans, ...(isUnpromoted ? promotionBans(subject) : [])];
   if (causes.every(({ kind }) => kind === 'ordering')) return causes.length > 0 ? causes : all;
   // An action that waits for another one only passes a cause on.
   return causes.map((cause) => (cause.kind === 'ordering' ? { ...cause, because: [] } : cause));
@@ -116,8 +121,12 @@ function nodeCauses(subject: Subject, account: NodeAccount, hasOtherCause: boole
   const bans = score >= 0 ? [] : infinite.length > 0 || unavailable.length > 0 ? infinite : negative;
   const own = withoutRepeatedFailures(bans.filter(({ source }) => !INDIRECT.includes(source)));
   const parts = own.length + unavailable.length > 0 || hasOtherCause ? own : bans;
+  const place = findNode(cluster, node) as Node;
+  const states = stateCauses(cluster, place, resource, seen);
+  // A remote node that is offline may lack even `#uname`, so its rules mean nothing.
+  if (place.remote && !place.online) return states;
   return [
-    ...nodesNamed(subject, node).flatMap((each) => stateCauses(cluster, each, resource, seen)),
+    ...states,
     ...parts.map((part): Cause => {
       // A member also gets the colocations of later members.
       const because = part.source === 'colocation' ? causesIfDown(cluster, part.other, seen) : undefined;
@@ -125,6 +134,22 @@ function nodeCauses(subject: Subject, account: NodeAccount, hasOtherCause: boole
     }),
   ];
 }
+
+/** The record has promotion scores only for the nodes that have an instance, so these come from the constraints. */
+const promotionBans = ({ id, resource: { cluster }, copies }: Subject): Cause[] =>
+  familyOf(copies)
+    .flatMap(({ locations }) => locations.filter(({ role }) => role === Role.promoted))
+    .flatMap(({ id: rule, constraint = rule, nodes }) =>
+      nodes
+        .filter(({ score }) => score <= -INFINITY_SCORE)
+        .map(({ node }) => ({
+          kind: kindOf(cluster, { source: 'location', id: rule }),
+          resource: id,
+          node: node.name,
+          isOfPromotion: true,
+          text: `location constraint ${constraint}${ruleFacts(cluster, rule, node)}`,
+        })),
+    );
 
 function causesIfDown(cluster: Cluster, id: string | undefined, seen: Set<string>): Cause[] | undefined {
   const subject = id === undefined ? undefined : subjectNamed(cluster, id);
@@ -138,17 +163,29 @@ function stateCauses(cluster: Cluster, node: Node, resource: string, seen: Set<s
     ...state,
     ...(state.kind === 'node' && because?.length && { because }),
   }));
-  // The scheduler checks only the capacity of available nodes.
-  const primitive = cluster.options.placementStrategy !== 'default' && cluster.resourcesById.get(resource);
-  const isTooSmall = primitive && (node.standby || node.maintenance) && !hasRoom(node, needsOf(primitive));
+  const isTooSmall = (node.standby || node.maintenance) && !fitsOn(node, cluster.resourcesById.get(resource));
   const shortage = isTooSmall ? [{ kind: 'utilization', text: 'insufficient capacity (utilization)' } as const] : [];
   return [...states, ...shortage].map((cause) => ({ ...cause, resource, node: node.name }));
+}
+
+/** The scheduler checks only the capacity of available nodes. A member needs room for the earlier ones too. */
+function fitsOn(node: Node, primitive: Resource | undefined): boolean {
+  if (!primitive || primitive.cluster.options.placementStrategy === 'default') return true;
+  const needs = new Map<string, number>();
+  for (const [name, amount] of governorsOf(primitive)
+    .filter(isPrimitive)
+    .flatMap((each) => [...needsOf(each)]))
+    needs.set(name, (needs.get(name) ?? 0) + amount);
+  return hasRoom(node, needs);
 }
 
 function kindOf({ cib }: Cluster, { source, id = '' }: Pick<Part, 'source' | 'id'>): Cause['kind'] {
   const constraint = source === 'location' ? constraintOf(cib, id) : undefined;
   if (!constraint) return source;
-  if (constraint.some(({ name }) => name === 'date_expression')) return 'time-rule';
+  const isTimeless = constraint.some(
+    (part) => part.get('boolean-op') === 'or' && part.child('expression') !== undefined,
+  );
+  if (!isTimeless && constraint.some(({ name }) => name === 'date_expression')) return 'time-rule';
   if (constraint.id?.endsWith(UNFINISHED_SUFFIX)) return 'unfinished';
   if (isRelocation(constraint)) return 'relocation';
   return constraint.some((part) => attributeOf(part) !== undefined) ? 'attribute-rule' : source;
@@ -184,10 +221,10 @@ export function causeLines(causes: readonly Cause[]): string[] {
   const worded = flattened(causes).filter(({ text }) => text !== '');
   const groups = groupBy(worded, ({ resource, node, text }) => (node ? `${resource} ${text}` : text));
   return [...groups.values()].map((same) => {
-    const { resource, text } = same[0] as Cause;
+    const { resource, text, isOfPromotion } = same[0] as Cause;
     const names = [...new Set(same.flatMap(({ node }) => node ?? []))];
     const more = names.length > MAX_NAMED_NODES ? ` and ${names.length - MAX_NAMED_NODES} more` : '';
     const where = names.slice(0, MAX_NAMED_NODES).join(', ') + more;
-    return names.length > 0 ? `${resource} cannot run on ${where}: ${text}` : text;
+    return names.length > 0 ? `${resource} cannot ${isOfPromotion ? 'be promoted' : 'run'} on ${where}: ${text}` : text;
   });
 }

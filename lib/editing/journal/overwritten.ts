@@ -4,7 +4,6 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { queryCib } from '../../clients/cib/find.js';
 import { changedObjects, type ObjectChange } from '../objects/changes.js';
-import { Configuration } from '../workspace/configuration.js';
 import { type Edits, mergeConfigurations, theirsFor } from '../workspace/merge.js';
 import { configurationAt, entriesAfter, readJournal, revisionIn, revisionOf } from './past.js';
 
@@ -28,12 +27,10 @@ export async function overwrittenSince(
 ): Promise<Overwritten | undefined> {
   const edits = { base, cib, renames };
   const own = new Map(changedObjects(base, cib, renames).map((object) => [object.id, object]));
-  const earlier = new Configuration(base);
   // The merge takes a new object as a whole, with its place, so it would also undo what a later commit has added.
   const isLost = ({ id, earlier: present }: ObjectChange): boolean => {
     const object = own.get(id);
-    if (!object) return !earlier.find(id);
-    return object.change !== 'create' || !includes(present?.element, object.element);
+    return object !== undefined && (object.change !== 'create' || !includes(present?.element, object.element));
   };
   const lostIn = async (later: Element): Promise<string[]> => {
     const again = await mergeConfigurations(edits, await theirsFor(client, edits, later), 'mine');

@@ -150,7 +150,7 @@ function referencedIds(element: Element | undefined, found = new Set<string>()):
 /** The siblings among which the position of an element counts, if there are any. */
 function rivalsOf(element: Element): string | undefined {
   if (element.name === 'nvpair') return `nvpair ${element.get('name')}`;
-  return ORDERED.has(element.name) || element.elements().length > 0 ? element.name : undefined;
+  return ORDERED.has(element.name) || element.has('id-ref') || element.elements().length > 0 ? element.name : undefined;
 }
 
 function remember({ secrets }: Content, label: string, values: readonly string[]): void {

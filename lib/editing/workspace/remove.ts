@@ -154,12 +154,13 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
 }
 
 /**
- * A group's positive location passes only to its first member, as in crmsh. In an opt-in cluster it also permits the
- * node, so it passes to all members, as a ban does.
+ * A group's positive location passes only to its first member, as in crmsh. In an opt-in cluster, or with
+ * exclusive discovery, it also permits the node, so it passes to all members, as a ban does.
  */
 const isOnlyPreference = (constraint: Element): boolean =>
   constraint.name === 'rsc_location' &&
   constraint.has('rsc') &&
+  constraint.get('resource-discovery') !== 'exclusive' &&
   /^\+?[\di]/i.test(constraint.get('score') ?? '') &&
   !mayBe(clusterOptions(constraint).get('symmetric-cluster'), (value) => booleanValue(value) === false);
 

@@ -13,7 +13,7 @@ import { stallOf } from '../../scheduler/graph/stall.js';
 import { orphanedPrimaryNodes } from '../../scheduler/kinds/clone/orphans.js';
 import { missingTicket } from '../../scheduler/kinds/clone/promote.js';
 import { promotionScores } from '../../scheduler/kinds/clone/promotion-score.js';
-import { orderingCycles } from '../../scheduler/orderings/cycles.js';
+import { type OrderingCycle, orderingCycles } from '../../scheduler/orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
 import { blockingFailureText } from './failure.js';
 import { blockedStopOf, destinationOf, isUp, type Subject } from './subject.js';
@@ -98,12 +98,15 @@ function whyUnpromoted(clone: Clone, instances: readonly Primitive[], active: Pr
   return `no promotion score exists (the agent sets it in the node attribute master-${printableId(active)})`;
 }
 
+const cyclesByCluster = new WeakMap<Cluster, OrderingCycle[]>();
+
 /** A cycle is reported even while its resources run: they will not come back after their next stop. */
 function* deadlocks(cluster: Cluster, primitives: readonly Primitive[]): IterableIterator<Obstacle> {
   const stall = stallOf(cluster);
   const isStalled = stall && primitives.some(({ actions }) => actions.some((action) => stall.actions.has(action)));
   const ids = new Set(primitives.map(({ xml }) => xml.id));
-  const cycles = orderingCycles(cluster);
+  const cycles = cyclesByCluster.get(cluster) ?? orderingCycles(cluster);
+  cyclesByCluster.set(cluster, cycles);
   const own = cycles.filter(({ resources }) => resources.some((id) => ids.has(id)));
   for (const { text } of isStalled && own.length === 0 ? cycles : own) yield { kind: 'ordering', text };
   if (isStalled) yield { kind: 'ordering', text: stall.text };

@@ -43,7 +43,7 @@ export function explanationParts(explanation: Explanation, options: TextOptions 
   const accounts = nodes.filter((each) => node === undefined || each.node === node || each.chosen);
   const details = [
     section(runs ? 'Further notes:' : 'Further causes:', further),
-    isSettled ? [] : section('State:', states),
+    isSettled ? [] : section(explanation.unseen ? 'State in this partition:' : 'State:', states),
     section('Ignored failures:', tolerance),
     section(
       'Dependencies:',

@@ -44,13 +44,15 @@ export const COPY = command({
     const { sharedValues } = await import('./copy/remaining.js');
     const { sharedLinks } = await import('./copy/links.js');
     const { stage } = await import('./paths/stage.js');
+    const { headsOf } = await import('./paths/heads.js');
     const messages: Message[] = [];
     let ids: string[] = [];
     workspace.editInPlace((editor) => {
       ids = stageCopies(editor, pairs, (level, text) => messages.push({ level, text }));
       messages.unshift({ level: 'info', text: `new objects: ${ids.join(', ')}` });
       // A slip must not reconfigure the original.
-      if (assignments.some(([path, value]) => value === undefined || !ids.some((id) => path.startsWith(`${id}.`))))
+      const isOfCopy = (path: string): boolean => ids.includes(headsOf(workspace, path)[0]?.object.id ?? '');
+      if (assignments.some(([path, value]) => value === undefined || !isOfCopy(path)))
         throw new CibError('EINVAL', `Expected <path>=<value>, with a path that starts with one of ${ids.join(', ')}`);
       return ids;
     });

@@ -30,13 +30,25 @@ export const RSCTEST = command({
       if (!SHELL_STANDARDS.has(agent.class))
         throw new CibError('ENOTSUP', `${xml.id}: agents of class ${agent.class} cannot be executed directly`);
     const tester = new ResourceTester(session, resources);
-    if (!(await tester.areStopped(workspace.nodes))) return rejection('refused', 'Stop all resources before testing!');
+    if ((await isAnyActive(session, primitives)) || !(await tester.areStopped(workspace.nodes)))
+      return rejection('refused', 'Stop all resources before testing!');
     for (const node of nodes.length > 0 ? nodes : workspace.nodes) {
       if (!(await tester.testOn(node))) return { failed: true };
     }
     return remarks(`${primitives.join(', ')}: started and stopped on ${nodes.join(', ') || 'every node'}`);
   },
 });
+
+/** The probes reach only the nodes of the configuration, which need not list remote nodes. */
+async function isAnyActive(session: Session, ids: readonly string[]): Promise<boolean> {
+  const { activeResources, currentState } = await import('../../../lib/editing/live.js');
+  const client = await session.cib();
+  if (client.backend !== 'live') return false;
+  const { cluster } = await currentState(client, session.now());
+  const active = [...activeResources(cluster)].filter(([id]) => ids.includes(id));
+  for (const [id, { nodes }] of active) session.say('warning', `${id} is active on ${[...nodes].join(', ')}`);
+  return active.length > 0;
+}
 
 /**
  * Resources first, then nodes.

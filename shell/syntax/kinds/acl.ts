@@ -181,7 +181,7 @@ export const USER_SYNTAX: ObjectSyntax = {
 
 const subjectSyntax = (kind: ObjectKind): ObjectSyntax => ({
   kind,
-  minArguments: 2,
+  minArguments: 1,
   write: (element, printOptions) => write(kind.name, element, printOptions),
   read(reader) {
     const target = new Element(kind.name, { id: readName(reader) });

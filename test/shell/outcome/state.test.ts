@@ -82,6 +82,8 @@ for (const lines of [
   ['configure order primary-first Mandatory: pgs:promote pinned:start', 'resource demote pgs'],
   ['configure colocation primary-with inf: pgs:Promoted pinned', 'resource stop pinned'],
   ['configure colocation last-with inf: app pinned', 'resource stop pinned'],
+  ['configure set copies.meta.clone-min 2', 'configure order both copies pinned', 'node standby n2'],
+  ['configure order any Mandatory: [ pool pinned ] db', 'node standby n1'],
   ['resource ban pinned n1'],
   ['node standby n1'],
   ['node standby n1', 'node standby n2'],
@@ -98,6 +100,32 @@ for (const lines of [
     for (const line of lines)
       t.match(await cluster.run(`crm -F --follow ${line}`), { status: 0, output: /went as planned/ }, line);
   });
+
+t.test('an expired date does not excuse the rest of a rule', async (t) => {
+  const { cluster } = await site(t);
+  const line = 'configure location net db rule -inf: not_defined pingdd or date lt 2000-01-01';
+  t.match(await cluster.run(`crm --follow ${line}`), { status: 3 });
+});
+
+t.test('a node in maintenance mode does not excuse a rule against every primary', async (t) => {
+  const { cluster } = await site(t);
+  await cluster.run('crm -w node maintenance n2');
+  const line = 'configure location net pgs rule role=Promoted -inf: not_defined pingdd';
+  t.match(await cluster.run(`crm --follow ${line}`), { status: 3, output: /not promoted: pg/ });
+});
+
+t.test('a node in standby does not excuse a group that is too large for it', async (t) => {
+  const { cluster } = await site(t);
+  for (const line of ['node standby n2', 'configure set ip.utilization.memory 4']) await cluster.run(`crm -w ${line}`);
+  t.match(await cluster.run('crm --follow configure set app.utilization.memory 8'), { status: 3 });
+});
+
+t.test('a new clone fails if a rule forbids its promotion', async (t) => {
+  const { load } = await site(t);
+  const clone = 'primitive barred ocf:pacemaker:Stateful\nclone barreds barred meta promotable=true';
+  const rule = 'location net barreds rule role=Promoted -inf: not_defined pingdd';
+  t.match(await load('--follow', `${clone}\n${rule}`), { status: 3, output: /not promoted: barred/ });
+});
 
 t.test('an old ban does not excuse a rule', async (t) => {
   const { cluster } = await site(t);
@@ -160,6 +188,7 @@ for (const [change, colleague, lost] of [
   [ADD, 'configure modgroup web remove pinned', 'web'],
   [ADD, 'configure modgroup web add pool before ip'],
   ['configure delete pin', 'configure location pin pinned -inf: n2', 'pin'],
+  ['configure delete pinned', `configure primitive fresh ${DUMMY} params fake=9`],
   ['resource stop db', 'resource start db', 'db'],
 ] as const)
   t.test(`${change}, and then ${colleague}`, async (t) => {
@@ -190,6 +219,8 @@ t.test('a resource without a monitor soaks in maintenance mode, and so does a ch
   const caller = meanwhile({ 20: 'resource maintenance pinned on' });
   t.match(await cluster.run('crm --soak 10s configure set pinned.params.fake 2', caller), { status: 0 });
   t.match(await cluster.run('crm --soak 10s resource maintenance db on'), { status: 0 });
+  await cluster.run('crm -w configure monitor copy 2s');
+  t.match(await cluster.run('crm -o core.idle_timeout=30 --soak 10s node maintenance n2'), { status: 0 });
 });
 
 t.test('a restart that maintenance mode has forestalled is not confirmed', async (t) => {

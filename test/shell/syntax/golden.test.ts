@@ -169,10 +169,7 @@ t.test('syntax errors name the offending word', async (t) => {
       "syntax in primitive: Attribute order error: interval must appear before any instance attribute parsing 'primitive p Dummy op start depth=1 interval=0'",
     ],
     ['tag t', "syntax in tag: Expected at least 2 arguments near <tag> parsing 'tag t'"],
-    [
-      'acl_target joe',
-      "syntax in acl_target: Expected at least 2 arguments near <acl_target> parsing 'acl_target joe'",
-    ],
+    ['acl_target', "syntax in acl_target: Expected at least 1 arguments near <acl_target> parsing 'acl_target'"],
     ['frobnicate x', "syntax: Unknown command near <frobnicate> parsing 'frobnicate x'"],
   ];
   for (const [line, message] of cases) t.throws(() => readObject(splitWords(line), reading()), { message }, line);

@@ -1,3 +1,4 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
@@ -64,7 +65,7 @@ async function disableIfSafe(ids: readonly string[], context: PcsContext): Promi
   await wait.done(disabled, false);
 }
 
-/** The other affected resources. With --no-strict, only stops and demotions count. */
+/** The other affected resources. With --no-strict, only stops count, and demotions without a promotion. */
 async function affectedResources(context: PcsContext, workspace: Workspace, ids: readonly string[]): Promise<string[]> {
   const { predictTransition, withStatus } = await import('../../../lib/editing/impact.js');
   const client = await context.cib();
@@ -84,8 +85,10 @@ async function affectedResources(context: PcsContext, workspace: Workspace, ids:
         id === subject || (name === 'bundle' && isImplicitIn(id, subject) && !workspace.findResource(subject)),
     );
   const strict = !context.has('no-strict');
-  const subjects = effects
-    .filter(({ what }) => strict || what === 'Stop' || what === 'Demote')
-    .map(({ subject }) => subject.split(':')[0] ?? '');
+  const having = (verb?: string): string[] =>
+    effects.flatMap(({ what, subject }) => (what === (verb ?? what) ? withoutInstance(subject) : []));
+  const subjects = strict
+    ? having()
+    : [...having('Stop'), ...having('Demote').filter((id) => !having('Promote').includes(id))];
   return [...new Set(subjects)].filter((id) => !isOwn(id)).sort(byCharacters);
 }
