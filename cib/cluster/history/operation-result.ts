@@ -19,7 +19,15 @@ import { noteInFlight } from './in-flight.js';
 import { addArriving, afterMigrateTo } from './migration.js';
 import { confineToNode, lacksSecret } from './missing-secret.js';
 import type { HistoryProgress } from './node.js';
-import { Execution, Exit, type HistoryOperation, historyKey, intervalOf, readOperation } from './operation.js';
+import {
+  Execution,
+  Exit,
+  type HistoryOperation,
+  historyKey,
+  intervalOf,
+  readOperation,
+  staysPromoted,
+} from './operation.js';
 import { callOf } from './order.js';
 import { hasPassed } from './passed-failure.js';
 import { remapResult } from './remap.js';
@@ -141,7 +149,7 @@ function updateState(operation: HistoryOperation, exit: number, progress: Histor
         break;
       case 'start':
       case 'migrate_from':
-        resource.role = Role.started;
+        resource.role = resource.cluster.safeguards && staysPromoted(operation.xml) ? Role.promoted : Role.started;
         clears = true;
         break;
       case 'stop':

@@ -190,6 +190,15 @@ export const PROBE_RESULTS: ReadonlyMap<number, ProbedState> = new Map([
 /** Set on a failed stop if the instance may be promoted, because the stop replaces the entries that showed its role. */
 export const MAY_BE_PROMOTED = 'may-be-promoted';
 
+/**
+ * Set on the reload of a promoted instance, which is recorded as a start in place of the promotion. The CIB merges later
+ * results into the same entry, so the value is the reload's transition key.
+ */
+export const STAYS_PROMOTED = 'stays-promoted';
+
+export const staysPromoted = (xml: Element): boolean =>
+  xml.has(STAYS_PROMOTED) && xml.get(STAYS_PROMOTED) === xml.get('transition-key');
+
 /** The meta attribute of a stop that only follows a probe without the secret, while other nodes run the resource. */
 export const PRECAUTION = 'precautionary_stop';
 

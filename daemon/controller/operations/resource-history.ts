@@ -9,6 +9,7 @@ import {
   isLastEntry,
   lastId,
   MAY_BE_PROMOTED,
+  STAYS_PROMOTED,
 } from '../../../cib/cluster/history/operation.js';
 import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { failureIdentity, PASSED_FAILURE } from '../../../cib/cluster/history/passed-failure.js';
@@ -127,7 +128,7 @@ export function findsActive({ request, status, exitStatus }: OperationResult): b
 }
 
 /**
- * Tracks a clone instance's role, and marks a failed stop if the instance may still be promoted.
+ * Tracks a clone instance's role, and marks a failed stop or a reload if the instance may still be promoted.
  * @param promoted the instances that may be promoted
  * @param hasUnknownPast if true, an instance whose probe fails may be promoted. If false, that holds only if the probe
  *   lacked a secret, since no fencing follows the failed stop.
@@ -146,6 +147,8 @@ export function trackRole(
   if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) promoted.delete(resource);
   else if (action === 'promote' || (action === 'monitor' && isDoubtful)) promoted.add(resource);
   else if (action === 'stop' && promoted.has(resource)) for (const entry of entries) entry.set(MAY_BE_PROMOTED, 'true');
+  else if (action.startsWith('reload') && promoted.has(resource))
+    for (const entry of entries) entry.set(STAYS_PROMOTED, entry.get('transition-key') as string);
 }
 
 /**
