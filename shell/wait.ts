@@ -48,18 +48,15 @@ export async function awaitGoals(
   goals: readonly Goal[] = [],
   onEnd?: (cluster: Cluster, isTimeout: boolean) => Promise<void>,
 ): Promise<boolean> {
-  const { missedGoal, NoDc, WaitTimeout } = await import('../lib/editing/live.js');
-  const { startDeferredBy } = await import('../lib/services/wanted.js');
+  const { NoDc, WaitTimeout } = await import('../lib/editing/live.js');
+  const { missOf } = await import('../lib/outcome/outages.js');
   try {
     const cluster = await idleCluster(session);
     await onEnd?.(cluster, false);
     const problems = goals.flatMap((goal) => {
-      const problem = missedGoal(cluster, goal);
-      if (problem === undefined) return [];
-      const reasons = goal.kind === 'start' ? startDeferredBy(cluster, goal.id) : [];
-      if (reasons.length === 0) return `${problem}; ${adviceOn(goal)}`;
-      session.say('warning', `${problem} yet: ${reasons.join('; ')}`);
-      return [];
+      const miss = missOf(cluster, goal);
+      if (miss?.isDeferred) session.say('warning', miss.text);
+      return miss && !miss.isDeferred ? `${miss.text}; ${adviceOn(goal)}` : [];
     });
     for (const problem of problems) session.say('error', problem);
     return problems.length === 0;

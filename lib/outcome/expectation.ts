@@ -6,15 +6,13 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf, within } from '../../cib/cluster/model/relations.js';
 import type { Version } from '../../cib/operations/request.js';
 import { repeated } from '../../cib/order/lists.js';
-import { configuredPrimitives } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Impact } from '../editing/impact.js';
 import { predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Goal } from '../editing/live.js';
 import { instancesNamed, pendingActions, resourcesInFlight } from '../editing/live.js';
 import type { Edits } from '../editing/workspace.js';
-import { causesOf, flattened } from '../services/causes.js';
-import { type Excuse, excuseOfChange, isExempt, isStoppedOnPurpose, plannedOutages, toRun, unmet } from './outages.js';
+import { type Excuse, excuseOfChange, newlyWanted, plannedOutages } from './outages.js';
 import { type Need, needsOfState, placesIn } from './placement.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
@@ -132,7 +130,7 @@ export async function expectationOf(
     after,
     ran: needsOfState(placesIn(before)).map((need) => ({ ...need, name: newIds.get(need.name) ?? need.name })),
     mayStop: excuseOfChange(before, after),
-    doomed: new Set(impact && plannedOutages(before, after, impact).map(({ name }) => name)),
+    doomed: new Set(impact && plannedOutages(before, after, edits, impact)),
     earlierRequests: log.earlierRequests,
   };
 }
@@ -149,20 +147,4 @@ function redefined(before: Cluster, after: Cluster): string[] {
   return pendingActions(after)
     .filter(({ resource }) => resource && !equal(definitions.get(resource.id) ?? resource.xml, resource.xml))
     .map(nameOf);
-}
-
-/** The primitives that a change adds or enables, but does not start. */
-function newlyWanted(
-  before: Cluster,
-  after: Cluster,
-  edits: Edits | undefined,
-  planned: ReadonlySet<string>,
-): string[] {
-  if (!edits) return [];
-  const unplanned = configuredPrimitives(after.cib).flatMap(({ id }) => (planned.has(id) ? [] : id));
-  const formerId = (id: string): string => edits.renames?.find(([from, to]) => from && to === id)?.[0] ?? id;
-  const wasWanted = (id: string): boolean =>
-    !isStoppedOnPurpose(before, toRun(id)) &&
-    !flattened(causesOf(before, id)).some(({ kind }) => kind === 'unfinished');
-  return unmet(unplanned.map(toRun), after, isExempt).flatMap(({ name }) => (wasWanted(formerId(name)) ? [] : name));
 }

@@ -8,10 +8,9 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { operationWaits } from '../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../cib/cluster/waits/wait.js';
 import { equal } from '../../cib/xml/element.js';
-import { type Goal, missedGoal, placementOf, servingNodes } from '../editing/live.js';
-import { startDeferredBy } from '../services/wanted.js';
+import { type Goal, placementOf, servingNodes } from '../editing/live.js';
 import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
-import { barredAmong, outageLines, unmet } from './outages.js';
+import { barredAmong, missOf, outageLines, unmet } from './outages.js';
 import { fencedText, shortened } from './outcome.js';
 import { deviationsFrom, fencedSince, type Need, needsOfPlan, placesIn } from './placement.js';
 import { type OperationRecord, recordedFailures } from './records.js';
@@ -108,7 +107,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   const surprises = kept
     .filter(({ name }) => impact && !down.has(name))
     .filter(({ name }) => results.some(({ resource, action }) => resource === name && /^(stop|demote)$/.test(action)));
-  const missed = down.size > 0 ? [] : goals.flatMap((goal) => missOf(goal, cluster, disturbances) ?? []);
+  const missed = down.size > 0 ? [] : goals.flatMap((goal) => judgeGoal(goal, cluster, disturbances) ?? []);
   const texts = (isFailure: boolean): string[] =>
     missed.flatMap((each) => (each.isFailure === isFailure && each.text) || []);
   const deviations = impact ? deviationsFrom(impact, placesIn(cluster), (name) => isOwn(name) && !down.has(name)) : [];
@@ -133,19 +132,18 @@ function suspendedIn({ impact }: Expectation, results: readonly OperationRecord[
   return [...new Set(due.filter((name) => unmanaged.has(name) && !done.has(name)))];
 }
 
-function missOf(
+function judgeGoal(
   goal: Goal,
   cluster: Cluster,
   disturbances: readonly string[],
 ): { text: string; isFailure: boolean } | undefined {
-  const problem = missedGoal(cluster, goal);
+  const miss = missOf(cluster, goal);
   const runsElsewhere = 'before' in goal && servingNodes(placementOf(cluster, goal.id)).length > 0;
   // A ban from the last node asks for the stop.
-  if (problem === undefined || (goal.kind === 'ban' && !runsElsewhere)) return undefined;
-  const reasons = goal.kind === 'start' ? startDeferredBy(cluster, goal.id) : [];
-  if (reasons.length > 0) return { text: `${problem} yet: ${reasons.join('; ')}`, isFailure: false };
+  if (!miss || (goal.kind === 'ban' && !runsElsewhere)) return undefined;
+  if (miss.isDeferred) return { text: miss.text, isFailure: false };
   return {
-    text: 'id' in goal ? `${problem} (see \`crm resource why ${goal.id}\`)` : problem,
+    text: 'id' in goal ? `${miss.text} (see \`crm resource why ${goal.id}\`)` : miss.text,
     isFailure: !runsElsewhere && !disturbances.includes(RECONFIGURED),
   };
 }

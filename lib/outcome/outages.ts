@@ -2,14 +2,17 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { Role } from '../../cib/cluster/model/role.js';
+import { findNode } from '../../cib/cluster/nodes.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { wantedRole } from '../../cib/cluster/placement/services.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { isRelocation } from '../../cib/references/relocation.js';
+import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Impact } from '../editing/impact.js';
-import { instancesNamed } from '../editing/live.js';
+import { type Goal, instancesNamed, missedGoal } from '../editing/live.js';
+import type { Edits } from '../editing/workspace.js';
 import { primitivesIn } from '../services/account.js';
-import { causesOf } from '../services/causes.js';
+import { causeLines, causesOf, flattened } from '../services/causes.js';
 import { dependsOnAgents, hasRoom, isHeld, startDeferredBy } from '../services/wanted.js';
 import { MAX_NAMED } from './outcome.js';
 import { type Need, nodesOf, placesIn } from './placement.js';
@@ -67,18 +70,48 @@ export const toRun = (name: string): Need => ({ name, asPrimary: false });
  * The outages that a plan shows, and that no agent can prevent by setting an attribute.
  * @param after the scheduler's result for the new configuration
  */
-export function plannedOutages(before: Cluster, after: Cluster, { effects }: Impact): Need[] {
+export function plannedOutages(
+  before: Cluster,
+  after: Cluster,
+  edits: Edits | undefined,
+  { effects }: Impact,
+): string[] {
   const isExcused = excuseOfChange(before, after);
   const startsAgent = effects.some(({ what, to }) => to !== undefined && what !== 'Stop' && what !== 'Demote');
-  const needs = effects
+  const stopped = effects
     .filter(({ staysDown }) => staysDown)
-    .map(({ what, subject }) => ({ name: withoutInstance(subject), asPrimary: what !== 'Stop' }));
-  return [...new Map(needs.map((need) => [need.name, need])).values()].filter(
-    (need) =>
-      !isExcused(after, need) &&
-      causesOf(after, need.name).length > 0 &&
-      !(startsAgent && dependsOnAgents(after, need.name)),
-  );
+    .map(({ what, subject }) => ({ name: withoutInstance(subject), asPrimary: what !== 'Stop' }))
+    .flatMap((need) => (isExcused(after, need) || causesOf(after, need.name).length === 0 ? [] : need.name));
+  const planned = new Set(effects.map(({ subject }) => withoutInstance(subject)));
+  const homeless = newlyWanted(before, after, edits, planned).filter((name) => !hasRoom(after, name));
+  return [...new Set([...stopped, ...homeless])].filter((name) => !(startsAgent && dependsOnAgents(after, name)));
+}
+
+/** The primitives that a change adds or enables, but does not start. */
+export function newlyWanted(
+  before: Cluster,
+  after: Cluster,
+  edits: Edits | undefined,
+  planned: ReadonlySet<string>,
+): string[] {
+  if (!edits) return [];
+  const unplanned = configuredPrimitives(after.cib).flatMap(({ id }) => (planned.has(id) ? [] : id));
+  const formerId = (id: string): string => edits.renames?.find(([from, to]) => from && to === id)?.[0] ?? id;
+  const wasWanted = (id: string): boolean =>
+    !isStoppedOnPurpose(before, toRun(id)) &&
+    !flattened(causesOf(before, id)).some(({ kind }) => kind === 'unfinished');
+  return unmet(unplanned.map(toRun), after, isExempt).flatMap(({ name }) => (wasWanted(formerId(name)) ? [] : name));
+}
+
+/** How a command has missed its goal. A start that only waits for an operator's next step is deferred. */
+export function missOf(cluster: Cluster, goal: Goal): { text: string; isDeferred: boolean } | undefined {
+  const problem = missedGoal(cluster, goal);
+  if (problem === undefined) return undefined;
+  const reasons = goal.kind === 'start' ? startDeferredBy(cluster, goal.id) : [];
+  if (reasons.length > 0) return { text: `${problem} yet: ${reasons.join('; ')}`, isDeferred: true };
+  const target = goal.kind === 'move' && findNode(cluster, goal.node);
+  const [cause] = target ? causeLines(causesOf(cluster, goal.id, target.name).filter(({ node }) => node)) : [];
+  return { text: cause ? `${problem}: ${cause}` : problem, isDeferred: false };
 }
 
 const blockedNodes = (cluster: Cluster, name: string): string[] =>

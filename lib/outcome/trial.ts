@@ -37,17 +37,12 @@ export function whyNoTrial({ base, cib, hasStatus }: Edits, impact: Impact | und
 }
 
 /** @throws CibError `EINVAL` if the plan leaves an enabled resource down, so that the trial would only cause an outage */
-export async function refusePlannedOutage(
-  { base, cib }: Edits,
-  impact: Impact,
-  client: CibClient,
-  now: number,
-): Promise<void> {
-  if (!impact.effects.some(({ staysDown }) => staysDown)) return;
+export async function refusePlannedOutage(edits: Edits, impact: Impact, client: CibClient, now: number): Promise<void> {
+  const { base, cib } = edits;
   const status = (await queryCib(client)).child('status');
   const before = await scheduleConfigured(withStatus(base, status), now);
   const after = await scheduleConfigured(withStatus(cib, status), now);
-  const names = plannedOutages(before, after, impact).map(({ name }) => name);
+  const names = status ? plannedOutages(before, after, edits, impact) : [];
   if (names.length === 0) return;
   const causes = shortened(causeLines(names.slice(0, MAX_NAMED).flatMap((name) => causesOf(after, name))));
   const outage = `would leave ${firstOf(names, MAX_NAMED)} down; nothing was changed`;

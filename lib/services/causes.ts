@@ -11,6 +11,7 @@ import { governorsOf } from '../../cib/cluster/placement/services.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { isRelocation, UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
+import type { Element } from '../../cib/xml/element.js';
 import { hasRoom, needsOf } from '../scheduler/assignment/capacity.js';
 import { schedule } from '../scheduler/schedule.js';
 import { accountsOf, statesOf, withoutRepeatedFailures } from './explain/account.js';
@@ -179,13 +180,17 @@ function fitsOn(node: Node, primitive: Resource | undefined): boolean {
   return hasRoom(node, needs);
 }
 
+/** Whether it is a condition on the date that does not hold for ever once it has begun. */
+const mayEnd = (part: Element): boolean =>
+  part.name === 'date_expression' && (part.has('end') || part.elements().length > 0);
+
 function kindOf({ cib }: Cluster, { source, id = '' }: Pick<Part, 'source' | 'id'>): Cause['kind'] {
   const constraint = source === 'location' ? constraintOf(cib, id) : undefined;
   if (!constraint) return source;
   const isTimeless = constraint.some(
     (part) => part.get('boolean-op') === 'or' && part.child('expression') !== undefined,
   );
-  if (!isTimeless && constraint.some(({ name }) => name === 'date_expression')) return 'time-rule';
+  if (!isTimeless && constraint.some(mayEnd)) return 'time-rule';
   if (constraint.id?.endsWith(UNFINISHED_SUFFIX)) return 'unfinished';
   if (isRelocation(constraint)) return 'relocation';
   return constraint.some((part) => attributeOf(part) !== undefined) ? 'attribute-rule' : source;
@@ -195,9 +200,8 @@ function kindOf({ cib }: Cluster, { source, id = '' }: Pick<Part, 'source' | 'id
 const awaitsTimeRule = ({ resource }: Subject): boolean =>
   [...withAncestors(resource)]
     .flatMap(({ locations }) => locations)
-    .some(
-      ({ id, nodes }) => nodes.length === 0 && kindOf(resource.cluster, { source: 'location', id }) === 'time-rule',
-    );
+    .filter(({ nodes }) => nodes.length === 0)
+    .some(({ id }) => constraintOf(resource.cluster.cib, id)?.some(({ name }) => name === 'date_expression'));
 
 /** Whether a node would be left for the resource, if the selected causes were gone. */
 export function runsWithout(cluster: Cluster, causes: readonly Cause[], isGone: (cause: Cause) => boolean): boolean {

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isClone, within } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
-import { type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
+import { decisiveParts, type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { type Dependency, dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../scheduler/dependencies/relations.js';
@@ -88,6 +88,7 @@ function indexOf(cluster: Cluster) {
       requiredBy(id).filter(({ kind, dependentRole }) => kind === 'colocation' && dependentRole === undefined),
     providersOf: ({ needs, role }: Dependency): Instance[] =>
       copiesOf(needs)
+        .flatMap(decisiveParts)
         .flatMap(instancesWithin)
         .filter(({ isPromoted }) => isPromoted || !isPromotion(role)),
   };

@@ -2,7 +2,7 @@
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { Node } from '../model/node.js';
-import { bundleOf, isPrimitive, within } from '../model/relations.js';
+import { bundleOf, isGroup, isPrimitive, within } from '../model/relations.js';
 import type { Primitive, Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
 
@@ -80,3 +80,9 @@ export function instancesWithin(resource: Resource): Instance[] {
 
 /** Whether the instance is running, or will be once its pending start, migration or role change completes. */
 export const isInService = ({ state }: Instance): boolean => state === 'active' || state === 'changing';
+
+/** A group is in service where its last member is. */
+export function decisiveParts(resource: Resource): Resource[] {
+  if (isPrimitive(resource)) return [resource];
+  return (isGroup(resource) ? resource.children.slice(-1) : resource.children).flatMap(decisiveParts);
+}

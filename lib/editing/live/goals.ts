@@ -1,10 +1,14 @@
 /** The goal of a command, and whether the cluster has reached it. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { bundleOf, cloneOf, isGroup, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { bundleOf, cloneOf, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
-import { type Instance, instancesWithin, isInService } from '../../../cib/cluster/placement/instances.js';
+import {
+  decisiveParts,
+  type Instance,
+  instancesWithin,
+  isInService,
+} from '../../../cib/cluster/placement/instances.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { activeResources, instancesNamed } from './state.js';
 
@@ -26,12 +30,6 @@ export type Goal =
   | { readonly kind: 'start' | 'stop' | 'promote' | 'demote'; readonly id: string }
   | { readonly kind: 'standby'; readonly node: string }
   | MoveGoal;
-
-/** A group is in service where its last member is. */
-function decisiveParts(resource: Resource): Resource[] {
-  if (isPrimitive(resource)) return [resource];
-  return (isGroup(resource) ? resource.children.slice(-1) : resource.children).flatMap(decisiveParts);
-}
 
 /** Until its first monitor, an instance of a promotable clone is recorded as started. */
 function roleOf({ primitive, isPromoted }: Instance): keyof Placement {

@@ -88,7 +88,9 @@ function outagesWithout(survey: Survey, node: string, lifted: readonly Obstacle[
   for (const element of [...cib.walk()]) if (lifted.some((each) => each.matches(element))) element.remove();
   const changed = schedule(cib, { now: cluster.run.now });
   const start = baselineOf(survey, changed);
-  return [...audit(start, { nodes: [node], resources: false })].flatMap(outagesIn);
+  // A disabled resource that only maintenance mode keeps running is not recovered by its end.
+  const stopped = [...start.placement].flatMap(([id, instances]) => (instances.length === 0 ? id : []));
+  return [...stopped, ...[...audit(start, { nodes: [node], resources: false })].flatMap(outagesIn)];
 }
 
 /** The cluster with each resource banned where it failed the drill, as it would be after a failed start. */

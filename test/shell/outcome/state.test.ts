@@ -101,10 +101,31 @@ for (const lines of [
       t.match(await cluster.run(`crm -F --follow ${line}`), { status: 0, output: /went as planned/ }, line);
   });
 
-t.test('an expired date does not excuse the rest of a rule', async (t) => {
+for (const rule of ['not_defined pingdd or date lt 2000-01-01', 'date gt 2000-01-01'])
+  t.test(`the rule ${rule} never ends`, async (t) => {
+    const { cluster } = await site(t);
+    t.match(await cluster.run(`crm --follow configure location net db rule -inf: ${rule}`), { status: 3 });
+  });
+
+t.test('a trial of a new resource that fits nowhere is refused', async (t) => {
+  const { load } = await site(t);
+  t.match(await load('--rollback-on-failure', `primitive big ${DUMMY} utilization memory=60`), {
+    status: 1,
+    output: /would leave big down.*insufficient capacity/s,
+  });
+});
+
+t.test('a move to a node in standby names the standby', async (t) => {
   const { cluster } = await site(t);
-  const line = 'configure location net db rule -inf: not_defined pingdd or date lt 2000-01-01';
-  t.match(await cluster.run(`crm --follow ${line}`), { status: 3 });
+  await cluster.run('crm -w node standby n2');
+  for (const option of ['-w', '--follow'])
+    t.match((await cluster.run(`crm ${option} resource move db n2`)).output, /db cannot run on n2: in standby/);
+});
+
+t.test('a service needs a group whose last member is stopped', async (t) => {
+  const { cluster } = await site(t);
+  for (const line of ['configure order web-first web pinned', 'resource stop app']) await cluster.run(`crm -w ${line}`);
+  t.match((await cluster.run('crm get services pinned')).output, /^pinned\tdown\t.*needs:web/);
 });
 
 t.test('a node in maintenance mode does not excuse a rule against every primary', async (t) => {
