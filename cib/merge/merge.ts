@@ -12,7 +12,7 @@ import { checkContainers, checkReferences } from './integrity.js';
 import { propagateRenames } from './mentions.js';
 import { decideOverlaps } from './overlaps.js';
 import type { Rename, Renames } from './recorded.js';
-import { withCommonSchema } from './schemas.js';
+import { upgradedRenames, withCommonSchema } from './schemas.js';
 
 export interface Merged {
   /** The merged configuration with an empty status. For each conflict, it has the winning side's change. */
@@ -48,12 +48,11 @@ const CHECKS = [
  * version and last writer are theirs, and none of the trees is changed.
  */
 export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): Merged {
-  const { resolve, purpose = 'merge', recorded, finish } = options;
-  const alignment = new Alignment(
-    withCommonSchema(eachVersion((version) => configurationOf(cibs[version]))),
-    recorded,
-    purpose === 'rollback',
-  );
+  const { resolve, purpose = 'merge', finish } = options;
+  const given = eachVersion((version) => configurationOf(cibs[version]));
+  const common = withCommonSchema(given);
+  const recorded = common === given ? options.recorded : upgradedRenames(options.recorded ?? {}, common);
+  const alignment = new Alignment(common, recorded, purpose === 'rollback');
   const decisions = new Decisions(alignment, resolve, purpose);
   decideOverlaps(decisions, BOOKKEEPING);
   const undisputed = decisions.conflicts.length === 0 ? decisions.revision : -1;

@@ -79,7 +79,16 @@ function ban(node: string): Element {
 }
 
 const rulesOf = (location: Element): Element[] => [...location.elements('rule')];
-const partId = (location: Element, position: number): string => `${ID_PREFIX}${location.id ?? ''}-${position}`;
+const partId = ({ id }: { readonly id: string | undefined }, position: number): string =>
+  `${ID_PREFIX}${id ?? ''}-${position}`;
+
+/** The ids of the constraints that have replaced a location; empty if it was not split. */
+export function partsOfLocation(constraints: Element, id: string): string[] {
+  const parts: string[] = [];
+  while (constraints.child('rsc_location', partId({ id }, parts.length + 1)))
+    parts.push(partId({ id }, parts.length + 1));
+  return parts;
+}
 
 /** One constraint for each rule, each with all of the resource sets and lifetimes. */
 function split(location: Element, rewriter: Rewriter, provenance: Provenance): Element[] {

@@ -182,3 +182,15 @@ t.test("one side's upgrade of the schema is no edit", async (t) => {
     );
   }
 });
+
+t.test('a recorded rename applies to the parts of a location that an upgrade splits', async (t) => {
+  const directory = t.testdir();
+  const base = await edited(directory, 'location l a rule 100: rack eq 1 rule -inf: site eq 2');
+  const renamed = await edited(directory, 'location l b rule -inf: rack eq 1 rule -inf: site eq 2; rename l m', base);
+  const changed = base.clone();
+  [...changed.walk()].find((element) => element.get('attribute') === 'site')?.set('value', '3');
+  const theirs = await edited(directory, 'upgrade force', changed);
+  const recorded = { mine: [['l', 'm']] } as const;
+  const { cib } = mergeThreeWay({ base, mine: renamed, theirs }, { resolve: () => 'theirs', recorded });
+  t.same((await shown(directory, cib)).match(/(?:rack|site) eq \d/g), ['rack eq 1', 'site eq 3']);
+});
