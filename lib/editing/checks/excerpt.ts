@@ -45,8 +45,11 @@ export function excerptOf({ base, cib, renames }: Edits): Edits | undefined {
   const mayCloseCycle = [...kept].some(isOrder) && (later.some(isOrder) || shapeOf(earlier) !== shapeOf(later));
   if (mayCloseCycle) for (const order of entries.filter(isOrder)) kept.add(order);
   addTargets(kept, entries, [...earlier, ...others]);
-  const unchanged = entries.filter((entry) => kept.has(entry) && !later.includes(entry));
-  return { base: copyWith(base, [...unchanged, ...earlier]), cib: copyWith(cib, [...unchanged, ...later]), renames };
+  // Each version keeps its order, which decides the problem that is reported first.
+  const keptIds = new Set([...kept].map(({ id }) => id));
+  const before = entriesOf(base).filter((entry) => keptIds.has(entry.id) || earlier.includes(entry));
+  const after = entries.filter((entry) => kept.has(entry));
+  return { base: copyWith(base, before), cib: copyWith(cib, after), renames };
 }
 
 /**

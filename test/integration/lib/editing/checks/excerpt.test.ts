@@ -105,6 +105,18 @@ t.test('the excerpt hides no finding', async (t) => {
   t.ok(counts.clear > counts.inconclusive / 5, JSON.stringify(counts));
 });
 
+t.test('a deletion reveals the next problem of a constraint', async (t) => {
+  const clone = (id: string): string => `<clone id="${id}s"><primitive id="${id}" template="t"/></clone>`;
+  const resources = `<template id="t" class="lsb" type="x"/>${clone('a')}${clone('b')}${primitive('c')}`;
+  const base = parseXml(cibWith({ resources, constraints: order('o', 't', 'c') }));
+  const edits = { base, cib: base.clone() };
+  edits.cib.child('configuration')?.child('resources')?.child('clone', 'as')?.remove();
+  const client = documentClient(base.clone(), NOW.getTime());
+  const settings = { ...defaultChecks({}), agents };
+  t.match((await verifyChangeInFull(edits, client, settings, NOW)).findings, [{ word: 'b' }]);
+  t.notOk(await isClearByExcerpt(edits, client, settings, NOW));
+});
+
 t.test('a stop reads only the neighbours of its resource, and no agent', async (t) => {
   const ids = Array.from({ length: 50 }, (_, at) => `r${at}`);
   const constraints = ids
