@@ -12,7 +12,7 @@ import { savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
 import { baseline, type Prediction } from './engine/predict.js';
-import { relatedIds, restrictedTo } from './engine/related.js';
+import { mayDependOnTies, relatedIds, restrictedTo } from './engine/related.js';
 import { infrastructureOf } from './infrastructure.js';
 import { votesOf } from './start.js';
 
@@ -43,7 +43,8 @@ export function addedExposures(
 ): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.
   if (after.options.maintenanceMode) return [];
-  const ids = after.options.placementStrategy === 'default' ? relatedIds(base, cib) : undefined;
+  const isSeparable = after.options.placementStrategy === 'default' && ![base, cib].some(mayDependOnTies);
+  const ids = isSeparable ? relatedIds(base, cib) : undefined;
   const auditNodeLoss = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] => [
     ...audit(startOf(cluster, votes, ids), { nodes, resources: false }),
   ];

@@ -1,6 +1,7 @@
 /** Finds the part of a configuration that a change or a failure can affect, so that only this part is simulated. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { PredictedCib } from '../../../cib/cluster/model/tense.js';
+import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 
 const SECTIONS: ReadonlySet<string> = new Set(['resources', 'constraints', 'tags']);
@@ -23,6 +24,27 @@ const affectsAll = (element: Element): boolean =>
       ['remote', 'ping', 'attribute'].includes(element.get('type') ?? '') ||
       /^(?:master|fail-count|last-failure)-/.test(element.get('attribute') ?? element.get('score-attribute') ?? '') ||
       element.has('rsc-pattern');
+
+/** Whether it lets one resource's node decide if another resource can run or be promoted. */
+function makesPlacementDecisive(element: Element): boolean {
+  switch (element.name) {
+    case 'rsc_colocation':
+      return (
+        element.has('influence') || element.some((part) => parseScore(part.get('score') ?? '0') === -INFINITY_SCORE)
+      );
+    case 'nvpair':
+      return ['clone-max', 'clone-node-max', 'critical'].includes(element.get('name') ?? '');
+    default:
+      return element.name === 'bundle' || element.get('type') === 'attribute';
+  }
+}
+
+/**
+ * Whether an outage can depend on the choice between nodes of equal score. The scheduler takes the node with the fewest
+ * resources, so every resource has a part in that choice.
+ */
+export const mayDependOnTies = (cib: Element): boolean =>
+  sectionsOf(cib).some((section) => section.some(makesPlacementDecisive));
 
 function collectIds(element: Element, found: string[] = []): string[] {
   const { flat } = element;

@@ -16,7 +16,10 @@ const outagesOf = (cib: Element): string[] =>
     [...down, ...unpromoted].map((service) => `${failure.node} ${service}`),
   );
 
-for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(3); seed++) {
+/** In this layout, a colocation of other resources sends a clone's only instance to a node that cannot promote it. */
+const TIE_SEED = 27010637;
+
+for (const seed of new Set([...Array.from({ length: seedsOr(3) }, (_, at) => FIRST_SEED + at), TIE_SEED])) {
   t.test(`SEED=${seed}`, async (t) => {
     const statements = drawLayout(new Random(seed)).statements.join('\n').replace('=utilization', '=default');
     const wanted = parseXml((await clusterOf(t.testdir(), statements, { nodes: 0 })).saved());
