@@ -5,7 +5,8 @@
 
 import { parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
-import { ignoreCode } from '../../../cib/result/error.js';
+import { CibError, ignoreCode } from '../../../cib/result/error.js';
+import { parseInterval } from '../../../cib/time/interval.js';
 import type { Attributes } from '../../clients/attributes/attributes.js';
 import { connectAttributes } from '../../clients/attributes/live.js';
 import type { AgentReference } from '../../clients/executor/executor.js';
@@ -14,12 +15,15 @@ import { systemClock } from '../../os/time/clock.js';
 import type { StandInRun } from './resource.js';
 
 const DEFAULT_SCORES = { started: 5, promoted: 10 };
+const DEFAULT_DAMPENING = '5s';
 
 interface Change {
   readonly name: string;
   readonly value: string | undefined;
   /** A current score of at least this much is kept. */
   readonly unlessAtLeast?: number;
+  /** In milliseconds. It keeps a quick restart from interrupting the resources that need the attribute. */
+  readonly dampening?: number;
 }
 
 /**
@@ -45,7 +49,17 @@ function agentAttribute({ store, node, agent, resource, action, parameters }: St
     return { name, value };
   }
   const score = (parameters['host_list']?.match(/\S+/g)?.length ?? 1) * (Number(parameters['multiplier']) || 1);
-  return { name, value: isUp ? (store.conditions.attributes[node]?.[name] ?? String(score)) : undefined };
+  const value = isUp ? (store.conditions.attributes[node]?.[name] ?? String(score)) : undefined;
+  return { name, value, dampening: dampeningOf(parameters['dampen']) };
+}
+
+function dampeningOf(given: string | undefined): number {
+  try {
+    return parseInterval(given || DEFAULT_DAMPENING);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return 0;
+  }
 }
 
 function promotionScore({ store, resource, action, parameters }: StandInRun): Change | undefined {
@@ -64,16 +78,17 @@ async function currentScore(client: Attributes, name: string, node: string): Pro
 
 /** Updates the node attributes after a successful action. */
 export async function publishAttributes(run: StandInRun): Promise<void> {
-  const changes = [agentAttribute(run), promotionScore(run)].filter((change) => change !== undefined);
-  if (changes.length === 0) return;
+  const updates = [agentAttribute(run), promotionScore(run)].filter((change) => change !== undefined);
+  if (updates.length === 0) return;
   const { store, parameters } = run;
   const host = parameters['CRM_meta_container_attribute_target'] === 'host' ? store.hostOf(run.node) : undefined;
   const node = host ?? run.node;
   await withClient(connectAttributes({ METRONOME_DIR: store.nodeDirectory(run.node) }, 'stand-in'), async (client) => {
-    for (const { name, value, unlessAtLeast } of changes) {
+    for (const { name, value, unlessAtLeast, dampening } of updates) {
       if (unlessAtLeast !== undefined && (await currentScore(client, name, node)) >= unlessAtLeast) continue;
-      await client.update([{ name, value, node, remote: !store.members.includes(node) }], 'local');
-      store.record({ kind: 'attribute', node, name, value }, systemClock.now());
+      const changes = dampening === undefined ? 'value' : 'both';
+      await client.update([{ name, value, node, remote: !store.members.includes(node), dampening, changes }], 'local');
+      store.record({ kind: 'attribute', node, name, value, dampening }, systemClock.now());
     }
   });
 }

@@ -70,7 +70,12 @@ export type StandInRecord = { readonly node: string } & (
       readonly role: InstanceRole;
     }
   | { readonly kind: 'copied' | 'crashed'; readonly resource: string; readonly role: InstanceRole }
-  | { readonly kind: 'attribute'; readonly name: string; readonly value?: string | undefined }
+  | {
+      readonly kind: 'attribute';
+      readonly name: string;
+      readonly value?: string | undefined;
+      readonly dampening?: number | undefined;
+    }
   | { readonly kind: 'fence'; readonly resource: string; readonly target: string; readonly exit: number }
   | { readonly kind: 'power-off' }
   | { readonly kind: 'alert'; readonly id: string }

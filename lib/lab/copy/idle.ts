@@ -32,6 +32,8 @@ const QUIET_ROUNDS = 4;
 const PROGRESS_TIMEOUT_MS = 180_000;
 const MAX_REPEATS = 50;
 
+const isDampened = (record: StandInRecord): boolean => record.kind === 'attribute' && Boolean(record.dampening);
+
 const busy = (reason: string): CibError => new CibError('EBUSY', reason);
 
 /**
@@ -127,6 +129,8 @@ async function observe(lab: Lab, store: CopyStore, accepts: (state: string) => b
     const [dc, ...others] = controllers.filter(({ state }) => state !== 'S_NOT_DC');
     if (!dc || others.length > 0 || !accepts(dc.state))
       throw busy(controllers.map(({ node, state }) => `${node} is in ${state}`).join(', '));
+    // A dampened change is still to come, and there is no need to wait for it.
+    if (store.records.some(isDampened)) await withDaemon(lab, dc.node, connectAttributes, (client) => client.refresh());
     partitions.push({ dc: dc.node, members, isQuorate: dc.isQuorate, version: await flush(lab, dc.node, members) });
   }
   return partitions.sort((a, b) => Number(b.isQuorate) - Number(a.isQuorate) || b.members.length - a.members.length);
