@@ -38,6 +38,7 @@ if (inNamespace(['corosync', 'pacemakerd', 'pgrep', 'apt-get'], debianRemoted)) 
     }
   };
   await Promise.all(Array.from({ length: DAYS_AT_ONCE }, work));
-  t.comment(JSON.stringify(totals));
+  const days = Object.values(totals).reduce((sum, count) => sum + count);
+  t.comment(`${totals.agrees} of ${days} days agree to the end; ${totals.documented} end at a documented difference`);
   t.ok(totals.agrees + totals.documented > 0, 'days were compared');
 }

@@ -11,6 +11,7 @@ import type { Credentials } from '../../../../lib/os/net/credentials.js';
 import type { SocketConnection } from '../../../../lib/os/net/socket-listener.js';
 import type { Clock } from '../../../../lib/os/time/clock.js';
 import { begin, documentOf, freshDisk, type Life, randomFrom } from '../../../daemon/cib/simulation.js';
+import { eventually } from '../../../harness/eventually.js';
 import { scaled } from '../../../harness/scale.js';
 import { FIRST_SEED } from '../../../simulator/seeds.js';
 
@@ -245,8 +246,10 @@ t.test('mutated input neither crashes nor hangs', async (t) => {
     wire.receive(request(i, `${random() < 0.05 ? mutate(header, random) : header}\n${text}`));
     if (i % 50 === 0) await settle(daemon);
   }
-  await settle(daemon);
-  const answers = wire.sent.filter(({ kind }) => kind === FRAME.done || kind === FRAME.failed);
+  const answered = () => wire.sent.filter(({ kind }) => kind === FRAME.done || kind === FRAME.failed);
+  // The scheduler does not know of a request that waits for a module to load.
+  await eventually('each is answered', () => settle(daemon).then(() => answered().length >= count));
+  const answers = answered();
   t.equal(new Set(answers.map(({ id }) => id)).size, count, 'each was answered');
   const done = answers.filter(({ kind }) => kind === FRAME.done).length;
   t.ok(done > count / 50 && done < count, `${done} were accepted`);
