@@ -1,3 +1,4 @@
+import { BOOTSTRAP_SET_ID } from '../options/read.js';
 import { LATEST_SCHEMA } from '../schema/versions.js';
 import { Element } from '../xml/element.js';
 
@@ -18,6 +19,23 @@ export function emptyCib(schema: string = LATEST_SCHEMA, epoch = 0): Element {
     },
     [new Element('configuration', {}, sections), new Element('status')],
   );
+}
+
+/** The options that crm and pcs give a new cluster. They are not defaults, because an upgrade must not change those. */
+export const NEW_CLUSTER_OPTIONS = { 'fencing-loop-limit': '2' } as const;
+
+/** The CIB that a node of a new cluster starts with. Like an empty one, it yields to any other. */
+export function newClusterCib(): Element {
+  const id = BOOTSTRAP_SET_ID;
+  const pairs = Object.entries(NEW_CLUSTER_OPTIONS).map(
+    ([name, value]) => new Element('nvpair', { id: `${id}-${name}`, name, value }),
+  );
+  const cib = emptyCib();
+  cib
+    .child('configuration')
+    ?.child('crm_config')
+    ?.append(new Element('cluster_property_set', { id }, pairs));
+  return cib;
 }
 
 export const hasResources = (cib: Element): boolean =>

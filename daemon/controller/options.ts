@@ -24,7 +24,7 @@ export interface ControllerSetup {
   readonly featureSet?: string;
   /** The previous controller on this node failed, so unknown resources may be running. */
   readonly isRespawned?: boolean | undefined;
-  /** The node has started at boot, or because quorum needed it: no operator has asked for that. */
+  /** No command has released the node from `fencing-loop-limit`. */
   readonly isAutomaticStart?: boolean | undefined;
   /** An earlier controller learned that this node was fenced during the current boot. */
   readonly isFenced?: boolean | undefined;

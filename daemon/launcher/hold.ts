@@ -1,7 +1,10 @@
-/** What `fencing-loop-limit` needs from systemd: who has started the node, its stop, and its start for quorum. */
+/** What `fencing-loop-limit` needs from systemd: whether a command has released the node, its stop, and its next start. */
 import { execFile } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { RELEASE_MARK } from '../../lib/clients/node/release.js';
+import type { Section } from '../../lib/corosync/document.js';
 import { HOLD, unitsToStart } from '../../lib/corosync/stack.js';
 import { readConfiguration } from '../../lib/hosts/corosync/file.js';
 import { awaitQuorumCall } from '../../lib/hosts/corosync/quorum-call.js';
@@ -9,33 +12,37 @@ import { HELD_HERE } from '../../lib/hosts/held.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { isLab } from '../../lib/os/lab.js';
 import type { Log } from '../../lib/os/logging/log.js';
+import { shellLine } from '../../lib/os/processes/shell-line.js';
 import { commandFor } from '../../lib/os/processes/subdaemon.js';
 import { writeAll } from '../../lib/os/stdio.js';
 
-/** Absent until the first start in a boot. It holds `CALLED` from a call until the start that follows. */
-const START_MARK = '/run/metronome-started';
-const CALLED = 'called';
 const SYSTEMD_TIMEOUT_MS = 30_000;
+/** The commands of 0.7.0 leave no mark. They wait for the start of Corosync, and request ours within this time. */
+const UNMARKED_RELEASE_MS = 15_000;
+const AFTER_HOLD = 'ended';
+const DETACHED = ['systemd-run', '--no-block', '--collect'] as const;
 
 async function run(program: string, ...args: string[]): Promise<string> {
   return (await promisify(execFile)(program, args, { timeout: SYSTEMD_TIMEOUT_MS })).stdout;
 }
 
-/** A target is reached only after the units that it wants have begun to start. */
-async function isPartOfBoot(): Promise<boolean> {
-  const timeOf = async (unit: string, property: string): Promise<number> =>
-    Number(await run('systemctl', 'show', '--value', `--property=${property}TimestampMonotonic`, unit));
-  const bootedAt = await timeOf('multi-user.target', 'ActiveEnter');
-  return bootedAt === 0 || bootedAt >= (await timeOf('pacemaker.service', 'InactiveExit'));
-}
+const propertyOf = async (unit: string, name: string): Promise<string> =>
+  (await run('systemctl', 'show', '--value', `--property=${name}`, unit)).trim();
 
-/** Whether systemd has started the launcher at boot, or after a call. In any doubt it was an operator. */
+/** When the unit last became active, in milliseconds since the boot; 0 if it never did. */
+const startOf = async (unit: string): Promise<number> =>
+  Number(await propertyOf(unit, 'ActiveEnterTimestampMonotonic')) / 1000;
+
+/** Whether systemd has started the launcher, and no command has released the node. Without systemd nothing is held. */
 export async function isAutomaticStart(env: Environment): Promise<boolean> {
   if (env['INVOCATION_ID'] === undefined || isLab(env)) return false;
   try {
-    const mark = existsSync(START_MARK) ? readFileSync(START_MARK, 'utf8') : undefined;
-    writeFileSync(START_MARK, '');
-    return mark === undefined ? await isPartOfBoot() : mark === CALLED;
+    if (existsSync(RELEASE_MARK)) {
+      rmSync(RELEASE_MARK);
+      return false;
+    }
+    const delay = (await startOf('metronome-start.target')) - (await startOf('corosync.service'));
+    return env['TRIGGER_UNIT'] !== undefined || delay <= 0 || delay >= UNMARKED_RELEASE_MS;
   } catch {
     return false;
   }
@@ -43,16 +50,22 @@ export async function isAutomaticStart(env: Environment): Promise<boolean> {
 
 /** Starts the unit that waits for a call. Its conflict stops Corosync and sbd now, and itself at their next start. */
 export async function beginHold(log: Log): Promise<boolean> {
-  const properties = ['Conflicts=corosync.service', 'After=corosync.service', 'Restart=on-failure', 'RestartSec=10s'];
+  const command = commandFor(HOLD);
+  const sequel = [...DETACHED, '--property=After=corosync.service', '--property=PartOf=corosync.service'];
+  const properties = [
+    'Conflicts=corosync.service',
+    'After=corosync.service',
+    'Restart=on-failure',
+    'RestartSec=10s',
+    `ExecStopPost=-${sequel.join(' ')} ${shellLine([...command, AFTER_HOLD])}`,
+  ];
   try {
     await run(
-      'systemd-run',
+      ...DETACHED,
       `--unit=${HOLD}`,
       '--description=Cluster node held by fencing-loop-limit',
-      '--no-block',
-      '--collect',
       ...properties.map((property) => `--property=${property}`),
-      ...commandFor(HOLD),
+      ...command,
     );
     return true;
   } catch (error) {
@@ -62,17 +75,38 @@ export async function beginHold(log: Log): Promise<boolean> {
 }
 
 /**
- * The program of that unit.
+ * The start of Corosync ends the hold's unit with all its processes, so another unit makes the requests. The first one
+ * is for the cluster, so that it cannot look like a release.
+ */
+async function startCluster(root: Section, reason: string): Promise<void> {
+  writeAll(2, `Starting the cluster, because ${reason}\n`);
+  await run(...DETACHED, 'systemctl', 'start', ...unitsToStart(root).toReversed());
+}
+
+async function runsCorosyncAlone(): Promise<boolean> {
+  if ((await propertyOf('corosync.service', 'ActiveState')) !== 'active') return false;
+  return (await startOf('pacemaker.service')) < (await startOf('corosync.service'));
+}
+
+/** An upgrade of its package starts only Corosync. The node would then vote, but neither join nor be called. */
+async function completeStart(root: Section): Promise<void> {
+  if (!(await runsCorosyncAlone())) return;
+  await sleep(UNMARKED_RELEASE_MS);
+  if (await runsCorosyncAlone()) await startCluster(root, 'Corosync was started on a held node');
+}
+
+/**
+ * The program of the hold's unit, and of the unit that follows it.
  * @returns the exit status
  */
-export async function runHold(): Promise<number> {
+export async function runHold([phase]: readonly string[]): Promise<number> {
   try {
     const root = readConfiguration(process.env);
-    writeAll(2, `${HELD_HERE}\n`);
-    writeAll(2, `Starting the cluster, because ${await awaitQuorumCall(root)} has no quorum\n`);
-    writeFileSync(START_MARK, CALLED);
-    // The start of Corosync ends this unit with all its processes, so another unit must start the rest.
-    await run('systemd-run', '--no-block', '--collect', 'systemctl', 'start', ...unitsToStart(root));
+    if (phase === AFTER_HOLD) await completeStart(root);
+    else {
+      writeAll(2, `${HELD_HERE}\n`);
+      await startCluster(root, `${await awaitQuorumCall(root)} has no quorum`);
+    }
     return 0;
   } catch (error) {
     writeAll(2, `${HOLD}: ${(error as Error).message}\n`);

@@ -113,6 +113,7 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
     checks.push(serviceFinding(node, service, active));
     // An enabled pacemaker unit also starts Corosync.
     if (service === 'corosync' || enabled === 'enabled' || active === 'unknown') continue;
+    if ((await services.state(host, 'pacemaker.timer')).enabled === 'enabled') continue;
     if (fix) await services.enable(host, service);
     checks.push(bootFinding(node, fix));
   }

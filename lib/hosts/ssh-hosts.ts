@@ -5,6 +5,7 @@ import { CIB_DIRECTORY, CIB_FILE } from '../../cib/store/disk.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { NODE_PATHS, type NodeAccess } from '../clients/node/access.js';
 import { handleCertificate } from '../clients/node/certificates.js';
+import { releaseNode } from '../clients/node/release.js';
 import { installSharedFiles } from '../clients/node/shared-files.js';
 import { wipe } from '../clients/node/wipe.js';
 import { skipStartDelay } from '../clients/sbd/node.js';
@@ -70,6 +71,7 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
       const root = parseLeniently(await read(node));
       for (const directory of logDirectories(root)) await run(node, ['mkdir', '-p', directory]);
       await skipStartDelay(accessFor(node));
+      await releaseNode(accessFor(node));
       // Without systemd, starting a daemon twice fails.
       for (const unit of unitsToStart(root))
         if (!(await isActive(services, node, unit))) await services.start(node, unit);

@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { releaseNode } from '../clients/node/release.js';
 import { wipe } from '../clients/node/wipe.js';
 import { skipStartDelay } from '../clients/sbd/node.js';
 import { logDirectories, parseLeniently, type Section } from '../corosync/document.js';
@@ -37,6 +38,7 @@ export async function startCluster(host: PcsdHost): Promise<ProgramResult> {
   }
   for (const directory of logDirectories(configurationOf(host))) await host.run('mkdir', ['-p', directory]);
   await skipStartDelay(accessTo(host));
+  await releaseNode(accessTo(host));
   const done = await controlAll(host, unitsToStart(configurationOf(host)), 'start');
   return done.status === 0 ? { status: 0, output: 'Starting Cluster...\n' } : done;
 }

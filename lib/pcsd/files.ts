@@ -1,3 +1,6 @@
+import { newClusterCib } from '../../cib/document/empty.js';
+import { CIB_FILE } from '../../cib/store/disk.js';
+import { serialize } from '../../cib/xml/serialize.js';
 import { parseDocument } from '../corosync/document.js';
 import { PATHS, type PcsdHost } from './host.js';
 
@@ -43,6 +46,8 @@ export interface FileRequest {
   readonly data?: unknown;
   readonly name?: unknown;
   readonly rewrite_existing?: unknown;
+  /** With corosync.conf: the host gets the CIB of a new cluster too. Upstream's pcsd ignores this. */
+  readonly new_cluster?: unknown;
 }
 
 /** The result for one item of a request. */
@@ -79,7 +84,7 @@ export function stageFiles(host: PcsdHost, files: Items<FileRequest>): Map<strin
     checked.map(([id, found, rewrite]) => {
       const before = host.read(found.destination);
       if (before && !rewrite && !before.equals(found.content)) return [id, result('conflict')];
-      return [id, put(host, { ...found, destination: stagingPath(found.destination) }, true)];
+      return [id, put(host, { ...found, destination: stagingPath(found.destination), isNewCluster: false }, true)];
     }),
   );
 }
@@ -102,9 +107,10 @@ export function finishStaging(host: PcsdHost, files: Items<FileRequest>, install
 interface Target extends ManagedFile {
   readonly destination: string;
   readonly content: Buffer;
+  readonly isNewCluster: boolean;
 }
 
-function target(id: string, { type, data, name }: FileRequest): Target {
+function target(id: string, { type, data, name, new_cluster }: FileRequest): Target {
   const invalid = (problem: string): BadRequest => new BadRequest(`file (key: ${id}): ${problem}`);
   const managed = typeof type === 'string' && Object.hasOwn(WRITABLE, type) ? WRITABLE[type] : undefined;
   if (!managed) throw invalid(`unsupported 'type' ('${type}') supported are ${Object.keys(WRITABLE).join(', ')}`);
@@ -115,14 +121,21 @@ function target(id: string, { type, data, name }: FileRequest): Target {
   const content = Buffer.from(data, managed.isText ? 'utf8' : 'base64');
   // An invalid corosync.conf would prevent this node from restarting.
   if (type === 'corosync_conf') parseDocument(data);
-  return { ...managed, destination: managed.path(String(name)), content };
+  const isNewCluster = type === 'corosync_conf' && new_cluster === true;
+  return { ...managed, destination: managed.path(String(name)), content, isNewCluster };
 }
 
-function put(host: PcsdHost, { destination, content, mode, owner }: Target, rewrite: boolean): ItemResult {
+function put(
+  host: PcsdHost,
+  { destination, content, mode, owner, isNewCluster }: Target,
+  rewrite: boolean,
+): ItemResult {
   try {
     const before = host.read(destination);
     if (before && !rewrite) return result(before.equals(content) ? 'same_content' : 'conflict');
     host.write(destination, content, mode, owner);
+    if (isNewCluster && !host.list(PATHS.state).includes(CIB_FILE))
+      host.write(`${PATHS.state}/${CIB_FILE}`, serialize(newClusterCib()), 0o600, 'hacluster');
     return result(before ? 'rewritten' : 'written');
   } catch (error) {
     return result('unexpected', (error as Error).message);

@@ -1,7 +1,11 @@
 /** `fencing-loop-limit` on hosts with systemd and Corosync, whose fenced nodes boot again. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import t from 'tap';
-import { formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
+import { buildPackage, formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { debianRepository } from '../harness/debian/image.js';
+import { hasReleasedCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
 import { runStages } from '../harness/debian/scenario.js';
 
 const PACKAGES = ['sbd', 'pacemaker-common'];
@@ -12,13 +16,45 @@ const SBD_SETTINGS =
 const BOOT_ID = '/proc/sys/kernel/random/boot_id';
 const UNITS = 'systemctl is-active corosync pacemaker metronome-hold | xargs';
 const HELD = /^inactive inactive active$/m;
+const UNMARKED_RELEASE_SECONDS = 15;
+const TIMER = '[Timer]\nOnBootSec=5s\nAccuracySec=1s\n[Install]\nWantedBy=timers.target\n';
+const DECISIONS = "journalctl -q -b -u pacemaker | grep -c 'Staying out .* To join, run: crm cluster start'";
 const WHY = /held out of the cluster by fencing-loop-limit after 2 fencings, the last at .*site failed there/;
 
-const untilHeld = (hosts: DebianHosts): Promise<string> => hosts.until('node3', UNITS, HELD);
+/** Corosync can hang in retransmissions if a node returns before a peer has noticed that its link was down. */
+async function untilHeld(hosts: DebianHosts): Promise<void> {
+  await hosts.until('node3', UNITS, HELD);
+  for (const peer of ['node1', 'node2']) await hosts.until(peer, 'corosync-cfgtool -s', /3:\s+disconnected/);
+}
+
 const untilServing = (hosts: DebianHosts, node: string): Promise<string> =>
   hosts.until(node, 'crm_mon -1r', /partition with quorum.*site\s[^\n]*Started node/s);
 
-if (withDebianHosts(PACKAGES))
+/** Runs a script on the held node, which must start the cluster and stay out again. */
+async function decidesAgain(hosts: DebianHosts, script: string): Promise<void> {
+  const before = Number(await hosts.run('node3', DECISIONS));
+  await hosts.run('node3', script);
+  await hosts.until('node3', `test $(${DECISIONS}) -gt ${before}`);
+  await untilHeld(hosts);
+  await hosts.until('node1', 'crm status', WHY);
+}
+
+/** Breaks the service on the node that runs it, and repairs it once the node is held. */
+async function holdAgain(hosts: DebianHosts): Promise<void> {
+  await hosts.until('node1', 'crm_mon -1', /site\s.*Started node3/);
+  await hosts.run('node3', 'touch broken; sync');
+  await untilHeld(hosts);
+  await hosts.run('node3', 'rm broken; sync');
+}
+
+const hasPrevious = hasReleasedCommit(PREVIOUS_COMMIT);
+
+function prepare(): void {
+  debianRepository(['corosync']);
+  if (hasPrevious) previousBuild();
+}
+
+if (withDebianHosts(PACKAGES, prepare))
   t.test('a node that boots into the same failure', { timeout: 0 }, (t) =>
     runStages(
       t,
@@ -54,6 +90,30 @@ if (withDebianHosts(PACKAGES))
           t.equal(hosts.fenced.length, 2);
         },
 
+        'stays out when Corosync is reconfigured or upgraded': async (t, hosts) => {
+          const repository = debianRepository(['corosync']);
+          const [deb = ''] = readdirSync(repository).filter((name) => name.endsWith('.deb'));
+          await hosts.upload('node3', join(repository, deb), '/root/corosync.deb');
+          await decidesAgain(hosts, 'dpkg-reconfigure corosync');
+          await decidesAgain(hosts, 'dpkg -i corosync.deb');
+          t.equal(hosts.fenced.length, 2);
+        },
+
+        'stays out after systemctl start': async (t, hosts) => {
+          await decidesAgain(hosts, 'systemctl start pacemaker');
+          t.equal(hosts.fenced.length, 2);
+        },
+
+        'stays out when a timer starts it': async (t, hosts) => {
+          await hosts.write('node3', '/etc/systemd/system/pacemaker.timer', TIMER);
+          await hosts.run('node3', 'crm cluster disable; systemctl enable pacemaker.timer');
+          await hosts.reboot('node3');
+          await untilHeld(hosts);
+          t.equal(hosts.fenced.length, 2);
+          t.notMatch((await hosts.attempt('node1', 'crm cluster health')).output, /enabled at boot/);
+          await hosts.run('node3', 'systemctl disable --now pacemaker.timer; crm cluster enable; sync');
+        },
+
         'returns when quorum needs it': async (t, hosts) => {
           await hosts.run('node3', 'rm broken');
           hosts.bootsAfterFencing = false;
@@ -78,6 +138,27 @@ if (withDebianHosts(PACKAGES))
           await hosts.run('node1', 'crm cluster start node3');
           await waitForNodes(hosts);
           t.match(await hosts.run('node3', UNITS), /^active active inactive$/m);
+        },
+
+        'is released by pcs, even if Corosync has run for a while': async (t, hosts) => {
+          await holdAgain(hosts);
+          await hosts.run('node3', 'systemctl stop metronome-hold; systemctl start corosync');
+          await hosts.until('node3', `test $(ps -o etimes= -C corosync) -gt ${UNMARKED_RELEASE_SECONDS}`);
+          await hosts.run('node3', 'pcs cluster start');
+          await waitForNodes(hosts);
+          t.match(await hosts.run('node3', UNITS), /^active active inactive$/m);
+        },
+
+        'is released by the previous release': async (t, hosts) => {
+          if (!hasPrevious) return void t.pass('released', { skip: `needs commit ${PREVIOUS_COMMIT}` });
+          await hosts.upload('node1', buildPackage('deb', previousBuild()), '/root/previous.deb');
+          await hosts.run('node1', 'dpkg-deb -x previous.deb previous');
+          for (const verb of ['start', 'restart']) {
+            await holdAgain(hosts);
+            await hosts.run('node1', `previous/usr/lib/metronome/metronome crm cluster ${verb} node3`);
+            await waitForNodes(hosts);
+            t.match(await hosts.run('node3', UNITS), /^active active inactive$/m, verb);
+          }
         },
 
         'joins after a clean reboot': async (t, hosts) => {

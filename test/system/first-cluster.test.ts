@@ -136,6 +136,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.run('node1', 'crm cluster stop --all');
     t.notMatch(await followManual(hosts, PAGE, 'Create the cluster with pcs'), 'schema validation');
     await waitForNodes(hosts);
+    t.equal(await hosts.run('node2', 'crm_attribute --query --quiet --name fencing-loop-limit'), '2\n');
     await hosts.run('node2', 'rm /var/lib/pcsd/pcsd.crt; systemctl restart pcsd');
     const login = 'pcs host auth node2 -u hacluster -p CHANGE-ME';
     for (const line of ['pcs cluster enable node2', login])

@@ -42,7 +42,7 @@ export class LoopLimit {
   deadline: number | undefined;
   private hasDecided = false;
 
-  /** @param isAutomaticStart no operator has started this node */
+  /** @param isAutomaticStart no command has released this node */
   constructor(
     private readonly host: LoopLimitHost,
     private readonly isAutomaticStart: boolean,

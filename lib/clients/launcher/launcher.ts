@@ -42,5 +42,5 @@ export async function connectLauncher(env: ClientEnvironment, program: string): 
   };
 }
 
-/** The launcher sets this variable to `true` for its daemons if no operator has started the node. */
+/** The launcher sets this variable to `true` for its daemons unless a command has released the node. */
 export const AUTOMATIC_START = 'METRONOME_AUTOMATIC_START';

@@ -318,7 +318,7 @@ export function daemonsOfNode(runner: ProgramRunner, directory: string): Service
 
 const NO_MANAGER = { status: 1, stdout: '', stderr: 'no service manager found (systemd or /etc/init.d)' };
 
-const unit = (service: string): string => (/\.(service|socket)$/.test(service) ? service : `${service}.service`);
+const unit = (service: string): string => (/\.(service|socket|timer)$/.test(service) ? service : `${service}.service`);
 
 const serviceError = (
   host: ServiceHost,

@@ -1,5 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
+import { NEW_CLUSTER_OPTIONS } from '../../../cib/document/empty.js';
 import { CibError } from '../../../cib/result/error.js';
 import { NODE_PATHS } from '../../clients/node/access.js';
 import { backUp, eraseCib } from '../../clients/node/wipe.js';
@@ -234,7 +235,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
 
 /** The initial configuration. Fencing is disabled until a fence device exists. */
 const INITIAL_CONFIGURATION = [
-  properties({ 'stonith-enabled': 'false', 'fencing-loop-limit': '2' }),
+  properties({ 'stonith-enabled': 'false', ...NEW_CLUSTER_OPTIONS }),
   defaultsOf(OP_DEFAULTS, { timeout: '600', 'record-pending': 'true' }),
   defaultsOf(RSC_DEFAULTS, { 'migration-threshold': '3', 'resource-stickiness': '1' }),
 ];

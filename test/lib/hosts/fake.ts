@@ -16,6 +16,8 @@ export interface FakeNode {
   down: boolean;
   /** Changes whenever Corosync starts, and sbd with it. */
   sbdPid?: number;
+  /** A command has released it from `fencing-loop-limit`. */
+  isReleased?: boolean;
 }
 
 export interface FakeCluster {
@@ -65,7 +67,7 @@ export function fakeCluster(
         !(
           QUERIES.includes(argv[0] ?? '') ||
           /^(show|cat|--query)$/.test(argv[1] ?? '') ||
-          /^(swap-lock|sbd-settings|sbd-watchdog|sbd-multipath|dump)$/.test(argv[3] ?? '')
+          /^(swap-lock|release-node|sbd-settings|sbd-watchdog|sbd-multipath|dump)$/.test(argv[3] ?? '')
         )
       )
         log.push(`${node.name}: ${argv.join(' ')}`);
@@ -123,6 +125,9 @@ function script(argv: readonly string[], node: FakeNode, directory: string): Par
     case 'rm':
       if (!isRecord && !(first === '-rf' && rest.some((path) => NODE_FILE.test(path)))) return undefined;
       for (const path of rest) put(path);
+      return {};
+    case 'release-node':
+      node.isReleased = true;
       return {};
     case 'private-directory':
       node.modes.set(first, 0o700);

@@ -99,7 +99,7 @@ const WITH_OLD_GUARD: Fault = {
     await eventually(`${victim} is fenced again`, () => hosts.fenced.length > 1, RECOVERY_TIMEOUT_MS);
     await hosts.until(survivor, 'crm status', new RegExp(`${victim} is held out of the cluster`));
   },
-  repair: ({ hosts, victim }) => hosts.run(victim, `cp /root/guard ${GUARD}; systemctl start pacemaker`),
+  repair: ({ hosts, victim }) => hosts.run(victim, `cp /root/guard ${GUARD}; crm cluster start`),
 };
 
 /** The primary's monitor finds both standbys disconnected, and then its node dies. */

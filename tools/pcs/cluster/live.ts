@@ -82,7 +82,8 @@ function installSteps(
   const run = async (): Promise<void> => {
     await engine.hosts.installFiles(nodes, files);
     recordSetup(context, text);
-    await sendFiles(context, nodes, { 'corosync.conf': { type: 'corosync_conf', data: text, rewrite_existing: true } });
+    const file = { type: 'corosync_conf', data: text, rewrite_existing: true, new_cluster: true };
+    await sendFiles(context, nodes, { 'corosync.conf': file });
   };
   return [
     wipeStep(engine, unconfigured, reporting(context, { heading, success: 'Successfully destroyed cluster' })),

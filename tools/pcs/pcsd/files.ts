@@ -14,6 +14,7 @@ export interface SentFile {
   readonly data: string;
   readonly name?: string;
   readonly rewrite_existing?: boolean;
+  readonly new_cluster?: boolean;
 }
 
 /** Files, keyed by their label in messages. */

@@ -119,6 +119,22 @@ t.test('one invalid file name rejects the whole request', async (t) => {
   t.equal(host.files.get(PATHS.corosync), conf.data);
 });
 
+t.test('the corosync.conf of a new cluster brings a CIB, but replaces none', async (t) => {
+  const conf = { type: 'corosync_conf', data: 'totem {\n}\n', rewrite_existing: true };
+  const send = (action: string, file: object) => post(action, { data_json: JSON.stringify({ file }) }, 'token=super');
+  const path = `${PATHS.state}/cib.xml`;
+  host.files.delete(path);
+  await send('put_file', conf);
+  await send('stage_files', { ...conf, new_cluster: true });
+  t.notOk(host.files.has(path));
+  await send('take_files', { ...conf, new_cluster: true });
+  t.match(host.files.get(path), / epoch="0".*name="fencing-loop-limit" value="2"/);
+  host.files.set(path, 'kept');
+  await send('put_file', { ...conf, new_cluster: true });
+  t.equal(host.files.get(path), 'kept');
+  host.files.delete(path);
+});
+
 t.test('staged files take effect only when they are installed', async (t) => {
   const before = 'totem {\n}\n';
   const after = 'quorum {\n}\n';

@@ -89,7 +89,7 @@ t.test('an erased configuration is kept in a private copy', async (t) => {
     for (const path of paths) files.set(path, Buffer.from('former'));
     const { ok, said } = await run(line);
     const [, copy = ''] = /a copy is kept there in (\S+)/.exec(said) ?? [];
-    t.same([ok, modes.get(copy), files.has(STORED)], [true, 0o700, false], line);
+    t.same([ok, modes.get(copy), textOn(node(name), STORED) === 'former'], [true, 0o700, false], line);
     for (const path of paths) t.same([textOn(node(name), copy + path), modes.get(copy + path)], ['former', 0o600]);
   }
 });

@@ -14,6 +14,7 @@ t.test('start, stop, enable and disable default to the local node', async (t) =>
     said: 'INFO: Cluster services already started on host\n',
     log: [],
   });
+  t.same([node('host').isReleased, node('gamma').isReleased], [true, undefined]);
   t.equal((await step('cluster start --all')).said.split('\n').length, 4);
   t.ok(node('gamma').services.get('pacemaker')?.active);
   t.same((await step('cluster stop beta')).log, [

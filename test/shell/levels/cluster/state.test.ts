@@ -57,6 +57,9 @@ t.test('health', async (t) => {
   t.match(said, /^WARNING beta: \/ is 95 % full$/m);
   t.match(said, /^WARNING gamma: pacemaker is not enabled at boot$/m);
   t.match(said, /^ERROR {3}cluster: .*corosync\.conf differs between nodes/m);
+  node('gamma').services.set('pacemaker.timer', { active: true, enabled: true });
+  t.notMatch((await step('cluster health')).said, /pacemaker is not enabled/, 'a timer may start it');
+  node('gamma').services.delete('pacemaker.timer');
   t.ok((await step('cluster health --fix')).log.includes('gamma: systemctl enable pacemaker.service'));
   node('beta').down = true;
   t.match((await step('cluster health')).said, /^ERROR {3}beta: cannot be reached/m);
