@@ -201,7 +201,7 @@ export const harmsOnlyPinned = (consequence: Consequence): boolean =>
  * @param start the baseline of that cluster
  */
 export function existingFaults(cluster: PresentCluster, start: Prediction): string[] {
-  const { present, coming } = serviceFaults(cluster, start);
+  const { present, unknown, coming } = serviceFaults(cluster, start);
   const listed = (what: string, services: readonly string[]): string | undefined =>
     services.length > 0 ? `${what}: ${services.join(', ')} (see \`resource why\`)` : undefined;
   return [
@@ -209,6 +209,7 @@ export function existingFaults(cluster: PresentCluster, start: Prediction): stri
     blockageOf(start),
     listed('already down', present.down),
     listed('no promoted instance', present.unpromoted),
+    listed('down, unless they run on an unreachable node', unknown),
     listed('down after the pending actions', coming.down),
     listed('no promoted instance after the pending actions', coming.unpromoted),
   ].filter((text) => text !== undefined);

@@ -15,7 +15,7 @@ import { isInFencedBoot } from '../../cib/document/boots.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../scheduler/dependencies/relations.js';
-import { type Account, accountOf } from '../services/account.js';
+import { type Account, accountOf, nodesOutOfSight } from '../services/account.js';
 import { isSettled } from '../services/states.js';
 import { hasNeverRun, type Prediction } from './engine/predict.js';
 
@@ -24,9 +24,13 @@ export interface ServiceFaults {
   readonly accounts: ReadonlyMap<string, Account>;
   /** Present outages that follow a fault, or that the pending actions do not end. A planned move is none. */
   readonly present: Outages;
+  /** Instead of those, the services that may still work on an unfenced node, or in a partition with quorum. */
+  readonly unknown: readonly string[];
   /** Services that work now, and that the pending actions take down. */
   readonly coming: Outages;
 }
+
+const NONE: Outages = { down: [], unpromoted: [] };
 
 /** The outages that last once the cluster is idle. */
 export const lastingOutages = ({ cluster, placement }: Prediction): Outages => outagesOf(cluster, placement);
@@ -34,16 +38,25 @@ export const lastingOutages = ({ cluster, placement }: Prediction): Outages => o
 /** @param idle the baseline of that cluster */
 export function serviceFaults(cluster: PresentCluster, idle: Prediction): ServiceFaults {
   const lasting = lastingOutages(idle);
-  if (hasNeverRun(cluster.cib)) return { accounts: new Map(), present: lasting, coming: { down: [], unpromoted: [] } };
+  if (hasNeverRun(cluster.cib)) return { accounts: new Map(), present: lasting, unknown: [], coming: NONE };
   const primitives = primitivesOf(cluster).filter((each) => servesClients(each) && !each.removed);
   const accounts = new Map([...groupBy(primitives, configuredIdOf)].map(([id, same]) => [id, accountOf(same)]));
   const faulty = new Set([...outagesIn(lasting), ...hitByFaults(cluster, primitives, accounts).map(configuredIdOf)]);
   const now = [...accounts].flatMap(([id, account]) => (faulty.has(id) ? account : []));
   const present = { down: now.flatMap(({ down }) => down), unpromoted: now.flatMap(({ unpromoted }) => unpromoted) };
   const absent = new Set(outagesIn(present));
-  const later = (ids: readonly string[]): string[] => ids.filter((id) => !absent.has(id));
-  return { accounts, present, coming: { down: later(lasting.down), unpromoted: later(lasting.unpromoted) } };
+  const isBlind = nodesOutOfSight(cluster).length > 0;
+  const unknown = [...absent].filter((id) => isBlind || wasLost(accounts.get(id)));
+  return { accounts, present: without(present, new Set(unknown)), unknown, coming: without(lasting, absent) };
 }
+
+function without({ down, unpromoted }: Outages, ids: ReadonlySet<string>): Outages {
+  return { down: down.filter((id) => !ids.has(id)), unpromoted: unpromoted.filter((id) => !ids.has(id)) };
+}
+
+/** Whether the instance that it lacks was on an unreachable node. */
+const wasLost = ({ instances = [], down = [] }: Partial<Account> = {}): boolean =>
+  instances.some(({ state, isPromoted }) => state === 'unreachable' && (down.length > 0 || isPromoted));
 
 /** The primitives whose outage an unrecovered failure or a lost node can explain. */
 function hitByFaults(

@@ -50,9 +50,11 @@ export function accountOf(copies: readonly Resource[]): Account {
   if (lost.length > 0) return { ...facts, state: 'unreachable', unseen: lost };
   if (states.has('changing') || states.has('stopping')) return { ...facts, state: 'changing' };
   const [first] = copies;
-  if (!first || instances.length + down.length === 0) return { ...facts, state: 'stopped' };
-  const unseen = down.length + unpromoted.length > 0 ? nodesOutOfSight(first.cluster) : [];
+  if (!first || instances.length + members.length === 0) return { ...facts, state: 'stopped' };
+  // Also if it is disabled or lacks a ticket: the other nodes may have a later CIB.
+  const unseen = instances.length === 0 || down.length + unpromoted.length > 0 ? nodesOutOfSight(first.cluster) : [];
   if (unseen.length > 0) return { ...facts, state: 'unknown', unseen };
+  if (instances.length + down.length === 0) return { ...facts, state: 'stopped' };
   const forPromotion = unpromoted.length + having(lacksFurtherPrimary).length > 0;
   const isIncomplete = down.length > 0 || forPromotion || having(lacksBannedInstance).length > 0;
   const dependencies = needsIn(first.cluster);

@@ -98,10 +98,21 @@ function inheritedCauses(
     const because = accounts.flatMap((account) => nodeCauses(primary, account, true, seen));
     return because.length > 0 ? [{ ...link, kind: 'colocation', because }] : [];
   });
-  const prerequisites = blockersOf(subject).flatMap(({ id }) => subjectNamed(cluster, id) ?? []);
+  const prerequisites = [
+    ...blockersOf(subject).flatMap(({ id }) => subjectNamed(cluster, id) ?? []),
+    ...(followed.includes('with') ? [] : stalledPrimaries(subject)),
+  ];
   // An obstacle has the text.
   const link = { kind: 'prerequisite', resource: subject.id, text: '' } as const;
   return [...colocated, ...prerequisites.map((each) => ({ ...link, because: trace(each, undefined, seen) }))];
+}
+
+/** A resource that has a node does not start while its primary has one too, but cannot start there. */
+function stalledPrimaries(subject: Subject): Subject[] {
+  if (!subject.primitives.some((each) => each.assigned && !destinationOf(each))) return [];
+  return dependenciesOf(subject)
+    .flatMap(({ kind, on }) => (kind === 'with' && subjectNamed(on.cluster, on.id)) || [])
+    .filter((primary) => !isUp(primary));
 }
 
 const isPromoted = ({ primitives }: Subject, node: string | undefined): boolean =>

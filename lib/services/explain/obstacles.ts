@@ -93,9 +93,17 @@ function whyUnpromoted(clone: Clone, instances: readonly Primitive[], active: Pr
     return `an orphaned instance may be promoted on ${nodes.join(', ')}, and is unmanaged`;
   if (instances.some((each) => each.assigned && promotionScores(each)(each.assigned).known))
     return clone.children.every((each) => !each.assigned || each.promotionPriority < 0) && active.parent === clone
-      ? 'every promotion score is negative'
+      ? `every promotion score is negative${promotionBansText(instances)}`
       : undefined;
   return `no promotion score exists (the agent sets it in the node attribute master-${printableId(active)})`;
+}
+
+function promotionBansText(instances: readonly Primitive[]): string {
+  const bans = instances
+    .flatMap((each) => each.cluster.scoreTrace?.of(each).filter(({ node }) => node === each.assigned) ?? [])
+    .filter(({ to, source, score }) => to === 'promotion' && source === 'location' && score < 0);
+  const names = new Set(bans.map(({ constraint, id }) => `location constraint ${constraint ?? id}`));
+  return names.size > 0 ? ` (${[...names].join(', ')})` : '';
 }
 
 const cyclesByCluster = new WeakMap<Cluster, OrderingCycle[]>();
