@@ -1,6 +1,7 @@
 import { CONSENT_BREAKS } from './consent-breaks.js';
 import { IN_FLIGHT_BREAKS } from './in-flight-breaks.js';
 import { SECRET_BREAKS } from './secret-breaks.js';
+import { SERVICE_BREAKS } from './service-breaks.js';
 
 /** A replacement in a compiled file. */
 export interface Edit {
@@ -17,9 +18,11 @@ export interface Break extends Edit {
     | 'engine'
     | 'cib'
     | 'consent'
+    | 'deploy'
     | 'operator'
     | 'replication'
     | 'secrets'
+    | 'views'
     | 'stack'
     | 'stack without fencing';
   /** The scripted scenario that finds it. */
@@ -1362,6 +1365,7 @@ export const BREAKS: readonly Break[] = [
     seed: 208,
   },
   ...CONSENT_BREAKS,
+  ...SERVICE_BREAKS,
   ...IN_FLIGHT_BREAKS,
   ...SECRET_BREAKS,
 ];

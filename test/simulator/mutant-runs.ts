@@ -9,6 +9,7 @@ type Engines = typeof import('../daemon/membership/story.js');
 type Checks = typeof import('../daemon/membership/checks.js');
 type Exhaustive = typeof import('../daemon/cib/replication/exhaustive.js');
 type Operators = typeof import('./cib-operator-story.js');
+type Deploys = typeof import('./stack/deploy-verdicts.js');
 type Cibs = typeof import('./cib-story.js');
 
 /**
@@ -52,6 +53,14 @@ async function playerOf({ story, scenario }: Break, query: string): Promise<(see
   if (story === 'secrets') {
     const { playSecret }: typeof import('./stack/secrets.js') = await import(`./stack/secrets.js${query}`);
     return async (seed) => void (await playSecret(seed));
+  }
+  if (story === 'views') {
+    const { judgeViews }: typeof import('./stack/views.js') = await import(`./stack/views.js${query}`);
+    return async (seed) => void (await judgeViews(seed));
+  }
+  if (story === 'deploy') {
+    const { judgeDeploy }: Deploys = await import(`./stack/deploy-verdicts.js${query}`);
+    return async (seed) => void (await judgeDeploy(seed));
   }
   if (story === 'operator') {
     const { OperatorStory }: Operators = await import(`./cib-operator-story.js${query}`);

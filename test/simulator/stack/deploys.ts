@@ -8,6 +8,7 @@ import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import type { ShellOptions } from '../../../shell/session.js';
 import { Random } from '../random.js';
 import { Program, playUntil, runCrm } from './crm.js';
+import { DeployWitness } from './deploy-witness.js';
 import type { Machine } from './machine.js';
 import { Process } from './process.js';
 import { SERVICES, Shop } from './shop.js';
@@ -37,6 +38,9 @@ class DeployRun extends TrialShop {
   private readonly fenced: string[] = [];
   /** The exit statuses of the deploys that have ended. */
   private readonly statuses: number[] = [];
+  private readonly witness = new DeployWitness(this.site);
+  /** What the answers have failed to say. */
+  private readonly omissions: string[] = [];
   private timers = 0;
   private killedAt: number | undefined;
   private takenOverAt: number | undefined;
@@ -85,10 +89,13 @@ class DeployRun extends TrialShop {
   }
 
   private run(machine: Machine, line: string, options: Partial<ShellOptions>): Program {
+    const isFirst = this.programs.length === 0;
     const program = this.spawn(machine);
     void program.crm(this.home, line, options).then((answer) => {
       this.transcript.push(JSON.stringify(answer));
       if (options.rollbackOnFailure) this.statuses.push(answer.status.code);
+      // A frozen client prints what it knew before, and a second job may have waited for its turn.
+      if (isFirst && !this.facts.has('slow')) this.omissions.push(...this.witness.unnamedFencings(answer.outcome));
       program.process.exit(0);
     });
     return program;
@@ -172,6 +179,9 @@ class DeployRun extends TrialShop {
       'a healthy node was fenced',
     );
     assert(!statuses.includes(0) || isInEffect, 'a deploy has succeeded, but its change is gone');
+    assert.deepEqual(this.omissions, [], 'the answer omits a fencing');
+    const isEdited = isInEffect && story.id !== 'named';
+    assert.equal(this.witness.runsEdited(story.id), isEdited, 'the service does not run as configured');
     assert(!isBad || !isInEffect, 'a bad deploy has stayed');
     for (const id of new Set([...BEFORE, ...story.after])) {
       const isWanted = (isInEffect ? story.after : BEFORE).includes(id);
