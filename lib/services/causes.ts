@@ -9,17 +9,17 @@ import type { Source } from '../../cib/cluster/model/score-trace.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { governorsOf } from '../../cib/cluster/placement/services.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
-import { groupBy } from '../../cib/order/lists.js';
+import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { isRelocation, UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
 import { hasRoom, needsOf } from '../scheduler/assignment/capacity.js';
 import { schedule } from '../scheduler/schedule.js';
-import { accountsOf, statesOf, withoutRepeatedFailures } from './explain/account.js';
 import { dependenciesOf } from './explain/chain.js';
 import { constraintOf } from './explain/edit.js';
 import type { NodeAccount, Obstacle, Part } from './explain/explanation.js';
 import { blockersOf, obstaclesOf } from './explain/obstacles.js';
 import { attributeOf, ruleFacts } from './explain/rule.js';
+import { scoresOf, statesOf, withoutRepeatedFailures } from './explain/scores.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './explain/subject.js';
 import { familyOf } from './holds.js';
 
@@ -65,7 +65,7 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
   const followed = [...(isUnplaced ? ['with'] : []), ...(isUnpromoted ? ['promoted-with'] : [])];
   const inherited = inheritedCauses(subject, node, followed, seen);
   const hasOtherCause = inherited.length + obstacles.length > 0;
-  const bans = (isUnplaced ? accountsOf(subject, nodesNamed(subject, node)) : [])
+  const bans = (isUnplaced ? scoresOf(subject, node) : [])
     .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
     // The states of the nodes are reported once, with the first resource of the chain.
     .filter(({ kind }) => inherited.length === 0 || !['node', 'standby', 'maintenance'].includes(kind));
@@ -74,9 +74,6 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
   // An action that waits for another one only passes a cause on.
   return causes.map((cause) => (cause.kind === 'ordering' ? { ...cause, because: [] } : cause));
 }
-
-const nodesNamed = ({ resource }: Subject, node: string | undefined): Node[] =>
-  resource.cluster.nodes.filter(({ name }) => name === (node ?? name));
 
 /** @param followed the kinds of colocations that matter */
 function inheritedCauses(
@@ -94,8 +91,7 @@ function inheritedCauses(
     if (!(promoted ? isPromoted(primary, node) : isUp(primary, node)))
       return [{ ...link, kind: 'colocation', because: trace(primary, node, seen) }];
     // The primary runs where the subject cannot, perhaps because it is banned from the other nodes.
-    const accounts = accountsOf(primary, nodesNamed(primary, node));
-    const because = accounts.flatMap((account) => nodeCauses(primary, account, true, seen));
+    const because = scoresOf(primary, node).flatMap((account) => nodeCauses(primary, account, true, seen));
     return because.length > 0 ? [{ ...link, kind: 'colocation', because }] : [];
   });
   const prerequisites = [
@@ -238,8 +234,7 @@ export function causeLines(causes: readonly Cause[]): string[] {
   return [...groups.values()].map((same) => {
     const { resource, text, isOfPromotion } = same[0] as Cause;
     const names = [...new Set(same.flatMap(({ node }) => node ?? []))];
-    const more = names.length > MAX_NAMED_NODES ? ` and ${names.length - MAX_NAMED_NODES} more` : '';
-    const where = names.slice(0, MAX_NAMED_NODES).join(', ') + more;
+    const where = firstOf(names, MAX_NAMED_NODES);
     return names.length > 0 ? `${resource} cannot ${isOfPromotion ? 'be promoted' : 'run'} on ${where}: ${text}` : text;
   });
 }

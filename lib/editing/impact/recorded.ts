@@ -1,7 +1,7 @@
 /** Why a resource leaves its node or its promoted role, from the record of the scheduler run that decides so. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { type Cause, causesOf, flattened, recordOf } from '../../services/causes.js';
-import { accountsOf } from '../../services/explain/account.js';
+import { scoresOf } from '../../services/explain/scores.js';
 import { subjectNamed } from '../../services/explain/subject.js';
 import type { Effect } from './impact.js';
 
@@ -26,10 +26,9 @@ export function recordedCauses(scheduled: () => Cluster, effect: Effect): string
 
 /** What draws a resource from a node on which it could stay. */
 function preferences(cluster: Cluster, { subject: id, from, to }: Effect): string[] {
-  const record = recordOf(cluster);
-  const subject = subjectNamed(record, id);
-  const nodes = record.nodes.filter(({ name }) => name === from || name === to);
-  return (subject ? accountsOf(subject, nodes) : []).flatMap(({ node, contributions }) =>
+  const subject = subjectNamed(recordOf(cluster), id);
+  const nodes = cluster.nodes.filter(({ name }) => name === from || name === to);
+  return (subject ? nodes.flatMap(({ name }) => scoresOf(subject, name)) : []).flatMap(({ node, contributions }) =>
     contributions
       .filter(({ source, score }) => OWN_SOURCES.includes(source) && (node === from ? score < 0 : score > 0))
       .map(({ text }) => text),

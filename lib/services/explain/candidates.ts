@@ -19,7 +19,6 @@ import { isRelocation } from '../../../cib/references/relocation.js';
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { ALLOW_UNHEALTHY, exposedAgents } from '../../scheduler/health-agents.js';
-import { accountsOf } from './account.js';
 import { chainOf } from './chain.js';
 import {
   clearFailures,
@@ -40,6 +39,7 @@ import {
 import type { NodeAccount, Obstacle } from './explanation.js';
 import { stopBlockersOf } from './obstacles.js';
 import { attributeEdits } from './rule.js';
+import { scoresOf } from './scores.js';
 import { isUp, type Subject, subjectNamed } from './subject.js';
 
 /** Limits the nodes whose attributes are edited, so that a large cluster has attempts left for other edits. */
@@ -304,7 +304,7 @@ function* dependencyUnbans(cluster: Cluster, findings: Findings): IterableIterat
   for (const { id } of dependenciesOf(cluster, findings.subject)) {
     const subject = subjectNamed(cluster, id);
     if (!subject || isUp(subject)) continue;
-    const theirs = { ...findings, subject, accounts: accountsOf(subject, cluster.nodes) };
+    const theirs = { ...findings, subject, accounts: scoresOf(subject) };
     yield* ruleAttributeEdits(cluster, theirs);
     yield* constraintRemovals(cluster.cib, theirs, (score) => score < 0);
     yield* ticketEdits(subject);

@@ -3,9 +3,9 @@ import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js
 import { Role } from '../../../cib/cluster/model/role.js';
 import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
-import { accountsOf, withoutRepeatedFailures } from './account.js';
 import type { Link, NodeAccount, Part } from './explanation.js';
 import { inactivePrerequisites, obstaclesOf } from './obstacles.js';
+import { scoresOf, withoutRepeatedFailures } from './scores.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 import { tieOf } from './tie.js';
 
@@ -90,7 +90,7 @@ function reasonsOf(subject: Subject, promoted: boolean): string[] {
   const isPlanned = [...nodes].some(
     (name) => !present.some(({ place, state }) => place.name === name && state === 'active'),
   );
-  const accounts = accountsOf(subject, subject.resource.cluster.nodes);
+  const accounts = scoresOf(subject);
   const obstacles = obstaclesOf(subject).filter(({ kind }) => kind !== 'no-node');
   const tie = tieOf(subject, accounts);
   return [

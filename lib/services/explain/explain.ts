@@ -9,13 +9,13 @@ import type { WaitOptions } from '../../../cib/cluster/waits/waits.js';
 import { CibError } from '../../../cib/result/error.js';
 import { accountOf } from '../account.js';
 import { causeLines, causesOf } from '../causes.js';
-import { accountsOf } from './account.js';
 import { chainOf } from './chain.js';
 import { type Correction, crmCommand } from './correction.js';
 import type { Explanation } from './explanation.js';
 import { obstaclesOf, stopOverridesOf } from './obstacles.js';
 import { findRemedy } from './remedy.js';
 import { replicaObstacles } from './replica.js';
+import { scoresOf } from './scores.js';
 import { isUp, standingOf, subjectNamed } from './subject.js';
 import { tieOf } from './tie.js';
 import { waitsFor } from './waits.js';
@@ -46,7 +46,7 @@ export function explain(
   const node = findNode(cluster, nodeName)?.name;
   if (nodeName !== undefined && node === undefined) throw new CibError('ENXIO', `node ${nodeName} not found`);
   const runs = isUp(subject, node);
-  const all = accountsOf(subject, cluster.nodes);
+  const all = scoresOf(subject);
   // Spare instances of a running clone have no node, which is not a problem.
   const obstacles = obstaclesOf(subject).filter(({ kind }) => !runs || kind !== 'no-node');
   if (node !== undefined) obstacles.push(...replicaObstacles(subject, node, all));

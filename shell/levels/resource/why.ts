@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { hasFullerText } from '../../../lib/services/explain/account.js';
 import type { Explanation } from '../../../lib/services/explain/explanation.js';
+import { hasFullerText } from '../../../lib/services/explain/scores.js';
 import { explanationParts, explanationText } from '../../../lib/services/explain/text.js';
 import { SERVICE_STATES } from '../../../lib/services/states.js';
 import { oneOrList, oneOrListOf } from '../../answer/several.js';

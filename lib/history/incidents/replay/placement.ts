@@ -4,8 +4,8 @@ import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { findNode } from '../../../../cib/cluster/nodes.js';
 import { INFINITY_SCORE, scoreText } from '../../../../cib/number/score.js';
-import { accountsOf } from '../../../services/explain/account.js';
 import type { NodeAccount, Part } from '../../../services/explain/explanation.js';
+import { scoresOf } from '../../../services/explain/scores.js';
 import { subjectNamed } from '../../../services/explain/subject.js';
 import { loggedName, primariesOf, primitivesIn } from './dependencies.js';
 
@@ -50,8 +50,7 @@ export function exclusionOf(primitive: Resource, node: string): string | undefin
   const name = loggedName(primitive);
   if (findNode(cluster, node)?.standbyOnFail) return `${node} was put in standby (on-fail=standby)`;
   const subject = subjectNamed(cluster, name);
-  const nodes = cluster.nodes.filter((each) => each.name === node);
-  const [account] = subject ? accountsOf(subject, nodes) : [];
+  const [account] = subject ? scoresOf(subject, node) : [];
   const part = account?.contributions.find(({ source, score }) => OWN_SOURCES.has(source) && score <= -INFINITY_SCORE);
   return part && `${name} scored ${scoreText(part.score)} on ${node}: ${part.text}`;
 }
@@ -59,7 +58,7 @@ export function exclusionOf(primitive: Resource, node: string): string | undefin
 function comparison(primitive: Resource, node: string, isPromoted: boolean): string[] {
   const name = loggedName(primitive);
   const subject = subjectNamed(primitive.cluster, name);
-  const accounts = subject ? accountsOf(subject, primitive.cluster.nodes) : [];
+  const accounts = subject ? scoresOf(subject) : [];
   const scoreOf = (account: NodeAccount) => (isPromoted ? (account.promotion?.score ?? 0) : account.score);
   const rank = (account: NodeAccount) =>
     account.unavailable.length > 0 ? -2 * INFINITY_SCORE : (scoreOf(account) ?? -INFINITY_SCORE);

@@ -12,19 +12,19 @@ import { banText } from './failure.js';
 import { ruleFacts } from './rule.js';
 import { definitionOf, destinationOf, hostName, type Subject } from './subject.js';
 
-/** Each node's score and its contributions. */
-export function accountsOf(subject: Subject, nodes: readonly Node[]): NodeAccount[] {
+/** The score of each node, or of the named one, and its contributions. */
+export function scoresOf(subject: Subject, name?: string): NodeAccount[] {
   const entriesOf = (primitive: Primitive): readonly Contribution[] =>
     primitive.cluster.scoreTrace?.of(primitive) ?? [];
   const unplaced = subject.primitives.filter((each) => groupOf(each) === subject.resource && !each.assigned);
-  return nodes.flatMap((node) => {
-    const first = representative(subject, node);
+  return subject.resource.cluster.nodes.flatMap((node) => {
+    const first = node.name === (name ?? node.name) && representative(subject, node);
     if (!first) return [];
     // A group's first member ignores the bans of a later one that can run nowhere, so its score would mislead.
     const isBanned = (member: Primitive): boolean =>
       entriesOf(member).some((entry) => entry.node === node && isOwnBan(entry));
     const primitive = (scoreOn(first, node) >= 0 && unplaced.find(isBanned)) || first;
-    return [accountOf(primitive, node, entriesOf(primitive))];
+    return [nodeAccountOf(primitive, node, entriesOf(primitive))];
   });
 }
 
@@ -76,7 +76,7 @@ function best(instances: readonly Primitive[], node: Node): Primitive | undefine
 const scoreOn = ({ candidates }: Primitive, node: Node): number =>
   candidates.get(node)?.score ?? Number.NEGATIVE_INFINITY;
 
-function accountOf(primitive: Primitive, node: Node, entries: readonly Contribution[]): NodeAccount {
+function nodeAccountOf(primitive: Primitive, node: Node, entries: readonly Contribution[]): NodeAccount {
   const parts = (to: Contribution['to']): Part[] =>
     entries.filter((entry) => entry.node === node && entry.to === to).map((entry) => partOf(entry));
   const promotion = parts('promotion');
