@@ -5,7 +5,7 @@
 import { isInFencedBoot } from '../document/boots.js';
 import type { Element } from '../xml/element.js';
 import { UNFENCED } from './attributes.js';
-import { withoutInstance } from './find.js';
+import { recordedId, withoutInstance } from './find.js';
 import { note } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
@@ -21,7 +21,7 @@ function hasCompleteHistory(cluster: Cluster, state: Element): boolean {
   const recorded = new Set(
     entries.flatMap(({ parent }) => parent?.id ?? []).flatMap((id) => [id, withoutInstance(id)]),
   );
-  const isRecorded = ({ id, unique }: Resource): boolean => recorded.has(unique ? id : withoutInstance(id));
+  const isRecorded = (primitive: Resource): boolean => recorded.has(recordedId(primitive));
   const runsOnHosts = (primitive: Resource): boolean =>
     !primitive.removed && !(bundleOf(primitive) && cloneOf(primitive));
   return recorded.size > 0 && primitivesOf(cluster).filter(needsDisk).filter(runsOnHosts).every(isRecorded);

@@ -27,3 +27,6 @@ export function findResource(cluster: Cluster, id: string): Resource | undefined
 
 /** An id without the `:N` of an instance. */
 export const withoutInstance = (id: string): string => id.replace(/:\d+$/, '');
+
+/** The name in logs and records. Anonymous instances share it, since each scheduler run numbers them anew. */
+export const recordedId = ({ id, unique }: Resource): string => (unique ? id : withoutInstance(id));

@@ -1,5 +1,6 @@
 /** `fail monitor of`: stops a service with its own agent, without the cluster's knowledge. */
 import { failures } from '../../cib/cluster/failcounts.js';
+import { recordedId } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
@@ -11,7 +12,6 @@ import type { Operation } from '../history/incidents/evidence.js';
 import { runOrThrow, runToolOrThrow, type Setup } from '../hosts/setup.js';
 import { addressOf, isUp } from '../patching/nodes.js';
 import { monitorOf } from '../prediction/engine/events.js';
-import { recordedId } from '../scenarios/observed/resources.js';
 import type { LiveContext } from './context.js';
 import { monitorDelayMs } from './plan.js';
 import { unloggedOperation } from './records.js';

@@ -1,5 +1,6 @@
 /** Decides whether the real cluster is fit for a deliberate failure. */
 import { failures } from '../../cib/cluster/failcounts.js';
+import { recordedId } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
@@ -11,7 +12,6 @@ import { attributeOf, isUp } from '../patching/nodes.js';
 import { probeReplicas } from '../patching/replicas/probe.js';
 import { type ReadyCommands, replicatedServices, unready } from '../patching/replicas/readiness.js';
 import { servicesOf } from '../patching/services.js';
-import { recordedId } from '../scenarios/observed/resources.js';
 
 /** The warnings that count as errors here. */
 const BLOCKING: ReadonlySet<HealthCode | undefined> = new Set<HealthCode>([

@@ -1,4 +1,6 @@
 /** Turns a real cluster's status and logs into the records and facts that the judge reads. */
+
+import { recordedId } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
@@ -7,7 +9,6 @@ import { type Fact, type Operation, operationStart } from '../history/incidents/
 import { timeText } from '../history/incidents/incident.js';
 import { roleFound } from '../history/incidents/outages.js';
 import { configuredName, type Facts, type ObservedInstance } from '../scenarios/observed/facts.js';
-import { recordedId } from '../scenarios/observed/resources.js';
 
 const ROLE_AFTER: Readonly<Record<string, InstanceRole>> = {
   start: 'started',

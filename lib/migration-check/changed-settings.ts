@@ -1,7 +1,7 @@
 /** Settings whose meaning changed in Pacemaker 3. A replay shows them only if they affect that very transition. */
 import { pairsOf } from '../../cib/cluster/context.js';
 import { withoutInstance } from '../../cib/cluster/find.js';
-import { bundleOf, within } from '../../cib/cluster/model/relations.js';
+import { bundleOf, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { dcVersionOf, isOlder } from '../../cib/document/release.js';
@@ -16,7 +16,7 @@ export async function changedSettings(cib: Element, now: number): Promise<Migrat
   const dropped = log.flatMap((step) =>
     step.kind === 'change' && step.level === 'warning' ? `schema upgrade: ${step.text}` : [],
   );
-  const resources = unpack(root, { now }).resources.flatMap((top) => [...within(top)]);
+  const resources = withinAll(unpack(root, { now }).resources);
   const texts = new Set([...dropped, ...resources.flatMap((each) => [...changesOf(each)])]);
   return [...texts].map((text) => ({ level: 'warning', code: 'behaviour', text }));
 }

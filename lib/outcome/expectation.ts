@@ -3,7 +3,7 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { primitivesOf, within } from '../../cib/cluster/model/relations.js';
+import { primitivesOf, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Version } from '../../cib/operations/request.js';
 import { repeated } from '../../cib/order/lists.js';
 import { type Element, equal } from '../../cib/xml/element.js';
@@ -96,10 +96,7 @@ export async function expectationOf(
   const requested = (written.goals ?? []).flatMap((goal) =>
     goal.kind === 'start' ? instancesNamed(after, goal.id) : [],
   );
-  const covered = new Set([
-    ...planned,
-    ...requested.flatMap((each) => [...within(each)].map(({ id }) => withoutInstance(id))),
-  ]);
+  const covered = new Set([...planned, ...withinAll(requested).map(({ id }) => withoutInstance(id))]);
   const unstarted = newlyWanted(before, after, edits, covered);
   const goals = [...judged, ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
@@ -114,7 +111,7 @@ export async function expectationOf(
   const rebalanced = rebalancedStarts(before, after);
   const scope = new Set([
     ...[...planned, ...withNewActions(before, after)].filter((name) => !rebalanced.has(name)),
-    ...named.flatMap((resource) => [...within(resource)].map(({ id }) => withoutInstance(id))),
+    ...withinAll(named).map(({ id }) => withoutInstance(id)),
     ...changed,
     ...probed,
   ]);

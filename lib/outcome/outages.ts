@@ -1,6 +1,7 @@
 /** Which resources have to run after a change, and which of those do not. */
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesIn } from '../../cib/cluster/model/relations.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
@@ -11,7 +12,6 @@ import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Impact } from '../editing/impact.js';
 import { type Goal, instancesNamed, missedGoal } from '../editing/live.js';
 import type { Edits } from '../editing/workspace.js';
-import { primitivesIn } from '../services/account.js';
 import { causeLines, causesOf, flattened } from '../services/causes.js';
 import { dependsOnAgents, hasRoom, isHeld, startDeferredBy } from '../services/wanted.js';
 import { MAX_NAMED } from './outcome.js';

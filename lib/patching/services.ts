@@ -1,6 +1,6 @@
 /** The services of a cluster: where each runs, and whether it runs as well as it did before. */
 
-import { withoutInstance } from '../../cib/cluster/find.js';
+import { recordedId } from '../../cib/cluster/find.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
@@ -36,12 +36,11 @@ export type Services = ReadonlyMap<string, readonly Instance[]>;
 export function servicesOf(cluster: Cluster): Services {
   const services = new Map<string, Instance[]>();
   for (const primitive of [...primitivesOf(cluster)].filter(isService)) {
-    const { id, unique } = primitive;
-    const name = bundleOf(primitive)?.id ?? (unique ? id : withoutInstance(id));
+    const name = bundleOf(primitive)?.id ?? recordedId(primitive);
     const instances = instancesWithin(primitive)
       .filter(isInService)
       .map(({ node, place, isPromoted }) => ({
-        id,
+        id: primitive.id,
         node,
         isPromoted,
         score: promotionScore(primitive, place),
@@ -64,8 +63,7 @@ const agentAttribute = ({ meta }: Primitive, node: Node, name: string): string |
 
 function promotionScore(primitive: Primitive, node: Node): number {
   if (!cloneOf(primitive)?.promotable) return 0;
-  const name = `master-${primitive.unique ? primitive.id : withoutInstance(primitive.id)}`;
-  const text = agentAttribute(primitive, node, name);
+  const text = agentAttribute(primitive, node, `master-${recordedId(primitive)}`);
   return parseScore(text ?? '0', primitive.cluster.options.healthScores) ?? 0;
 }
 

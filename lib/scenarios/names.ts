@@ -1,7 +1,7 @@
 /** Checks every name in a test file before any scenario runs: a misspelt name must not make a test pass. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { cloneOf, within } from '../../cib/cluster/model/relations.js';
+import { cloneOf, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { configuredIdOf } from '../../cib/cluster/placement/services.js';
 import { CibError, throwAll } from '../../cib/result/error.js';
@@ -39,7 +39,7 @@ export function* nameProblems(step: Statement, cluster: Cluster): Iterable<strin
   for (const { id, role } of resources) {
     const primitives = primitivesNamed(cluster, id);
     if (primitives.length === 0) {
-      const ids = cluster.resources.flatMap((top) => [...within(top)]).map(({ xml }) => xml.id ?? '');
+      const ids = withinAll(cluster.resources).map(({ xml }) => xml.id ?? '');
       yield* checkName(
         'resource',
         id,

@@ -3,7 +3,7 @@
  * cost a scheduler run.
  */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { cloneOf, isPrimitive, within } from '../../cib/cluster/model/relations.js';
+import { cloneOf, primitivesIn } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
@@ -27,9 +27,6 @@ export interface Account {
   /** The nodes on which it may be running unseen. */
   readonly unseen: readonly string[];
 }
-
-export const primitivesIn = (resources: readonly Resource[]): Primitive[] =>
-  resources.flatMap((each) => [...within(each)]).filter(isPrimitive);
 
 export const nodeNames = (instances: readonly Instance[]): string[] =>
   [...new Set(instances.map(({ node }) => node))].sort();

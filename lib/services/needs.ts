@@ -1,6 +1,6 @@
 /** The mandatory dependencies that keep a service from running, from being promoted, or from running on some node. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { isClone, within } from '../../cib/cluster/model/relations.js';
+import { isClone, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { decisiveParts, type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
 import { groupBy } from '../../cib/order/lists.js';
@@ -75,10 +75,7 @@ function isKeptOff(index: Index, need: Dependency, node: string, seen: Set<strin
 
 function indexOf(cluster: Cluster) {
   const relationsOf = relationsIn(dependencyGraph(cluster));
-  const copies = groupBy(
-    cluster.resources.flatMap((top) => [...within(top)]),
-    ({ xml }) => xml.id,
-  );
+  const copies = groupBy(withinAll(cluster.resources), ({ xml }) => xml.id);
   const copiesOf = (id: string): Resource[] => copies.get(id) ?? [];
   const requiredBy = (id: string): Dependency[] => relationsOf(id).needs.filter(isRequired);
   return {

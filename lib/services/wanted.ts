@@ -1,11 +1,11 @@
 /** Whether a resource that is down should run, by the causes that the scheduler has recorded. */
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesIn } from '../../cib/cluster/model/relations.js';
 import { instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
 import { configuredIdOf } from '../../cib/cluster/placement/services.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
 import { groupBy } from '../../cib/order/lists.js';
-import { primitivesIn } from './account.js';
 import { type Cause, causesOf, flattened, runsWithout } from './causes.js';
 import { subjectNamed } from './explain/subject.js';
 

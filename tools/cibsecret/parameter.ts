@@ -1,4 +1,4 @@
-import { withoutInstance } from '../../cib/cluster/find.js';
+import { recordedId } from '../../cib/cluster/find.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { unpack } from '../../cib/cluster/unpack.js';
@@ -64,7 +64,7 @@ export async function affectedParameters(
   return primitivesOf(cluster).flatMap((primitive) =>
     [undefined, ...cluster.nodes]
       .flatMap((node) => [...parameters(primitive, node)].filter((entry) => entry[1] === value))
-      .map(([parameter]) => ({ id: primitive.unique ? primitive.id : withoutInstance(primitive.id), name: parameter })),
+      .map(([parameter]) => ({ id: recordedId(primitive), name: parameter })),
   );
 }
 

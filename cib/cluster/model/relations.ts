@@ -73,8 +73,12 @@ export function* within(resource: Resource): IterableIterator<Resource> {
   for (const child of resource.children) yield* within(child);
 }
 
+export const withinAll = (resources: readonly Resource[]): Resource[] => resources.flatMap((each) => [...within(each)]);
+
 /** Every primitive of a cluster, with each instance of a clone. */
-export function primitivesOf({ resources }: Cluster): Primitive[] {
+export const primitivesOf = ({ resources }: Cluster): Primitive[] => primitivesIn(resources);
+
+export function primitivesIn(resources: readonly Resource[]): Primitive[] {
   const found: Primitive[] = [];
   const visit = (resource: Resource): void => {
     if (isPrimitive(resource)) found.push(resource);

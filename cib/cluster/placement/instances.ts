@@ -2,7 +2,7 @@
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { Node } from '../model/node.js';
-import { bundleOf, isGroup, isPrimitive, within } from '../model/relations.js';
+import { bundleOf, isGroup, isPrimitive, primitivesIn } from '../model/relations.js';
 import type { Primitive, Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
 
@@ -66,7 +66,7 @@ function stateOn(primitive: Primitive, node: Node): InstanceState {
 
 /** The instances of a primitive, or of all primitives in a collective resource. */
 export function instancesWithin(resource: Resource): Instance[] {
-  if (!isPrimitive(resource)) return [...within(resource)].filter(isPrimitive).flatMap(instancesWithin);
+  if (!isPrimitive(resource)) return primitivesIn([resource]).flatMap(instancesWithin);
   const { activeNodes, pendingNode, role, mayBePromoted } = resource;
   // A pending stop replaces the record of the start, so the scheduler does not list that node as active.
   const isUnlisted = pendingNode && !activeNodes.includes(pendingNode) && pendingChange(resource, pendingNode);

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { LogEntry, SchedulerFinding } from '../../../cib/cluster/model/finding.js';
-import { outermost, within } from '../../../cib/cluster/model/relations.js';
+import { outermost, withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { ownId } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -177,7 +177,7 @@ class Verifier {
       // crm_verify checks recurring operations while scheduling actions, which needs a status.
       const primitives = cluster.resources.flatMap((resource) => [...primitivesIn(resource)]);
       new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);
-      const resources = cluster.resources.flatMap((resource) => [...within(resource)]);
+      const resources = withinAll(cluster.resources);
       for (const found of withObjects(cluster.findings, root)) this.fault(withCloneAdvice(found, resources));
     });
   }

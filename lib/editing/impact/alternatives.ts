@@ -1,13 +1,13 @@
 /** Finds the parts of a plan that depend on timing, by playing the commit with other models of the agents. */
 
-import { withoutInstance } from '../../../cib/cluster/find.js';
+import { recordedId, withoutInstance } from '../../../cib/cluster/find.js';
 import { cloneOf, groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import { firstOf, groupBy } from '../../../cib/order/lists.js';
 import { EXTREME_AGENTS, SAMPLED_AGENTS } from '../../prediction/engine/agent-model.js';
 import { lateAborts } from '../../prediction/engine/late-aborts.js';
 import { type Course, courseOf } from './course.js';
 import type { Doubt, Effect } from './impact.js';
-import { isRoleChange, nameIn, nameOf } from './net.js';
+import { isRoleChange, nameIn } from './net.js';
 import { isInterruption, withCause } from './summary.js';
 
 /** The limit on scheduler runs multiplied by resources. */
@@ -93,7 +93,7 @@ function promotedIn({ transitions }: Course, name: string): string[] {
   const nodes = new Set<string>();
   for (const { operations } of transitions) {
     const own = operations.filter(
-      ({ task, primitive }) => (task === 'promote' || task === 'demote') && nameOf(primitive) === name,
+      ({ task, primitive }) => (task === 'promote' || task === 'demote') && recordedId(primitive) === name,
     );
     for (const { node } of own) nodes.delete(node.name);
     for (const { node, task } of own) if (task === 'promote') nodes.add(node.name);
@@ -114,7 +114,7 @@ export function doubtsAbout(
   const planned = new Set(effects.map((effect) => nameIn(course.commit.after, effect)));
   const promoted = course.transitions.flatMap(({ operations }) => operations.filter(({ task }) => task === 'promote'));
   const contested = promoted.flatMap(({ primitive }) => {
-    const name = nameOf(primitive);
+    const name = recordedId(primitive);
     const clone = cloneOf(primitive)?.id ?? '';
     const nodes = promotedIn(course, name).join();
     const differs = others.some((other) => promotedIn(other, name).join() !== nodes);

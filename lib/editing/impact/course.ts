@@ -1,4 +1,6 @@
 /** The course of a commit: the stop of the resources that it removes, and then the change, until the cluster is idle. */
+
+import { recordedId } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -13,7 +15,7 @@ import {
 import { schedule } from '../../scheduler/schedule.js';
 import { withStatus } from './edits.js';
 import type { Effect } from './impact.js';
-import { isRoleChange, type NetEffects, nameIn, nameOf, netEffects } from './net.js';
+import { isRoleChange, type NetEffects, nameIn, netEffects } from './net.js';
 import { recordedCauses } from './recorded.js';
 import { effectOf, effectsOf, withCause, without } from './summary.js';
 
@@ -75,7 +77,7 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
     effectsOf(cluster).map((effect) => ({ effect, at, name: nameIn(cluster, effect) })),
   );
   const laterLines = groupBy(later, ({ name }) => name);
-  const held = new Set(stops.flatMap(({ operations }) => operations.map(({ primitive }) => nameOf(primitive))));
+  const held = new Set(stops.flatMap(({ operations }) => operations.map(({ primitive }) => recordedId(primitive))));
   let replay: Course | undefined;
   // The status of a transition has changed since, so only a replay gives its record.
   const recordAt = (at: number): Cluster =>

@@ -2,7 +2,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
-import { within } from '../../../cib/cluster/model/relations.js';
+import { withinAll } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { withoutEach } from '../../../cib/order/lists.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -53,7 +53,7 @@ export class ChangeComparison {
   private readonly unique: ReadonlySet<string>;
 
   constructor({ resources }: Cluster) {
-    const all = resources.flatMap((top) => [...within(top)]);
+    const all = withinAll(resources);
     this.unique = new Set(all.filter(({ unique }) => unique).map(({ id }) => id));
   }
 

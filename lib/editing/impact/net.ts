@@ -1,5 +1,5 @@
 /** Sums up several transitions: a stop in one and a start in another are one restart or move. */
-import { withoutInstance } from '../../../cib/cluster/find.js';
+import { recordedId } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Verb } from '../../../cib/cluster/model/graph.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
@@ -8,15 +8,12 @@ import type { Step, Transition } from '../../prediction/engine/change.js';
 import type { Effect } from './impact.js';
 import { NON_DISRUPTIVE } from './summary.js';
 
-/** Effects by `nameOf` their resource. */
+/** Effects by the `recordedId` of their resource. */
 export type NetEffects = ReadonlyMap<string, readonly Effect[]>;
-
-/** The instances of an anonymous clone share a name, since each scheduler run numbers them anew. */
-export const nameOf = ({ id, unique }: Resource): string => (unique ? id : withoutInstance(id));
 
 export function nameIn({ resourcesById }: Cluster, { subject }: Effect): string {
   const resource = resourcesById.get(subject);
-  return resource ? nameOf(resource) : subject;
+  return resource ? recordedId(resource) : subject;
 }
 
 /** In the order in which one transition runs them for a resource on a node. */
@@ -26,7 +23,7 @@ export function netEffects(transitions: readonly Transition[]): NetEffects {
   const steps = transitions.flatMap(({ operations }) =>
     operations.filter(({ task }) => TASKS.includes(task)).sort((a, b) => TASKS.indexOf(a.task) - TASKS.indexOf(b.task)),
   );
-  const byName = groupBy(steps, ({ primitive }) => nameOf(primitive));
+  const byName = groupBy(steps, ({ primitive }) => recordedId(primitive));
   return new Map([...byName].map(([name, own]) => [name, effectsOfSteps(own)]));
 }
 

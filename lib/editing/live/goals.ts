@@ -1,7 +1,7 @@
 /** The goal of a command, and whether the cluster has reached it. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { bundleOf, cloneOf, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, cloneOf, primitivesIn, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import {
   decisiveParts,
@@ -80,7 +80,7 @@ function enabledParts(cluster: Cluster, id: string): string[] {
   const [resource] = instancesNamed(cluster, id);
   if (!resource) return [];
   if (bundleOf(resource)) return [resource.xml.child('primitive')?.id ?? id];
-  const primitives = [...within(resource)].filter(isPrimitive);
+  const primitives = primitivesIn([resource]);
   const disabled = primitives.findIndex((each) => targetRole(each) === Role.stopped);
   return [...new Set(primitives.slice(0, disabled > 0 ? disabled : undefined).flatMap(({ xml }) => xml.id ?? []))];
 }

@@ -6,7 +6,7 @@ import { exitOf, readEntry } from '../../../cib/cluster/history/record.js';
 import { isEndedMonitor } from '../../../cib/cluster/history/running.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { within } from '../../../cib/cluster/model/relations.js';
+import { within, withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { MAX_AWAITED_START_DELAY_MS, publishedActions } from '../../../cib/cluster/waits/operations.js';
 import { waitLines, waitSummary } from '../../../cib/cluster/waits/wait.js';
@@ -104,7 +104,7 @@ export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
     ...running.map(resourceOf),
     ...published.map(({ resource }) => withoutInstance(resource)),
   ]);
-  const all = cluster.resources.flatMap((top) => [...within(top)]);
+  const all = withinAll(cluster.resources);
   const busy = new Set(all.filter((each) => partNames(each).some((name) => names.has(name))).map(({ xml }) => xml.id));
   return ids.filter((id) => busy.has(id));
 }

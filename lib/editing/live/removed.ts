@@ -1,7 +1,7 @@
 /** Finds the running resources that must stop before a change deletes or renames them. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive, withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
@@ -30,7 +30,7 @@ export async function resourcesToStop(
   if (!cluster) return [];
   const running = ids.filter((id) => {
     const counts = busy.includes(id) ? mayBecomeActive : isActive;
-    const active = instancesNamed(cluster, id).flatMap((each) => [...within(each)].filter(counts));
+    const active = withinAll(instancesNamed(cluster, id)).filter(counts);
     return active.length > 0 && active.every(({ managed, fenceDevice }) => managed && !fenceDevice);
   });
   if (running.length === 0 || !after) return running;

@@ -1,6 +1,6 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { within } from '../../../cib/cluster/model/relations.js';
+import { withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 
 /**
@@ -21,7 +21,7 @@ export function namesakes(cluster: Cluster, name: string): readonly Resource[] {
   const known = indexes.get(cluster);
   if (known) return known.get(withoutInstance(name)) ?? [];
   const index = new Map<string, Resource[]>();
-  for (const resource of cluster.resources.flatMap((top) => [...within(top)])) {
+  for (const resource of withinAll(cluster.resources)) {
     const { id, historyId = id, xml } = resource;
     for (const key of new Set([id, historyId, xml.id ?? id].map(withoutInstance)))
       index.set(key, [...(index.get(key) ?? []), resource]);

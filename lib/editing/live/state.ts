@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { within } from '../../../cib/cluster/model/relations.js';
+import { withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
@@ -33,7 +33,7 @@ export interface Presence {
 /** The resources of which any part is not stopped, by configured id. Failed, starting and stopping ones count. */
 export function activeResources(cluster: Cluster): Map<string, Presence> {
   const active = new Map<string, Presence>();
-  for (const resource of cluster.resources.flatMap((top) => [...within(top)])) {
+  for (const resource of withinAll(cluster.resources)) {
     const id = resource.xml.id ?? resource.id;
     for (const { primitive, place, state } of instancesWithin(resource)) {
       const presence = active.get(id) ?? {
@@ -59,12 +59,12 @@ export const instancesNamed = (cluster: Cluster, id: string): Resource[] =>
 /** The resources with these configured ids, and everything in them. */
 export function partsOf(cluster: Cluster, ids: readonly string[]): Resource[] {
   const wanted = new Set<string | undefined>(ids);
-  const named = cluster.resources.flatMap((top) => [...within(top)].filter(({ xml }) => wanted.has(xml.id)));
-  return [...new Set(named.flatMap((each) => [...within(each)]))];
+  const named = withinAll(cluster.resources).filter(({ xml }) => wanted.has(xml.id));
+  return [...new Set(withinAll(named))];
 }
 
 /** The id of a resource, or of an active part of it, that the cluster would not stop or start. */
 export const unmanagedPart = (cluster: Cluster, id: string): string | undefined =>
-  instancesNamed(cluster, id)
-    .flatMap((named) => [...within(named)])
-    .find(({ managed, xml, activeNodes }) => !managed && (xml.id === id || activeNodes.length > 0))?.xml.id;
+  withinAll(instancesNamed(cluster, id)).find(
+    ({ managed, xml, activeNodes }) => !managed && (xml.id === id || activeNodes.length > 0),
+  )?.xml.id;

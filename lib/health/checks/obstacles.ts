@@ -3,7 +3,7 @@
 import { failures } from '../../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, primitivesOf, printableId, withinAll } from '../../../cib/cluster/model/relations.js';
 import { faultText, secretFaults } from '../../../cib/cluster/secret-faults.js';
 import { outdatedSecretsIn } from '../../../cib/document/outdated-secrets.js';
 import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
@@ -160,9 +160,7 @@ function* unmanaged({ options, resources, cib, run }: Cluster): Iterable<Obstacl
     };
   }
   // A guest node's connection only has a copy of its container's setting.
-  const affected = resources
-    .flatMap((top) => [...within(top)])
-    .filter((each) => !each.managed && !guestContainerOf(each));
+  const affected = withinAll(resources).filter((each) => !each.managed && !guestContainerOf(each));
   if (affected.length === 0) return;
   const seen = new Set<string>();
   for (const { originalXml } of affected) {

@@ -1,3 +1,4 @@
+import { recordedId } from '../../../cib/cluster/find.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -19,7 +20,6 @@ import { defaultVotes, hasQuorum, type QuorumVotes } from '../../corosync/votes.
 import { readAliases } from '../../fencing/device.js';
 import { usesSbd } from '../../protection/fencing-plan.js';
 import { savedVotes } from '../../protection/read-votes.js';
-import { recordedId } from '../../scenarios/observed/resources.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { MAX_NODES } from '../layout.js';
 import {

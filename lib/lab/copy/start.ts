@@ -1,5 +1,6 @@
 /** Starts a new lab as a copy of a cluster. */
 
+import { recordedId } from '../../../cib/cluster/find.js';
 import { changesRole } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -17,7 +18,6 @@ import { connectLauncher } from '../../clients/launcher/launcher.js';
 import { copyNodeDirectory, labCopyDirectory } from '../../os/lab.js';
 import { MAX_SOCKET_PATH_BYTES } from '../../os/net/sockets.js';
 import { systemClock } from '../../os/time/clock.js';
-import { recordedId } from '../../scenarios/observed/resources.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Lab } from '../lab.js';
 import { MAX_NODES } from '../layout.js';

@@ -1,6 +1,6 @@
 /** Extracts the state that a lab copy inherits from the original's status, and lists the state that it cannot copy. */
 
-import { withoutInstance } from '../../../cib/cluster/find.js';
+import { recordedId, withoutInstance } from '../../../cib/cluster/find.js';
 import { hardErrorsIn } from '../../../cib/cluster/history/corrected.js';
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -12,7 +12,6 @@ import { parseScore } from '../../../cib/number/score.js';
 import { settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { Conditions, CopiedCluster, Fault, InstanceRole } from '../../agents/stand-ins/model.js';
-import { recordedId } from '../../scenarios/observed/resources.js';
 
 export interface CopiedInstance {
   readonly node: string;

@@ -1,10 +1,11 @@
 /** Reconstructs what happened from records of operations: a lab's stand-ins write them, and a real cluster logs them. */
+
+import { recordedId } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { configuredIdOf, servesClients } from '../../../cib/cluster/placement/services.js';
 import type { InstanceRole, StandInRecord } from '../../agents/stand-ins/model.js';
-import { recordedId } from './resources.js';
 
 export interface ObservedInstance {
   /** The configured primitive, or its bundle. */

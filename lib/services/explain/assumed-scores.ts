@@ -1,16 +1,14 @@
 /** An agent sets its promotion score once its instance runs, so a stopped clone has none that a remedy could rely on. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, primitivesIn, printableId } from '../../../cib/cluster/model/relations.js';
 import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { Element } from '../../../cib/xml/element.js';
 
 /** The attributes for the promotion scores of the disabled clones that run nowhere. */
 export function missingScores({ resources }: Cluster): string[] {
-  const primitives = resources
-    .filter((top) => instancesWithin(top).length === 0)
-    .flatMap((top) => [...within(top)].filter(isPrimitive))
-    .filter((each) => cloneOf(each)?.promotable && isDisabled(each));
+  const stopped = resources.filter((top) => instancesWithin(top).length === 0);
+  const primitives = primitivesIn(stopped).filter((each) => cloneOf(each)?.promotable && isDisabled(each));
   return [...new Set(primitives.map((each) => `master-${printableId(each)}`))];
 }
 

@@ -5,11 +5,12 @@ import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import {
   cloneOf,
-  isPrimitive,
   outermost,
+  primitivesIn,
   topResource,
   withAncestors,
   within,
+  withinAll,
 } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
@@ -283,19 +284,17 @@ function dependenciesOf(cluster: Cluster, subject: Subject): Set<Resource> {
 
 /** Edits that enable or clean up dependencies. */
 function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<Edit> {
-  const dependencies = dependenciesOf(cluster, subject);
-  const disabled = [...dependencies].flatMap((each) => [...within(each)]).filter(isDisabled);
+  const dependencies = [...dependenciesOf(cluster, subject)];
+  const disabled = withinAll(dependencies).filter(isDisabled);
   // The target-role may be inherited, or set on a single member.
   for (const each of [...disabled.map((part) => outermost(part)), ...disabled]) {
     const id = each.xml.id ?? each.id;
     yield setMeta(id, 'target-role', 'Started', 'start');
   }
   const failed = new Set(cluster.failedOperations.map((each) => withoutInstance(each.get('rsc-id') ?? '')));
-  for (const each of dependencies) {
-    for (const part of within(each)) {
-      const id = withoutInstance(part.id);
-      if (isPrimitive(part) && failed.has(id)) yield clearFailures(id, undefined);
-    }
+  for (const part of primitivesIn(dependencies)) {
+    const id = withoutInstance(part.id);
+    if (failed.has(id)) yield clearFailures(id, undefined);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { primitivesIn } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
@@ -7,7 +7,7 @@ import { constraintOf } from './edit.js';
 import { destinationOf, isUp, subjectNamed } from './subject.js';
 
 const reaches = (resource: Resource, role: Role): boolean =>
-  [...within(resource)].some((each) => isPrimitive(each) && (destinationOf(each)?.role ?? Role.stopped) >= role);
+  primitivesIn([resource]).some((each) => (destinationOf(each)?.role ?? Role.stopped) >= role);
 
 /**
  * Whether removing a constraint is no remedy, because a resource would then run without one that it needs, or

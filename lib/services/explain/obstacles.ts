@@ -2,7 +2,7 @@ import { blocksOf } from '../../../cib/cluster/blocks.js';
 import { canFence } from '../../../cib/cluster/fence.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, isPrimitive, printableId, withAncestors, within } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, primitivesIn, printableId, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Clone, Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
@@ -77,7 +77,7 @@ function* promotionObstacles(primitives: readonly Primitive[]): IterableIterator
   );
   const clone = active && cloneOf(active);
   if (!active || !clone || targetRole(active) === Role.unpromoted) return;
-  const instances = [...within(clone)].filter(isPrimitive);
+  const instances = primitivesIn([clone]);
   if (instances.some((each) => destinationOf(each)?.role === Role.promoted)) return;
   const reason = whyUnpromoted(clone, instances, active);
   const text = `no instance of ${clone.id} can be promoted${reason ? `: ${reason}` : ''}`;
@@ -251,7 +251,7 @@ const staysDown = (resource: Resource): boolean =>
 /** Whether a missing member keeps a collective resource from counting as running. */
 function staysIncomplete(resource: Resource): boolean {
   if (!resource.actions.some(({ task, runnable }) => task === 'running' && !runnable)) return false;
-  return !isUp({ resource, primitives: [...within(resource)].filter(isPrimitive) });
+  return !isUp({ resource, primitives: primitivesIn([resource]) });
 }
 
 /** Rewords the scheduler's reason `unrunnable RESOURCE TASK`. */

@@ -1,4 +1,4 @@
-import { cloneOf, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, primitivesIn } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { scoreText } from '../../../cib/number/score.js';
 import type { NodeAccount, Obstacle } from './explanation.js';
@@ -12,7 +12,7 @@ export function replicaObstacles({ primitives }: Subject, node: string, accounts
   });
   const clone = replica && cloneOf(replica);
   if (!clone || !replica.managed) return [];
-  const places = [...within(clone)].filter(isPrimitive).flatMap((each) => destinationOf(each) ?? []);
+  const places = primitivesIn([clone]).flatMap((each) => destinationOf(each) ?? []);
   const promoted = new Set(places.filter(({ role }) => role === Role.promoted).map((each) => hostName(each.node)));
   if (promoted.has(node)) return [];
   const reasons: string[] = [];

@@ -2,12 +2,11 @@ import { historyKey } from '../../../cib/cluster/history/operation.js';
 import { type Action, ActionFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { bundleOf, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, isPrimitive, primitivesIn, withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { latestAction } from '../../scheduler/actions/find.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
-import { primitivesIn } from '../account.js';
 import type { Standing } from './explanation.js';
 import { failureText } from './failure.js';
 import { stopCause } from './stop.js';
@@ -23,10 +22,8 @@ export interface Subject {
 
 /** The resource of that id; undefined if there is none. */
 export function subjectNamed(cluster: Cluster, id: string): Subject | undefined {
-  const copies: Resource[] = [];
   const exact = cluster.resourcesById.get(id);
-  if (exact) copies.push(exact);
-  else for (const top of cluster.resources) for (const each of within(top)) if (each.xml.id === id) copies.push(each);
+  const copies = exact ? [exact] : withinAll(cluster.resources).filter(({ xml }) => xml.id === id);
   const [resource] = copies;
   return resource && { id, resource, copies, primitives: [...new Set(primitivesIn(copies))] };
 }

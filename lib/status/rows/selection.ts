@@ -1,7 +1,7 @@
 /** Resolves the ids that select rows. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { isClone, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { isClone, primitivesIn, withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -27,15 +27,12 @@ export const selects = <Item>(selected: ReadonlySet<Item> | undefined, ...items:
 /** The primitives that each id of a resource, instance, template or tag stands for. */
 export function primitivesById(cluster: Cluster): Map<string, Primitive[]> {
   const idsOf = ({ id, xml, originalXml }: Resource) => new Set([id, xml.id, templateOf(originalXml, cluster.cib)?.id]);
-  const entries = cluster.resources
-    .flatMap((top) => [...within(top)])
-    .flatMap((resource) => [...idsOf(resource)].flatMap((id) => (id === undefined ? [] : { id, resource })));
+  const entries = withinAll(cluster.resources).flatMap((resource) =>
+    [...idsOf(resource)].flatMap((id) => (id === undefined ? [] : { id, resource })),
+  );
   const index = new Map<string, Primitive[]>();
   for (const [id, named] of groupBy(entries, ({ id }) => id))
-    index.set(
-      id,
-      named.flatMap(({ resource }) => [...within(resource)].filter(isPrimitive)),
-    );
+    index.set(id, primitivesIn(named.map(({ resource }) => resource)));
   return withTags(cluster, index, (member) => index.get(member));
 }
 

@@ -1,10 +1,11 @@
 /** One row for each top-level resource. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesIn } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { promotedOf } from '../../../cib/cluster/placement/services.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { accountOf, nodeNames, primitivesIn } from '../../services/account.js';
+import { accountOf, nodeNames } from '../../services/account.js';
 import { holdsInColumn } from '../../services/hold.js';
 import { awaitsRelease, holdsOn } from '../../services/holds.js';
 import { isSettled, SERVICE_STATES, type ServiceState } from '../../services/states.js';

@@ -1,4 +1,4 @@
-import { isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
+import { primitivesIn, printableId } from '../../../cib/cluster/model/relations.js';
 import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
@@ -117,9 +117,7 @@ async function showCounts(session: Session, ids: readonly string[]): Promise<Com
     import('../../../cib/cluster/failcounts.js'),
   ]);
   const { cluster } = await currentState(await session.cib(), session.now());
-  const parts = ids
-    .flatMap((id) => instancesNamed(cluster, id))
-    .flatMap((each) => [...within(each)].filter(isPrimitive));
+  const parts = primitivesIn(ids.flatMap((id) => instancesNamed(cluster, id)));
   // Anonymous instances share their fail counts.
   const counts = [...new Map(parts.map((each) => [printableId(each), each]))].flatMap(([resource, primitive]) => {
     const { migrationThreshold: threshold } = primitive;

@@ -4,7 +4,7 @@
  */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
-import { within } from '../../../../cib/cluster/model/relations.js';
+import { withinAll } from '../../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../../cib/cluster/nodes.js';
 import { HIDDEN } from '../../../../cib/options/secrets.js';
 import { schedule } from '../../../scheduler/schedule.js';
@@ -380,7 +380,7 @@ export function linksOf(decision: Decision, planned: Planned, difference: Differ
 function withSecondCopy(trace: Trace, difference: Difference, { decision, transition }: DecisionChange): Trace {
   if (difference.kind !== 'progress' || !difference.operations.some(({ action }) => action === 'monitor')) return trace;
   const { resource } = difference;
-  const found = decision.cluster.resources.flatMap((top) => [...within(top)]).find(({ id }) => id === resource);
+  const found = withinAll(decision.cluster.resources).find(({ id }) => id === resource);
   const nodes = found?.activeNodes.map(({ name }) => name).sort() ?? [];
   if (nodes.length < 2) return trace;
   const text = `${resource} was found active on ${nodes.length} nodes: ${nodes.join(', ')}`;

@@ -1,15 +1,16 @@
 /** The result of replaying the scheduler on a saved input. */
-import { withoutInstance } from '../../../../cib/cluster/find.js';
+import { recordedId, withoutInstance } from '../../../../cib/cluster/find.js';
 import type { Action } from '../../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { ResourceChange } from '../../../../cib/cluster/model/graph.js';
+import { primitivesIn, primitivesOf } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { schedule } from '../../../scheduler/schedule.js';
 import { hasExtraCopies } from '../../../services/explain/stop.js';
 import type { Input } from '../../../simulation/causes/difference.js';
 import type { Inventory } from '../evidence.js';
-import { dependantsOf, lineage, loggedName, ordersIn, primariesOf, primitivesIn } from './dependencies.js';
+import { dependantsOf, lineage, ordersIn, primariesOf } from './dependencies.js';
 import { inventoryOf } from './inventory.js';
 import { exclusionOf, placementOf } from './placement.js';
 
@@ -70,7 +71,7 @@ export class Decision {
   /** Why a node was chosen for a resource; undefined if the resource is not sent there. */
   placement(resource: string, node: string): string[] | undefined {
     const found = [...this.changes.values()].find(({ primitive, change }) => {
-      return loggedName(primitive) === resource && change.change !== 'Stop' && primitive.assigned?.name === node;
+      return recordedId(primitive) === resource && change.change !== 'Stop' && primitive.assigned?.name === node;
     });
     return found && placementOf(found.primitive, node);
   }
@@ -78,9 +79,9 @@ export class Decision {
   /** Maps each resource to the resources that it is ordered directly after. */
   predecessors(): Map<string, string[]> {
     return new Map(
-      this.cluster.resources.flatMap(primitivesIn).map((primitive) => {
-        const others = this.ordersOf(primitive).flatMap(({ other }) => primitivesIn(other).map(loggedName));
-        return [loggedName(primitive), [...new Set(others)]];
+      primitivesOf(this.cluster).map((primitive) => {
+        const others = this.ordersOf(primitive).flatMap(({ other }) => primitivesIn([other]).map(recordedId));
+        return [recordedId(primitive), [...new Set(others)]];
       }),
     );
   }
@@ -98,7 +99,7 @@ export class Decision {
     nodes: readonly string[],
   ): string[] {
     const own = [...this.changes.values()].find(({ primitive, change }) => {
-      return loggedName(primitive) === resource && (change.origin === node || change.destination === node);
+      return recordedId(primitive) === resource && (change.origin === node || change.destination === node);
     });
     const paths: [Change, string[]][] = [];
     for (const [next, links] of this.chainsTo(own)) {
@@ -116,7 +117,7 @@ export class Decision {
     for (const [{ primitive, change }, links] of paths) {
       if (!unavailable.some(({ name }) => name === change.origin)) continue;
       const state = change.role === Role.promoted ? 'promoted' : 'running';
-      return links.length > 0 ? [`${loggedName(primitive)} was ${state} on ${change.origin}`, ...links] : [];
+      return links.length > 0 ? [`${recordedId(primitive)} was ${state} on ${change.origin}`, ...links] : [];
     }
     return [];
   }
@@ -124,12 +125,12 @@ export class Decision {
   /** The dependency chain to an action from the nearest multiply active resource; empty if there is none. */
   linksFromCopies({ resource, node }: Planned): string[] {
     const own = [...this.changes.values()].find(
-      ({ primitive }) => loggedName(primitive) === resource && primitive.activeNodes.some(({ name }) => name === node),
+      ({ primitive }) => recordedId(primitive) === resource && primitive.activeNodes.some(({ name }) => name === node),
     );
     for (const [{ primitive }, links] of this.chainsTo(own)) {
       if (!hasExtraCopies(primitive)) continue;
       const nodes = primitive.activeNodes.map(({ name }) => name).sort();
-      return [`${loggedName(primitive)} was active on ${nodes.length} nodes: ${nodes.join(', ')}`, ...links];
+      return [`${recordedId(primitive)} was active on ${nodes.length} nodes: ${nodes.join(', ')}`, ...links];
     }
     return [];
   }
@@ -150,7 +151,7 @@ export class Decision {
     const rank = ({ change: { role, origin } }: Change): number =>
       2 * Number(role === Role.promoted) + Number(origin === change.origin);
     return [...orders, ...colocations].flatMap(({ other, text }) => {
-      const changes = primitivesIn(other).flatMap((each) => this.changes.get(each) ?? []);
+      const changes = primitivesIn([other]).flatMap((each) => this.changes.get(each) ?? []);
       return changes.sort((a, b) => rank(b) - rank(a)).map((each): [Change, string] => [each, text]);
     });
   }

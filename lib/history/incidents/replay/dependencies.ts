@@ -1,10 +1,10 @@
 /** How resources depend on each other in a scheduled cluster. */
 
-import { withoutInstance } from '../../../../cib/cluster/find.js';
+import { recordedId } from '../../../../cib/cluster/find.js';
 import { OrderingFlag } from '../../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Colocation } from '../../../../cib/cluster/model/constraint.js';
-import { groupOf, isPrimitive, withAncestors, within } from '../../../../cib/cluster/model/relations.js';
+import { groupOf, withAncestors } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../../cib/order/lists.js';
 
@@ -12,11 +12,6 @@ export interface Link {
   readonly other: Resource;
   readonly text: string;
 }
-
-/** The name in logs: instances of an anonymous clone share one. */
-export const loggedName = ({ id, unique }: Resource): string => (unique ? id : withoutInstance(id));
-
-export const primitivesIn = (resource: Resource): Resource[] => [...within(resource)].filter(isPrimitive);
 
 /** A resource and the parents whose constraints apply to it directly, not through an earlier group member. */
 function constrained(resource: Resource): Resource[] {
@@ -40,18 +35,18 @@ export function ordersIn({ orderings }: Cluster): (primitive: Resource) => Order
     constraint !== undefined && (thenTask === 'start' || thenTask === 'promote') ? thenResource : undefined,
   );
   return (primitive) => {
-    const name = loggedName(primitive);
+    const name = recordedId(primitive);
     const orders = constrained(primitive)
       .flatMap((resource) => byThen.get(resource) ?? [])
       .flatMap(({ firstResource: other, constraint, flags }): Order[] => {
         if (!other) return [];
-        const text = `${name} is ordered after ${loggedName(other)} (order ${constraint})`;
+        const text = `${name} is ordered after ${recordedId(other)} (order ${constraint})`;
         return [{ other, text, isMandatory: (flags & MANDATORY) !== 0 }];
       });
     const group = groupOf(primitive);
     const before = group?.ordered ? group.children[group.children.indexOf(primitive) - 1] : undefined;
     if (group && before) {
-      const text = `${name} follows ${loggedName(before)} in group ${loggedName(group)}`;
+      const text = `${name} follows ${recordedId(before)} in group ${recordedId(group)}`;
       orders.unshift({ other: before, text, isMandatory: true });
     }
     const connection = (primitive.activeNodes[0] ?? primitive.assigned)?.remote;
@@ -63,8 +58,8 @@ export function ordersIn({ orderings }: Cluster): (primitive: Resource) => Order
 
 function colocationText({ id, dependent, primary, score }: Colocation): string {
   const group = groupOf(dependent);
-  const source = id.startsWith('#') ? (group ? `group ${loggedName(group)}` : 'implicit') : `colocation ${id}`;
-  return `${loggedName(dependent)} runs ${score > 0 ? 'with' : 'apart from'} ${loggedName(primary)} (${source})`;
+  const source = id.startsWith('#') ? (group ? `group ${recordedId(group)}` : 'implicit') : `colocation ${id}`;
+  return `${recordedId(dependent)} runs ${score > 0 ? 'with' : 'apart from'} ${recordedId(primary)} (${source})`;
 }
 
 /** The primaries of a primitive's colocations. */

@@ -1,5 +1,7 @@
 /** Why the scheduler chose a node, in a few lines. */
-import { groupOf } from '../../../../cib/cluster/model/relations.js';
+
+import { recordedId } from '../../../../cib/cluster/find.js';
+import { groupOf, primitivesIn } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { findNode } from '../../../../cib/cluster/nodes.js';
@@ -7,7 +9,7 @@ import { INFINITY_SCORE, scoreText } from '../../../../cib/number/score.js';
 import type { NodeAccount, Part } from '../../../services/explain/explanation.js';
 import { scoresOf } from '../../../services/explain/scores.js';
 import { subjectNamed } from '../../../services/explain/subject.js';
-import { loggedName, primariesOf, primitivesIn } from './dependencies.js';
+import { primariesOf } from './dependencies.js';
 
 /** How many nodes are compared with the chosen one. */
 const MAX_ALTERNATIVES = 3;
@@ -29,11 +31,11 @@ export function placementOf(primitive: Resource, node: string): string[] {
     const links = primariesOf(leader).filter(({ colocation }) => colocation.score >= INFINITY_SCORE);
     // Prefer a configured colocation to the implicit one between group members.
     const link = links.find(({ colocation }) => colocation.explicit) ?? links[0];
-    const next = link && primitivesIn(link.other).find(({ assigned }) => assigned?.name === node);
+    const next = link && primitivesIn([link.other]).find(({ assigned }) => assigned?.name === node);
     if (!link || !next || seen.has(next)) break;
     const group = link.colocation.explicit || next.parent !== leader.parent ? undefined : groupOf(next);
     if (!group) lines.push(link.text);
-    else if (next === group.children[0]) lines.push(`group ${loggedName(group)} runs with its first member`);
+    else if (next === group.children[0]) lines.push(`group ${recordedId(group)} runs with its first member`);
     seen.add(next);
     leader = next;
     isPromoted = link.colocation.primaryRole === Role.promoted;
@@ -47,7 +49,7 @@ const OWN_SOURCES: ReadonlySet<Part['source']> = new Set(['location', 'health', 
 /** Why a primitive is excluded from a node: `on-fail=standby`, or its own -INFINITY score. */
 export function exclusionOf(primitive: Resource, node: string): string | undefined {
   const { cluster } = primitive;
-  const name = loggedName(primitive);
+  const name = recordedId(primitive);
   if (findNode(cluster, node)?.standbyOnFail) return `${node} was put in standby (on-fail=standby)`;
   const subject = subjectNamed(cluster, name);
   const [account] = subject ? scoresOf(subject, node) : [];
@@ -56,7 +58,7 @@ export function exclusionOf(primitive: Resource, node: string): string | undefin
 }
 
 function comparison(primitive: Resource, node: string, isPromoted: boolean): string[] {
-  const name = loggedName(primitive);
+  const name = recordedId(primitive);
   const subject = subjectNamed(primitive.cluster, name);
   const accounts = subject ? scoresOf(subject) : [];
   const scoreOf = (account: NodeAccount) => (isPromoted ? (account.promotion?.score ?? 0) : account.score);
