@@ -1,6 +1,7 @@
 /** The nodes on which a resource's secret is missing or outdated. See docs/design/secrets.md. */
 import { outdatedSecretsIn } from '../document/outdated-secrets.js';
 import { SECRETS_FAILURE } from '../options/secrets.js';
+import { memoized } from '../order/memo.js';
 import { findResource, withoutInstance } from './find.js';
 import { isWithoutSecret } from './history/missing-secret.js';
 import type { Cluster } from './model/cluster.js';
@@ -42,22 +43,13 @@ export function secretFailures(cluster: Cluster): SecretFault[] {
   return [...new Map(faults.map((fault) => [`${fault.resource.id} ${fault.node.name}`, fault])).values()];
 }
 
-/** Reports ask for each service. */
-const known = new WeakMap<Cluster, readonly SecretFault[]>();
-
-/** A node with an outdated secret is not also listed for its failures. */
-export function secretFaults(cluster: Cluster): readonly SecretFault[] {
-  const faults = known.get(cluster) ?? findFaults(cluster);
-  known.set(cluster, faults);
-  return faults;
-}
-
-function findFaults(cluster: Cluster): SecretFault[] {
+/** Reports ask for each service. A node with an outdated secret is not also listed for its failures. */
+export const secretFaults = memoized((cluster: Cluster): readonly SecretFault[] => {
   const outdated = outdatedSecrets(cluster);
   const isOutdated = ({ resource, node }: SecretFault): boolean =>
     outdated.some((fault) => concerns(fault, resource, node));
   return [...outdated, ...secretFailures(cluster).filter((fault) => !isOutdated(fault))];
-}
+});
 
 /** What the node has or lacks. */
 export const faultText = ({ kind, resource }: SecretFault): string =>

@@ -12,7 +12,7 @@ import { holdOn } from '../../cib/cluster/waits/holds.js';
 import { isRemovalHold } from '../../cib/merge/holds.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { bansOn, thresholdNodes } from './holds.js';
-import { needsIn } from './needs.js';
+import { gapsOf, missingNeeds } from './needs.js';
 import type { ServiceState } from './states.js';
 
 export interface Account {
@@ -54,10 +54,9 @@ export function accountOf(copies: readonly Resource[]): Account {
   if (instances.length + down.length === 0) return { ...facts, state: 'stopped' };
   const forPromotion = unpromoted.length + having(lacksFurtherPrimary).length > 0;
   const isIncomplete = down.length > 0 || forPromotion || having(lacksBannedInstance).length > 0;
-  const dependencies = needsIn(first.cluster);
-  const missing = isIncomplete ? dependencies.missing(first.xml.id ?? first.id, { forPromotion }) : [];
+  const missing = isIncomplete ? missingNeeds(first, { forPromotion }) : [];
   if (instances.length === 0) return { ...facts, state: 'down', needs: missing };
-  const gaps = dependencies.gaps(first);
+  const gaps = gapsOf(first);
   return {
     ...facts,
     state: isIncomplete || gaps.some(({ isByDesign }) => !isByDesign) ? 'degraded' : 'running',

@@ -10,6 +10,7 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { governorsOf } from '../../cib/cluster/placement/services.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
+import { memoized } from '../../cib/order/memo.js';
 import { isRelocation, UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
 import { hasRoom, needsOf } from '../scheduler/assignment/capacity.js';
@@ -38,13 +39,10 @@ export interface Cause {
   readonly because?: readonly Cause[];
 }
 
-const records = new WeakMap<Cluster, Cluster>();
-
-export function recordOf(cluster: Cluster): Cluster {
-  if (cluster.scoreTrace) return cluster;
-  if (!records.has(cluster)) records.set(cluster, schedule(cluster.cib, { now: cluster.run.now, explain: true }));
-  return records.get(cluster) as Cluster;
-}
+export const recordOf = memoized(
+  (cluster: Cluster): Cluster =>
+    cluster.scoreTrace ? cluster : schedule(cluster.cib, { now: cluster.run.now, explain: true }),
+);
 
 /**
  * @param cluster is scheduled again, once, unless it has a score trace

@@ -4,6 +4,7 @@ import { isClone, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { decisiveParts, type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
 import { groupBy } from '../../cib/order/lists.js';
+import { memoized } from '../../cib/order/memo.js';
 import { type Dependency, dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../scheduler/dependencies/relations.js';
 import { bansOn } from './holds.js';
@@ -15,12 +16,6 @@ export interface Gap {
   readonly isByDesign: boolean;
 }
 
-export interface Needs {
-  /** The dependencies of a resource that run nowhere in the required role. */
-  missing(id: string, options: { readonly forPromotion: boolean }): string[];
-  gaps(service: Resource): Gap[];
-}
-
 const isPromotion = (role: string | undefined): boolean => role === 'Promoted' || role === 'promote';
 
 const isRequired = ({ mandatory, kind, role }: Dependency): boolean =>
@@ -28,36 +23,27 @@ const isRequired = ({ mandatory, kind, role }: Dependency): boolean =>
 
 type Index = ReturnType<typeof indexOf>;
 
-const indexes = new WeakMap<Cluster, Index>();
+/** The dependencies of a resource that run nowhere in the required role. */
+export function missingNeeds({ cluster, xml, id }: Resource, { forPromotion }: { forPromotion: boolean }): string[] {
+  const { requiredBy, providersOf } = indexOf(cluster);
+  const required = requiredBy(xml.id ?? id).filter(
+    ({ dependentRole }) => dependentRole === undefined || (forPromotion && isPromotion(dependentRole)),
+  );
+  const isMet = (need: Dependency): boolean => providersOf(need).length > 0;
+  const satisfied = new Set(required.filter((need) => need.anyOf && isMet(need)).map(({ source }) => source));
+  const missing = required.filter((need) => !isMet(need) && !(need.anyOf && satisfied.has(need.source)));
+  return [...new Set(missing.map(({ needs }) => needs))];
+}
 
-/** A cluster's dependency graph is built once, on first use. */
-export function needsIn(cluster: Cluster): Needs {
-  const indexed = (): Index => {
-    if (!indexes.has(cluster)) indexes.set(cluster, indexOf(cluster));
-    return indexes.get(cluster) as Index;
-  };
-  return {
-    missing(id, { forPromotion }) {
-      const { requiredBy, providersOf } = indexed();
-      const required = requiredBy(id).filter(
-        ({ dependentRole }) => dependentRole === undefined || (forPromotion && isPromotion(dependentRole)),
-      );
-      const isMet = (need: Dependency): boolean => providersOf(need).length > 0;
-      const satisfied = new Set(required.filter((need) => need.anyOf && isMet(need)).map(({ source }) => source));
-      const missing = required.filter((need) => !isMet(need) && !(need.anyOf && satisfied.has(need.source)));
-      return [...new Set(missing.map(({ needs }) => needs))];
-    },
-    gaps(service) {
-      const vacant = vacantNodes(service);
-      if (vacant.length === 0) return [];
-      const index = indexed();
-      return index.colocationsOf(service.id).flatMap((need) => {
-        const lacking = vacant.filter((node) => !index.providersOf(need).some((each) => each.node === node));
-        const isByDesign = lacking.every((node) => isKeptOff(index, need, node, new Set([service.id])));
-        return lacking.length > 0 ? { needs: need.needs, isByDesign } : [];
-      });
-    },
-  };
+export function gapsOf(service: Resource): Gap[] {
+  const vacant = vacantNodes(service);
+  if (vacant.length === 0) return [];
+  const index = indexOf(service.cluster);
+  return index.colocationsOf(service.id).flatMap((need) => {
+    const lacking = vacant.filter((node) => !index.providersOf(need).some((each) => each.node === node));
+    const isByDesign = lacking.every((node) => isKeptOff(index, need, node, new Set([service.id])));
+    return lacking.length > 0 ? { needs: need.needs, isByDesign } : [];
+  });
 }
 
 /** Whether the configuration keeps a dependency off a node: by its own limit or ban, or by that of its dependencies. */
@@ -73,7 +59,7 @@ function isKeptOff(index: Index, need: Dependency, node: string, seen: Set<strin
   );
 }
 
-function indexOf(cluster: Cluster) {
+const indexOf = memoized((cluster: Cluster) => {
   const relationsOf = relationsIn(dependencyGraph(cluster));
   const copies = groupBy(withinAll(cluster.resources), ({ xml }) => xml.id);
   const copiesOf = (id: string): Resource[] => copies.get(id) ?? [];
@@ -89,7 +75,7 @@ function indexOf(cluster: Cluster) {
         .flatMap(instancesWithin)
         .filter(({ isPromoted }) => isPromoted || !isPromotion(role)),
   };
-}
+});
 
 const hasStoppedInstance = (resource: Resource): boolean =>
   (isClone(resource) ? resource.children : [resource]).some(

@@ -1,3 +1,4 @@
+import { memoized } from '../../cib/order/memo.js';
 import { type Expectation, free, literal } from './expectation.js';
 import { SyntaxFault } from './fault.js';
 import type { GivenValues } from './options.js';
@@ -5,14 +6,8 @@ import type { Word } from './words.js';
 
 export const KEYWORD_FROM_VARIABLE = 'A variable cannot stand for a keyword';
 
-const anchored = new WeakMap<RegExp, RegExp>();
-
 /** Anchor a pattern so that it matches a whole word. */
-function anchor(pattern: RegExp): RegExp {
-  let found = anchored.get(pattern);
-  if (!found) anchored.set(pattern, (found = new RegExp(`^(?:${pattern.source})$`, pattern.flags)));
-  return found;
-}
+const anchor = memoized((pattern: RegExp) => new RegExp(`^(?:${pattern.source})$`, pattern.flags));
 
 /**
  * Reads the words of one command. It records what a grammar tries to match at the end of the line, so the same code

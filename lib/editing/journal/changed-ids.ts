@@ -1,18 +1,13 @@
+import { memoized } from '../../../cib/order/memo.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
-
-const cache = new WeakMap<JournalEntry, ReadonlySet<string>>();
 
 /**
  * Ids of the configuration elements that a change created, modified, moved or deleted, without their ancestors.
  * The status section is skipped: it repeats the ids of nodes and resources.
  */
-export function changedIds(entry: JournalEntry): ReadonlySet<string> {
-  let ids = cache.get(entry);
-  if (!ids) cache.set(entry, (ids = new Set(idsIn(entry))));
-  return ids;
-}
+export const changedIds = memoized((entry: JournalEntry): ReadonlySet<string> => new Set(idsIn(entry)));
 
 /** A superset of the ids and element names in a patchset's text, found without parsing it. */
 export const patchsetWords = (patch: string): ReadonlySet<string> => new Set(patch.split(/["'<>/[\]\s]|&\w+;/));

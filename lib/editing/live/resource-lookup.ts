@@ -2,6 +2,8 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { addTo } from '../../../cib/order/lists.js';
+import { memoized } from '../../../cib/order/memo.js';
 
 /**
  * An id or history id always matches. `anonymous` also matches anonymous instances without `:N`, and `basename` all
@@ -14,21 +16,18 @@ export const lookup = (cluster: Cluster, id: string, match: Match): Resource | u
   namesakes(cluster, id).find((resource) => isNamed(resource, id, match));
 
 /** A selection can name every resource, so each cluster is indexed once. */
-const indexes = new WeakMap<Cluster, ReadonlyMap<string, readonly Resource[]>>();
+const indexOf = memoized(({ resources }: Cluster): ReadonlyMap<string, readonly Resource[]> => {
+  const index = new Map<string, Resource[]>();
+  for (const resource of withinAll(resources)) {
+    const { id, historyId = id, xml } = resource;
+    for (const key of new Set([id, historyId, xml.id ?? id].map(withoutInstance))) addTo(index, key, resource);
+  }
+  return index;
+});
 
 /** The resources that have a name in any of its forms, in configuration order. */
-export function namesakes(cluster: Cluster, name: string): readonly Resource[] {
-  const known = indexes.get(cluster);
-  if (known) return known.get(withoutInstance(name)) ?? [];
-  const index = new Map<string, Resource[]>();
-  for (const resource of withinAll(cluster.resources)) {
-    const { id, historyId = id, xml } = resource;
-    for (const key of new Set([id, historyId, xml.id ?? id].map(withoutInstance)))
-      index.set(key, [...(index.get(key) ?? []), resource]);
-  }
-  indexes.set(cluster, index);
-  return namesakes(cluster, name);
-}
+export const namesakes = (cluster: Cluster, name: string): readonly Resource[] =>
+  indexOf(cluster).get(withoutInstance(name)) ?? [];
 
 function isNamed(resource: Resource, id: string, match: Match): boolean {
   if (resource.id === id || resource.historyId === id) return true;

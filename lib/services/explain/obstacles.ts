@@ -7,13 +7,14 @@ import type { Clone, Primitive, Resource } from '../../../cib/cluster/model/reso
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
+import { memoized } from '../../../cib/order/memo.js';
 import { latestAction } from '../../scheduler/actions/find.js';
 import { isAvailable } from '../../scheduler/assignment/nodes.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { orphanedPrimaryNodes } from '../../scheduler/kinds/clone/orphans.js';
 import { missingTicket } from '../../scheduler/kinds/clone/promote.js';
 import { promotionScores } from '../../scheduler/kinds/clone/promotion-score.js';
-import { type OrderingCycle, orderingCycles } from '../../scheduler/orderings/cycles.js';
+import { orderingCycles } from '../../scheduler/orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
 import { blockingFailureText } from './failure.js';
 import { blockedStopOf, destinationOf, isUp, type Subject } from './subject.js';
@@ -106,15 +107,14 @@ function promotionBansText(instances: readonly Primitive[]): string {
   return names.size > 0 ? ` (${[...names].join(', ')})` : '';
 }
 
-const cyclesByCluster = new WeakMap<Cluster, OrderingCycle[]>();
+const cyclesOf = memoized((cluster: Cluster) => orderingCycles(cluster));
 
 /** A cycle is reported even while its resources run: they will not come back after their next stop. */
 function* deadlocks(cluster: Cluster, primitives: readonly Primitive[]): IterableIterator<Obstacle> {
   const stall = stallOf(cluster);
   const isStalled = stall && primitives.some(({ actions }) => actions.some((action) => stall.actions.has(action)));
   const ids = new Set(primitives.map(({ xml }) => xml.id));
-  const cycles = cyclesByCluster.get(cluster) ?? orderingCycles(cluster);
-  cyclesByCluster.set(cluster, cycles);
+  const cycles = cyclesOf(cluster);
   const own = cycles.filter(({ resources }) => resources.some((id) => ids.has(id)));
   for (const { text } of isStalled && own.length === 0 ? cycles : own) yield { kind: 'ordering', text };
   if (isStalled) yield { kind: 'ordering', text: stall.text };
