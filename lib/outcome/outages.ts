@@ -21,7 +21,7 @@ import { type Need, nodesOf, placesIn } from './placement.js';
 export type Excuse = (cluster: Cluster, need: Need) => boolean;
 
 /** Somebody has stopped or deleted the resource, or what it depends on. */
-export const isStoppedOnPurpose: Excuse = (cluster, { name, asPrimary }) => {
+const isStoppedOnPurpose: Excuse = (cluster, { name, asPrimary }) => {
   const [primitive] = primitivesIn(instancesNamed(cluster, name));
   if (!primitive || primitive.removed) return true;
   return (

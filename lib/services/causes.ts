@@ -22,7 +22,7 @@ import { blockersOf, obstaclesOf } from './explain/obstacles.js';
 import { attributeOf, ruleFacts } from './explain/rule.js';
 import { scoresOf, statesOf, withoutRepeatedFailures } from './explain/scores.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './explain/subject.js';
-import { familyOf } from './holds.js';
+import { bansOn } from './holds.js';
 
 type LocationKind = 'location' | 'attribute-rule' | 'time-rule' | 'relocation' | 'unfinished';
 
@@ -143,19 +143,15 @@ function nodeCauses(subject: Subject, account: NodeAccount, hasOtherCause: boole
 
 /** The record has promotion scores only for the nodes that have an instance, so these come from the constraints. */
 const promotionBans = ({ id, resource: { cluster }, copies }: Subject): Cause[] =>
-  familyOf(copies)
-    .flatMap(({ locations }) => locations.filter(({ role }) => role === Role.promoted))
-    .flatMap(({ id: rule, constraint = rule, nodes }) =>
-      nodes
-        .filter(({ score }) => score <= -INFINITY_SCORE)
-        .map(({ node }) => ({
-          kind: kindOf(cluster, { source: 'location', id: rule }),
-          resource: id,
-          node: node.name,
-          isOfPromotion: true,
-          text: `location constraint ${constraint}${ruleFacts(cluster, rule, node)}`,
-        })),
-    );
+  bansOn(copies)
+    .filter(({ isOfPromotion }) => isOfPromotion)
+    .map(({ node, location: { id: rule, constraint = rule } }) => ({
+      kind: kindOf(cluster, { source: 'location', id: rule }),
+      resource: id,
+      node,
+      isOfPromotion: true,
+      text: `location constraint ${constraint}${ruleFacts(cluster, rule, findNode(cluster, node) as Node)}`,
+    }));
 
 function causesIfDown(cluster: Cluster, id: string | undefined, seen: Set<string>): Cause[] | undefined {
   const subject = id === undefined ? undefined : subjectNamed(cluster, id);

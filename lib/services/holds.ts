@@ -4,7 +4,7 @@ import type { Location } from '../../cib/cluster/model/constraint.js';
 import { isPrimitive, printableId, within } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
-import { governorsOf } from '../../cib/cluster/placement/services.js';
+import { governorsOf, missingTickets } from '../../cib/cluster/placement/services.js';
 import { secretFaults } from '../../cib/cluster/secret-faults.js';
 import { isDisabled, targetRole } from '../../cib/cluster/target-role.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
@@ -34,19 +34,21 @@ const nodesWithoutSecret = (family: readonly Resource[]): string[] =>
 
 export interface Ban {
   readonly node: string;
+  readonly location: Location;
   /** It forbids only the promotion. */
   readonly isOfPromotion: boolean;
   /** A location constraint of the configuration, unlike the result of `resource ban`. */
   readonly isRoutine: boolean;
 }
 
-const bansOf = ({ id, nodes, role }: Location): Ban[] =>
-  nodes
+const bansOf = (location: Location): Ban[] =>
+  location.nodes
     .filter(({ score }) => score <= -INFINITY_SCORE)
     .map(({ node }) => ({
       node: node.name,
-      isOfPromotion: role === Role.promoted,
-      isRoutine: !isRelocation({ id }),
+      location,
+      isOfPromotion: location.role === Role.promoted,
+      isRoutine: !isRelocation(location),
     }));
 
 /** The bans that are in effect now. */
@@ -83,9 +85,9 @@ export function holdsOn(resources: readonly Resource[], needs: readonly string[]
   if (resources[0]?.cluster.options.stopAll) holds.push(holdText('stop-all-resources'));
   holds.push(...nodesWithoutSecret(family).map((node) => holdText('secret', node)));
   holds.push(...thresholdNodes(primitives).map((node) => holdText('threshold', node)));
-  for (const { locations, tickets } of family) {
-    holds.push(...locations.flatMap(locationHolds));
-    for (const { ticket } of tickets) if (!ticket.granted || ticket.standby) holds.push(holdText('ticket', ticket.id));
+  for (const each of family) {
+    holds.push(...each.locations.flatMap(locationHolds));
+    holds.push(...missingTickets(each).map(({ ticket }) => holdText('ticket', ticket.id)));
   }
   return [...needs.map((id) => holdText('needs', id)), ...new Set(holds)];
 }

@@ -12,6 +12,7 @@ export const SERVICE_STATES = [
 
 export type ServiceState = (typeof SERVICE_STATES)[number];
 
+/** The most telling first. */
 export const SERVICE_ACTIVITIES = ['recovering', 'moving', 'restarting', 'starting', 'stopping'] as const;
 
 /** Whether it runs as configured, or is stopped on purpose. */

@@ -1,6 +1,7 @@
 /** The state of the cluster in one line: the cause first, then what it does to the services. */
 import { firstOf } from '../../cib/order/lists.js';
 import { hasSubject, holdText, subjectsOf } from '../../lib/services/hold.js';
+import { SERVICE_ACTIVITIES } from '../../lib/services/states.js';
 import { newestFirst } from './order.js';
 import { isInTrouble, isPartlyStopped, type Problem, problemsOf } from './problems.js';
 import type { ClusterView, Place, ResourceView, ServiceView } from './view.js';
@@ -122,9 +123,8 @@ function byImportance({ services, resources }: ClusterView): ServiceView[] {
 /** Without a fault, it names the activity that the others follow from. */
 function workText(services: readonly ServiceView[], isRecovery: boolean): string {
   const busy = services.filter(({ state, activity }) => activity !== undefined || state === 'changing');
-  const lead = ['recovering', 'moving', 'restarting', 'starting', 'stopping']
-    .map((activity) => busy.filter((each) => each.activity === activity))
-    .find((all) => all.length > 0);
+  const byActivity = SERVICE_ACTIVITIES.map((activity) => busy.filter((each) => each.activity === activity));
+  const lead = byActivity.find((all) => all.length > 0);
   if (!lead) return busy.length > 0 ? `changing ${namesOf(busy)}` : '';
   const others = busy.filter((each) => !lead.includes(each));
   const returning = busy.filter(({ activity }) => activity !== 'stopping');

@@ -3,8 +3,8 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { groupBy } from '../../cib/order/lists.js';
-import { hasReachedThreshold } from '../../lib/scheduler/assignment/criteria.js';
 import { accountOf } from '../../lib/services/account.js';
+import { thresholdNodes } from '../../lib/services/holds.js';
 import type { ServiceState } from '../../lib/services/states.js';
 import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';
@@ -64,9 +64,7 @@ function conditionOf(instances: readonly Resource[]): Condition {
   const places = primitives.flatMap((each) => placesOf(each));
   const flags = [...new Set(primitives.flatMap((each) => [...flagsOf(each, undefined, {}), ...removedFlag(each)]))];
   const description = primitives[0]?.xml.get('description');
-  const [first] = primitives;
-  const excluded =
-    first?.cluster.nodes.filter((node) => hasReachedThreshold(first, node)).map(({ name }) => name) ?? [];
+  const excluded = thresholdNodes(primitives.slice(0, 1));
   return {
     places,
     flags,

@@ -82,14 +82,17 @@ export function outagesOf(cluster: Cluster, placement: Placement): Outages {
   return { down: [...down], unpromoted: [...unpromoted] };
 }
 
+/** Its constraints on tickets that are not granted, or in standby. */
+export const missingTickets = ({ tickets }: Resource) =>
+  tickets.filter(({ ticket }) => !ticket.granted || ticket.standby);
+
 export function wantedRole(primitive: Primitive): Role {
-  const governors = governorsOf(primitive);
   const group = groupOf(primitive);
   // A primitive's target-role is inherited from its containers, or overrides theirs.
   const members: readonly Resource[] = group?.children ?? [primitive];
   const needed = group?.ordered || group?.colocated ? members.slice(0, members.indexOf(primitive) + 1) : [primitive];
   const roles = needed.map(targetRole);
-  const missing = governors.flatMap(({ tickets }) => tickets).filter(({ ticket }) => !ticket.granted || ticket.standby);
+  const missing = governorsOf(primitive).flatMap(missingTickets);
   const clone = cloneOf(primitive);
   if (clone?.cloneMax === 0 || roles.includes(Role.stopped) || missing.some(({ role }) => role !== Role.promoted))
     return Role.stopped;

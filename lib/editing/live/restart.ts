@@ -130,7 +130,7 @@ function startProblems(plan: RestartPlan, cluster: Cluster): Problem[] {
   return affected.flatMap((id) => {
     const presence = now.get(id);
     const countBefore = then.get(id)?.nodes.size ?? 1;
-    const countNow = presence ? presence.nodes.size - presence.failedOn.size : 0;
+    const countNow = presence?.working ?? 0;
     if (countNow >= countBefore && !presence?.isBlocked) return [];
     const [resource] = instancesNamed(cluster, id);
     const isGone = !resource || resource.removed;

@@ -3,6 +3,7 @@ import { withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
@@ -21,35 +22,31 @@ export async function stateIn(cib: Element, client: CibClient, now: Date): Promi
 }
 
 export interface Presence {
-  readonly nodes: Set<string>;
-  /** The subset of `nodes` on which a part of the resource has failed. */
-  readonly failedOn: Set<string>;
+  readonly nodes: ReadonlySet<string>;
+  /** The number of those on which no part of the resource has failed. */
+  readonly working: number;
   /** It is blocked after a failure, such as a failed stop with `on-fail=block`. */
-  isBlocked: boolean;
+  readonly isBlocked: boolean;
   /** An active part is unmanaged or in maintenance mode. */
-  isUnmanaged: boolean;
+  readonly isUnmanaged: boolean;
 }
 
 /** The resources of which any part is not stopped, by configured id. Failed, starting and stopping ones count. */
-export function activeResources(cluster: Cluster): Map<string, Presence> {
-  const active = new Map<string, Presence>();
-  for (const resource of withinAll(cluster.resources)) {
-    const id = resource.xml.id ?? resource.id;
-    for (const { primitive, place, state } of instancesWithin(resource)) {
-      const presence = active.get(id) ?? {
-        nodes: new Set(),
-        failedOn: new Set(),
-        isBlocked: false,
-        isUnmanaged: false,
-      };
-      presence.nodes.add(place.name);
-      if (state === 'failed') presence.failedOn.add(place.name);
-      presence.isBlocked ||= primitive.blocked && state === 'failed';
-      presence.isUnmanaged ||= !primitive.managed;
-      active.set(id, presence);
-    }
-  }
-  return active;
+export function activeResources({ resources }: Cluster): Map<string, Presence> {
+  const active = withinAll(resources).filter((each) => instancesWithin(each).length > 0);
+  return new Map([...groupBy(active, ({ xml, id }) => xml.id ?? id)].map(([id, copies]) => [id, presenceOf(copies)]));
+}
+
+function presenceOf(copies: readonly Resource[]): Presence {
+  const instances = copies.flatMap(instancesWithin);
+  const failed = instances.filter(({ state }) => state === 'failed');
+  const nodes = new Set(instances.map(({ place }) => place.name));
+  return {
+    nodes,
+    working: nodes.size - new Set(failed.map(({ place }) => place.name)).size,
+    isBlocked: failed.some(({ primitive }) => primitive.blocked),
+    isUnmanaged: instances.some(({ primitive }) => !primitive.managed),
+  };
 }
 
 /** The resource with a configured id, or its instances if it is in a clone or bundle. */

@@ -13,6 +13,7 @@ import {
   withinAll,
 } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { missingTickets } from '../../../cib/cluster/placement/services.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { isSecretBan } from '../../../cib/document/outdated-secrets.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
@@ -249,11 +250,8 @@ function* orderingRemovals(cib: Element, { resource, primitives }: Subject): Ite
 }
 
 function* ticketEdits({ primitives }: Subject): IterableIterator<Edit> {
-  for (const primitive of primitives) {
-    for (const each of withAncestors(primitive)) {
-      for (const { ticket } of each.tickets) if (!ticket.granted || ticket.standby) yield enableTicket(ticket);
-    }
-  }
+  for (const primitive of primitives)
+    for (const { ticket } of [...withAncestors(primitive)].flatMap(missingTickets)) yield enableTicket(ticket);
 }
 
 function* stickinessEdits({ subject, accounts }: Findings): IterableIterator<Edit> {

@@ -55,7 +55,7 @@ export function dependenciesOf(subject: Subject): Dependency[] {
 }
 
 /** A later member of a group reaches the group's colocations through the member before it. */
-export function colocationsOf(primitive: Primitive): Colocation[] {
+function colocationsOf(primitive: Primitive): Colocation[] {
   const found = [...primitive.thisWithColocations];
   if (found.some(({ id }) => id === GROUP)) return found;
   for (let { parent } = primitive; parent; parent = parent.parent) found.push(...parent.thisWithColocations);

@@ -5,6 +5,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, primitivesIn, printableId, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Clone, Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
+import { missingTickets } from '../../../cib/cluster/placement/services.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { memoized } from '../../../cib/order/memo.js';
@@ -139,12 +140,9 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   } else if (!managed && !maintenance && (cluster.haveFencing || !cluster.options.fencingEnabled)) {
     yield { kind: 'unmanaged', resource: id, text: `${id} is unmanaged (is-managed=false)` };
   }
-  for (const ancestor of withAncestors(primitive)) {
-    for (const { ticket, id: constraint } of ancestor.tickets) {
-      if (ticket.granted && !ticket.standby) continue;
-      const how = ticket.granted ? 'in standby' : 'not granted';
-      yield { kind: 'ticket', resource: id, text: `ticket ${ticket.id} is ${how} (constraint ${constraint})` };
-    }
+  for (const { ticket, id: constraint } of [...withAncestors(primitive)].flatMap(missingTickets)) {
+    const how = ticket.granted ? 'in standby' : 'not granted';
+    yield { kind: 'ticket', resource: id, text: `ticket ${ticket.id} is ${how} (constraint ${constraint})` };
   }
   for (const node of activeNodes.filter(({ unclean }) => unclean)) {
     if (canFence(cluster, node) && latestAction(primitive, 'stop', node)?.runnable !== false) continue;
@@ -262,7 +260,7 @@ function requirementOf({ reason = '' }: Action): string | undefined {
 }
 
 /** The resources that must start or be promoted before it. */
-export function requiredBefore(primitive: Primitive): Resource[] {
+function requiredBefore(primitive: Primitive): Resource[] {
   const whole = new Set(withAncestors(primitive));
   const firsts = new Set<Resource>();
   for (const { thenResource, thenTask, firstResource, firstTask, flags } of primitive.cluster.orderings) {

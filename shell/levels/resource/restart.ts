@@ -83,7 +83,7 @@ async function start(session: Session, ids: readonly string[]): Promise<string[]
   session.say('info', `ordering ${ids.join(', ')} to start`);
   const downIn = (cluster: Cluster): string[] => {
     const active = activeResources(cluster);
-    return ids.filter((id) => (active.get(id)?.nodes.size ?? 0) <= (active.get(id)?.failedOn.size ?? 0));
+    return ids.filter((id) => !active.get(id)?.working);
   };
   const isDone = (cluster: Cluster): boolean => downIn(cluster).length + busyAmong(cluster, ids).length === 0;
   const isSet = await setMeta(session, ids, 'target-role', 'Started');
