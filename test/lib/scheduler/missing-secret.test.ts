@@ -159,6 +159,7 @@ t.test('a node that lacks the secret gets no monitor of the stopped role, which 
 function afterProbeOnN1(
   incident: Incident,
   elsewhere: readonly NonNullable<Incident['active']>[],
+  sent = '',
 ): string[] | undefined {
   const cib = incidentCib({ ...incident, operations: [['db', 'monitor', 'n1', 1]] });
   const listsIn = (root: Element): Element[] => [...root.walk()].filter(({ name }) => name === 'lrm_resources');
@@ -169,6 +170,7 @@ function afterProbeOnN1(
     if (entry.id === 'db_last_failure_0') entry.set('op-status', `${Execution.noSecrets}`);
     if (entry.name === 'lrm_resource' && entry.id === 'vm') entry.set('type', 'remote');
   }
+  if (sent) cib.child('status')?.append(parseXml(sent));
   const cluster = schedule(cib, { now: 1e12, safeguards: true });
   t.equal(stallOf(cluster), undefined);
   return cluster.graph?.synapses
@@ -183,6 +185,8 @@ t.test('a node that lacks the secret takes no place in a clone', async (t) => {
     attributes: { n3: { 'master-db': '10' } },
   };
   t.same(afterProbeOnN1(incident, [{ db: 'n2' }, { db: 'n3 promoted' }]), ['stop n1']);
+  const sent = '<in_flight id="1:1:0:dc" operation="stop" resource="db" node="n1" host="n1"/>';
+  t.same(afterProbeOnN1(incident, [{ db: 'n2' }, { db: 'n3 promoted' }], sent), [], 'a running stop is not repeated');
 });
 
 t.test('a virtual machine and its guest node keep running elsewhere', async (t) => {

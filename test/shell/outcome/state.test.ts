@@ -57,11 +57,14 @@ const FAULTS = [
   ['configure set db.utilization.memory 60', /db, ip, app/, /insufficient capacity/],
 ] as const;
 
+const DISABLED_GUEST = `configure primitive vm ${DUMMY} meta remote-node=guest target-role=Stopped`;
+
 for (const [line, down, cause] of FAULTS)
-  for (const standby of ['', 'n2']) {
-    t.test(`${line} fails${standby && ', also beside a node in standby'}`, async (t) => {
+  // A resource that is banned from the cluster nodes does wait for the guest.
+  for (const setting of ['', 'node standby n2', ...(/pingdd|memory/.test(line) ? [DISABLED_GUEST] : [])]) {
+    t.test(`${line} fails${setting && `, also after ${setting}`}`, async (t) => {
       const { cluster } = await site(t);
-      if (standby) await cluster.run(`crm -w node standby ${standby}`);
+      if (setting) t.match(await cluster.run(`crm -w ${setting}`), { status: 0 });
       const before = cluster.configuration;
       const refused = await cluster.run(`crm --rollback-on-failure ${line}`);
       t.match(refused, { status: 1, output: /refuses a change that would leave .* down; nothing was changed/ });
@@ -160,16 +163,18 @@ t.test('a standby does not excuse a rule of the same change', async (t) => {
   t.match(await load('--follow', change), { status: 3, output: /not running: db/ });
 });
 
-t.test('a new agent gets the time to set the attribute of a new rule', async (t) => {
+for (const id of ['db', 'fresh'])
+t.test(`a new agent gets the time to set the attribute that ${id} needs`, async (t) => {
   const { cluster, load } = await site(t);
   const pair = new Element('nvpair', { id: 'link', name: 'link', value: '1' });
   const set = new Element('instance_attributes', { id: 'status-n1' }, [pair]);
   const input = new Element('node_state', { id: 'n1' }, [new Element('transient_attributes', { id: 'n1' }, [set])]);
+  let idleSleeps = 0;
   const step = async (kind: string) => {
-    if (kind === 'sleep' && cluster.isIdle && !cluster.running.has('db@n1'))
+    if (kind === 'sleep' && cluster.isIdle && ++idleSleeps === 10)
       await cluster.call({ operation: 'modify', section: 'status', input });
   };
-  const change = `primitive watch ${DUMMY}\nlocation here watch inf: n1\nlocation net db rule -inf: not_defined link`;
+  const change = `primitive watch ${DUMMY}\nlocation here watch inf: n1\nprimitive fresh ${DUMMY}\nlocation net ${id} rule -inf: not_defined link`;
   t.match(
     await load('--rollback-on-failure', change),
     { output: /Protocol not supported/ },
@@ -177,8 +182,7 @@ t.test('a new agent gets the time to set the attribute of a new rule', async (t)
   );
   const { status, output } = await load('--follow', change, { step });
   t.equal(status, 0, output);
-  t.match(output, /Stop +db/);
-  t.ok(cluster.running.has('db@n1'));
+  t.ok(idleSleeps >= 10 && cluster.running.has(`${id}@n1`));
 });
 
 t.test('an unfinished copy may be cloned', async (t) => {
