@@ -280,10 +280,10 @@ export class Follower {
 }
 
 function graceOf(
-  { failures, unrelated, outages, deviations, disturbances }: Judgement,
+  { failures, unrelated, outages, awaitsAgent, deviations, disturbances }: Judgement,
   doomed: ReadonlySet<string>,
 ): number {
   if (failures.length > 0 || outages.some(({ name }) => doomed.has(name))) return 0;
-  if (outages.length > 0) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
+  if (outages.length > 0 || awaitsAgent) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
   return deviations.length > 0 && disturbances.length === 0 ? REACTION_GRACE_MS : 0;
 }

@@ -9,10 +9,11 @@ import { operationWaits } from '../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../cib/cluster/waits/wait.js';
 import { equal } from '../../cib/xml/element.js';
 import { type Goal, placementOf, servingNodes } from '../editing/live.js';
+import { dependsOnAgents } from '../services/wanted.js';
 import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
 import { barredAmong, missOf, outageLines, unmet } from './outages.js';
 import { fencedText, shortened } from './outcome.js';
-import { deviationsFrom, fencedSince, type Need, needsOfPlan, placesIn } from './placement.js';
+import { deviationsFrom, fencedSince, type Need, needsOfPlan, nodesOf, placesIn } from './placement.js';
 import { type OperationRecord, recordedFailures } from './records.js';
 
 export interface Attribution {
@@ -28,6 +29,8 @@ export interface Judgement extends Attribution {
   readonly outages: readonly Need[];
   /** The primitives whose planned action had not run when the cluster stopped managing them. */
   readonly suspended: readonly string[];
+  /** A start is missing, but an agent that the change has started may still allow it. */
+  readonly awaitsAgent: boolean;
   readonly problems: readonly string[];
   readonly deviations: readonly string[];
 }
@@ -104,10 +107,21 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   const down = new Set(outages.map(({ name }) => name));
   const counted = new Set(attribution.failures);
   for (const each of results) if (each.isMasked && down.has(each.resource)) counted.add(each);
+  const earlier = placesIn(expected.before);
   const surprises = kept
     .filter(({ name }) => impact && !down.has(name))
-    .filter(({ name }) => results.some(({ resource, action }) => resource === name && /^(stop|demote)$/.test(action)));
+    .filter(({ name }) =>
+      results.some(
+        ({ resource, node, action }) =>
+          resource === name && /^(stop|demote)$/.test(action) && nodesOf(earlier, name, false).includes(node),
+      ),
+    );
   const missed = down.size > 0 ? [] : goals.flatMap((goal) => judgeGoal(goal, cluster, disturbances) ?? []);
+  const isAwaited = (goal: Goal): boolean =>
+    goal.kind === 'start' &&
+    !expected.doomed.has(goal.id) &&
+    missOf(cluster, goal)?.isDeferred === false &&
+    dependsOnAgents(cluster, goal.id);
   const texts = (isFailure: boolean): string[] =>
     missed.flatMap((each) => (each.isFailure === isFailure && each.text) || []);
   const deviations = impact ? deviationsFrom(impact, placesIn(cluster), (name) => isOwn(name) && !down.has(name)) : [];
@@ -116,6 +130,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
     failures: [...counted],
     unrelated: results.filter((each) => each.failed && !each.isMasked && !counted.has(each)),
     outages,
+    awaitsAgent: Boolean(impact?.effects.length) && goals.some(isAwaited),
     suspended: suspendedIn(expected, results, cluster).filter(isOwn),
     problems: [...outageLines(outages), ...shortened(texts(true))],
     deviations: [

@@ -128,12 +128,11 @@ function nodeCauses(subject: Subject, account: NodeAccount, hasOtherCause: boole
   const own = withoutRepeatedFailures(bans.filter(({ source }) => !INDIRECT.includes(source)));
   const parts = own.length + unavailable.length > 0 || hasOtherCause ? own : bans;
   const place = findNode(cluster, node) as Node;
-  const states = stateCauses(cluster, place, resource, seen);
-  // A remote node that is offline may lack even `#uname`, so its rules mean nothing.
-  if (place.remote && !place.online) return states;
+  // Without fencing, a remote node that is offline lacks even `#uname`.
+  const isMeant = (part: Part): boolean => place.attributes.has('#uname') || kindOf(cluster, part) !== 'location';
   return [
-    ...states,
-    ...parts.map((part): Cause => {
+    ...stateCauses(cluster, place, resource, seen),
+    ...parts.filter(isMeant).map((part): Cause => {
       // A member also gets the colocations of later members.
       const because = part.source === 'colocation' ? causesIfDown(cluster, part.other, seen) : undefined;
       return { kind: kindOf(cluster, part), resource, node, text: part.text, ...(because && { because }) };
@@ -165,7 +164,8 @@ function stateCauses(cluster: Cluster, node: Node, resource: string, seen: Set<s
     ...state,
     ...(state.kind === 'node' && because?.length && { because }),
   }));
-  const isTooSmall = (node.standby || node.maintenance) && !fitsOn(node, cluster.resourcesById.get(resource));
+  const isTooSmall =
+    (node.standby || node.maintenance || because !== undefined) && !fitsOn(node, cluster.resourcesById.get(resource));
   const shortage = isTooSmall ? [{ kind: 'utilization', text: 'insufficient capacity (utilization)' } as const] : [];
   return [...states, ...shortage].map((cause) => ({ ...cause, resource, node: node.name }));
 }

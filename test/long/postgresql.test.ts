@@ -38,7 +38,8 @@ const STAGES: Record<string, Stage> = {
   async 'all nodes lose power'(t, hosts) {
     const former = await activeHost(hosts);
     // The standby that would be promoted by its score misses the last commits.
-    const [, favoured = ''] = /Node: (\w+):\s+\* master-pgsqld\s+: 1000\b/.exec(await hosts.run(former, 'crm_mon -1A')) ?? [];
+    const [, favoured = ''] =
+      /Node: (\w+):\s+\* master-pgsqld\s+: 1000\b/.exec(await hosts.run(former, 'crm_mon -1A')) ?? [];
     await hosts.run(favoured, "pkill -STOP -f '^postgres:.* walreceiver'");
     await writer.served();
     await hosts.each((host) => hosts.crash(host));

@@ -1,5 +1,6 @@
 /** The actions that must wait for an operation in flight, although no input in the graph says so. */
 import { isFencing } from '../../../cib/cluster/history/in-flight.js';
+import { PRECAUTION } from '../../../cib/cluster/history/operation.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
@@ -33,6 +34,12 @@ const byResource: Tie = (operation) =>
     (action) =>
       overlaps(operation, action) || (operation.task === 'probe' && isNamesake(operation, action) && arrives(action)),
   );
+
+/** No resource lists the stop that follows a probe without the secret. */
+const byPrecaution: Tie = (operation, { cluster, actions }) =>
+  cluster.precautions.length > 0
+    ? actions.filter((action) => action.meta.has(PRECAUTION) && overlaps(operation, action))
+    : [];
 
 /** The actions of the plan that stand for an operation, if not all do. */
 const STAND_INS: Readonly<Record<string, readonly string[]>> = {
@@ -181,6 +188,7 @@ export function causesOfRestart(resource: Resource): Action[] {
 
 const TIES: readonly Tie[] = [
   byResource,
+  byPrecaution,
   byOrder,
   bySerialization,
   byClone,

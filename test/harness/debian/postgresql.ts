@@ -55,6 +55,7 @@ export async function setUpPostgresql(hosts: DebianHosts): Promise<void> {
   ];
   for (const heading of [...headings, 'Create the resources']) await followManual(hosts, PAGE, heading);
   await waitForReplication(hosts);
+  await followManual(hosts, PAGE, 'Let PAF compare restarted standbys');
 }
 
 export async function assertNoLostRows(t: Test, writer: DatabaseWriter): Promise<void> {

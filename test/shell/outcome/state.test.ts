@@ -59,8 +59,8 @@ const FAULTS = [
 
 const DISABLED_GUEST = `configure primitive vm ${DUMMY} meta remote-node=guest target-role=Stopped`;
 
+// A resource that is banned from the cluster nodes does wait for the guest.
 for (const [line, down, cause] of FAULTS)
-  // A resource that is banned from the cluster nodes does wait for the guest.
   for (const setting of ['', 'node standby n2', ...(/pingdd|memory/.test(line) ? [DISABLED_GUEST] : [])]) {
     t.test(`${line} fails${setting && `, also after ${setting}`}`, async (t) => {
       const { cluster } = await site(t);
@@ -164,26 +164,26 @@ t.test('a standby does not excuse a rule of the same change', async (t) => {
 });
 
 for (const id of ['db', 'fresh'])
-t.test(`a new agent gets the time to set the attribute that ${id} needs`, async (t) => {
-  const { cluster, load } = await site(t);
-  const pair = new Element('nvpair', { id: 'link', name: 'link', value: '1' });
-  const set = new Element('instance_attributes', { id: 'status-n1' }, [pair]);
-  const input = new Element('node_state', { id: 'n1' }, [new Element('transient_attributes', { id: 'n1' }, [set])]);
-  let idleSleeps = 0;
-  const step = async (kind: string) => {
-    if (kind === 'sleep' && cluster.isIdle && ++idleSleeps === 10)
-      await cluster.call({ operation: 'modify', section: 'status', input });
-  };
-  const change = `primitive watch ${DUMMY}\nlocation here watch inf: n1\nprimitive fresh ${DUMMY}\nlocation net ${id} rule -inf: not_defined link`;
-  t.match(
-    await load('--rollback-on-failure', change),
-    { output: /Protocol not supported/ },
-    'only the trial is missing',
-  );
-  const { status, output } = await load('--follow', change, { step });
-  t.equal(status, 0, output);
-  t.ok(idleSleeps >= 10 && cluster.running.has(`${id}@n1`));
-});
+  t.test(`a new agent gets the time to set the attribute that ${id} needs`, async (t) => {
+    const { cluster, load } = await site(t);
+    const pair = new Element('nvpair', { id: 'link', name: 'link', value: '1' });
+    const set = new Element('instance_attributes', { id: 'status-n1' }, [pair]);
+    const input = new Element('node_state', { id: 'n1' }, [new Element('transient_attributes', { id: 'n1' }, [set])]);
+    let idleSleeps = 0;
+    const step = async (kind: string) => {
+      if (kind === 'sleep' && cluster.isIdle && ++idleSleeps === 10)
+        await cluster.call({ operation: 'modify', section: 'status', input });
+    };
+    const change = `primitive watch ${DUMMY}\nlocation here watch inf: n1\nprimitive fresh ${DUMMY}\nlocation net ${id} rule -inf: not_defined link`;
+    t.match(
+      await load('--rollback-on-failure', change),
+      { output: /Protocol not supported/ },
+      'only the trial is missing',
+    );
+    const { status, output } = await load('--follow', change, { step });
+    t.equal(status, 0, output);
+    t.ok(idleSleeps >= 10 && cluster.running.has(`${id}@n1`));
+  });
 
 t.test('an unfinished copy may be cloned', async (t) => {
   const { cluster } = await site(t);
