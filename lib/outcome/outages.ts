@@ -111,7 +111,7 @@ export function missOf(cluster: Cluster, goal: Goal): { text: string; isDeferred
   if (reasons.length > 0) return { text: `${problem} yet: ${reasons.join('; ')}`, isDeferred: true };
   const target = goal.kind === 'move' && findNode(cluster, goal.node);
   const [cause] = target ? causeLines(causesOf(cluster, goal.id, target.name).filter(({ node }) => node)) : [];
-  return { text: cause ? `${problem}: ${cause}` : problem, isDeferred: false };
+  return { text: cause ? `${problem}; ${cause}` : problem, isDeferred: false };
 }
 
 const blockedNodes = (cluster: Cluster, name: string): string[] =>

@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
@@ -128,6 +128,14 @@ t.test('other nodes get a copy', async (t) => {
   program('ssh', `printf '%s\\n' "$*" >> ${log}; ${succeed}`);
   t.match(await run('sync'), { code: 0, stdout: /\.\.\.\nRemoved the ban of bare from down\n$/ });
   t.notMatch(cib.text, /rsc_location|outdated_secret/);
+
+  const saved = readFileSync(file);
+  rmSync(file);
+  t.match(await run('sync'), { code: 0 }, 'no node has that secret');
+  program('ssh', `case $* in *lacks-secret*) exec ${markedCommand('exit 1', [])};; esac; ${succeed}`);
+  t.match(await run('sync'), { code: 1, stderr: /this node lacks the secret key of bare, which up has/ });
+  writeFileSync(file, saved);
+  program('ssh', `printf '%s\\n' "$*" >> ${log}; ${succeed}`);
 
   const env = { ...world, CRM_CONFIG_FILE: join(cib.directory, 'crm.conf') };
   writeFileSync(env.CRM_CONFIG_FILE, '[core]\nhosts = alice@up\n');

@@ -3,6 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import { removeCommand, setCommand } from '../../lib/agents/secret-changes.js';
 import { SECRET, type SecretStore } from '../../lib/agents/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { queryCib } from '../../lib/clients/cib/find.js';
 import type { Context } from '../../lib/command/context.js';
 import { cleanUpFailures } from './cleanup.js';
 import { markOutdated, requireUpToDate, unmarkOutdated } from './outdated.js';
@@ -158,9 +159,26 @@ async function remove(job: Job, resource: string, parameter: string): Promise<un
   await removeFiles(job, resource, parameter);
 }
 
-async function sync({ client, store, peers, context, note }: Job): Promise<undefined> {
+/** @throws CibError if a sync would delete another node's secret that the configuration uses */
+async function requireAllSecrets(client: CibClient, { store, peers }: Job): Promise<void> {
+  const { placeholdersIn } = await import('../../lib/editing/checks.js');
+  for (const { resource, name } of placeholdersIn(await queryCib(client))) {
+    const holder = store.has(resource.id, name) ? undefined : await peers.having(store.fileOf(resource.id, name));
+    if (holder === undefined) continue;
+    throw new CibError(
+      'error',
+      `Cannot sync: this node lacks the secret ${name} of ${resource.id}, which ${holder} has`,
+      {},
+      [`Run \`cibsecret sync\` on ${holder}.`],
+    );
+  }
+}
+
+async function sync(job: Job): Promise<undefined> {
+  const { client, store, peers, context, note } = job;
   if (client) await requireUpToDate(client, context);
   await peers.check();
+  if (client) await requireAllSecrets(client, job);
   await peers.sync(store);
   if (!client) return;
   const removed = await unmarkOutdated(client, ({ node }) => peers.reached.includes(node));

@@ -68,6 +68,14 @@ export class Peers {
     await everywhere(reachable, (node) => runOrThrow({ runner }, node, ['sh', ...args], input));
   }
 
+  /** The name of a node that has a file, if any does. */
+  async having(file: string): Promise<string | undefined> {
+    for (const { name, address } of this.reachable)
+      if ((await this.runner.run(address, ['sh', '-c', '[ ! -e "$1" ]', 'lacks-secret', file])).status !== 0)
+        return name;
+    return undefined;
+  }
+
   /** Makes the nodes' secrets equal to the local ones. */
   async sync(store: SecretStore): Promise<void> {
     const { directory } = store;

@@ -15,7 +15,7 @@ interface Placeholder {
 }
 
 /** Includes those that a primitive inherits or refers to. */
-function placeholdersIn(cib: Element): Placeholder[] {
+export function placeholdersIn(cib: Element): Placeholder[] {
   if (!sectionIn(cib, 'resources')?.some((pair) => pair.get('value') === SECRET)) return [];
   return resourcesIn(cib).flatMap((resource) => {
     const { element, parameters } = resource;
