@@ -7,7 +7,7 @@ import { NODE_MARK } from '../os/lab.js';
 import { shellLine } from '../os/processes/shell-line.js';
 import { commandFor } from '../os/processes/subdaemon.js';
 import { CLIENT, type LabLayout } from './layout.js';
-import { namespacedProcessesOf, processesOf } from './processes.js';
+import { namespacedProcessesOf, oldestOf, processesOf } from './processes.js';
 import { type Link, partitionCommands, SWITCH } from './switches.js';
 
 /** The required programs, with their packages. */
@@ -106,7 +106,7 @@ export class Machines {
 
   /** The PID that holds the network namespace; undefined if the network is down, or inside a node. */
   private get client(): string | undefined {
-    return processesOf(this.clientDirectory)[0]?.toString();
+    return oldestOf(processesOf(this.clientDirectory))?.toString();
   }
 
   /** Whether this process runs outside all nodes. */
@@ -191,7 +191,7 @@ export class Machines {
   /** The beginning of a command line that runs a program on a node, or on the client. */
   enter(node: string): readonly string[] {
     if (node === CLIENT) return ['nsenter', '--target', this.requireClient(), '--net', '--uts'];
-    const [pid] = namespacedProcessesOf(this.layout.nodeDirectory(node));
+    const pid = oldestOf(namespacedProcessesOf(this.layout.nodeDirectory(node)));
     if (pid === undefined) throw new CibError('ENXIO', `${node} is down: 'crm lab start ${node}'`);
     return ['nsenter', '--target', String(pid), '--net', '--mount', '--uts', '--ipc', '--pid', '--wd=/'];
   }

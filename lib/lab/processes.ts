@@ -62,6 +62,12 @@ export function runningLabs(): readonly string[] {
   return [...new Set(marks.map((mark) => dirname(mark.slice(start.length))))];
 }
 
+/** The process that started first. After process ids have wrapped, the lowest id can belong to a short-lived one. */
+export function oldestOf(processes: readonly number[]): number | undefined {
+  const started = processes.map((pid) => ({ pid, time: Number(startTimeOf(pid)) }));
+  return started.filter(({ time }) => !Number.isNaN(time)).sort((a, b) => a.time - b.time)[0]?.pid;
+}
+
 /** The processes in a node's own PID namespace, if it has one. */
 export function namespacedProcessesOf(directory: string): number[] {
   return membersOf(directory).namespaced;

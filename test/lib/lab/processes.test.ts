@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import t from 'tap';
-import { processesOf } from '../../../lib/lab/processes.js';
+import { oldestOf, processesOf } from '../../../lib/lab/processes.js';
 import { NODE_MARK } from '../../../lib/os/lab.js';
 
 t.test("a node's process is found even while it executes another program", async (t) => {
@@ -10,4 +10,12 @@ t.test("a node's process is found even while it executes another program", async
   t.teardown(() => child.kill('SIGKILL'));
   const scans = Array.from({ length: 50 }, () => processesOf(directory));
   t.equal(scans.filter(([pid]) => pid !== child.pid).length, 0);
+});
+
+t.test('the oldest process is found in any order of ids, and is not one that has exited', async (t) => {
+  const exited = spawnSync('true').pid;
+  const child = spawn('cat');
+  t.teardown(() => child.kill('SIGKILL'));
+  t.equal(oldestOf([exited, child.pid as number, process.pid]), process.pid);
+  t.equal(oldestOf([exited]), undefined);
 });
