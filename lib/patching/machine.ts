@@ -68,6 +68,8 @@ export interface TurnState {
   readonly failure?: string;
   /** An action is not repeated: the machine waits for its result. */
   readonly lastAction?: Action;
+  /** The action `start` was repeated after the reboot. */
+  readonly hasStartedAgain?: boolean;
   /** The command was seen running, or was started, by this process. An older failure is retried. */
   readonly hasRun?: boolean;
   /** When the timeout began. */
@@ -118,7 +120,11 @@ function apply(
       return { state: { ...state, former: decision.former, stepSince: now }, effect: decision };
     case 'act': {
       const { action } = decision;
-      if (action === state.lastAction) return apply(state, wait(AWAITED[action]), observation);
+      if (action === state.lastAction) {
+        if (action !== 'start' || !mayBeHeld(state, observation))
+          return apply(state, wait(AWAITED[action]), observation);
+        return { state: { ...state, hasStartedAgain: true, stepSince: now }, effect: decision };
+      }
       assertSafe(action, state, observation);
       const hasRun = state.hasRun || action === 'run';
       return { state: { ...state, lastAction: action, hasRun, stepSince: now }, effect: decision };
@@ -141,6 +147,10 @@ function apply(
       return { state, effect: decision };
   }
 }
+
+/** If the boot has started the cluster first, the run's own start was too late to release it from `fencing-loop-limit`. */
+const mayBeHeld = ({ isReboot, hasStartedAgain }: TurnState, { host }: Observation): boolean =>
+  isReboot && !hasStartedAgain && host?.stack === 'stopped';
 
 function assertSafe(action: Action, { node: name, former }: TurnState, { cluster, host }: Observation): void {
   const node = cluster?.nodes.find((each) => each.name === name);

@@ -14,6 +14,8 @@ class Turn {
   exitStatus = 0;
   essential: string[] = [];
   startsAtBoot = false;
+  /** After how many starts the node stops again without joining. */
+  heldStarts = 0;
   isShutdownScheduled = false;
   lacksDeviceVote = false;
   former: FormerState | undefined;
@@ -76,7 +78,7 @@ class Turn {
       }
     if (action === 'drain') world.setAttribute('a', 'standby', 'on');
     if (action === 'restore') world.setAttribute('a', 'standby', this.former?.standby ?? null);
-    if (action === 'stop' || action === 'start') this.setRunning(action === 'start');
+    if (action === 'stop' || action === 'start') this.setRunning(action === 'start' && this.heldStarts-- <= 0);
     const constraints = world.cib.child('configuration')?.child('constraints');
     if (action === 'ban') for (const ban of missingBans(world.cluster, 'a', new Map())) constraints?.append(ban);
     if (action === 'unban') constraints?.child('rsc_location', 'cluster-patch-ban-dbs-on-a')?.remove();
@@ -153,6 +155,18 @@ t.test('a node in standby stays so, and one that starts at boot is not started',
   turn.startsAtBoot = true;
   t.same([turn.drive(), turn.actions], [PATCHED, ['stop', 'run', 'reboot']]);
   t.equal(turn.world.attribute('a', 'standby'), 'true');
+});
+
+t.test('a node that is held after its reboot is started again, but only once', async (t) => {
+  for (const [heldStarts, end] of [
+    [1, PATCHED],
+    [2, { kind: 'fail', failure: /waiting for the cluster services to start/ }],
+  ] as const) {
+    const turn = new Turn();
+    turn.heldStarts = heldStarts;
+    t.match(turn.drive(), end);
+    t.equal(turn.actions.filter((action) => action === 'start').length, 2);
+  }
 });
 
 t.test("a turn does not end before a scheduled shutdown, or without the quorum device's vote", async (t) => {
