@@ -87,7 +87,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.ledger = new FencingLedger(this.nodes);
     this.standing = new Standing(this.ledger);
     this.startState = new StartState(this, setup.standby);
-    this.loopLimit = new LoopLimit(this, setup.isAutomaticStart ?? false);
+    this.loopLimit = new LoopLimit(this, setup.startKind ?? 'released');
     this.view = { sequence: 0, members: [self], quorate: false };
     this.nodes.updateMembership(this.view);
     this.self = this.nodes.get(self.id) as NodeRecord;
@@ -402,6 +402,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.dc?.heartbeat.isOverdue === true,
       fencingTargets: this.ledger.pendingTargets,
       hasTimeouts: true,
+      marksReleases: true,
       ...(connected.length > 0 && { connections: connected }),
     };
   }

@@ -11,6 +11,7 @@ import { attributePath } from '../../lib/clients/cib/start-state.js';
 import { touches } from '../../lib/clients/cib/touches.js';
 import type { Executor } from '../../lib/clients/executor/executor.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
+import type { StartKind } from '../../lib/clients/launcher/launcher.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { MessageGroup, type MessageListener } from '../../lib/clients/membership/messages.js';
 import type { Scheduler } from '../../lib/clients/scheduler/scheduler.js';
@@ -65,7 +66,7 @@ export interface ControllerHost extends LoadHost, OptionHost, LoopFactsHost {
   /** The launcher has respawned the controller after a failure. */
   readonly isRespawned?: boolean;
   /** No operator has started this node. */
-  readonly isAutomaticStart?: boolean;
+  readonly startKind?: StartKind;
   /** Asks these nodes to start, if `fencing-loop-limit` holds them. */
   callHeld?(from: number, nodes: readonly number[]): void;
   /** Without it, clients get no events. */
@@ -141,7 +142,7 @@ export class ControllerDriver implements DaemonService {
       uuid,
       properties,
       isRespawned,
-      isAutomaticStart: host.isAutomaticStart,
+      startKind: host.startKind,
       isFenced: host.fencedMark?.isSet(),
       standby: host.startedMark?.isSet() ? undefined : standbyFor(host.startState, membership.self.name, host.log),
     });

@@ -5,6 +5,7 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { fencingWatchdogSeconds, isFencingPolicy, judgeWatchdogTimeout } from '../../cib/options/watchdog.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
+import type { StartKind } from '../../lib/clients/launcher/launcher.js';
 import type { Member } from '../../lib/clients/membership/membership.js';
 import { FATAL, PANIC } from '../../lib/os/processes/panic.js';
 import { NodeLoads } from './nodes/load.js';
@@ -24,8 +25,7 @@ export interface ControllerSetup {
   readonly featureSet?: string;
   /** The previous controller on this node failed, so unknown resources may be running. */
   readonly isRespawned?: boolean | undefined;
-  /** No command has released the node from `fencing-loop-limit`. */
-  readonly isAutomaticStart?: boolean | undefined;
+  readonly startKind?: StartKind | undefined;
   /** An earlier controller learned that this node was fenced during the current boot. */
   readonly isFenced?: boolean | undefined;
   /** The value of the node attribute `standby` that this node joins with, unless an earlier controller has set it. */

@@ -1,7 +1,7 @@
 import { int } from '../../cib/number/int.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import type { Executor } from '../../lib/clients/executor/executor.js';
-import { AUTOMATIC_START } from '../../lib/clients/launcher/launcher.js';
+import { startKindOf } from '../../lib/clients/launcher/launcher.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { connectWithRetry } from '../../lib/clients/retry.js';
 import type { Environment } from '../../lib/os/environment.js';
@@ -69,7 +69,7 @@ export async function startController(host: StartupHost): Promise<ControllerDriv
     isRespawned,
     ...(boot !== undefined && { fencedMark: markOf(`fenced-${boot}`) }),
     ...(run !== undefined && { startedMark: markOf(`started-${run}`) }),
-    isAutomaticStart: env[AUTOMATIC_START] === 'true',
+    startKind: startKindOf(env),
     startState: env['PCMK_node_start_state'],
     exit: (status) => lifetime.end(status),
     watchdog: host.findWatchdog(),

@@ -3,9 +3,10 @@ import { execFile } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import type { StartKind } from '../../lib/clients/launcher/launcher.js';
 import { RELEASE_MARK } from '../../lib/clients/node/release.js';
 import type { Section } from '../../lib/corosync/document.js';
-import { HOLD, unitsToStart } from '../../lib/corosync/stack.js';
+import { HOLD, START_TARGET, unitsToStart } from '../../lib/corosync/stack.js';
 import { readConfiguration } from '../../lib/hosts/corosync/file.js';
 import { awaitQuorumCall } from '../../lib/hosts/corosync/quorum-call.js';
 import { HELD_HERE } from '../../lib/hosts/held.js';
@@ -33,18 +34,18 @@ const propertyOf = async (unit: string, name: string): Promise<string> =>
 const startOf = async (unit: string): Promise<number> =>
   Number(await propertyOf(unit, 'ActiveEnterTimestampMonotonic')) / 1000;
 
-/** Whether systemd has started the launcher, and no command has released the node. Without systemd nothing is held. */
-export async function isAutomaticStart(env: Environment): Promise<boolean> {
-  if (env['INVOCATION_ID'] === undefined || isLab(env)) return false;
+/** Without systemd nothing is held. */
+export async function classifyStart(env: Environment): Promise<StartKind> {
+  if (env['INVOCATION_ID'] === undefined || isLab(env)) return 'released';
   try {
     if (existsSync(RELEASE_MARK)) {
       rmSync(RELEASE_MARK);
-      return false;
+      return 'released';
     }
-    const delay = (await startOf('metronome-start.target')) - (await startOf('corosync.service'));
-    return env['TRIGGER_UNIT'] !== undefined || delay <= 0 || delay >= UNMARKED_RELEASE_MS;
+    const delay = (await startOf(START_TARGET)) - (await startOf('corosync.service'));
+    return env['TRIGGER_UNIT'] === undefined && delay > 0 && delay < UNMARKED_RELEASE_MS ? 'unmarked' : 'automatic';
   } catch {
-    return false;
+    return 'released';
   }
 }
 

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { AUTOMATIC_START, type LauncherRequest, type LauncherStatus } from '../../lib/clients/launcher/launcher.js';
+import { type LauncherRequest, type LauncherStatus, START_KIND } from '../../lib/clients/launcher/launcher.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
 import { ping } from '../../lib/clients/ping.js';
 import { runDirectories } from '../../lib/ipc/location.js';
@@ -14,7 +14,7 @@ import { localSystem } from '../../lib/os/processes/system.js';
 import { readDaemonSettings, rotateLogs } from '../../lib/os/settings.js';
 import { systemClock as clock } from '../../lib/os/time/clock.js';
 import { LauncherDriver } from './driver.js';
-import { beginHold, isAutomaticStart } from './hold.js';
+import { beginHold, classifyStart } from './hold.js';
 import { SbdLink } from './sbd/link.js';
 
 /** The exit status if a required service is not running. The service manager may then retry. */
@@ -33,7 +33,7 @@ export async function runLauncher(version: string): Promise<number> {
   await prepareReset();
   rotateLogs(settings, clock);
   const [runDirectory = ''] = runDirectories(env);
-  env[AUTOMATIC_START] = String(await isAutomaticStart(env));
+  env[START_KIND] = await classifyStart(env);
   const status = await new Promise<number>((resolve, reject) => {
     const driver = new LauncherDriver({
       env,

@@ -101,6 +101,8 @@ if (withDebianHosts(PACKAGES, prepare))
 
         'stays out after systemctl start': async (t, hosts) => {
           await decidesAgain(hosts, 'systemctl start pacemaker');
+          await decidesAgain(hosts, 'systemctl start corosync; systemctl start pacemaker');
+          await decidesAgain(hosts, 'systemctl restart corosync; systemctl restart pacemaker');
           t.equal(hosts.fenced.length, 2);
         },
 
@@ -149,16 +151,27 @@ if (withDebianHosts(PACKAGES, prepare))
           t.match(await hosts.run('node3', UNITS), /^active active inactive$/m);
         },
 
-        'is released by the previous release': async (t, hosts) => {
+        'is released by a member that runs the previous release': async (t, hosts) => {
           if (!hasPrevious) return void t.pass('released', { skip: `needs commit ${PREVIOUS_COMMIT}` });
           await hosts.upload('node1', buildPackage('deb', previousBuild()), '/root/previous.deb');
-          await hosts.run('node1', 'dpkg-deb -x previous.deb previous');
+          await hosts.run('node1', 'dpkg -i previous.deb; crm cluster restart');
+          await waitForNodes(hosts);
           for (const verb of ['start', 'restart']) {
             await holdAgain(hosts);
-            await hosts.run('node1', `previous/usr/lib/metronome/metronome crm cluster ${verb} node3`);
+            await hosts.run('node1', `crm cluster ${verb} node3`);
             await waitForNodes(hosts);
             t.match(await hosts.run('node3', UNITS), /^active active inactive$/m, verb);
           }
+          await hosts.upload('node1', buildPackage('deb'), '/root/current.deb');
+          await hosts.run('node1', 'dpkg -i current.deb; crm cluster restart');
+          await waitForNodes(hosts);
+        },
+
+        "Corosync's package also starts it alone on a stopped node that was never held": async (t, hosts) => {
+          await hosts.run('node2', 'crm cluster stop; dpkg-reconfigure corosync');
+          t.match(await hosts.run('node2', UNITS), /^active inactive inactive$/m);
+          await hosts.run('node2', 'crm cluster start');
+          await waitForNodes(hosts);
         },
 
         'joins after a clean reboot': async (t, hosts) => {

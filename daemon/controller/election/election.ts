@@ -23,6 +23,8 @@ export interface Candidate {
   readonly fencingTargets?: readonly string[] | undefined;
   /** The controller supports the election timeout and DC heartbeats. Older builds do not send this. */
   readonly hasTimeouts?: boolean | undefined;
+  /** The commands of its build mark the starts that end a hold of `fencing-loop-limit`. 0.7.0 does not send this. */
+  readonly marksReleases?: boolean | undefined;
   /** The remote nodes that it is connected to, if any. Older builds do not send this. */
   readonly connections?: readonly string[] | undefined;
 }

@@ -6,6 +6,7 @@ import {
   updateFencingRecord,
 } from '../../../cib/document/fencings.js';
 import type { Request } from '../../../cib/operations/request.js';
+import type { StartKind } from '../../../lib/clients/launcher/launcher.js';
 import { hasQuorum, type QuorumVotes } from '../../../lib/corosync/votes.js';
 import type { DcHost } from '../dc/host.js';
 import type { NodeRecord } from '../nodes/nodes.js';
@@ -42,10 +43,9 @@ export class LoopLimit {
   deadline: number | undefined;
   private hasDecided = false;
 
-  /** @param isAutomaticStart no command has released this node */
   constructor(
     private readonly host: LoopLimitHost,
-    private readonly isAutomaticStart: boolean,
+    private readonly startKind: StartKind,
   ) {}
 
   /**
@@ -56,12 +56,18 @@ export class LoopLimit {
     return this.host.isQuorate() && (!this.hasDecided || this.host.isEmpty);
   }
 
+  /** An unmarked start counts only while a member runs a release whose commands leave no mark. */
+  private get isReleased(): boolean {
+    if (this.startKind !== 'unmarked') return this.startKind === 'released';
+    return this.host.nodes.all().some(({ member, marksReleases }) => member > 0 && marksReleases === false);
+  }
+
   /** @returns whether the node joins */
   admits(facts: LoopFacts): boolean {
     const { host } = this;
     this.hasDecided = true;
     const records = recordsOf(facts, host.self.id);
-    const hold = this.isAutomaticStart ? dueHold(records, host.options.loopLimit, host.time()) : undefined;
+    const hold = this.isReleased ? undefined : dueHold(records, host.options.loopLimit, host.time());
     const isSpare = hold !== undefined && this.isSpare(facts);
     const isHeld = isSpare && host.isEmpty && !host.isLeaving;
     if (isHeld) {

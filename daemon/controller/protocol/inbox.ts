@@ -77,7 +77,8 @@ export class Inbox {
     const { ledger, candidacy, leadership, resources, join } = this.host;
     if (ledger.noteBoot(sender, hello.candidate)) resources.endMigrationsFrom(String(sender.id));
     if (sender.controller === 'silent') this.readmit(sender);
-    const { isEstablished, term, connections = [] } = hello.candidate;
+    const { isEstablished, term, connections = [], marksReleases = false } = hello.candidate;
+    sender.marksReleases = marksReleases;
     if (isEstablished && term !== join.lastTerm) for (const node of connections) resources.remotes.forgetReplaced(node);
     const result = candidacy.receive(hello, sender.id);
     if (result) leadership.finishElection(result);

@@ -39,6 +39,7 @@ const CANDIDATE = {
   isUnfit: 'boolean',
   fencingTargets: maybe(['string']),
   hasTimeouts: maybe('boolean'),
+  marksReleases: maybe('boolean'),
   connections: maybe(['string']),
 } as const;
 

@@ -1,3 +1,4 @@
+import type { Environment } from '../../os/environment.js';
 import type { ClientEnvironment } from '../cib/client.js';
 import { connectDaemon } from '../connection.js';
 
@@ -42,5 +43,16 @@ export async function connectLauncher(env: ClientEnvironment, program: string): 
   };
 }
 
-/** The launcher sets this variable to `true` for its daemons unless a command has released the node. */
-export const AUTOMATIC_START = 'METRONOME_AUTOMATIC_START';
+/**
+ * How the node was started, for `fencing-loop-limit`. `unmarked`: Corosync was started shortly before the cluster, as
+ * by the commands of 0.7.0, but also by Puppet or Ansible.
+ */
+export type StartKind = 'released' | 'unmarked' | 'automatic';
+
+/** The launcher sets this variable for its daemons. */
+export const START_KIND = 'METRONOME_START_KIND';
+
+export function startKindOf(env: Environment): StartKind {
+  const kind = env[START_KIND];
+  return kind === 'unmarked' || kind === 'automatic' ? kind : 'released';
+}

@@ -9,6 +9,7 @@ const NEWER_FIELDS = new Set([
   'awaitsInFlight',
   'fencingTargets',
   'hasTimeouts',
+  'marksReleases',
   'silent',
   'isConfirmation',
   'hasRestarted',

@@ -1,7 +1,7 @@
 import type { Request } from '../../../cib/operations/request.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
-import { AUTOMATIC_START } from '../../../lib/clients/launcher/launcher.js';
+import { START_KIND, type StartKind } from '../../../lib/clients/launcher/launcher.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import type { QuorumVotes } from '../../../lib/corosync/votes.js';
 import { Disk } from '../../daemon/cib/disk.js';
@@ -252,23 +252,24 @@ export class Site {
    */
   boot(node: Member, withDaemons = true): void {
     const isStopped = this.powered.has(node.name) && !this.machines.has(node.id);
-    this.start(node, withDaemons, isStopped && this.random.chance(0.7));
+    const isRestart = isStopped && this.random.chance(0.7);
+    this.start(node, withDaemons, isRestart, isRestart ? 'released' : 'automatic');
   }
 
   /** Start the cluster on a host that is still up. */
-  restart(node: Member): void {
-    this.start(node, true, true);
+  restart(node: Member, kind: StartKind = 'released'): void {
+    this.start(node, true, true, kind);
   }
 
   /** A partition without quorum calls these nodes. */
   callHeld(from: number, ids: readonly number[]): void {
     for (const node of this.nodelist) {
       const hears = ids.includes(node.id) && this.cutOff.includes(node.id) === this.cutOff.includes(from);
-      if (hears && this.held.has(node.name)) this.start(node, true, true, true);
+      if (hears && this.held.has(node.name)) this.restart(node, 'automatic');
     }
   }
 
-  private start(node: Member, withDaemons: boolean, isRestart: boolean, isAutomatic = !isRestart): void {
+  private start(node: Member, withDaemons: boolean, isRestart: boolean, kind: StartKind): void {
     if (!this.nodelist.includes(node) || this.outlets.isDark(node.name)) return;
     let machine = this.machines.get(node.id);
     if (!machine) {
@@ -281,7 +282,7 @@ export class Site {
       this.held.delete(node.name);
       machine = new Machine(node, this, disk, {
         ...this.settings.get(node.name),
-        [AUTOMATIC_START]: String(isAutomatic),
+        [START_KIND]: kind,
       });
       this.machines.set(node.id, machine);
       this.onStart(machine);
