@@ -42,7 +42,7 @@ function selectedCells(name: string, { outcomes, extraCells, load }: Service): N
     ([key, fault]): NamedCell => [key, { fault, ...outcomes[key as FaultName] }],
   );
   const loaded = load ? common.map(([key, cell]): NamedCell => [`bulk-${key}`, { ...cell, load }]) : [];
-  return [...common, ...loaded, ...Object.entries(extraCells ?? {})]
+  return [...new Map([...common, ...loaded, ...Object.entries(extraCells ?? {})])]
     .map(([key, cell]): NamedCell => [`${name}/${key}`, cell])
     .filter(([key]) => SELECTED.test(key));
 }

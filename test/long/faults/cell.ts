@@ -49,7 +49,7 @@ export interface Service {
   readonly outcomes: Readonly<Record<FaultName, Outcome>>;
   /** With it, each cell also runs under that load. */
   readonly load?: BulkLoad | undefined;
-  /** Cases that only this service has. */
+  /** Cases that only this service has, or that end otherwise under its load. */
   readonly extraCells?: Readonly<Record<string, Cell>>;
 }
 

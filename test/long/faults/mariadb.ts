@@ -8,6 +8,7 @@ import { disableThrottling, waitForDatabase } from '../../harness/debian/outages
 import { assertUnnoticed, FENCED, NOT_FENCED, type Service } from './cell.js';
 import { freeDisk, moveToDisk, ROW_BYTES } from './disks.js';
 import type { BulkLoad } from './load.js';
+import { FAULTS, type Fault } from './table.js';
 
 /** The server, then the script that would restart it. */
 const PROCESSES = 'pid=$(pidof -s mariadbd); echo $pid; ps -o ppid= $pid';
@@ -47,8 +48,31 @@ const LOAD: BulkLoad = {
   remove: "mariadb app -e 'DROP TABLE IF EXISTS bulk'",
 };
 
+/** Under load, the server aborts. It cannot recover without space, so its node is fenced until it is held. */
+const ABORTING_DISK: Fault = {
+  async inject(site) {
+    const { hosts, victim, survivor } = site;
+    await FAULTS['full-disk'].inject(site);
+    await hosts.until(survivor, 'crm status', new RegExp(`${victim} is held out of the cluster`));
+  },
+  async repair({ hosts, victim, disk }) {
+    freeDisk(disk);
+    await hosts.run(victim, 'crm cluster start');
+  },
+};
+
+/** No fault, but the only case with the demotion of a healthy server. */
+const STANDBY: Fault = {
+  inject: ({ hosts, victim, survivor }) => hosts.run(survivor, `crm -w node standby ${victim}`),
+  repair: ({ hosts, victim, survivor }) => hosts.run(survivor, `crm node online ${victim}`),
+};
+
 export const GALERA: Service = {
   load: LOAD,
+  extraCells: {
+    'bulk-full-disk': { fencings: [2], fault: ABORTING_DISK, load: LOAD },
+    'bulk-standby': { ...NOT_FENCED, fault: STANDBY, load: LOAD },
+  },
   packages: MARIADB_PACKAGES,
   processes: PROCESSES,
   async setUp(hosts) {
@@ -79,6 +103,7 @@ export const GALERA: Service = {
 export const ANSIBLE: Service = {
   ...GALERA,
   load: undefined,
+  extraCells: {},
   packages: ['ansible', ...MARIADB_PACKAGES],
   clientPackages: MARIADB_PACKAGES,
   async setUp(hosts) {
@@ -94,6 +119,7 @@ export const ANSIBLE: Service = {
 export const GALERA_BUNDLE: Service = {
   ...GALERA,
   load: undefined,
+  extraCells: {},
   packages: PODMAN_PACKAGES,
   clientPackages: MARIADB_PACKAGES,
   async setUp(hosts) {
