@@ -8,7 +8,7 @@ import { disableThrottling, waitForDatabase } from '../../harness/debian/outages
 import { assertUnnoticed, FENCED, NOT_FENCED, type Service } from './cell.js';
 import { freeDisk, moveToDisk, ROW_BYTES } from './disks.js';
 import type { BulkLoad } from './load.js';
-import { FAULTS, type Fault } from './table.js';
+import { FAULTS, type Fault, rebooted } from './table.js';
 
 /** The server, then the script that would restart it. */
 const PROCESSES = 'pid=$(pidof -s mariadbd); echo $pid; ps -o ppid= $pid';
@@ -48,16 +48,12 @@ const LOAD: BulkLoad = {
   remove: "mariadb app -e 'DROP TABLE IF EXISTS bulk'",
 };
 
-/** Under load, the server aborts. It cannot recover without space, so its node is fenced until it is held. */
+/** Under load, the server aborts. It cannot recover without space, so its demotion fails. */
 const ABORTING_DISK: Fault = {
+  ...FAULTS['full-disk'],
   async inject(site) {
-    const { hosts, victim, survivor } = site;
     await FAULTS['full-disk'].inject(site);
-    await hosts.until(survivor, 'crm status', new RegExp(`${victim} is held out of the cluster`));
-  },
-  async repair({ hosts, victim, disk }) {
-    freeDisk(disk);
-    await hosts.run(victim, 'crm cluster start');
+    await rebooted(site);
   },
 };
 
@@ -70,7 +66,7 @@ const STANDBY: Fault = {
 export const GALERA: Service = {
   load: LOAD,
   extraCells: {
-    'bulk-full-disk': { fencings: [2], fault: ABORTING_DISK, load: LOAD },
+    'bulk-full-disk': { ...FENCED, fault: ABORTING_DISK, load: LOAD },
     'bulk-standby': { ...NOT_FENCED, fault: STANDBY, load: LOAD },
   },
   packages: MARIADB_PACKAGES,
