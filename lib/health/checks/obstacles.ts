@@ -66,11 +66,11 @@ function* secrets(cluster: Cluster): Iterable<Obstacle> {
         ? element.id === printableId(fault.resource)
         : element.get('name')?.split(/[:#]/)[0] === `fail-count-${resource}`;
     yield {
-      finding: finding('secret-missing', `${faultText(fault)}, and cannot run it`, {
-        node: node.name,
-        resource,
-        fix: 'cibsecret sync',
-      }),
+      finding: finding(
+        'secret-missing',
+        `${faultText(fault)}, and cannot run it: run \`cibsecret sync\` on a node that has the current one`,
+        { node: node.name, resource },
+      ),
       name: `the ${kind} secret of ${resource} on ${node.name}`,
       matches: (element) => own.includes(element.id ?? '') || (isFailure(element) && isOfNode(element, node)),
     };

@@ -187,7 +187,6 @@ export const HEALTHY: Readonly<Record<string, Variation>> = {
     active: {},
   },
   'red health without a strategy': health('none', 'red'),
-  'yellow health that the strategy tolerates': health('migrate-on-red', 'yellow'),
   'a disabled alert without its agent': missingAlert('false'),
   'an alert on nodes of an older release': { ...missingAlert('true'), onN2: {} },
   'two nodes with a random delay': PAIR,
@@ -301,11 +300,6 @@ export const BROKEN_IN_CIB: Broken = {
     'recovery-blocked',
   ],
   'a ban from an aborted patch run': [{ constraints: ban('n2', 'cluster-patch-ban-web-on-n2') }, 'leftover-constraint'],
-  'an outdated secret on the only spare node': [
-    { ...PAIR, constraints: ban('n2', 'cibsecret-outdated-web-on-n2') },
-    'secret-missing',
-    'recovery-blocked',
-  ],
   'a ban from one of two spare nodes': [{ constraints: banUntil('2100-01-01') }, 'leftover-constraint'],
   'a ban from the only spare node': [{ ...PAIR, constraints: ban('n2') }, 'leftover-constraint', 'recovery-blocked'],
   'the spare node in standby': [{ ...PAIR, attributes: { n2: { standby: 'on' } } }, 'node-standby', 'recovery-blocked'],
@@ -329,6 +323,12 @@ export const BROKEN_IN_CIB: Broken = {
 
 export const BROKEN: Broken = {
   ...BROKEN_IN_CIB,
+  'an outdated secret on the only spare node': [
+    { ...PAIR, constraints: ban('n2', 'cibsecret-outdated-web-on-n2') },
+    'recovery-blocked',
+    'secret-missing',
+  ],
+  'yellow health that the strategy tolerates': [health('migrate-on-red', 'yellow'), 'node-unhealthy'],
   'a node that has been joining for long': [
     { stateOfN2: 'in_ccm="1700000000" crmd="1700000000" join="pending" expected="down"', resources: '', active: {} },
     'long-wait',
