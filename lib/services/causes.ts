@@ -67,10 +67,19 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
     .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
     // The states of the nodes are reported once, with the first resource of the chain.
     .filter(({ kind }) => inherited.length === 0 || !['node', 'standby', 'maintenance'].includes(kind));
-  const causes = [...inherited, ...obstacles, ...bans, ...(isUnpromoted ? promotionBans(subject) : [])];
+  const own = [...withoutAbsentAttributes(subject, bans), ...(isUnpromoted ? promotionBans(subject) : [])];
+  const causes = [...inherited, ...obstacles, ...own];
   if (causes.every(({ kind }) => kind === 'ordering')) return causes.length > 0 ? causes : all;
   // An action that waits for another one only passes a cause on.
   return causes.map((cause) => (cause.kind === 'ordering' ? { ...cause, because: [] } : cause));
+}
+
+/** A remote node that is offline has no attributes. A rule on them counts there only if it alone excludes another node. */
+function withoutAbsentAttributes({ resource: { cluster } }: Subject, bans: Cause[]): Cause[] {
+  const isRule = ({ kind }: Cause): boolean => kind === 'attribute-rule';
+  const isDecisive = [...groupBy(bans, ({ node }) => node).values()].some((same) => same.every(isRule));
+  const isAbsent = (node: Node | undefined): boolean => node?.remote !== undefined && !node.online;
+  return isDecisive ? bans : bans.filter((ban) => !(isRule(ban) && isAbsent(findNode(cluster, ban.node))));
 }
 
 /** @param followed the kinds of colocations that matter */

@@ -162,16 +162,16 @@ async function remove(job: Job, resource: string, parameter: string): Promise<un
 /** @throws CibError if a sync would delete another node's secret that the configuration uses */
 async function requireAllSecrets(client: CibClient, { store, peers }: Job): Promise<void> {
   const { placeholdersIn } = await import('../../lib/editing/checks.js');
-  for (const { resource, name } of placeholdersIn(await queryCib(client))) {
-    const holder = store.has(resource.id, name) ? undefined : await peers.having(store.fileOf(resource.id, name));
-    if (holder === undefined) continue;
-    throw new CibError(
-      'error',
-      `Cannot sync: this node lacks the secret ${name} of ${resource.id}, which ${holder} has`,
-      {},
-      [`Run \`cibsecret sync\` on ${holder}.`],
-    );
-  }
+  // Each instance of a unique clone has its own.
+  for (const { resource, name } of placeholdersIn(await queryCib(client)))
+    for (const id of resource.parent ? [resource.id, `${resource.id}:0`] : [resource.id]) {
+      if (store.has(id, name) || (id !== resource.id && store.has(resource.id, name))) continue;
+      const holder = await peers.having(store.fileOf(id, name));
+      if (holder === undefined) continue;
+      throw new CibError('error', `Cannot sync: this node lacks the secret ${name} of ${id}, which ${holder} has`, {}, [
+        `Run \`cibsecret sync\` on ${holder}, or first store it here: cibsecret --no-cib set ${id} ${name}`,
+      ]);
+    }
 }
 
 async function sync(job: Job): Promise<undefined> {

@@ -151,6 +151,14 @@ t.test('a new clone fails if a rule forbids its promotion', async (t) => {
   t.match(await load('--follow', `${clone}\n${rule}`), { status: 3, output: /not promoted: barred/ });
 });
 
+t.test('a resource that may run only on a disabled guest waits for it, whatever its attributes', async (t) => {
+  const { cluster, load } = await site(t);
+  await cluster.run(`crm -w ${DISABLED_GUEST}`);
+  const bans = ['n1', 'n2'].map((node) => `location not-${node} inside -inf: ${node}`);
+  const lines = [`primitive inside ${DUMMY}`, ...bans, 'location net inside rule -inf: not_defined pingd'];
+  t.match(await load('--follow', lines.join('\n')), { status: 0 });
+});
+
 t.test('an old ban does not excuse a rule', async (t) => {
   const { cluster } = await site(t);
   await cluster.run('crm -w resource ban db n2');
