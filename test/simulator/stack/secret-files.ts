@@ -43,6 +43,7 @@ export class SecretFiles {
       directory: '/secrets',
       fileOf: () => '/secrets/db/password',
       get: () => values.get(local),
+      has: () => values.has(local),
       set: (_id: string, _name: string, secret: string) => {
         values.set(local, secret);
         this.password = secret;
@@ -50,7 +51,8 @@ export class SecretFiles {
       remove: () => values.delete(local),
     };
     const context = { ...program.daemons, now: () => new Date(program.now()), warn() {} };
-    const peers = { reached, missed: down, check: async () => {}, run: copy, sync: copy };
+    const having = async () => reached.find((node) => values.has(node));
+    const peers = { reached, missed: down, check: async () => {}, having, run: copy, sync: copy };
     const job = { client: await program.cib(), store, peers, context, note() {} } as unknown as Job;
     await SUBCOMMANDS[subcommand]?.run(job, 'db', 'password', value);
   }
