@@ -5,6 +5,7 @@
 
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { isPrimitive } from '../../cib/cluster/model/relations.js';
+import { isProbe } from '../../cib/cluster/operations/key.js';
 import { CibError, ignoreCode } from '../../cib/result/error.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import { agentCall } from '../agents/call.js';
@@ -36,7 +37,7 @@ export async function probeNewPrimitives(client: CibClient, { base, cib }: Edits
   const { graph } = await scheduleConfigured(withStatus(cib, status.output), host.now().getTime());
   for (const { action, inputs } of graph?.synapses ?? []) {
     const { task, intervalMs, node, resource } = action;
-    if (task !== 'monitor' || intervalMs > 0 || node?.name !== here || !resource || !isPrimitive(resource)) continue;
+    if (!isProbe(task, intervalMs) || node?.name !== here || !resource || !isPrimitive(resource)) continue;
     // A probe that waits, as for unfencing, may not work yet. The controller itself probes a connection.
     if (inputs.some(({ pseudo }) => !pseudo) || resource.agent.class !== 'ocf' || resource.isRemoteConnection) continue;
     const { id = '' } = resource.xml;

@@ -187,7 +187,7 @@ async function refuseIfUnsafe(client: CibClient, wanted: Element, now: number): 
   const before = await scheduleConfigured(current, now);
   const active = activeResources(before);
   const blocked = configuredPrimitives(current).flatMap(({ id }) => (active.get(id)?.isBlocked ? id : []));
-  const unmanaged = [...primitivesOf(before)].filter(({ managed, removed }) => !managed && !removed);
+  const unmanaged = primitivesOf(before).filter(({ managed, removed }) => !managed && !removed);
   if (blocked.length + unmanaged.length === 0) return;
   const refuse = (ids: readonly string[], problem: string, remedy: string): void => {
     const places = ids.map((id) => `${id} on ${[...(active.get(id)?.nodes ?? [])].join(', ')}`).join('; ');

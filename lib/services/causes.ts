@@ -39,6 +39,9 @@ export interface Cause {
   readonly because?: readonly Cause[];
 }
 
+/** The causes that lie in the state of a node, whatever the resource. */
+export const NODE_STATES: readonly Cause['kind'][] = ['node', 'standby', 'maintenance'];
+
 export const recordOf = memoized(
   (cluster: Cluster): Cluster =>
     cluster.scoreTrace ? cluster : schedule(cluster.cib, { now: cluster.run.now, explain: true }),
@@ -66,7 +69,7 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
   const bans = (isUnplaced ? scoresOf(subject, node) : [])
     .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
     // The states of the nodes are reported once, with the first resource of the chain.
-    .filter(({ kind }) => inherited.length === 0 || !['node', 'standby', 'maintenance'].includes(kind));
+    .filter(({ kind }) => inherited.length === 0 || !NODE_STATES.includes(kind));
   const own = [...withoutAbsentAttributes(subject, bans), ...(isUnpromoted ? promotionBans(subject) : [])];
   const causes = [...inherited, ...obstacles, ...own];
   if (causes.every(({ kind }) => kind === 'ordering')) return causes.length > 0 ? causes : all;

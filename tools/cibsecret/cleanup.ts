@@ -3,8 +3,8 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import { secretFailures } from '../../cib/cluster/secret-faults.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { queryCib } from '../../lib/clients/cib/find.js';
 import type { Context } from '../../lib/command/context.js';
 import { cleanup } from '../../lib/editing/operations.js';
 import { changeBy, Transaction } from '../../lib/editing/transaction.js';
@@ -17,7 +17,7 @@ export async function cleanUpFailures(
 ): Promise<void> {
   if (client.backend !== 'live') return;
   const now = (): Date => context.now();
-  const cluster = unpack((await client.call({ operation: 'query' })).output as Element, { now: now().getTime() });
+  const cluster = unpack(await queryCib(client), { now: now().getTime() });
   const target = { backend: client.backend, daemons: context, shadow: undefined };
   for (const { resource, node } of secretFailures(cluster)) {
     const id = withoutInstance(resource.id);

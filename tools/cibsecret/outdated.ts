@@ -14,6 +14,7 @@ import { resourcesIn, sectionIn } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { queryCib } from '../../lib/clients/cib/find.js';
 import type { Context } from '../../lib/command/context.js';
 import { controllerNodeName } from '../../lib/command/daemons.js';
 import { changeCib } from '../../lib/editing/workspace.js';
@@ -70,7 +71,7 @@ export async function unmarkOutdated(
 
 /** @throws CibError if this node has missed a change, which its `sync` would undo on all other nodes */
 export async function requireUpToDate(client: CibClient, context: Context): Promise<void> {
-  const all = outdatedSecretsIn((await client.call({ operation: 'query' })).output as Element);
+  const all = outdatedSecretsIn(await queryCib(client));
   if (all.length === 0) return;
   const name = await controllerNodeName(context);
   const names = name === undefined ? [hostname(), withoutDomain(hostname())] : [name];

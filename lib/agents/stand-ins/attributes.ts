@@ -5,8 +5,8 @@
 
 import { parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
-import { CibError, ignoreCode } from '../../../cib/result/error.js';
-import { parseInterval } from '../../../cib/time/interval.js';
+import { ignoreCode } from '../../../cib/result/error.js';
+import { tryInterval } from '../../../cib/time/interval.js';
 import type { Attributes } from '../../clients/attributes/attributes.js';
 import { connectAttributes } from '../../clients/attributes/live.js';
 import type { AgentReference } from '../../clients/executor/executor.js';
@@ -53,14 +53,7 @@ function agentAttribute({ store, node, agent, resource, action, parameters }: St
   return { name, value, dampening: dampeningOf(parameters['dampen']) };
 }
 
-function dampeningOf(given: string | undefined): number {
-  try {
-    return parseInterval(given || DEFAULT_DAMPENING);
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    return 0;
-  }
-}
+const dampeningOf = (given: string | undefined): number => tryInterval(given || DEFAULT_DAMPENING) ?? 0;
 
 function promotionScore({ store, resource, action, parameters }: StandInRun): Change | undefined {
   if (!isTrue(parameters['CRM_meta_promotable']) && !parameters['CRM_meta_promoted_max']) return undefined;

@@ -1,13 +1,12 @@
 /** Why a resource leaves its node or its promoted role, from the record of the scheduler run that decides so. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { type Cause, causesOf, flattened, recordOf } from '../../services/causes.js';
+import { causesOf, flattened, NODE_STATES, recordOf } from '../../services/causes.js';
 import { scoresOf } from '../../services/explain/scores.js';
 import { subjectNamed } from '../../services/explain/subject.js';
 import type { Effect } from './impact.js';
 
 /** The scores that a user or a failure has given, as opposed to those that follow from other resources. */
 const OWN_SOURCES: readonly string[] = ['location', 'health', 'failure', 'ticket'];
-const NODE_STATES: readonly Cause['kind'][] = ['node', 'standby', 'maintenance'];
 
 /** @returns undefined if the record adds nothing to the transition summary */
 export function recordedCauses(scheduled: () => Cluster, effect: Effect): string[] | undefined {

@@ -7,6 +7,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isPrimitive, topResource, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { isProbe } from '../../../cib/cluster/operations/key.js';
 import { outdatedSecrets } from '../../../cib/cluster/secret-faults.js';
 import { SECRET } from '../../../cib/options/secrets.js';
 import { orderActions } from '../orderings/order.js';
@@ -30,7 +31,7 @@ export function markOutdated(cluster: Cluster): void {
   for (const { resource, node } of cluster.safeguards ? outdatedSecrets(cluster) : []) {
     const users = new Set([...within(topResource(resource))].filter((each) => usesSecret(each, node)));
     for (const action of cluster.actions) {
-      const isProbeOrStop = action.task === 'stop' || (action.task === 'monitor' && action.intervalMs === 0);
+      const isProbeOrStop = action.task === 'stop' || isProbe(action.task, action.intervalMs);
       if (isProbeOrStop && action.node === node && users.has(action.resource as Resource))
         action.setMeta(OUTDATED, 'true');
     }

@@ -19,8 +19,9 @@ export async function pendingTransition(
   cluster: Cluster,
   options: { readonly explain?: boolean } = {},
 ): Promise<Cluster | undefined> {
+  if (client.backend === 'shadow') return undefined;
   const isIdle = cluster.resources.every((top) => isSettled(accountOf([top]).state));
-  if (client.backend === 'shadow' || isIdle || hasFencingFailed(cluster)) return undefined;
+  if (isIdle || hasFencingFailed(cluster)) return undefined;
   const live = liveSource(client);
   if (live && (await (await import('../../clients/cib/guard.js')).isSubjectToAcls(live))) return undefined;
   const { schedule } = await import('../../scheduler/schedule.js');

@@ -87,8 +87,7 @@ async function affectedResources(context: PcsContext, workspace: Workspace, ids:
   const strict = !context.has('no-strict');
   const having = (verb?: string): string[] =>
     effects.flatMap(({ what, subject }) => (what === (verb ?? what) ? withoutInstance(subject) : []));
-  const subjects = strict
-    ? having()
-    : [...having('Stop'), ...having('Demote').filter((id) => !having('Promote').includes(id))];
+  const promoted = having('Promote');
+  const subjects = strict ? having() : [...having('Stop'), ...having('Demote').filter((id) => !promoted.includes(id))];
   return [...new Set(subjects)].filter((id) => !isOwn(id)).sort(byCharacters);
 }
