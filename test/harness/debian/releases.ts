@@ -25,7 +25,7 @@ export const releasedBuild = (): string =>
   join(cachedDirectory(`release-${RELEASED_COMMIT}`, BUILD_RELEASE, [ROOT, RELEASED_COMMIT]), 'release.tar');
 
 /** The last release that can share a cluster with this build. */
-export const PREVIOUS_COMMIT = 'b2cd5f60';
+export const PREVIOUS_COMMIT = 'e2db5cd70';
 
 const BUILD_PREVIOUS = `git clone -q "$1" source
 git -C source checkout -q "$2"
