@@ -5,6 +5,7 @@ import { DeliveryClock } from '../../lib/clients/membership/delivery-clock.js';
 import type { GroupMember, MemberKey, Membership, MembershipView } from '../../lib/clients/membership/membership.js';
 import { type Agreement, MessageGroup } from '../../lib/clients/membership/messages.js';
 import type { Log } from '../../lib/os/logging/log.js';
+import { CAPABILITY_MARKS } from '../../lib/os/previous-release.js';
 import {
   type DocumentState,
   type Entry,
@@ -20,7 +21,7 @@ import type { ReplicationEffect, ReplicationEvent } from './replication/events.j
 import type { Presence, ReplicaDocument } from './replication/message.js';
 import { Replication } from './replication/replication.js';
 import { OWNERS_SINCE } from './trial-steps.js';
-import { CIB_PROTOCOL, TIMEOUTS_GROUP, type Update } from './wire.js';
+import { CIB_PROTOCOL, type Update } from './wire.js';
 
 /** From this protocol version on, XPath means what it means in libxml2, and a replacement keeps its position. */
 const CURRENT_SEMANTICS_SINCE = 3;
@@ -150,7 +151,7 @@ class ClusterOrdering implements Ordering {
   private join(): void {
     const { membership } = this;
     // Join the capability group first: a peer that saw this daemon only in the CIB group would assume an older release.
-    const announcing = membership.join(TIMEOUTS_GROUP, {
+    const announcing = membership.join(CAPABILITY_MARKS.cibGroup, {
       changed: (members) => this.step({ kind: 'capable', members }),
       received() {},
     });

@@ -40,15 +40,7 @@ export interface Update {
 
 const VERSION = { adminEpoch: 'number', epoch: 'number', numUpdates: 'number' } as const;
 
-/**
- * A process group that carries no messages. Daemons join it to advertise support for `unstored`, `silent` and
- * `responsive`, which are sent only if all daemons support them. Unlike a protocol version, group membership is visible
- * even when a daemon hangs.
- */
-export const TIMEOUTS_GROUP = 'cib-timeouts';
-
 export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
-  // This is the only group shared with release 0.1.0, so that daemons of that release are detected.
   group: 'cib',
   encode,
   decode,

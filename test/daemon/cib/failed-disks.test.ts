@@ -3,7 +3,7 @@ import t from 'tap';
 import { storageFailuresIn } from '../../../cib/document/storage.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { TIMEOUTS_GROUP } from '../../../daemon/cib/wire.js';
+import { CAPABILITY_MARKS } from '../../../lib/os/previous-release.js';
 import { DiskHealth } from '../../simulator/disk-health.js';
 import { Host } from '../../simulator/host.js';
 import { FakeMembership } from '../../simulator/membership.js';
@@ -49,7 +49,8 @@ class Pair {
     const connection = this.membership.connect(this.nodes.indexOf(node) + 1, pid, node.process);
     const { join } = connection;
     if (node.isOld)
-      connection.join = (group, listener) => (group === TIMEOUTS_GROUP ? join('other', DEAF) : join(group, listener));
+      connection.join = (group, listener) =>
+        group === CAPABILITY_MARKS.cibGroup ? join('other', DEAF) : join(group, listener);
     node.close = () => connection.close();
     void startCib(node.process, this.random, node.disk, 'boot', connection, pid, () => {}, node.health).then((cib) => {
       node.cib = cib;

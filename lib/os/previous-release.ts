@@ -1,0 +1,10 @@
+/**
+ * What this release does only so that the previous one, 0.8.0, can share its cluster. The release procedure empties
+ * this file, and deletes the code that then no longer compiles.
+ */
+
+/** 0.8.0 takes a peer without these marks for an older release. They are sent, and never read. */
+export const CAPABILITY_MARKS = {
+  /** A process group that the CIB manager joins before its own. */
+  cibGroup: 'cib-timeouts',
+} as const;
