@@ -1,5 +1,6 @@
 import type { Option } from '../cib/options/option.js';
 import type { ValueOf } from '../lib/command/shape.js';
+import { wrap } from '../lib/command/wrap.js';
 import type { Environment } from '../lib/os/environment.js';
 import type { HELP_OUTPUT } from './answer/help.js';
 import { optionsHelp } from './grammar/options.js';
@@ -139,7 +140,7 @@ export function helpText(help: Help, paint: Paint, isOnTerminal = false): string
       return layout ? tasksText(help, layout, paint) : levelText(help, paint);
     }
     case 'topic':
-      return `${paint.help.topic(help.summary)}\n\n${wrap(help.text)}\n`;
+      return `${paint.help.topic(help.summary)}\n\n${paragraphs(help.text)}\n`;
     case 'topics':
       return `${rows(help.topics, '', paint)}\n`;
     case 'matches':
@@ -150,7 +151,7 @@ export function helpText(help: Help, paint: Paint, isOnTerminal = false): string
 function commandText({ summary, help, usage, aliases, examples, needsLive }: CommandHelp, paint: Paint): string {
   const { topic, header, block } = paint.help;
   const parts = [topic(summary)];
-  if (help) parts.push(wrap(help));
+  if (help) parts.push(paragraphs(help));
   parts.push(`${header('Usage:')}\n\n${indent(usage)}`);
   if (aliases.length > 0) parts.push(`Aliases: ${aliases.join(', ')}`);
   if (examples.length > 0)
@@ -161,7 +162,7 @@ function commandText({ summary, help, usage, aliases, examples, needsLive }: Com
 
 function levelText({ summary, help, levels, commands }: LevelHelp, paint: Paint): string {
   const { topic, header } = paint.help;
-  const parts = [topic(summary), wrap(help)];
+  const parts = [topic(summary), paragraphs(help)];
   if (levels.length > 0) parts.push(`${header('Levels:')}\n\n${rows(levels, '/', paint)}`);
   if (commands.length > 0) parts.push(`${header('Commands:')}\n\n${rows(commands, '', paint)}`);
   return `${parts.join('\n\n')}\n`;
@@ -172,19 +173,19 @@ function tasksText({ summary, help, levels, commands }: LevelHelp, layout: HelpL
   const entryText = (entry: Named): string => {
     const name = levels.includes(entry) ? `${entry.name}/` : entry.name;
     const column = 2 + Math.max(NAME_COLUMN, name.length + 1);
-    return row(name, fold(entry.summary, SCREEN_WIDTH - column).replaceAll('\n', `\n${' '.repeat(column)}`), paint);
+    return row(name, wrap(entry.summary, SCREEN_WIDTH - column).join(`\n${' '.repeat(column)}`), paint);
   };
   const [everyday, ...others] = groupedByTask(layout, [...levels, ...commands]).map(([heading, entries]) =>
     [header(`${heading}:`), ...entries.map(entryText)].join('\n'),
   );
   const examples = [header('Examples:'), ...layout.examples.map((line) => `  ${block(line)}`)].join('\n');
-  return `${[topic(summary), wrap(help), everyday, examples, ...others].join('\n\n')}\n`;
+  return `${[topic(summary), paragraphs(help), everyday, examples, ...others].join('\n\n')}\n`;
 }
 
 function matchesText({ matches }: Extract<Help, { kind: 'matches' }>, paint: Paint): string {
   const column = Math.min(MAX_NAME_COLUMN, Math.max(...matches.map(({ name }) => name.length)) + 2);
   const lines = matches.map(({ name, summary }) => {
-    const folded = fold(summary, WIDTH - column - 2).replaceAll('\n', `\n  ${' '.repeat(column)}`);
+    const folded = wrap(summary, WIDTH - column - 2).join(`\n  ${' '.repeat(column)}`);
     const gap = name.length < column ? ' '.repeat(column - name.length) : `\n  ${' '.repeat(column)}`;
     return `  ${paint.help.keyword(name)}${gap}${folded}\n`;
   });
@@ -204,19 +205,8 @@ const indent = (text: string): string =>
     .join('\n');
 
 /** Wrap paragraphs at spaces. Indented lines are not wrapped. */
-function wrap(text: string): string {
-  return text
+const paragraphs = (text: string): string =>
+  text
     .split('\n')
-    .map((line) => (line.startsWith(' ') ? line : fold(line)))
+    .flatMap((line) => (line.startsWith(' ') ? line : wrap(line, WIDTH)))
     .join('\n');
-}
-
-function fold(line: string, width = WIDTH): string {
-  const lines: string[] = [''];
-  for (const word of line.split(' ')) {
-    const last = lines.at(-1) as string;
-    if (last !== '' && last.length + 1 + word.length > width) lines.push(word);
-    else lines[lines.length - 1] = last === '' ? word : `${last} ${word}`;
-  }
-  return lines.join('\n');
-}

@@ -53,21 +53,10 @@ export function readBuild(directory) {
   const description = JSON.parse(readFileSync(join(directory, 'build.json'), 'utf8'));
   const arch = process.arch;
   const executable = join(directory, 'metronome');
+  if (!existsSync(executable)) throw new Error(`${executable} is missing: the build needs a machine on which Bun runs`);
   const koffi = join(directory, 'koffi', `linux_${arch}`, 'koffi.node');
-  return { ...description, directory, arch, koffi, executable: existsSync(executable) ? executable : undefined };
+  return { ...description, directory, arch, koffi, executable };
 }
-
-/** Where Bun does not run, the program is JavaScript for the host's Node. */
-const programOnNode = ({ directory }) => [
-  ...['js', 'page'].flatMap((name) => tree(join(directory, name), `${LIBRARY}/${name}`)),
-  ...tree(at('node_modules'), `${LIBRARY}/node_modules`),
-  { path: `${LIBRARY}/package.json`, source: at('package.json') },
-  {
-    path: `${LIBRARY}/metronome`,
-    content: '#!/bin/sh\nMETRONOME_ARGV0=$0 exec node "$(dirname "$(readlink -f "$0")")/js/main.js" "$@"\n',
-    mode: 0o755,
-  },
-];
 
 const compiledProgram = ({ executable, koffi, arch }) => [
   { path: `${LIBRARY}/metronome`, source: executable },
@@ -146,7 +135,7 @@ const documentation = (directory) => [...tree(at('docs'), directory), ...licence
 
 /** @param conventions where a distribution differs: see the defaults above */
 export const contents = (build, conventions) => [
-  ...(build.executable ? compiledProgram(build) : programOnNode(build)),
+  ...compiledProgram(build),
   { path: `${LIBRARY}/build-id`, content: `${build.id}\n` },
   ...commands(build, conventions),
   ...generatedFiles(build, conventions),

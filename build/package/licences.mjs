@@ -45,6 +45,7 @@ const BUNDLED_PACKAGES = [
   'saxes',
   'tar',
   'vscode-languageserver',
+  'wrap-ansi',
   'xpath',
   'yaml',
 ];

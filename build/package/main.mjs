@@ -63,7 +63,6 @@ async function writePackages(options) {
   requireCurrentNotices();
   if (!options.from) await buildRelease();
   const native = readBuild(resolve(options.from ?? at('dist')));
-  if (!native.executable) throw new Error('packages need the executable, but Bun does not run on this machine');
   const output = resolve(options.output);
   mkdirSync(output, { recursive: true });
   const temporary = mkdtempSync(join(tmpdir(), 'metronome-package-'));

@@ -8,7 +8,7 @@ export const wrapParagraphs = (text: string): string =>
     .map(wrapped)
     .join('\n\n');
 
-/** Preserves spaces, except at line breaks. */
+/** Breaks lines where crmsh does: also after a hyphen. Preserves spaces, except at line breaks. */
 function wrapped(paragraph: string): string {
   const chunks = paragraph
     .replaceAll('\t', '        ')

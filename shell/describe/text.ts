@@ -1,7 +1,9 @@
 /** A description as text, for a screen of 80 columns. */
+
 import { scoreText } from '../../cib/number/score.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { momentText } from '../../cib/time/moment.js';
+import { wrap } from '../../lib/command/wrap.js';
 import type { Dependency } from '../../lib/scheduler/dependencies/dependencies.js';
 import type { Description, NodeScore } from './description.js';
 import type { EffectiveSetting } from './settings.js';
@@ -16,19 +18,9 @@ const joined = (separator: string, ...parts: Part[]): string => parts.filter(Boo
 const timeText = (time: string): string => momentText(Date.parse(time)).slice(0, -':00'.length);
 const shortened = (line: string): string => (line.length > TEXT_WIDTH ? `${line.slice(0, TEXT_WIDTH - 3)}...` : line);
 
-function wrap(text: string): string[] {
-  const lines: string[] = [];
-  for (const word of text.replace(/\p{Cc}/gu, ' ').split(' ')) {
-    const last = lines.pop();
-    if (last === undefined) lines.push(word);
-    else lines.push(...(last.length + word.length < TEXT_WIDTH ? [`${last} ${word}`] : [last, `  ${word}`]));
-  }
-  return lines;
-}
-
 const field = (label: string, ...entries: Part[]): string[] =>
   entries
-    .flatMap((entry) => (entry ? wrap(entry) : []))
+    .flatMap((entry) => (entry ? wrap(entry.replace(/\p{Cc}/gu, ' '), TEXT_WIDTH, 2) : []))
     .map((line, at) => (at === 0 ? `${label}:` : '').padEnd(LABEL_WIDTH) + line);
 
 function originText({ origin, from, rule, varies, value }: EffectiveSetting): string {

@@ -1,13 +1,12 @@
 /** The tarball's installer, with --destdir. test/system/other-packages.test.ts runs it on hosts. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import t from 'tap';
 import { CHECKOUT } from '../harness/examples.js';
 
 const { stageTarball } = await import(join(CHECKOUT, 'build/package/tarball.mjs'));
-const { shellScript } = await import(join(CHECKOUT, 'build/package/contents.mjs'));
 const AGENTS = 'usr/lib/ocf/resource.d/pacemaker';
 
 t.test('an installation and its upgrade', async (t) => {
@@ -26,28 +25,10 @@ t.test('an installation and its upgrade', async (t) => {
   t.same(['ping', 'Dummy'].map(agent), ['new\n', 'edited\n'], 'only our unedited agents are replaced');
 });
 
-t.test('the installer refuses a Node.js that the daemons cannot use', async (t) => {
-  const directory = t.testdir();
-  const check = () => spawnSync('sh', ['-c', shellScript(`check_node ${directory}`)], { encoding: 'utf8' });
-  const refusal = { status: 1, stderr: /need Node.js 20.12 or later/ };
-  t.match(check(), refusal, 'none is installed');
-  for (const [change, expected] of [
-    ['process.seteuid = () => {}', { status: 0 }],
-    ['process.seteuid = () => { throw new Error("disabled") }', refusal],
-    ['Object.defineProperty(process.versions, "node", { value: "20.11.1" })', refusal],
-  ] as const) {
-    writeFileSync(join(directory, 'node'), `#!/bin/sh\nexec ${process.execPath} -e '${change};'"$2"`, { mode: 0o755 });
-    t.match(check(), expected, change);
-  }
-});
-
-t.test('on Node.js, the uninstaller keeps the files of a running program', async (t) => {
+t.test('the uninstaller keeps the files of a running program', async (t) => {
   const cwd = t.testdir({ share: {}, bin: {} });
   const build = { id: '1', directory: cwd, commands: ['crm'], arch: 'x64', executable: '/bin/sh', koffi: '/bin/sh' };
   stageTarball(build, join(cwd, 'tarball'));
-  const main = join(cwd, 'tarball/prefix/lib/metronome/js/main.js');
-  mkdirSync(dirname(main));
-  writeFileSync(main, "console.log('ready'); process.stdin.resume();");
   // Only root's installation changes anything outside the prefix.
   writeFileSync(join(cwd, 'bin/id'), '#!/bin/sh\necho 1000', { mode: 0o755 });
   const env = { PATH: `${cwd}/bin:${process.env['PATH']}` };
@@ -55,11 +36,11 @@ t.test('on Node.js, the uninstaller keeps the files of a running program', async
     spawnSync('tarball/install.sh', ['--prefix', join(cwd, 'prefix'), ...args], { cwd, env, encoding: 'utf8' });
   const library = join(cwd, 'prefix/lib/metronome');
   t.equal(install().status, 0);
-  const daemon = spawn(process.execPath, [join(library, 'js/main.js'), 'pacemakerd']);
+  const daemon = spawn(join(library, 'metronome'), ['-c', 'echo ready; read line']);
   await once(daemon.stdout, 'data');
   t.match(install('--uninstall'), { status: 64, stderr: /metronome is running/ });
   daemon.stdin.end();
   await once(daemon, 'exit');
   t.equal(install('--uninstall').status, 0);
-  t.notOk(existsSync(join(library, 'js/main.js')));
+  t.notOk(existsSync(join(library, 'metronome')));
 });

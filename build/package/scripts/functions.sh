@@ -11,17 +11,6 @@ check_cpu() {
     done
 }
 
-# Most daemons change their user, which some builds of Node.js forbid. Argument: the PATH of the services.
-check_node() {
-    env PATH="$1" node -e '
-        const [major, minor] = process.versions.node.split(".").map(Number);
-        if (major < 20 || (major === 20 && minor < 12)) process.exit(1);
-        process.seteuid(process.geteuid());' 2>/dev/null && return
-    echo "This build has no executable, so its daemons need Node.js 20.12 or later, with process.seteuid(), in $1." >&2
-    echo "Install such a Node.js there, or use a package of metronome." >&2
-    return 1
-}
-
 add_cluster_user() {
     useradd --system --gid haclient --no-create-home --home-dir /var/lib/pacemaker \
         --shell /usr/sbin/nologin --comment 'cluster user' "$@" hacluster
@@ -72,11 +61,8 @@ retain_build() {
     touch "$kept"
 }
 
-# On Node.js, only a process's arguments show its build.
-# shellcheck disable=SC2062 # The pattern comes from the pipe: as an argument, it would match grep itself.
 is_running() {
-    [ -n "$(find -L /proc/[0-9]*/exe -maxdepth 0 -samefile "$1/metronome" 2>/dev/null)" ] ||
-        { [ -f "$1/js/main.js" ] && readlink -f "$1/js/main.js" | grep -qszxF -f - /proc/[0-9]*/cmdline; }
+    [ -n "$(find -L /proc/[0-9]*/exe -maxdepth 0 -samefile "$1/metronome" 2>/dev/null)" ]
 }
 
 # Keeps the three builds installed last, and any that runs or that a unit is pinned to.

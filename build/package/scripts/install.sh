@@ -95,8 +95,7 @@ has_other_installation() {
     for other in /usr /usr/local /opt/metronome; do
         [ ! -e "$other/sbin/pacemakerd" ] || return 0
     done
-    grep -qsx -e pacemakerd -e pacemaker-remot /proc/[0-9]*/comm ||
-        grep -qszx '/.*/lib/metronome\(-builds/[^/]*\)\?/js/main[.]js' /proc/[0-9]*/cmdline
+    grep -qsx -e pacemakerd -e pacemaker-remot /proc/[0-9]*/comm
 }
 
 check_prefix() {
@@ -130,7 +129,6 @@ elif [ -n "$destdir" ]; then
     copy_prefix
 elif [ "$(id -u)" = 0 ]; then
     check_prefix
-    [ ! -f "$from/prefix/lib/metronome/js/main.js" ] || check_node /usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
     before_install
     copy_system_files
     copy_prefix

@@ -1,5 +1,7 @@
 /** The display width of text on a terminal. */
+
 import { eastAsianWidth } from 'get-east-asian-width';
+import { wrap } from '../../../lib/command/wrap.js';
 
 const ASCII = /^[\x20-\x7e]*$/;
 const INVISIBLE = /^[\p{Mark}\p{Format}]$/u;
@@ -74,14 +76,7 @@ export const padded = (text: string, columns: number): string => text + ' '.repe
 /** Wrap a line at spaces, keeping its indentation. */
 export function wrapped(line: string, columns: number): string[] {
   const indent = line.slice(0, line.length - line.trimStart().length);
-  const [first, ...words] = line.trim().split(' ');
-  const lines = [indent + first];
-  for (const word of words) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (width(longer) <= columns) lines[lines.length - 1] = longer;
-    else lines.push(indent + word);
-  }
-  return lines.map((each) => clipped(each, columns));
+  return wrap(line, columns - indent.length).map((each) => clipped(indent + each, columns));
 }
 
 const TAB_COLUMNS = 8;

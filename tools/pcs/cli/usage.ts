@@ -1,3 +1,4 @@
+import { wrap } from '../../../lib/command/wrap.js';
 import { isNoun, type Noun, type NounIndex, type PcsCommand } from './command.js';
 
 const WIDTH = 80;
@@ -49,7 +50,7 @@ export function commandsOf(noun: Noun, before: readonly string[]): NamedCommand[
 }
 
 const helpOf = ({ name, command }: NamedCommand): string =>
-  `${wrap([...name, command.syntax].join(' ').trim(), INDENT, INDENT)}\n${wrap(command.help, 2 * INDENT)}\n`;
+  `${paragraphs([...name, command.syntax].join(' ').trim(), INDENT, INDENT)}\n${paragraphs(command.help, 2 * INDENT)}\n`;
 
 function overview(nouns: NounIndex): string {
   const widest = Math.max(...Object.keys(nouns).map((name) => name.length));
@@ -67,21 +68,9 @@ function overview(nouns: NounIndex): string {
 }
 
 /** Wrap paragraphs at 80 columns, with an optional hanging indent. */
-function wrap(text: string, indent: number, hanging = 0): string {
-  const lines = text.split('\n').flatMap((paragraph) => {
-    const found: string[] = [];
-    let line = ' '.repeat(indent);
-    let isEmpty = true;
-    for (const word of paragraph.split(' ')) {
-      if (!isEmpty && line.length + 1 + word.length > WIDTH) {
-        found.push(line);
-        line = ' '.repeat(indent + hanging);
-        isEmpty = true;
-      }
-      line += isEmpty ? word : ` ${word}`;
-      isEmpty = false;
-    }
-    return [...found, line];
-  });
-  return lines.map((line) => line.trimEnd()).join('\n');
-}
+const paragraphs = (text: string, indent: number, hanging = 0): string =>
+  text
+    .split('\n')
+    .flatMap((paragraph) => wrap(paragraph, WIDTH - indent, hanging))
+    .map((line) => (' '.repeat(indent) + line).trimEnd())
+    .join('\n');
