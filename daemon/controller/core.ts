@@ -6,6 +6,7 @@ import type { GroupMember, MembershipView } from '../../lib/clients/membership/m
 import { InvariantViolation, invariant } from '../../lib/os/invariant.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
+import { CAPABILITY_MARKS } from '../../lib/os/previous-release.js';
 import { HELD, PANIC } from '../../lib/os/processes/panic.js';
 import { ClientRequests } from './clients/requests.js';
 import { Dc } from './dc/dc.js';
@@ -50,7 +51,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   /** This node was fenced during its current boot, and has not been unfenced since. */
   isFenced: boolean;
   quorumChangedAt = 0;
-  readonly boot: string | undefined;
+  readonly boot: string;
   readonly nodes: ClusterNodes;
   readonly ledger: FencingLedger;
   readonly self: NodeRecord;
@@ -401,8 +402,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.ledger.pendingFor(this.self.name).length > 0 ||
         this.dc?.heartbeat.isOverdue === true,
       fencingTargets: this.ledger.pendingTargets,
-      hasTimeouts: true,
-      marksReleases: true,
+      ...CAPABILITY_MARKS.candidate,
       ...(connected.length > 0 && { connections: connected }),
     };
   }

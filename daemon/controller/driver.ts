@@ -56,7 +56,7 @@ export interface ControllerHost extends LoadHost, OptionHost, LoopFactsHost {
   readonly fencer: () => Promise<Fencer>;
   readonly attributes: () => Promise<Attributes>;
   /** Identifies this boot of the node. */
-  readonly boot?: string;
+  readonly boot: string;
   /** Set while this node is fenced in its current boot. */
   readonly fencedMark?: Mark;
   /** `PCMK_node_start_state`. */

@@ -15,7 +15,7 @@ import type { LoadLimits } from './transition/execution.js';
 export interface ControllerSetup {
   readonly self: Member;
   /** Identifies this boot of the node. */
-  readonly boot?: string | undefined;
+  readonly boot: string;
   /** Corosync's nodelist. */
   readonly configured: readonly Member[];
   /** Seconds since 1970-01-01 UTC. */

@@ -67,7 +67,7 @@ export async function startController(host: StartupHost): Promise<ControllerDriv
     cib,
     executor,
     isRespawned,
-    ...(boot !== undefined && { fencedMark: markOf(`fenced-${boot}`) }),
+    fencedMark: markOf(`fenced-${boot}`),
     ...(run !== undefined && { startedMark: markOf(`started-${run}`) }),
     startKind: startKindOf(env),
     startState: env['PCMK_node_start_state'],

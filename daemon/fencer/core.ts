@@ -8,6 +8,7 @@ import { invariant } from '../../lib/os/invariant.js';
 import type { ClusterEvent } from '../../lib/os/logging/events.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
+import { CAPABILITY_MARKS } from '../../lib/os/previous-release.js';
 import { Delegate } from './delegate.js';
 import { Delivery, HEARTBEAT_INTERVAL_MS } from './delivery.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
@@ -288,7 +289,14 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const serial = this.delivery.sent(this.now);
     const switching = this.local.switching(this.now);
     this.local.needsAnnouncement = false;
-    this.send({ kind: 'history', entries, boot: this.settings.boot, sendsHeartbeats: true, serial, switching });
+    this.send({
+      kind: 'history',
+      entries,
+      boot: this.settings.boot,
+      serial,
+      switching,
+      ...CAPABILITY_MARKS.fencerHistory,
+    });
   }
 
   private heartbeat(now: number): void {
@@ -344,8 +352,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private concludeMerged({ operation }: Entry, other: FencingAction | undefined): void {
     if (other?.state === 'pending') return;
     const { state, status, reason, completedAt, delegate, device, assumed } = other ?? LOST;
-    // Report the boot id of the operation that ran. It may have none, and may have fenced an earlier boot than the
-    // duplicate targets.
+    // Report the boot id of the operation that ran, which may have learned it after the request.
     const { boot } = other ?? operation;
     const end = { state, status, reason, completedAt, delegate, device, assumed, boot, merged: true };
     this.send({ kind: 'finished', action: { ...pendingAction(operation), ...end } });

@@ -79,7 +79,7 @@ export type FencerEffect =
 export interface FencerSettings {
   readonly node: string;
   /** Identifies this boot of the node. */
-  readonly boot?: string | undefined;
+  readonly boot: string;
   /** Whether fencing waits until the CIB has been read. A stand-alone fencer has no CIB. */
   readonly followsCib?: boolean | undefined;
   /** Milliseconds since 1970. */

@@ -8,7 +8,7 @@ export interface Operation {
   readonly id: string;
   readonly target: string;
   readonly action: FencingActionName;
-  /** The target's boot id; absent from an older build. */
+  /** The target's boot id; absent in the history entry of a manual confirmation. */
   readonly boot?: string | undefined;
   /** The requesting node and client. */
   readonly origin: string;
@@ -43,23 +43,21 @@ export type Message =
       readonly device?: string | undefined;
       readonly result: DeviceResult;
     }
-  /** The result. Older builds set `orphaned` if its owner was lost; it is ignored. */
+  /** The result. */
   | {
       readonly kind: 'finished';
       readonly action: FencingAction;
       /** Of the device, if it failed. It goes to the event logs, and not to the history, which more users can read. */
       readonly output?: string | undefined;
-      readonly orphaned?: boolean | undefined;
     }
   /** Sent by every fencer when one joins, and as a heartbeat while fencing is pending. `boot` is the sender's. */
   | {
       readonly kind: 'history';
       readonly entries: readonly Entry[];
-      readonly boot?: string | undefined;
-      readonly sendsHeartbeats?: boolean | undefined;
+      readonly boot: string;
       /** Lets the sender recognise its latest heartbeat. Peers ignore it. */
-      readonly serial?: number | undefined;
+      readonly serial: number;
       /** Ids of the operations for which the sender fences or unfences, or will once this is delivered. */
-      readonly switching?: readonly string[] | undefined;
+      readonly switching: readonly string[];
     }
   | { readonly kind: 'forget-history'; readonly target?: string | undefined };

@@ -261,8 +261,7 @@ export class OwnedOperation {
   private staysOff(id: string): boolean {
     const reports = [this.host.device(id), ...this.answers.map(({ devices }) => devices.get(id))];
     const isConfiguredOff = reports.some((device) => device?.staysOff);
-    // An older build does not report whether the target must stay off.
-    if (!isConfiguredOff && reports.some((device) => device?.supportsOn && device.staysOff === false)) return false;
+    if (!isConfiguredOff && reports.some((device) => device?.supportsOn)) return false;
     const why = isConfiguredOff
       ? "the device is configured to stay off (pcmk_reboot_action='off')"
       : "the agent doesn't support 'on'";

@@ -17,11 +17,9 @@ export class Peers {
   /** When the next heartbeat is due; undefined while nothing is awaited. */
   deadline: number | undefined;
   /** The last known boot of each node, by its name in lower case. */
-  private readonly boots = new Map<string, string | undefined>();
+  private readonly boots = new Map<string, string>();
   /** Heartbeats that each fencer has missed since its last message. */
   private readonly missed = new Map<string, number>();
-  /** Whether each known fencer sends heartbeats. Older builds do not. */
-  private readonly sendsHeartbeats = new Map<string, boolean>();
   /** Fencers whose history has not arrived since this one started; undefined before it is in the group. */
   private awaited: readonly string[] | undefined;
   /** Fencers that have joined during a pending operation, and whose history has not arrived. */
@@ -33,7 +31,7 @@ export class Peers {
 
   /** Nodes whose fencers are in the process group and responsive. */
   get fencers(): readonly string[] {
-    return this.group.filter((peer) => !this.isSilent(peer) || this.sendsHeartbeats.get(peer) === false);
+    return this.group.filter((peer) => !this.isSilent(peer));
   }
 
   private isSilent(peer: string): boolean {
@@ -52,17 +50,12 @@ export class Peers {
 
   heardFrom(peer: string): void {
     this.missed.delete(peer);
-    if (!this.sendsHeartbeats.has(peer)) this.sendsHeartbeats.set(peer, false);
   }
 
-  historyReceived(
-    from: string,
-    { boot, sendsHeartbeats = false, switching = [] }: Message & { kind: 'history' },
-  ): void {
+  historyReceived(from: string, { boot, switching }: Message & { kind: 'history' }): void {
     this.newcomers.delete(from);
     this.switching.set(from, switching);
     this.boots.set(from.toLowerCase(), boot);
-    this.sendsHeartbeats.set(from, sendsHeartbeats);
     this.awaited = this.awaited?.filter((peer) => peer !== from);
   }
 

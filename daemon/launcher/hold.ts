@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import type { StartKind } from '../../lib/clients/launcher/launcher.js';
 import { RELEASE_MARK } from '../../lib/clients/node/release.js';
 import type { Section } from '../../lib/corosync/document.js';
-import { HOLD, START_TARGET, unitsToStart } from '../../lib/corosync/stack.js';
+import { HOLD, unitsToStart } from '../../lib/corosync/stack.js';
 import { readConfiguration } from '../../lib/hosts/corosync/file.js';
 import { awaitQuorumCall } from '../../lib/hosts/corosync/quorum-call.js';
 import { HELD_HERE } from '../../lib/hosts/held.js';
@@ -18,8 +18,8 @@ import { commandFor } from '../../lib/os/processes/subdaemon.js';
 import { writeAll } from '../../lib/os/stdio.js';
 
 const SYSTEMD_TIMEOUT_MS = 30_000;
-/** The commands of 0.7.0 leave no mark. They wait for the start of Corosync, and request ours within this time. */
-const UNMARKED_RELEASE_MS = 15_000;
+/** How long Corosync may run alone on a held node, while the caller that started it goes on to start the cluster. */
+const START_GRACE_MS = 15_000;
 const AFTER_HOLD = 'ended';
 const DETACHED = ['systemd-run', '--no-block', '--collect'] as const;
 
@@ -35,18 +35,11 @@ const startOf = async (unit: string): Promise<number> =>
   Number(await propertyOf(unit, 'ActiveEnterTimestampMonotonic')) / 1000;
 
 /** Without systemd nothing is held. */
-export async function classifyStart(env: Environment): Promise<StartKind> {
+export function classifyStart(env: Environment): StartKind {
   if (env['INVOCATION_ID'] === undefined || isLab(env)) return 'released';
-  try {
-    if (existsSync(RELEASE_MARK)) {
-      rmSync(RELEASE_MARK);
-      return 'released';
-    }
-    const delay = (await startOf(START_TARGET)) - (await startOf('corosync.service'));
-    return env['TRIGGER_UNIT'] === undefined && delay > 0 && delay < UNMARKED_RELEASE_MS ? 'unmarked' : 'automatic';
-  } catch {
-    return 'released';
-  }
+  if (!existsSync(RELEASE_MARK)) return 'automatic';
+  rmSync(RELEASE_MARK, { force: true });
+  return 'released';
 }
 
 /** Starts the unit that waits for a call. Its conflict stops Corosync and sbd now, and itself at their next start. */
@@ -75,13 +68,10 @@ export async function beginHold(log: Log): Promise<boolean> {
   }
 }
 
-/**
- * The start of Corosync ends the hold's unit with all its processes, so another unit makes the requests. The first one
- * is for the cluster, so that it cannot look like a release.
- */
+/** The start of Corosync ends the hold's unit with all its processes, so another unit makes the requests. */
 async function startCluster(root: Section, reason: string): Promise<void> {
   writeAll(2, `Starting the cluster, because ${reason}\n`);
-  await run(...DETACHED, 'systemctl', 'start', ...unitsToStart(root).toReversed());
+  await run(...DETACHED, 'systemctl', 'start', ...unitsToStart(root));
 }
 
 async function runsCorosyncAlone(): Promise<boolean> {
@@ -92,7 +82,7 @@ async function runsCorosyncAlone(): Promise<boolean> {
 /** An upgrade of its package starts only Corosync. The node would then vote, but neither join nor be called. */
 async function completeStart(root: Section): Promise<void> {
   if (!(await runsCorosyncAlone())) return;
-  await sleep(UNMARKED_RELEASE_MS);
+  await sleep(START_GRACE_MS);
   if (await runsCorosyncAlone()) await startCluster(root, 'Corosync was started on a held node');
 }
 

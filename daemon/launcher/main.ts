@@ -33,7 +33,7 @@ export async function runLauncher(version: string): Promise<number> {
   await prepareReset();
   rotateLogs(settings, clock);
   const [runDirectory = ''] = runDirectories(env);
-  env[START_KIND] = await classifyStart(env);
+  env[START_KIND] = classifyStart(env);
   const status = await new Promise<number>((resolve, reject) => {
     const driver = new LauncherDriver({
       env,

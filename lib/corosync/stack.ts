@@ -9,8 +9,6 @@ export const QDEVICE = 'corosync-qdevice';
 
 /** The transient unit that runs instead of the others while `fencing-loop-limit` holds a node. It may start them. */
 export const HOLD = 'metronome-hold';
-/** Becomes active when the start of the cluster is requested. */
-export const START_TARGET = 'metronome-start.target';
 
 /** In start order. sbd refuses manual control: if it is enabled, it starts and stops with Corosync. */
 const STACK = [

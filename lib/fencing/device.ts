@@ -223,8 +223,8 @@ export interface CapableDevice {
   readonly id: string;
   readonly isVerified: boolean;
   readonly supportsOn: boolean;
-  /** It is configured to leave its target off after a reboot. Absent from an older build. */
-  readonly staysOff?: boolean | undefined;
+  /** It is configured to leave its target off after a reboot. */
+  readonly staysOff: boolean;
   /** Has to be used when the target is unfenced. */
   readonly unfences: boolean;
   /** By action; a reboot may become an off and an on. */

@@ -7,4 +7,10 @@
 export const CAPABILITY_MARKS = {
   /** A process group that the CIB manager joins before its own. */
   cibGroup: 'cib-timeouts',
+  /** Fields of a controller's candidacy. */
+  candidate: { hasTimeouts: true, marksReleases: true },
+  /** Fields of the DC's `sync`. */
+  sync: { awaitsInFlight: true },
+  /** Fields of a fencer's `history`. */
+  fencerHistory: { sendsHeartbeats: true },
 } as const;

@@ -23,12 +23,6 @@ const KNOWN_FAILURES: readonly KnownFailure[] = [
   },
   {
     test: 'simulator/stack',
-    seed: 271040057,
-    failure: /timed out waiting until all nodes are online and all resources run/,
-    row: 'reboots before Corosync has noticed its absence',
-  },
-  {
-    test: 'simulator/stack',
     seed: 270104982,
     failure: /healthy far was fenced/,
     row: 'the old failure then gets the remote node fenced',

@@ -264,7 +264,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/integration.js`,
     from: '!this.isBeingFenced(node)',
     to: 'true',
-    violation: /a runs on \w+ and/,
+    violation: /a has started on a node that is being fenced/,
   },
   {
     name: 'the loss of a pending node starts no transition',
@@ -299,7 +299,7 @@ export const BREAKS: readonly Break[] = [
   {
     name: 'a node is unfenced before it has joined',
     story: 'stack',
-    scenario: 'a node of protocol 1 that is fenced from its disk is not unfenced before it has joined again',
+    scenario: 'a node that is fenced from its disk by hand is not unfenced before it has joined again',
     file: 'lib/scheduler/actions/unfence.js',
     from: ' && !node.pending',
     to: '',
@@ -774,15 +774,6 @@ export const BREAKS: readonly Break[] = [
     from: 'this.announcements.controllersArrived(joined);',
     to: '',
     violation: /vm runs on \w+ and/,
-  },
-  {
-    name: 'a merged request keeps its own boot',
-    story: 'stack',
-    scenario: "a request that is merged with an older build's does not count for a later boot",
-    file: 'daemon/fencer/core.js',
-    from: 'other ?? operation',
-    to: 'operation',
-    violation: /counts as fenced, but runs/,
   },
   {
     name: 'a blocked instance of unknown role counts as unpromoted',

@@ -88,6 +88,7 @@ export class SimulatedCluster {
     const running: RunningNode = { host, cib };
     this.running.set(id, running);
     const io: ControllerHost = {
+      boot: `boot${this.pids}`,
       clock: host.clock,
       log: (level, text, event) => {
         if (host.hasCrashed) return;

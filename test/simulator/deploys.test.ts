@@ -1,7 +1,7 @@
 import t from 'tap';
 import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { judgeDeploy } from './stack/deploy-verdicts.js';
-import { playBesideOlderNode, playDeploy } from './stack/deploys.js';
+import { playDeploy } from './stack/deploys.js';
 
 const SEEDS = 30;
 const FACTS = ['status 0', 'status 3', 'killed', 'lost node', 'lost DC', 'slow', 'second job', 'by the cluster'];
@@ -30,12 +30,4 @@ t.test('status 0 means that the new configuration runs, and the answer names eac
   }
   if (simulationSeeds(VERDICT_SEEDS) < VERDICT_SEEDS || FIRST_SEED !== 1) return;
   for (const fact of VERDICT_FACTS) t.ok(seen.has(fact), `some run has: ${fact}`);
-});
-
-t.test('beside an older node, crm says that only the timer stands in for it', async (t) => {
-  const { answer, stays, children } = await playBesideOlderNode(t.testdir());
-  t.match(answer.outcome.trial, { state: 'rolled-back', recovered: true });
-  t.match(JSON.stringify(answer), 'a node runs an older release');
-  t.same(stays, [false, true, false]);
-  t.equal(children, 0);
 });

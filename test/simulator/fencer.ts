@@ -94,6 +94,7 @@ export class FakeFencer {
   ): Promise<FakeFencer> {
     const driver = await FencerDriver.start({
       membership,
+      boot: `boot-at-${host.clock.now()}`,
       clock: host.clock,
       log: () => {},
       panic: () => {},

@@ -193,6 +193,5 @@ after_removal() {
         pin=/etc/systemd/system/$unit.service.d/stack.conf
         if grep -qsF "=$prefix/lib/metronome" "$pin"; then rm "$pin"; fi
     done
-    [ -e /etc/systemd/system/pacemaker.service.d/stack.conf ] || rm -f /etc/systemd/system/metronome-start.target
     service_manager daemon-reload || true
 }

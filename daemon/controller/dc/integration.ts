@@ -3,7 +3,7 @@ import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import { setStandby } from '../../../lib/clients/cib/start-state.js';
 import { earliest } from '../../../lib/os/machine.js';
-import { INHERITED_ACTION_TIMEOUT_MS } from '../nodes/join.js';
+import { CAPABILITY_MARKS } from '../../../lib/os/previous-release.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
@@ -237,11 +237,16 @@ export class Integration {
     const round = ++this.round;
     for (const id of nodes) {
       this.syncs.set(id, round);
-      // Older builds, which send no boot id, wait for their operations in flight before they sync.
-      const extra = this.host.nodes.get(id)?.boot === undefined ? INHERITED_ACTION_TIMEOUT_MS : 0;
-      if (!this.dueAt.has(id)) this.dueAt.set(id, this.host.now + this.host.options.integrationTimeout + extra);
+      if (!this.dueAt.has(id)) this.dueAt.set(id, this.host.now + this.host.options.integrationTimeout);
     }
     const rewrite = nodes.filter((id) => !this.continuing.has(id));
-    this.outbox.order({ kind: 'sync', round, nodes, rewrite, fencings: this.host.ledger.recent, awaitsInFlight: true });
+    this.outbox.order({
+      kind: 'sync',
+      round,
+      nodes,
+      rewrite,
+      fencings: this.host.ledger.recent,
+      ...CAPABILITY_MARKS.sync,
+    });
   }
 }

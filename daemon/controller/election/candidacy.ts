@@ -61,10 +61,8 @@ export class Candidacy {
     return this.members.map(({ node }) => node).filter((node) => !this.candidates.has(node));
   }
 
-  /** There is no timeout if any candidate runs an older build: it would keep waiting, and be fenced for not joining. */
   private get timeoutAt(): number | undefined {
     if (this.phase !== 'open' || !this.own || !this.candidates.has(this.own.node)) return undefined;
-    if (![...this.candidates.values()].every(({ hasTimeouts }) => hasTimeouts)) return undefined;
     return (
       Math.max(...this.missing.map((node) => this.awaitedSince.get(node) ?? 0)) + this.host.options.electionTimeout
     );
@@ -93,7 +91,7 @@ export class Candidacy {
       this.awaitedSince.set(from, this.host.now);
       return undefined;
     }
-    // Repeat an election that ended without the sender, because a sender of an older build may have elected another DC.
+    // Repeat an election that ended without the sender, so that it learns of the DC.
     if (this.phase === 'over' && !this.candidates.has(from)) this.nextElectionAt = this.host.now;
     if (this.phase === 'over' && (silent.length > 0 || !this.candidates.has(from))) return undefined;
     this.candidates.set(from, candidate);
@@ -104,9 +102,8 @@ export class Candidacy {
   }
 
   /** Restart the DC timeout. Called when another node is elected DC or sends a heartbeat. */
-  noteDcAlive(node: number): void {
-    if (this.phase === 'over' && this.candidates.get(node)?.hasTimeouts)
-      this.nextElectionAt = this.host.now + DC_TIMEOUT_MS;
+  noteDcAlive(): void {
+    if (this.phase === 'over') this.nextElectionAt = this.host.now + DC_TIMEOUT_MS;
   }
 
   /** @param left ids of the nodes whose controllers have left */

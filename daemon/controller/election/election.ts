@@ -5,7 +5,7 @@ import { isSameName } from '../../../lib/clients/membership/registry.js';
 export interface Candidate {
   readonly node: number;
   readonly name: string;
-  readonly boot?: string | undefined;
+  readonly boot: string;
   readonly featureSet: string;
   /** Milliseconds. */
   readonly uptime: number;
@@ -19,13 +19,9 @@ export interface Candidate {
   readonly isLeaving: boolean;
   /** The controller is exiting, is being fenced, has just resigned as DC, or is a DC whose daemons hang. */
   readonly isUnfit: boolean;
-  /** Nodes with pending fencing, which may not know that they are targets. Older builds do not send this. */
-  readonly fencingTargets?: readonly string[] | undefined;
-  /** The controller supports the election timeout and DC heartbeats. Older builds do not send this. */
-  readonly hasTimeouts?: boolean | undefined;
-  /** The commands of its build mark the starts that end a hold of `fencing-loop-limit`. 0.7.0 does not send this. */
-  readonly marksReleases?: boolean | undefined;
-  /** The remote nodes that it is connected to, if any. Older builds do not send this. */
+  /** Nodes with pending fencing, which may not know that they are targets. */
+  readonly fencingTargets: readonly string[];
+  /** The remote nodes that it is connected to, if any. */
   readonly connections?: readonly string[] | undefined;
 }
 
@@ -46,9 +42,7 @@ function compareVersions(a: string, b: string): number {
  */
 export function elect(candidates: readonly Candidate[]): Candidate | undefined {
   const hasFollowers = ({ term }: Candidate) => candidates.some((other) => !other.isDc && other.term === term);
-  // Use fencing targets only if all candidates send them. An older build would ignore them and elect a different DC.
-  const isAgreed = candidates.every(({ fencingTargets }) => fencingTargets);
-  const targets = isAgreed ? candidates.flatMap(({ fencingTargets = [] }) => fencingTargets) : [];
+  const targets = candidates.flatMap(({ fencingTargets }) => fencingTargets);
   const preferences: readonly ((candidate: Candidate) => boolean)[] = [
     ({ isUnfit, name }) => !isUnfit && !targets.some((target) => isSameName(target, name)),
     (candidate) => candidate.isEstablished,

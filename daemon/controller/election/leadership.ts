@@ -46,7 +46,7 @@ export class Leadership {
       this.dc?.controllersChanged([], silenced);
       return;
     }
-    candidacy.noteDcAlive(winner.node);
+    candidacy.noteDcAlive();
     if (winner.node === this.dcNode) return;
     if (this.dc) log('notice', `Another DC detected: ${winner.name}`);
     log('info', `Set DC to ${winner.name} (${winner.featureSet})`);

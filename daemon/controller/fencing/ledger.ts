@@ -22,7 +22,7 @@ export interface FencedNode extends NodeIdentity {
  * booted again, so two independent rules keep it from affecting resources that started later:
  *
  * - A result counts only for the boot that it names (`isConclusive`).
- * - A node does not join while its fencing may be pending (`admit`). This also covers results that name no boot, and
+ * - A node does not join while its fencing may be pending (`admit`). This also covers manual confirmations, and
  *   keeps resources off a node that a device is about to switch off.
  */
 export class FencingLedger {

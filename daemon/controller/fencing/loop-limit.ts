@@ -56,18 +56,12 @@ export class LoopLimit {
     return this.host.isQuorate() && (!this.hasDecided || this.host.isEmpty);
   }
 
-  /** An unmarked start counts only while a member runs a release whose commands leave no mark. */
-  private get isReleased(): boolean {
-    if (this.startKind !== 'unmarked') return this.startKind === 'released';
-    return this.host.nodes.all().some(({ member, marksReleases }) => member > 0 && marksReleases === false);
-  }
-
   /** @returns whether the node joins */
   admits(facts: LoopFacts): boolean {
     const { host } = this;
     this.hasDecided = true;
     const records = recordsOf(facts, host.self.id);
-    const hold = this.isReleased ? undefined : dueHold(records, host.options.loopLimit, host.time());
+    const hold = this.startKind === 'released' ? undefined : dueHold(records, host.options.loopLimit, host.time());
     const isSpare = hold !== undefined && this.isSpare(facts);
     const isHeld = isSpare && host.isEmpty && !host.isLeaving;
     if (isHeld) {

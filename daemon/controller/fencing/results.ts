@@ -7,7 +7,7 @@ import type { HostedResources } from '../operations/hosted.js';
 export interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'options' | 'emit' | 'log' | 'time'> {
   readonly dc: Dc | undefined;
   readonly resources: HostedResources;
-  readonly boot: string | undefined;
+  readonly boot: string;
   readonly hasRunResources: boolean;
   isFenced: boolean;
   readonly followedTerm: string | undefined;

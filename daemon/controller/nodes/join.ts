@@ -8,10 +8,6 @@ import type { NodeRecord } from './nodes.js';
 import type { Notices } from './notices.js';
 import type { StartState } from './start-state.js';
 
-/**
- * How long a join waits for a former DC's stop actions, if the new DC runs an older build that does not wait for them.
- */
-export const INHERITED_ACTION_TIMEOUT_MS = 20_000;
 const RETRY_INTERVAL_MS = 1000;
 const MAX_WRITE_FAILURES = 60;
 
@@ -20,7 +16,7 @@ interface JoinHost {
   readonly log: Log;
   readonly now: number;
   readonly self: NodeRecord;
-  readonly boot: string | undefined;
+  readonly boot: string;
   readonly isFenced: boolean;
   readonly resources: HostedResources;
   readonly loopLimit: Pick<LoopLimit, 'needsFacts' | 'admits'>;
@@ -35,9 +31,8 @@ interface Sync {
   readonly round: number;
   /** Number of the flush that is awaited; undefined before the history is written. */
   flush?: number | undefined;
-  /** The deadline for writing the history. */
-  dueAt: number;
-  isRetry?: boolean;
+  /** When to write the history. */
+  readonly dueAt: number;
 }
 
 /**
@@ -62,13 +57,10 @@ export class Join {
     return this.sync?.flush === undefined ? this.sync?.dueAt : undefined;
   }
 
-  /** @param awaitsInFlight the DC's scheduler waits for operations in flight */
-  begin(term: string, round: number, awaitsInFlight: boolean): void {
+  begin(term: string, round: number): void {
     if (this.finalFlush !== undefined) return;
-    const { now } = this.host;
-    const dueAt = awaitsInFlight ? now : (this.deadline ?? now + INHERITED_ACTION_TIMEOUT_MS);
     this.term = term;
-    this.sync = { term, round, dueAt };
+    this.sync = { term, round, dueAt: this.host.now };
   }
 
   /** The DC is gone, or this node exits. */
@@ -92,12 +84,11 @@ export class Join {
   /** Called after every event. */
   syncIfDue(): void {
     const { sync, host } = this;
-    if (!sync || sync.flush !== undefined) return;
-    if (host.now < sync.dueAt && (sync.isRetry || host.resources.isBusyForOtherTerm(sync.term))) return;
+    if (!sync || sync.flush !== undefined || host.now < sync.dueAt) return;
     if (this.isHistoryStale) {
       const requests = [...host.resources.history(), ...host.notices.requests()];
       // The DC's record of this node's fencing may have been lost to disk failures.
-      if (host.isFenced && host.boot !== undefined) requests.push(fencedBoot(String(host.self.id), host.boot));
+      if (host.isFenced) requests.push(fencedBoot(String(host.self.id), host.boot));
       host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
       host.resources.remotes.failUnwritten(sync.term);
     }
@@ -125,7 +116,7 @@ export class Join {
       host.emit({ kind: 'send', message: { kind: 'synced', term, round, ...(standby !== undefined && { standby }) } });
     } else if (++this.failures < MAX_WRITE_FAILURES) {
       const delay = this.failures > 2 ? RETRY_INTERVAL_MS : 0;
-      this.sync = { term, round, dueAt: host.now + delay, isRetry: true };
+      this.sync = { term, round, dueAt: host.now + delay };
     } else {
       host.log('error', 'Node join failed: could not write the resource history to the CIB');
       host.emit({ kind: 'exit', status: 1 });

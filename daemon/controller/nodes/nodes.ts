@@ -19,10 +19,8 @@ export interface NodeRecord {
   controller: 'absent' | 'joining' | 'joined' | 'expelled' | 'exiting' | 'silent';
   /** `member` if the node must be fenced when it is lost. Undefined if the value is only in the CIB. */
   expected: 'member' | 'down' | undefined;
-  /** The boot id that its controller announced last. Undefined if unknown; older builds send none. */
+  /** The boot id that its controller announced last. Undefined before its first candidacy. */
   boot?: string | undefined;
-  /** As its controller announced last. Undefined before its first candidacy. */
-  marksReleases?: boolean | undefined;
   /** It has rebooted without being fenced, so the CIB may still have the attributes of its last boot. */
   hasStaleAttributes?: boolean | undefined;
   /** The end of the grace period for respawning its controller, in monotonic milliseconds. Fencing waits until then. */

@@ -26,8 +26,8 @@ export class MigrationAnnouncements {
     if (source === undefined) return;
     if (isSameName(target, self.name))
       emit({ kind: 'send', message: { kind, resource, target, isConfirmation: true } });
-    // Expect no confirmation from older builds (no boot id), or from remote nodes, which are probed on reconnection.
-    else if (nodes.byName(target)?.boot !== undefined) this.unconfirmed.set(resource, message);
+    // Expect no confirmation from remote nodes, which are probed on reconnection.
+    else if (nodes.byName(target)) this.unconfirmed.set(resource, message);
   }
 
   /** Called before the election, so that a target gets the announcement before it writes its history. */

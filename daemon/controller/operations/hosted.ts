@@ -66,11 +66,6 @@ export class HostedResources {
     return this.nodes.every(({ operations }) => operations.isQuiet);
   }
 
-  /** Whether a stop, demotion or migration of another term is still running. */
-  isBusyForOtherTerm(term: string): boolean {
-    return this.nodes.some(({ operations }) => operations.isBusyForOtherTerm(term));
-  }
-
   /**
    * Drop the actions that wait for agent metadata. They have no history entry, so the next DC would not know of them.
    */

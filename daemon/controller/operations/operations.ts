@@ -10,7 +10,7 @@ import {
 import { invariant } from '../../../lib/os/invariant.js';
 import type { LogLevel } from '../../../lib/os/logging/log.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
-import { NO_TERM, readKey, writeKey } from '../transition/key.js';
+import { NO_TERM, writeKey } from '../transition/key.js';
 import type { Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import type { OperationResult } from './entry.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
@@ -21,7 +21,6 @@ import { logResult } from './result-log.js';
 
 const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
 const UNRECORDED = new Set(['notify', 'cancel', 'delete', 'meta-data']);
-const RELEASING = new Set(['stop', 'demote', 'migrate_to']);
 /** After a change of agent, these actions still use the old agent, which started the service. */
 const FOR_RUNNING_AGENT = new Set(['stop', 'demote', 'notify']);
 /** The transition does not wait for a monitor with a longer `start-delay`. */
@@ -123,11 +122,6 @@ export class NodeOperations {
     const keys = [...this.pending].filter(([, request]) => changesState(request)).map(([key]) => key);
     this.listed = new Set(keys);
     return keys;
-  }
-
-  /** Whether an action of another term is running that takes a resource away from this node. */
-  isBusyForOtherTerm(term: string): boolean {
-    return [...this.pending].some(([key, { action }]) => RELEASING.has(action) && readKey(key)?.term !== term);
   }
 
   /** Fail all running actions now. The transition, and so recovery, would otherwise wait for their timeouts. */

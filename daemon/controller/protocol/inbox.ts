@@ -28,8 +28,6 @@ export class Inbox {
       case 'hello':
         this.receiveHello(sender, message);
         return;
-      case 'interlock':
-        return;
       case 'elect':
         host.candidacy.begin();
         return;
@@ -69,7 +67,7 @@ export class Inbox {
         host.options.loads.update(sender.name, message.load);
         return;
       default:
-        this.executeOrder(message, message.term, from);
+        this.executeOrder(message, message.term);
     }
   }
 
@@ -77,8 +75,7 @@ export class Inbox {
     const { ledger, candidacy, leadership, resources, join } = this.host;
     if (ledger.noteBoot(sender, hello.candidate)) resources.endMigrationsFrom(String(sender.id));
     if (sender.controller === 'silent') this.readmit(sender);
-    const { isEstablished, term, connections = [], marksReleases = false } = hello.candidate;
-    sender.marksReleases = marksReleases;
+    const { isEstablished, term, connections = [] } = hello.candidate;
     if (isEstablished && term !== join.lastTerm) for (const node of connections) resources.remotes.forgetReplaced(node);
     const result = candidacy.receive(hello, sender.id);
     if (result) leadership.finishElection(result);
@@ -102,9 +99,9 @@ export class Inbox {
     this.host.dc?.nodesChanged([node]);
   }
 
-  private followDc(joined: readonly number[], dcNode: number): void {
+  private followDc(joined: readonly number[]): void {
     const { candidacy, nodes, ledger } = this.host;
-    candidacy.noteDcAlive(dcNode);
+    candidacy.noteDcAlive();
     // Admit the nodes that joined before this node, so that it does not block them if it becomes the DC.
     for (const node of nodes.all()) if (joined.includes(node.id)) ledger.admit(node, true);
   }
@@ -115,7 +112,7 @@ export class Inbox {
     if (dc?.term === term) dc.activity.delivered();
   }
 
-  private executeOrder(order: DcOrder, term: string, from: number): void {
+  private executeOrder(order: DcOrder, term: string): void {
     const { host } = this;
     const { self, ledger, join, resources } = host;
     switch (order.kind) {
@@ -125,11 +122,11 @@ export class Inbox {
         if (term !== join.term) resources.dropUnstarted();
         // Rewrite the history if operations are in flight, because only a rewrite lists them.
         if (order.rewrite.includes(self.id) || !resources.isQuiet) join.invalidate();
-        join.begin(term, order.round, order.awaitsInFlight === true);
+        join.begin(term, order.round);
         return;
       case 'welcome':
         if (order.isIdle !== undefined) this.noteActivity(order.isIdle, term);
-        else if (!host.dc) this.followDc(order.nodes, from);
+        else if (!host.dc) this.followDc(order.nodes);
         if (order.nodes.includes(self.id)) host.finishJoin();
         return;
       case 'ask':

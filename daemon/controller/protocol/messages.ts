@@ -16,12 +16,10 @@ export type DcOrder =
       readonly rewrite: readonly number[];
       /** Ids of recent fencing actions that the DC has accounted for; a slow fencer may still report them. */
       readonly fencings: readonly string[];
-      /** The DC's scheduler waits for operations in flight, so a node need not. Absent from older builds. */
-      readonly awaitsInFlight?: boolean | undefined;
     }
   /**
    * Join acknowledgement: the CIB lists these nodes as members. With an empty list it is the DC's heartbeat. With
-   * `isIdle` it announces that the DC became idle or busy; older builds treat that as a heartbeat.
+   * `isIdle` it announces that the DC became idle or busy.
    */
   | { readonly kind: 'welcome'; readonly nodes: readonly number[]; readonly isIdle?: boolean | undefined }
   /** Execute an action; the key pairs the result with it. */
@@ -46,7 +44,7 @@ export interface Synced {
   readonly kind: 'synced';
   readonly term: string;
   readonly round: number;
-  /** The sender's start state, as a value of the node attribute, if the CIB has refused it. Older builds ignore it. */
+  /** The sender's start state, as a value of the node attribute, if the CIB has refused it. */
   readonly standby?: string | undefined;
 }
 
@@ -59,7 +57,7 @@ export type ControllerMessage =
   | Synced
   /**
    * A fencing result, forwarded for controllers whose own fencer did not report it. A result without a boot id is
-   * accepted only from the DC. In protocol 1, that applies to all results.
+   * accepted only from the DC.
    */
   | { readonly kind: 'fenced'; readonly term: string; readonly action: FencingAction }
   /** The sender's history in the CIB may be incomplete, or its start state has been stored: it asks for a `sync`. */
@@ -81,7 +79,5 @@ export type ControllerMessage =
   /** A client request, forwarded to another node's controller. */
   | { readonly kind: 'request'; readonly to: number; readonly id: number; readonly request: ControllerRequest }
   | { readonly kind: 'response'; readonly to: number; readonly id: number; readonly outcome: RequestResult }
-  /** Release 0.3.0 sends these until it has our candidacy. They are ignored. */
-  | { readonly kind: 'interlock'; readonly boot?: string | undefined; readonly entries: readonly object[] }
   /** How busy the sender's node is. */
   | { readonly kind: 'load'; readonly load: NodeLoad };

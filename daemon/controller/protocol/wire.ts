@@ -28,7 +28,7 @@ const ACTION = {
 const CANDIDATE = {
   node: 'number',
   name: 'string',
-  boot: maybe('string'),
+  boot: 'string',
   featureSet: 'string',
   uptime: 'number',
   term: maybe('string'),
@@ -37,9 +37,7 @@ const CANDIDATE = {
   hasServed: 'boolean',
   isLeaving: 'boolean',
   isUnfit: 'boolean',
-  fencingTargets: maybe(['string']),
-  hasTimeouts: maybe('boolean'),
-  marksReleases: maybe('boolean'),
+  fencingTargets: ['string'],
   connections: maybe(['string']),
 } as const;
 
@@ -63,7 +61,6 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
         nodes: ['number'],
         rewrite: ['number'],
         fencings: ['string'],
-        awaitsInFlight: maybe('boolean'),
       },
       welcome: { term: 'string', nodes: ['number'], isIdle: maybe('boolean') },
       ask: {
@@ -101,7 +98,6 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
         id: 'number',
         outcome: { value: 'any', error: maybe({ code: 'string', message: 'string' }) },
       },
-      interlock: { boot: maybe('string'), entries: [{ kind: 'string' }] },
       load: { load: { strain: 'string', capacity: 'number', limit: maybe('number') } },
     },
   },

@@ -25,7 +25,7 @@ export interface FencingAction {
   readonly id: string;
   readonly target: string;
   readonly action: FencingActionName;
-  /** The target's boot id. Manual confirmations and older builds omit it; the action then applies to any boot. */
+  /** The target's boot id. A manual confirmation has none, and applies to any boot. */
   readonly boot?: string | undefined;
   readonly state: 'pending' | 'success' | 'failed';
   /** The node and the client that requested it. */
@@ -33,7 +33,7 @@ export interface FencingAction {
   readonly client: string;
   /** Node that carried it out, if any has; `a human` after a manual confirmation. */
   readonly delegate?: string | undefined;
-  /** The last device that this node ran; after a failure, only if that device failed. Older builds omit it. */
+  /** The last device that this node ran; after a failure, only if that device failed. */
   readonly device?: string | undefined;
   /** Milliseconds since 1970-01-01 UTC; absent while it is pending. */
   readonly completedAt?: number | undefined;

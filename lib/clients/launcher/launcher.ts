@@ -43,16 +43,12 @@ export async function connectLauncher(env: ClientEnvironment, program: string): 
   };
 }
 
-/**
- * How the node was started, for `fencing-loop-limit`. `unmarked`: Corosync was started shortly before the cluster, as
- * by the commands of 0.7.0, but also by Puppet or Ansible.
- */
-export type StartKind = 'released' | 'unmarked' | 'automatic';
+/** How the node was started, for `fencing-loop-limit`. */
+export type StartKind = 'released' | 'automatic';
 
 /** The launcher sets this variable for its daemons. */
 export const START_KIND = 'METRONOME_START_KIND';
 
 export function startKindOf(env: Environment): StartKind {
-  const kind = env[START_KIND];
-  return kind === 'unmarked' || kind === 'automatic' ? kind : 'released';
+  return env[START_KIND] === 'automatic' ? 'automatic' : 'released';
 }

@@ -3,22 +3,16 @@
  * the executor itself puts its build's commands first in the agents' PATH.
  */
 import { dirname, join } from 'node:path';
-import { START_TARGET } from '../../corosync/stack.js';
 import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import type { Stack } from './stack.js';
 
 const dropIn = (service: string): string => `/etc/systemd/system/${service}.service.d/stack.conf`;
-/** Pacemaker's unit does not want this target, and systemd does not find the one in a prefix such as /opt. */
-const TARGET_FILE = `/etc/systemd/system/${START_TARGET}`;
-const TARGET_UNIT = '[Unit]\nDescription=Start request of the cluster\nStopWhenUnneeded=yes\nRefuseManualStart=yes\n';
 /** Login shells find the commands that match the daemons. */
 const PROFILE = '/etc/profile.d/cluster-stack.sh';
 /** Without systemd, the init script reads this file and then finds pacemakerd in PATH. */
 const DEFAULTS = '/etc/default/pacemaker';
 const INIT_SCRIPT_DIRECTORIES = ['/usr/sbin', '/sbin'];
 const LINE_MARKER = ' # set by crm cluster migrate';
-/** The line that earlier builds wrote instead. */
-const LEGACY_LINE = /^PATH=(?:\/usr\/sbin|[^:]*metronome[^:]*):\/usr\/sbin:\/usr\/bin:\/sbin:\/bin$/;
 
 /** Selects the stack persistently. If it is the service's default, all overrides are removed. */
 export async function selectStack(setup: Setup, node: string, { directory }: Stack): Promise<void> {
@@ -46,17 +40,14 @@ async function overrideUnits(setup: Setup, node: string, directory: string | und
   for (const [service, name] of Object.entries({ pacemaker: 'pacemakerd', pcsd: 'pcsd' })) {
     const program = directory && join(directory, name);
     if (program && (service === 'pacemaker' || (await runner.run(node, ['test', '-x', program])).status === 0)) {
-      const wants = service === 'pacemaker' ? `[Unit]\nWants=${START_TARGET}\n` : '';
       // Debian's pcsd.service has Type=notify, which our pcsd does not support.
-      await runner.write(node, dropIn(service), `${wants}[Service]\nType=simple\nExecStart=\nExecStart=${program}\n`);
+      await runner.write(node, dropIn(service), `[Service]\nType=simple\nExecStart=\nExecStart=${program}\n`);
     } else {
       await runOrThrow(setup, node, ['rm', '-f', dropIn(service)]);
       // This fails, as intended, if the administrator has other drop-ins.
       await runner.run(node, ['rmdir', dirname(dropIn(service))]);
     }
   }
-  if (directory) await runner.write(node, TARGET_FILE, TARGET_UNIT);
-  else await runOrThrow(setup, node, ['rm', '-f', TARGET_FILE]);
   await runOrThrow(setup, node, ['systemctl', 'daemon-reload']);
 }
 
@@ -64,7 +55,7 @@ async function overrideInitScript({ runner }: Setup, node: string, directory: st
   const before = (await runner.read(node, DEFAULTS))?.toString() ?? '';
   const kept = before
     .split(/^/m)
-    .filter((line) => !line.trimEnd().endsWith(LINE_MARKER) && !LEGACY_LINE.test(line.trimEnd()))
+    .filter((line) => !line.trimEnd().endsWith(LINE_MARKER))
     .join('');
   const after =
     directory === undefined ? kept : `${kept.replace(/[^\n]$/, '$&\n')}PATH=${directory}:$PATH${LINE_MARKER}\n`;

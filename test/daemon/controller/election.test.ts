@@ -4,6 +4,7 @@ import { type Candidate, elect } from '../../../daemon/controller/election/elect
 const candidate = (node: number, more: Partial<Candidate>): Candidate => ({
   node,
   name: `node${node}`,
+  boot: 'boot',
   featureSet: '3.20.5',
   uptime: 1000,
   isDc: false,
@@ -19,5 +20,4 @@ t.test('a node is passed over if another knows of its pending fencing', async (t
   const unaware = candidate(1, {});
   const witness = candidate(2, { fencingTargets: ['NODE1'] });
   t.equal(elect([unaware, witness])?.node, 2);
-  t.equal(elect([unaware, witness, candidate(3, { fencingTargets: undefined })])?.node, 1, 'as an older build decides');
 });

@@ -15,6 +15,7 @@ t.test('a listener is notified of fencing that it did not request', async (t) =>
   const directory = mkdtempSync(join(tmpdir(), 'fencer-'));
   t.teardown(() => rmSync(directory, { recursive: true }));
   const driver = await FencerDriver.start({
+    boot: 'boot',
     membership: aloneMembership({ id: 1, name: 'me' }, 1),
     clock,
     log: () => {},

@@ -82,7 +82,7 @@ export class Fencers {
   /** Deliveries that wait for the end of a stall. */
   private stalled: (() => void)[] | undefined;
 
-  async start(id: number, boot?: string): Promise<void> {
+  async start(id: number, boot = `boot${id}`): Promise<void> {
     const driver = await FencerDriver.start({
       boot,
       membership: this.membershipOf(id),

@@ -81,6 +81,7 @@ for (const { name, devices, levels = [], request = {}, runs, ends } of CASES) {
     const host = new Host(new Timeline());
     const ran: string[] = [];
     const driver = await FencerDriver.start({
+      boot: 'boot',
       membership: aloneMembership({ id: 1, name: 'me' }, 1),
       clock: host.clock,
       log: () => {},
@@ -129,6 +130,7 @@ t.test(
     const ran: string[] = [];
     let operations = 0;
     const driver = await FencerDriver.start({
+      boot: 'boot',
       membership: aloneMembership({ id: 1, name: 'me' }, 1),
       clock,
       log: () => {},

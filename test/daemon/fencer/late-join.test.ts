@@ -19,7 +19,7 @@ const ANSWER = [{ kind: 'send', message: { kind: 'capable', id: 'x', devices: []
 
 /** @returns a function that delivers a message to a new fencer, and returns what that sends */
 function newFencer() {
-  const core = new FencerCore({ node: 'n2', now: () => 0, random: () => 0 });
+  const core = new FencerCore({ node: 'n2', boot: 'own', now: () => 0, random: () => 0 });
   core.step({ kind: 'group', nodes: ['n1', 'n2'], joined: ['n2'], left: [] }, 0);
   return (message: Message) =>
     core.step({ kind: 'message', from: 'n1', message }, 0).filter(({ kind }) => kind === 'send');
@@ -28,8 +28,8 @@ function newFencer() {
 t.test('an operation that is known only from the history is answered once', async (t) => {
   const deliver = newFencer();
   const entries = [{ operation: OPERATION, owner: 'n1', mergedInto: undefined, action: pendingAction(OPERATION) }];
-  t.same(deliver({ kind: 'history', entries }), ANSWER);
-  t.same(deliver({ kind: 'history', entries }), []);
+  t.same(deliver({ kind: 'history', entries, boot: 'one', serial: 1, switching: [] }), ANSWER);
+  t.same(deliver({ kind: 'history', entries, boot: 'one', serial: 1, switching: [] }), []);
 });
 
 t.test('a merged operation is answered, because its owner may not have merged it', async (t) => {
@@ -39,8 +39,8 @@ t.test('a merged operation is answered, because its owner may not have merged it
 });
 
 t.test('a new fencer lists the pending actions only once it has the histories of its peers', async (t) => {
-  const history = (from: string, boot?: string, serial?: number): FencerEvent => {
-    return { kind: 'message', from, message: { kind: 'history', entries: [], boot, serial } };
+  const history = (from: string, boot: string, serial = 0): FencerEvent => {
+    return { kind: 'message', from, message: { kind: 'history', entries: [], boot, serial, switching: [] } };
   };
   const isAnsweredAfter = (events: readonly (FencerEvent | Tick)[]): boolean => {
     const core = new FencerCore({ node: 'n2', boot: 'own', now: () => 0, random: () => 0 });
@@ -54,10 +54,9 @@ t.test('a new fencer lists the pending actions only once it has the histories of
   t.notOk(isAnsweredAfter([history('n2', 'own'), history('n1', 'one')]));
   t.ok(isAnsweredAfter([history('n1', 'one'), history('n3', 'three')]));
   t.ok(isAnsweredAfter([history('n1', 'one'), { kind: 'group', nodes: ['n1', 'n2'], joined: [], left: ['n3'] }]));
-  t.notOk(isAnsweredAfter([history('n1')]), 'an older build may have just booted, and know nothing');
   const intervals = (count: number) =>
     Array.from({ length: count }, (_, at) => [history('n2', 'own', at + 1), { kind: 'tick' } as const]).flat();
   t.notOk(isAnsweredAfter(Array(20).fill({ kind: 'tick' })), 'delivery is stalled');
   t.notOk(isAnsweredAfter(intervals(4)));
-  t.ok(isAnsweredAfter(intervals(5)), 'a peer may hang, or be an older build with nothing to send');
+  t.ok(isAnsweredAfter(intervals(5)), 'a peer may hang');
 });

@@ -2,7 +2,7 @@ import t from 'tap';
 import { FencerCore } from '../../../daemon/fencer/core.js';
 
 t.test('every fencer passes its pending operations on at a merge', async (t) => {
-  const core = new FencerCore({ node: 'node2', now: () => 0, random: () => 0 });
+  const core = new FencerCore({ node: 'node2', boot: 'own', now: () => 0, random: () => 0 });
   const group = (nodes: string[], joined: string[]) => core.step({ kind: 'group', nodes, joined, left: [] }, 0);
   group(['node1', 'node2'], ['node2']);
   const operation = {

@@ -10,10 +10,10 @@ const group = (nodes: string[], joined: string[], left: string[]): FencerEvent =
   left,
 });
 const launchers = (...nodes: string[]): FencerEvent => ({ kind: 'launchers', nodes });
-const hello = (boot?: string): FencerEvent => ({
+const hello = (boot: string): FencerEvent => ({
   kind: 'message',
   from: 'bob',
-  message: { kind: 'history', entries: [], boot },
+  message: { kind: 'history', entries: [], boot, serial: 0, switching: [] },
 });
 const watchdog = (nodes: string[]): FencerEvent => ({
   kind: 'configured',
@@ -28,7 +28,6 @@ const CASES: Readonly<
   'its daemons stay away, with or without Corosync': { events: [], result: '10 success' },
   'it is back with the same boot': { events: [...RETURN, hello('first')], result: '10 failed' },
   'it is back with another boot': { events: [...RETURN, hello('second')], result: '10 success' },
-  'it is back on a build that names no boot': { events: [...RETURN, hello()], result: '10 failed' },
   'it appears for the first time': { isUnseen: true, events: [...RETURN, hello('first')], result: '10 failed' },
   'it is back without its fencer': { events: [launchers('alice', 'bob')], result: '10 failed' },
   'it has withdrawn its promise': { events: [watchdog([])], result: '10 failed' },

@@ -1,12 +1,17 @@
 /** If this fails, see "Versions" in ARCHITECTURE.md. */
+
 import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { ATTRIBUTES_REQUESTS } from '../../../daemon/attributes/request.js';
 import { FENCER_REQUESTS } from '../../../daemon/fencer/request.js';
 import { checkRequest } from '../../../lib/ipc/shape.js';
+import { CAPABILITY_MARKS } from '../../../lib/os/previous-release.js';
 import { PROTOCOL_VERSIONS } from '../../../lib/os/versions.js';
 import { GroupBus } from '../../lib/clients/membership/bus.js';
 import { currentSchemas, PROTOCOLS, type Recording, recordingFile, replay } from './recording.js';
+
+/** These fields are never read, so any value is accepted. */
+const MARKS = new Set(Object.keys({ ...CAPABILITY_MARKS.sync, ...CAPABILITY_MARKS.fencerHistory }));
 
 const read = (version: number): Recording => JSON.parse(readFileSync(recordingFile(version), 'utf8'));
 
@@ -30,7 +35,9 @@ for (let version = PROTOCOL_VERSIONS.min; version <= PROTOCOL_VERSIONS.max; vers
       for (const text of texts) {
         const [header, body = ''] = text.split('\n');
         const message = JSON.parse(body);
-        const mistyped = Object.keys(message).map((field) => JSON.stringify({ ...message, [field]: [true] }));
+        const mistyped = Object.keys(message)
+          .filter((field) => !MARKS.has(field))
+          .map((field) => JSON.stringify({ ...message, [field]: [true] }));
         for (const damaged of [body.slice(0, -1), body.slice(1), ...mistyped])
           bus.deliver(1, `${header}\n${damaged}\n`);
       }

@@ -118,13 +118,15 @@ export class Cluster {
       findRemote: async () => undefined,
       write: async (write) => void (await status.call(writeRequest(write))),
     });
-    const fencer = await FakeFencer.start(host, membership.connect(id, 3), random, this.power);
+    const boot = `boot-at-${clock.now()}`;
+    const fencer = await FakeFencer.start(host, membership.connect(id, 3), random, this.power, { boot });
     fencer.configure([{ id: 'power', agent: 'fence_power', parameters: { pcmk_host_check: 'none' } }], []);
     const executor = executorDriver(name, host, { random, reality, fault: () => false });
     const scheduler = new SchedulerService(new SavedInputs('/nonexistent'), log);
     const fencerClient = fencerOver(connectTo(fencer.driver, host));
     const attributesClient = attributesOver(connectTo(attributes, host));
     const controller = await ControllerDriver.start({
+      boot,
       membership: membership.connect(id, 4),
       clock,
       log,

@@ -131,12 +131,12 @@ export async function commitDuringLoss(run: Run): Promise<void> {
 
 /** Those that the cluster's features allow. */
 export function choresOf({ site }: Run): ((run: Run) => Promise<void>)[] {
-  const { instances, hasExtra, remote, options, fencing, oldNodes, lossPolicy } = site.configuration;
+  const { instances, hasExtra, remote, options, fencing, lossPolicy } = site.configuration;
   const hasOnePerNode = instances?.['globally-unique'] === 'true' && instances['clone-node-max'] === 1;
   return [
     ...(site.nodelist.length > 2 ? [commitDuringLoss] : []),
-    ...(fencing === 'power' && oldNodes.length === 0 ? [fenceRunningNode] : []),
-    ...(lossPolicy && oldNodes.length === 0 ? [editStoppedNode] : []),
+    ...(fencing === 'power' ? [fenceRunningNode] : []),
+    ...(lossPolicy ? [editStoppedNode] : []),
     ...(hasOnePerNode ? [makeAnonymous] : []),
     ...(hasExtra ? [moveByHand, renameResource] : []),
     ...(remote ? [rebootRemoteInMaintenance] : []),

@@ -23,7 +23,6 @@ import { executorDriver } from '../agents.js';
 import { FakeFencer, TRAITS } from '../fencer.js';
 import { startCib } from '../replicated-cib.js';
 import type { Daemon, Machine } from './machine.js';
-import { speakProtocol1 } from './old-build.js';
 import type { Process } from './process.js';
 import type { RemoteHost } from './remote.js';
 import type { Site } from './site.js';
@@ -57,7 +56,7 @@ async function requireCib({ machine, process }: Spawned, program: string): Promi
 export function openMembership({ site, machine, process, system }: Spawned): Membership {
   const membership = site.membership.connect(machine.node.id, system.pid, process);
   process.onExit(() => membership.close());
-  return machine.isOld ? speakProtocol1(membership) : membership;
+  return membership;
 }
 
 async function runCib(spawned: Spawned): Promise<Driver> {
@@ -85,7 +84,7 @@ async function runFencer(spawned: Spawned): Promise<DaemonService> {
         await new Promise<void>((done) => process.after(site.random.between(0, fenceAgentMs.metadata), done));
       return traits;
     },
-    boot: machine.isOld ? undefined : machine.bootId,
+    boot: machine.bootId,
     followsCib: true,
     panic: () => process.exit(PANIC),
     log(level, text) {
@@ -173,7 +172,7 @@ function runController(spawned: Spawned): Promise<ControllerDriver> {
     clock,
     files: system.files,
     runDirectory: RUN_DIRECTORY,
-    ...(!machine.isOld && { boot: machine.bootId }),
+    boot: machine.bootId,
     log(level, text) {
       if (!process.hasCrashed) site.note(`${machine.node.name} ${level}: ${text}`);
     },

@@ -7,11 +7,10 @@ import { loadEngine } from '../../../cib/xpath/select.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
 import type { ShellOptions } from '../../../shell/session.js';
 import { Random } from '../random.js';
-import { Program, playUntil, runCrm } from './crm.js';
+import { type Program, playUntil } from './crm.js';
 import { DeployWitness } from './deploy-witness.js';
 import type { Machine } from './machine.js';
-import { Process } from './process.js';
-import { SERVICES, Shop } from './shop.js';
+import { SERVICES } from './shop.js';
 import { TrialShop } from './trial-shop.js';
 
 /** Well below the timer's ten minutes, and enough for two reboots. */
@@ -221,42 +220,6 @@ class DeployRun extends TrialShop {
     }
     return [...this.facts, ...this.statuses.map((status) => `status ${status}`)];
   }
-}
-
-/** Beside an older node, the client rolls a bad deploy back. If it is killed, the timer does. */
-class MixedRun extends Shop {
-  /** @returns the answer of the first deploy, and whether each has left its change behind */
-  async play(home: string) {
-    const { site } = this;
-    let children = 0;
-    site.oldNodes.add('node3');
-    site.runRollback = async () => void children++;
-    await this.setUp();
-    site.fault = (_, { action, parameters }) => action === 'start' && parameters['state'] === 'edited';
-    const machine = site.machineOf('node1') as Machine;
-    const line = 'configure set data.params.state edited';
-    const isEdited = async (): Promise<boolean> => /value="edited"/.test((await this.reply(site.query(machine))) ?? '');
-    const answer = await runCrm(site, machine, home, line, { rollbackOnFailure: true });
-    const stays = [await isEdited()];
-    const client = new Program(site, machine, new Process(site.timeline));
-    let hasWritten = false;
-    client.onRequest = ({ operation, confirmWithin }) => {
-      if (hasWritten && operation === 'trial') client.process.crash();
-      hasWritten ||= confirmWithin !== undefined;
-    };
-    void client.crm(home, line, { rollbackOnFailure: true });
-    await playUntil(site, [client], () => client.process.hasCrashed);
-    for (const minutes of [9, 2]) {
-      await site.timeline.play(minutes * 60_000);
-      stays.push(await isEdited());
-    }
-    return { answer, stays, children };
-  }
-}
-
-export async function playBesideOlderNode(home: string): ReturnType<MixedRun['play']> {
-  await loadEngine();
-  return new MixedRun(new Random(1)).play(home);
 }
 
 /**

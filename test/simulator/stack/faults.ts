@@ -29,7 +29,7 @@ export class Faults {
   /** Most fenced nodes boot again by themselves. */
   rebootsFencedNodes = true;
   /** When a watchdog script such as `fence_scsi_check` resets a node that was fenced from its disk. */
-  resetsRevokedNodes: 'at once' | 'soon' | 'never' = 'soon';
+  resetsRevokedNodes: 'soon' | 'never' = 'soon';
   private agentFault: ReturnType<Fault> = false;
   private onSlowOperation: ((node: string) => void) | undefined;
   /** By `RESOURCE ACTION`, what happens when that slow operation begins. */
@@ -79,8 +79,7 @@ export class Faults {
   /** The host runs on without its disk. */
   private revoke(name: string): void {
     this.site.revoke(name);
-    if (this.resetsRevokedNodes === 'at once') this.reset(name);
-    else if (this.resetsRevokedNodes === 'soon') this.resetIfRevoked(name);
+    if (this.resetsRevokedNodes === 'soon') this.resetIfRevoked(name);
   }
 
   private resetIfRevoked(name: string): void {

@@ -8,7 +8,7 @@ import type { Site } from './site.js';
 /** The faults that need some feature of the cluster. */
 export function featureFaults(site: Site, oracle: Oracle, faults: Faults, node: Member): Record<string, () => unknown> {
   const { random, configuration } = site;
-  const { hasVm, remote, guest, lossPolicy, promotionScores, agentSetsScores, oldNodes } = configuration;
+  const { hasVm, remote, guest, lossPolicy, promotionScores, agentSetsScores } = configuration;
   const machine = site.machines.get(node.id);
   const soon = (act: () => unknown) => site.timeline.after(random.between(100, 2000), act);
   return {
@@ -56,12 +56,5 @@ export function featureFaults(site: Site, oracle: Oracle, faults: Faults, node: 
       'add x again': () => site.change(machine, replaceExtra(configuration, 'x')),
     }),
     ...(site.qdevice && { 'the quorum device fails or returns': () => site.switchQdevice(!site.qdevice?.isUp) }),
-    ...(oldNodes.length > 0 && {
-      'reboot into the other build': () => {
-        if (!site.oldNodes.delete(node.name)) site.oldNodes.add(node.name);
-        faults.crash(node.name);
-        faults.bootSoon(node.name);
-      },
-    }),
   };
 }

@@ -29,8 +29,6 @@ export interface Features {
   readonly hasQdevice: boolean;
   /** The longest that a daemon takes to learn of a new membership. Only scenarios set it. */
   readonly viewLagMs?: number;
-  /** The nodes that speak only protocol 1 at first. */
-  readonly oldNodes: readonly string[];
   /** By node, how many milliseconds its clock is ahead. */
   readonly clockOffsets: readonly number[];
   /** `a` and `b` are a group, instead of being ordered and colocated. */
@@ -84,7 +82,6 @@ export const PLAIN: Features = {
   device: {},
   fenceAgentMs: { metadata: 0, switching: 2000 },
   hasQdevice: false,
-  oldNodes: [],
   clockOffsets: [],
   isGrouped: false,
   clone: undefined,
@@ -115,12 +112,17 @@ const TOPOLOGIES: Readonly<Record<Features['fencing'], readonly Features['levels
   none: [[]],
 };
 
-type Hardware = Pick<Features, 'nodes' | 'fencing' | 'levels' | 'device' | 'hasQdevice' | 'oldNodes' | 'clockOffsets'>;
+type Hardware = Pick<Features, 'nodes' | 'fencing' | 'levels' | 'device' | 'hasQdevice' | 'clockOffsets'>;
+
+/** Some clocks are off by little, so that times in whole seconds can tie or differ by one. */
+function drawClockOffsets(random: Random, hosts: number): number[] {
+  const maxMs = random.chance(0.15) ? 1500 : 60_000;
+  return random.chance(0.3) ? Array.from({ length: hosts }, () => random.between(-maxMs, maxMs)) : [];
+}
 
 function drawHardware(random: Random, hasFencing: boolean): Hardware {
   const fencing = hasFencing ? random.pick(['power', 'power', 'power', 'power', 'disk', 'watchdog'] as const) : 'none';
   const nodes = random.pick(hasFencing ? [2, 2, 3, 3, 3, 3, 4, 5] : [3, 4, 5]);
-  const hosts = Array.from({ length: nodes + 1 }, (_, at) => `node${at + 1}`);
   // Without a quorum device, two nodes cannot fence each other by watchdog.
   const needsQdevice = fencing === 'watchdog' && nodes === 2;
   return {
@@ -129,8 +131,7 @@ function drawHardware(random: Random, hasFencing: boolean): Hardware {
     levels: random.pick(TOPOLOGIES[fencing]),
     device: drawSettings(random, DEVICE_CHOICES),
     hasQdevice: needsQdevice || (hasFencing && nodes % 2 === 0 && random.chance(0.4)),
-    oldNodes: random.chance(0.15) ? hosts.filter(() => random.chance(0.5)) : [],
-    clockOffsets: random.chance(0.3) ? hosts.map(() => random.between(-60_000, 60_000)) : [],
+    clockOffsets: drawClockOffsets(random, nodes + 1),
   };
 }
 
@@ -178,11 +179,7 @@ export function drawFeatures(random: Random, hasFencing: boolean): Features {
     resourceDefaults: { ...draw(RESOURCE_CHOICES), 'failure-timeout': random.pick(['45s', '0']) },
     operationDefaults: { 'record-pending': String(random.chance(0.7)) },
     operations: Object.fromEntries(Object.entries(OPERATION_CHOICES).map(([name, choices]) => [name, draw(choices)])),
-    // A DC of protocol 1 assumes no start state that the CIB has refused.
-    nodeSettings:
-      hardware.oldNodes.length === 0 && random.chance(0.4)
-        ? Array.from({ length: nodes + 1 }, () => drawNodeSettings(random))
-        : [],
+    nodeSettings: random.chance(0.4) ? Array.from({ length: nodes + 1 }, () => drawNodeSettings(random)) : [],
     alertMs: random.pick([undefined, 100, 10_000]),
   };
 }

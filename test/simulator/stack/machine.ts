@@ -6,7 +6,7 @@ import { SUBDAEMONS } from '../../../daemon/launcher/core.js';
 import { LauncherDriver } from '../../../daemon/launcher/driver.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import type { Connection } from '../../../lib/clients/connection.js';
-import type { Member, Membership } from '../../../lib/clients/membership/membership.js';
+import type { Member } from '../../../lib/clients/membership/membership.js';
 import type { DaemonService } from '../../../lib/ipc/service.js';
 import { PANIC } from '../../../lib/os/processes/panic.js';
 import type { ProcessEnd } from '../../../lib/os/processes/subdaemon.js';
@@ -29,8 +29,6 @@ export class Machine {
   /** Corosync, the service manager and operators' tools. */
   readonly system: Process;
   readonly bootId: string;
-  /** It speaks only protocol 1. */
-  readonly isOld: boolean;
   readonly sbd: Sbd | undefined;
   /** The last process of each daemon. */
   readonly processes = new Map<Daemon, Process>();
@@ -59,7 +57,6 @@ export class Machine {
   ) {
     this.system = this.newProcess();
     this.bootId = `boot-${site.bootOf(node.name)}`;
-    this.isOld = site.oldNodes.has(node.name);
     this.sbd = site.configuration.fencing === 'watchdog' ? new Sbd(site, this) : undefined;
   }
 
@@ -141,7 +138,7 @@ export class Machine {
       log: (level, text) => level !== 'info' && site.note(`${this.node.name} launcher ${level}: ${text}`),
       uuid: () => site.uuid(),
       spawn: (name, environment, ended) => this.spawn(process, name, environment, ended),
-      openMembership: async () => this.launcherMembership(spawned),
+      openMembership: async () => openMembership(spawned),
       openSbd: (host) => this.sbd?.linkTo(host, process) ?? { status: {}, changed() {}, attach: async () => false },
       ping: (socket) => this.ping(process, socket as Daemon),
       panic: () => this.panic(),
@@ -158,12 +155,6 @@ export class Machine {
       this.system.after(process.end?.kind === 'exited' ? 0 : RESTART_DELAY_MS, () => this.launcherEnded(process)),
     );
     void driver.start().then(() => this.isStopRequested && driver.shutDown());
-  }
-
-  /** The launcher of protocol 1 does not announce its presence. */
-  private launcherMembership(spawned: Spawned): Membership {
-    const membership = openMembership(spawned);
-    return this.isOld ? Object.create(membership, { join: { value: async () => {} } }) : membership;
   }
 
   /** The service manager starts a launcher again that was killed, and otherwise stops Corosync too. */

@@ -49,8 +49,7 @@ export class Outage {
     if (configuration.lossPolicy && random.chance(0.7)) this.revokeTicket();
     else if (configuration.fencing === 'power' && restartsFailed && random.chance(0.25))
       this.hangFencing(this.pickVictim());
-    // Older builds wait for a hung node for ever.
-    else if (configuration.oldNodes.length === 0 && random.chance(0.25)) this.hang(this.pickVictim());
+    else if (random.chance(0.25)) this.hang(this.pickVictim());
     else if ((nodelist.length > 2 || qdevice) && random.chance(0.4)) this.cut(this.pickVictim());
     else this.powerOff(this.pickVictim());
   }

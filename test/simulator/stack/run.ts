@@ -128,8 +128,6 @@ export class Run {
     const { random } = site;
     const hasLongActions = site.configuration.timings.longAction !== undefined;
     faults.resetsRevokedNodes = random.chance(0.5) ? 'soon' : 'never';
-    // Protocol 1 names no boot, so such a cluster cannot keep a boot fenced from the disk.
-    if (site.configuration.oldNodes.length > 0) faults.resetsRevokedNodes = 'at once';
     for (let burst = 0; burst < 2; burst++) {
       if (site.nodelist.length > 2 && !site.qdevice && random.chance(0.15)) await this.changeNodelist();
       if (choresOf(this).length > 0 && random.chance(0.3)) await this.doChore(random.pick(choresOf(this)));

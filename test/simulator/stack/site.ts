@@ -50,8 +50,6 @@ export class Site {
   readonly dampened = new DampenedAttribute(this);
   readonly longActions = new LongActions(this);
   readonly scores: AgentScores;
-  /** The nodes that speak only protocol 1 from their next boot on. */
-  readonly oldNodes: Set<string>;
   /** The nodes whose sbd feeds the watchdog unconditionally. */
   readonly unwatched = new Set<string>();
   /** By node, its settings for the next start of the cluster. */
@@ -109,7 +107,6 @@ export class Site {
     this.qdevice = features.hasQdevice ? new Qdevice(this) : undefined;
     this.scores = new AgentScores(this);
     this.settings = new Map(features.nodeSettings.map((settings, at) => [`node${at + 1}`, settings]));
-    this.oldNodes = new Set(features.oldNodes);
     this.membership = new FakeMembership(this.timeline, this.random, this.nodelist, {
       detection: this.random.pick([500, 1500, 3500]),
       stall: stallOf(features.timings),

@@ -40,7 +40,7 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
   end({ resource: 'far', agent: CONNECTION, action: 'start' });
   end({ resource: 'a', agent: { standard: 'lsb', type: 'a' }, action: 'stop', node: 'far', userData: KEY });
   if (isConnectionLost) end({ resource: 'far', agent: CONNECTION, action: 'monitor', interval: 1000 }, 1);
-  const node = { self: { id: 1, name: 'node1' } as NodeRecord, boot: undefined, isFenced: false };
+  const node = { self: { id: 1, name: 'node1' } as NodeRecord, boot: 'boot', isFenced: false };
   const loopLimit = { needsFacts: false, admits: () => true };
   const startState = { write() {}, finishJoin: () => undefined };
   const join = new Join({
@@ -54,7 +54,7 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
     resources,
     notices: { requests: () => [] },
   });
-  join.begin(term, 1, true);
+  join.begin(term, 1);
   join.syncIfDue();
   return answers;
 }

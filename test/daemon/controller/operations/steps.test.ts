@@ -83,12 +83,9 @@ t.test('a node that is shutting down refuses starts, and waits for its other act
   const refusal = 'Not attempting start due to shutdown in progress';
   t.match(node.order('start'), [`start operation for a: ${refusal}`, `answer ${refusal}`]);
   node.order('monitor', MONITOR);
-  t.same([operations.isQuiet, operations.isBusyForOtherTerm('other')], [true, false]);
+  t.ok(operations.isQuiet);
   t.same(node.order('stop'), ['cancel', 'record a_last_0=193', 'execute stop']);
-  t.same(
-    [operations.isQuiet, operations.isBusyForOtherTerm('other'), operations.isBusyForOtherTerm(TERM)],
-    [false, true, false],
-  );
+  t.notOk(operations.isQuiet);
   node.end('stop');
   t.ok(operations.isQuiet);
 });

@@ -24,9 +24,8 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       assert.doesNotMatch((await cib) ?? '', /stranger/);
     },
   },
-  'a node of protocol 1 that is fenced from its disk is not unfenced before it has joined again': {
-    // It names no boot.
-    features: { fencing: 'disk', oldNodes: ['node2', 'node3'] },
+  'a node that is fenced from its disk by hand is not unfenced before it has joined again': {
+    features: { fencing: 'disk' },
     async play(run) {
       const { site, faults } = run;
       const [dc, , victim] = rolesOf(site);
@@ -35,8 +34,12 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       // The node is a member until its controller has heard the result.
       const controller = site.machines.get(victim.id)?.processes.get('controller');
       controller?.freeze();
-      faults.fence(victim, 0, dc);
-      await run.until('the node is fenced', () => site.reality.revoked.has(victim.name));
+      // A manual confirmation names no boot, so the CIB cannot keep this one fenced.
+      site.revoke(victim.name);
+      const machine = site.machines.get(dc.id);
+      void machine
+        ?.connect(machine.system, 'fencer', 'stonith_admin')
+        .then((link) => fencerOver(link).confirm(victim.name));
       await run.pass(2400);
       controller?.thaw();
       await run.until('a has moved', () => site.reality.places('a').some((node) => node !== victim.name));
@@ -142,14 +145,15 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
     },
   },
   'a node that has rebooted gets no resources while its fencing is pending': {
-    // The late result names no boot.
-    features: { oldNodes: ['node1', 'node2', 'node3'], options: { 'transition-delay': '4s' } },
+    features: { options: { 'transition-delay': '4s' } },
     async play(run) {
       const { site } = run;
       const [, owner, victim] = rolesOf(site);
       await place(run, 'a', victim);
       await rebootUnconfirmed(run, victim, owner);
-      await run.pass(60_000);
+      await run.pass(20_000);
+      assert(!site.reality.places('a').includes(victim.name), 'a has started on a node that is being fenced');
+      await run.pass(40_000);
       await run.recover();
     },
   },
@@ -167,16 +171,6 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       await run.until('the new boot runs a', () => run.oracle.isAsConfigured);
       assert.doesNotMatch(await logOf(run, 45_000), /operation for a/);
       assert(run.oracle.isAsConfigured);
-    },
-  },
-  "a request that is merged with an older build's does not count for a later boot": {
-    features: { oldNodes: ['node1'] },
-    async play(run) {
-      const [old, current, victim] = run.site.nodelist as [Member, Member, Member];
-      await rebootUnconfirmed(run, victim, old);
-      run.faults.fence(victim, 0, current);
-      assert.match(await logOf(run, 40_000), /\(merged\): OK/);
-      await run.recover();
     },
   },
   'a late result does not count for a boot that the requesting fencer had never seen': {

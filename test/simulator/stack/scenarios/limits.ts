@@ -82,18 +82,4 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
       assert.match(site.log.join('\n'), new RegExp(`the operator reboots ${victim.name}: reboot of .* failed`));
     },
   },
-  'a node of protocol 1 that restarts its daemons after its fencing from the disk gets the disk back': {
-    features: { fencing: 'disk', oldNodes: ['node1', 'node2', 'node3'] },
-    violation: /a runs on \w+ and \w+/,
-    async play(run) {
-      const { site, faults } = run;
-      const [dc, , victim] = rolesOf(site);
-      await place(run, 'a', victim);
-      faults.resetsRevokedNodes = 'never';
-      faults.fence(victim, 0, dc);
-      await run.until('a has moved', () => site.reality.places('a').length === 2 && !site.machines.has(victim.id));
-      site.restart(victim);
-      await run.pass(30_000);
-    },
-  },
 };

@@ -213,26 +213,8 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
     features: LIMITED,
     async play(run) {
       const node = await hold(run);
-      run.site.restart(node, 'unmarked');
-      await run.until('it is held again', () => isHeld(run, node));
-    },
-  },
-
-  'a start without a mark releases a node while a member runs an older release': {
-    features: LIMITED,
-    async play(run) {
-      // A DC of protocol 1 records no fencings, so the older member gets the shortest uptime.
-      const older = run.site.nodelist[1] as Member;
-      run.site.machines.get(older.id)?.shutDown();
-      await run.until('it has stopped', () => !run.site.machines.has(older.id));
-      run.site.oldNodes.add(older.name);
-      run.site.restart(older);
-      await hasJoined(run);
-      const node = await hold(run);
       run.site.restart(node, 'automatic');
       await run.until('it is held again', () => isHeld(run, node));
-      run.site.restart(node, 'unmarked');
-      await hasJoined(run);
     },
   },
 

@@ -76,9 +76,6 @@ const IGNORES_QUORUM: Partial<Features> = { fencing: 'none', options: { 'no-quor
 
 export const START_STATE: Readonly<Record<string, Scenario>> = {
   'a node that starts without quorum joins in standby': joinsInStandby({}),
-  'a node that starts without quorum joins a DC of protocol 1 in standby': joinsInStandby({
-    oldNodes: ['node1', 'node2', 'node3'],
-  }),
   'a node in standby starts nothing that needs no quorum': joinsInStandby({ clone: { requires: 'nothing' } }),
   'a merge does not drop the start state': joinsInStandby(IGNORES_QUORUM),
   'a merge does not drop a start state that was written with the vote of a mere Corosync': {

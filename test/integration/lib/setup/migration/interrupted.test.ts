@@ -24,15 +24,6 @@ const done = (task: Promise<void>): Promise<void> =>
 
 const golden = join(repository(dirname(fileURLToPath(import.meta.url))), 'test', 'golden', 'migration.txt');
 
-t.test("Pacemaker's unit gets the target by which the launcher recognises the commands of 0.7.0", async (t) => {
-  const stacks = new FakeStacks(null);
-  await migrate(stacks.setup, PACEMAKER, METRONOME, false);
-  const files = stacks.files.join('\n');
-  t.match(files, 'pacemaker.service.d/stack.conf: [Unit]\nWants=metronome-start.target\n');
-  t.match(files, /system\/metronome-start.target: \[Unit\][^[]*StopWhenUnneeded=yes/);
-  stacks.cib.remove();
-});
-
 t.test('the messages, and the commands on each node', async (t) => {
   const stacks = new FakeStacks(null);
   await migrate(stacks.setup, PACEMAKER, METRONOME, false);
