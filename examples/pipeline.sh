@@ -6,16 +6,24 @@
 set -eu
 : "${NODE:?the login on a node, such as deploy@node1}" "${CONF:=conf}" "${VARS:=}" "${SOAK:=1min}"
 
-# The node's shell reads the arguments again, so give this no free text.
+# The node's shell parses the command again, so every word is quoted for it.
+quote() {
+    for word; do
+        printf " '%s'" "$(printf %s "$word" | sed "s/'/'\\\\''/g")"
+    done
+}
+
+# shellcheck disable=SC2086 # CONF and VARS are split at white space, and VARS may be empty.
 apply() (
     archive=$(mktemp) || exit 1
     trap 'rm "$archive"' EXIT
-    # shellcheck disable=SC2086 # CONF is a list of paths, and VARS may be empty.
     tar -czhf "$archive" $CONF $VARS || exit 1
+    # The options come first, so that a command without them has no files either.
+    words=$(quote "$@" --keep-operations; for file in $VARS; do quote --vars "$file"; done; quote $CONF)
     # The key goes through standard input, because other users can see a command line.
     printf '%s\n' "${METRONOME_PLAN_KEY-}" | cat - "$archive" |
         ssh -o ConnectTimeout=30 -o ServerAliveInterval=10 "$NODE" "$ON_NODE
-            crm configure apply $CONF ${VARS:+--vars $VARS} --keep-operations $*"
+            crm configure apply$words"
 )
 
 # ssh keeps no order between stdout and stderr, and an ordinary login's PATH may lack sbin.
