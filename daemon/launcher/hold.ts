@@ -51,7 +51,8 @@ export async function beginHold(log: Log): Promise<boolean> {
     'After=corosync.service',
     'Restart=on-failure',
     'RestartSec=10s',
-    `ExecStopPost=-${sequel.join(' ')} ${shellLine([...command, AFTER_HOLD])}`,
+    // systemd 239 refuses a relative path here.
+    `ExecStopPost=-/usr/bin/${sequel.join(' ')} ${shellLine([...command, AFTER_HOLD])}`,
   ];
   try {
     await run(
