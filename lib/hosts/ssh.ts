@@ -12,6 +12,7 @@ import { installPrefix } from '../os/processes/subdaemon.js';
 import { sudoerOf } from '../os/sudo.js';
 import { hasStarted, markedCommand, markedResult, type RawResult, withoutMarkers } from './login-shell.js';
 import { BATCH_MODE, type Host, type Login, parseAddress, type Runner, SSH_OPTIONS } from './runner.js';
+import { SudoLogins } from './ssh-logins.js';
 
 export interface SshSettings extends Login {
   /** The local node's names. Requests for them run without SSH. */
@@ -31,6 +32,8 @@ export interface SshSettings extends Login {
   trace?(text: string): void;
   /** Whether ssh may prompt the user. */
   readonly interactive: boolean;
+  /** Keeps the working logins between commands; `/run` by default. */
+  readonly runDirectory?: string;
 }
 
 /** The exit status of ssh after a connection failure. */
@@ -74,17 +77,11 @@ function remoteShell(
   ];
   const sudo = ['sudo', '-n', '-H', ...(forwardsAgent ? ['--preserve-env=SSH_AUTH_SOCK'] : [])];
   let mayPrompt = settings.interactive;
-  const refusingRoot = new Set<string>();
-  return async function remote(address, line, input): Promise<RawResult> {
-    const { host, user: given } = parseAddress(address);
-    const inside = settings.inside?.(host, line);
-    if (inside) return execute(inside, env, input);
-    if (isLabCopy(env)) throw new HostError('ENOTCONN', host, 'a copy of a cluster connects to no other host');
-    if (settings.disabled) throw new HostError('ENOTCONN', host, 'ssh is disabled by the option core.no_ssh');
-    if (host === '' || host.startsWith('-') || address.startsWith('-'))
-      throw new CibError('EINVAL', `invalid node name '${address}'`);
-    const configured = settings.users.map(parseAddress).find((each) => each.host === host)?.user;
-    const user = settings.user ?? given ?? configured ?? (refusingRoot.has(host) ? sudoerOf(env) : undefined);
+  const sudoer = sudoerOf(env);
+  const sudoLogins = sudoer === undefined ? undefined : new SudoLogins(sudoer, settings.runDirectory ?? '/run');
+
+  /** @returns the error of a refused login; others are thrown */
+  async function runAs(user: string | undefined, host: string, line: string, input?: string | Uint8Array) {
     const isRoot = user === undefined || user === 'root';
     const needsSudo = !isRoot && !settings.withoutSudo && settings.user === undefined;
     const login = [...(isRoot ? [] : sudoerKeys(env)), '--', user === undefined ? host : `${user}@${host}`];
@@ -96,10 +93,30 @@ function remoteShell(
     // After Ctrl-C at a password prompt, the rollback must not ask again.
     if (done.status === INTERRUPTED) mayPrompt = false;
     const error = loginError(host, done, needsSudo ? user : undefined);
-    const isRefused = error.code === 'EACCES' || (!hasStarted(done) && done.stderr.includes('Permission denied ('));
-    if (!isRefused || user !== undefined || !sudoerOf(env)) throw error;
-    refusingRoot.add(host);
-    return remote(address, line, input);
+    if (error.code === 'EACCES' || (!hasStarted(done) && done.stderr.includes('Permission denied ('))) return error;
+    throw error;
+  }
+
+  return async (address, line, input) => {
+    const { host, user: given } = parseAddress(address);
+    const inside = settings.inside?.(host, line);
+    if (inside) return execute(inside, env, input);
+    if (isLabCopy(env)) throw new HostError('ENOTCONN', host, 'a copy of a cluster connects to no other host');
+    if (settings.disabled) throw new HostError('ENOTCONN', host, 'ssh is disabled by the option core.no_ssh');
+    if (host === '' || host.startsWith('-') || address.startsWith('-'))
+      throw new CibError('EINVAL', `invalid node name '${address}'`);
+    const named = settings.user ?? given ?? settings.users.map(parseAddress).find((each) => each.host === host)?.user;
+    const logins = named === undefined ? sudoLogins : undefined;
+    let refusal: CibError | undefined;
+    for (const user of logins?.toTry(host) ?? [named]) {
+      const result = await runAs(user, host, line, input);
+      if (!(result instanceof CibError)) {
+        logins?.record(host, user);
+        return result;
+      }
+      refusal = result;
+    }
+    throw refusal;
   };
 }
 

@@ -30,7 +30,8 @@ case $1 in prompt) exit 130;; esac
 case $1 in merged) exec 2>&1;; esac
 case $1 in *sh) exec "$1" -c "$2";; esac
 case $1 in down) echo 'ssh: connect to host down port 22: No route to host' >&2; exit 255;; esac
-case $1 in noroot) echo 'root@noroot: Permission denied (publickey).' >&2; exit 255;; esac
+case $1 in noroot) [ -e ${directory}/open ] || { echo 'root@noroot: Permission denied (publickey).' >&2; exit 255; };; esac
+case $1 in *@noroot) [ ! -e ${directory}/locked ] || { echo 'Permission denied (publickey).' >&2; exit 255; };; esac
 case $1 in cut) head -c 2 | sh -c "$2"; exit 255;; esac
 printf Welcome; echo Banner >&2
 sh -xc "$2"
@@ -48,6 +49,7 @@ printf 1; echo Goodbye >&2; exit 7
       users: [],
       disabled: false,
       interactive: false,
+      runDirectory: directory,
       ...settings,
     }),
   };
@@ -125,6 +127,23 @@ t.test("a program's status 255, a refused root login and a broken connection", a
   t.match(log(), 'a-sudoer@noroot sudo');
   await t.rejects(at.write('cut', join(directory, 'file'), 'new text'));
   t.equal(readFileSync(join(directory, 'file'), 'utf8'), 'former');
+});
+
+t.test('later commands begin with the login that worked, since sshd blocks a source for refused logins', async (t) => {
+  const directory = t.testdir();
+  const loginsOfCommand = async (): Promise<string[] | null> => {
+    writeFileSync(join(directory, 'log'), '');
+    const { at, log } = runner(directory);
+    await at.run('noroot', ['true']).catch(() => {});
+    return log().match(/(?<= -- )\S*noroot/g);
+  };
+  t.same(await loginsOfCommand(), ['noroot', 'a-sudoer@noroot']);
+  t.same(await loginsOfCommand(), ['a-sudoer@noroot']);
+  writeFileSync(join(directory, 'locked'), '');
+  t.same(await loginsOfCommand(), ['a-sudoer@noroot', 'noroot'], 'each is tried once if both are refused');
+  writeFileSync(join(directory, 'open'), '');
+  t.same(await loginsOfCommand(), ['a-sudoer@noroot', 'noroot']);
+  t.same(await loginsOfCommand(), ['noroot']);
 });
 
 t.test('a login that runs no command gives no answer', async (t) => {
