@@ -1,13 +1,14 @@
 /** Whether a load balancer may send clients of a resource to this node. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
-import { Execution, Exit, effectiveExit } from '../../cib/cluster/history/operation.js';
+import { Execution, Exit, effectiveExit, roleAfter } from '../../cib/cluster/history/operation.js';
 import { callOf } from '../../cib/cluster/history/order.js';
 import { readEntry } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, isGroup, isPrimitive, within } from '../../cib/cluster/model/relations.js';
 import type { Bundle, Replica, Resource } from '../../cib/cluster/model/resource.js';
+import { Role } from '../../cib/cluster/model/role.js';
 import {
   historyIdOn,
   instancesWithin,
@@ -91,13 +92,14 @@ function primitiveParts(resource: Resource, node: Node, role: CheckedRole): Part
 type RecordedState = 'unknown' | 'changing' | 'down' | 'promoted' | 'unpromoted';
 
 /** The state from the last recorded operation. Unlike the scheduler's view, it covers nodes with stopped daemons. */
-export function recordedState({ history }: Cluster, node: string, id: string): RecordedState {
-  const entries = history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
+export function recordedState(cluster: Cluster, node: string, id: string): RecordedState {
+  const entries = cluster.history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
   if (entries.some(isPendingRoleChange)) return 'changing';
   const [last] = entries.filter((entry) => !isPendingEntry(entry)).sort((a, b) => callOf(b) - callOf(a));
   if (!last) return 'unknown';
   const { task, status, exit } = readEntry(last);
-  if (status !== Execution.done || task === 'stop' || task === 'migrate_to') return 'down';
-  if (effectiveExit(exit) === Exit.ok) return task === 'promote' ? 'promoted' : 'unpromoted';
+  const role = roleAfter(task, last, cluster);
+  if (status !== Execution.done || role === Role.stopped || task === 'migrate_to') return 'down';
+  if (effectiveExit(exit) === Exit.ok) return role === Role.promoted ? 'promoted' : 'unpromoted';
   return effectiveExit(exit) === Exit.runningPromoted ? 'promoted' : 'down';
 }

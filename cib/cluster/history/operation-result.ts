@@ -26,7 +26,7 @@ import {
   historyKey,
   intervalOf,
   readOperation,
-  staysPromoted,
+  roleAfter,
 } from './operation.js';
 import { callOf } from './order.js';
 import { hasPassed } from './passed-failure.js';
@@ -138,38 +138,18 @@ export function isNewerFailure(pending: Element, failure: Element): boolean {
 /** Updates the resource's state after a successful operation. */
 function updateState(operation: HistoryOperation, exit: number, progress: HistoryProgress): void {
   const { resource, task } = operation;
+  const role = roleAfter(task, operation.xml, resource.cluster);
   let clears = false;
   if (exit === Exit.notInstalled || (operation.masked && !bundleOf(resource))) resource.role = Role.stopped;
   else if (exit === Exit.notRunning) clears = true;
+  else if (role !== undefined) {
+    resource.role = role;
+    clears = task !== 'demote' || progress.onFail === 'demote';
+  } else if (task === 'migrate_to') afterMigrateTo(operation);
   else {
-    switch (task) {
-      case 'monitor':
-        clears = progress.lastFailure !== undefined && operation.key === historyKey(progress.lastFailure);
-        if (resource.role < Role.started) setActive(resource);
-        break;
-      case 'start':
-      case 'migrate_from':
-        resource.role = resource.cluster.safeguards && staysPromoted(operation.xml) ? Role.promoted : Role.started;
-        clears = true;
-        break;
-      case 'stop':
-        resource.role = Role.stopped;
-        clears = true;
-        break;
-      case 'promote':
-        resource.role = Role.promoted;
-        clears = true;
-        break;
-      case 'demote':
-        clears = progress.onFail === 'demote';
-        resource.role = Role.unpromoted;
-        break;
-      case 'migrate_to':
-        afterMigrateTo(operation);
-        break;
-      default:
-        if (resource.role < Role.started) setActive(resource);
-    }
+    clears =
+      task === 'monitor' && progress.lastFailure !== undefined && operation.key === historyKey(progress.lastFailure);
+    if (resource.role < Role.started) setActive(resource);
   }
   if (clears) clearFailure(resource, progress);
 }

@@ -1,8 +1,10 @@
 import { int, int32 } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
 import { configError } from '../log.js';
+import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
+import { Role } from '../model/role.js';
 
 /** Exit statuses of agents, in OCF's numbering. */
 export const Exit = {
@@ -196,8 +198,17 @@ export const MAY_BE_PROMOTED = 'may-be-promoted';
  */
 export const STAYS_PROMOTED = 'stays-promoted';
 
-export const staysPromoted = (xml: Element): boolean =>
+const staysPromoted = (xml: Element): boolean =>
   xml.has(STAYS_PROMOTED) && xml.get(STAYS_PROMOTED) === xml.get('transition-key');
+
+/** The role in which a successful operation leaves its resource; undefined if the operation does not determine it. */
+export function roleAfter(task: string, xml: Element, { safeguards }: Pick<Cluster, 'safeguards'>): Role | undefined {
+  if (task === 'start' || task === 'migrate_from')
+    return safeguards && staysPromoted(xml) ? Role.promoted : Role.started;
+  if (task === 'stop') return Role.stopped;
+  if (task === 'promote') return Role.promoted;
+  return task === 'demote' ? Role.unpromoted : undefined;
+}
 
 /** The meta attribute of a stop that only follows a probe without the secret, while other nodes run the resource. */
 export const PRECAUTION = 'precautionary_stop';

@@ -10,7 +10,7 @@ import { MAX_HOLD_MS, type Reading, type RoleAnswer, RoleMemory } from '../../..
 import { metricsText } from '../../../tools/crm_exporter/metrics.js';
 import { sharedReads } from '../../../tools/crm_exporter/reader.js';
 import { recentResults } from '../../../tools/crm_exporter/recent.js';
-import { type CheckedRole, servingParts } from '../../../tools/crm_exporter/roles.js';
+import { type CheckedRole, recordedState, servingParts } from '../../../tools/crm_exporter/roles.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { cibOf } from '../../lib/scheduler/placed.js';
 
@@ -35,7 +35,7 @@ function startedCluster(): Element {
 }
 
 function serving(cib: Element, id: string, role: CheckedRole): string[] {
-  const cluster = unpack(cib, { now: NOW });
+  const cluster = unpack(cib, { now: NOW, safeguards: true });
   return NODES.filter((node) => servingParts({ cluster, node, isQuorate: true }, id, role));
 }
 
@@ -157,6 +157,23 @@ t.test('a role is kept while it is unknown, and no longer', async (t) => {
   const memory = new RoleMemory();
   memory.check(reading(1, startedCluster()), 'store', 'promoted');
   t.equal(memory.check(reading(2, refreshed()), 'store', 'promoted'), 'yes', 'a bundle');
+});
+
+t.test("the recorded state of an online node is the scheduler's", async (t) => {
+  const KEY = '1:1:0:dc';
+  const results = [
+    ...['start', 'stop', 'promote', 'demote', 'migrate_from'].map((operation) => ({ operation })),
+    ...['0', '7', '8'].map((exit) => ({ operation: 'monitor', 'rc-code': exit, 'transition-key': `1:1:${exit}:dc` })),
+    { operation: 'start', 'stays-promoted': KEY },
+    { operation: 'start', 'stays-promoted': '1:0:0:dc' },
+  ];
+  for (const result of results) {
+    const cib = withResult('n1', 'cache', { 'transition-key': KEY, ...result });
+    const [role = 'down'] = (['promoted', 'unpromoted'] as const).filter((each) =>
+      serving(cib, 'cache', each).includes('n1'),
+    );
+    t.equal(recordedState(unpack(cib, { now: NOW, safeguards: true }), 'n1', 'cache'), role, JSON.stringify(result));
+  }
 });
 
 t.test('a new primary waits while a node that an upgrade left without daemons may keep the role', async (t) => {
