@@ -1,6 +1,6 @@
 import { CibError } from '../cib/result/error.js';
 import { fenceAgent } from '../lib/command/fence-agent.js';
-import { startProgram } from '../lib/os/processes/program.js';
+import { endText, startProgram } from '../lib/os/processes/program.js';
 
 /** cluster-glue's action names. */
 const OLD_NAMES: Readonly<Record<string, string>> = { reboot: 'reset', poweron: 'on', poweroff: 'off' };
@@ -34,11 +34,13 @@ export const fenceLegacy = fenceAgent({
     const ended = await startProgram(program, ['-t', plugin, '-E', ...(queryArgs ?? ['-T', legacyAction, node])], {
       env: { ...env, ...parameters },
       timeout: PLUGIN_TIMEOUT_MS,
+      stdout: queryArgs?.[0] === '-l' ? 'data' : 'diagnostics',
       // The fencer kills this process group at a timeout. A surviving plugin could fence a node that has rejoined.
       sharesGroup: true,
       spareGroup: true,
     }).ended;
     if (ended.kind === 'refused') throw new CibError('ENOENT', `${program} cannot be run: ${ended.code}`);
+    if (ended.kind === 'overflow') throw new CibError('EFBIG', `${program} ${endText(ended)}`);
     const succeeded = ended.kind === 'exited' && ended.status === 0;
     const errors = ended.stderr.split('\n').filter(Boolean);
     return { value: { text: ended.stdout }, errors, ...(succeeded ? {} : { exit: 'ERROR' }) };

@@ -201,7 +201,11 @@ export class DirectorDriver {
   /** As in the Perl ldirectord, the command is a shell command line. */
   private async run(command: string, words: readonly string[]): Promise<void> {
     const args = ['-c', `${command} "$@"`, 'sh', ...words];
-    const end = await startProgram('/bin/sh', args, { env: this.env, timeout: COMMAND_TIMEOUT_MS }).ended;
+    const end = await startProgram('/bin/sh', args, {
+      env: this.env,
+      timeout: COMMAND_TIMEOUT_MS,
+      stdout: 'diagnostics',
+    }).ended;
     if (end.kind !== 'exited' || end.status !== 0)
       this.log(`${command} ${words.join(' ')} failed: ${end.stderr.trim()}`);
   }

@@ -33,7 +33,7 @@ export function openDirectorLog(target: string | undefined, name: string, now: (
         appendFileSync(target, `[${formatTime(now())}|${name}|${process.pid}] ${line}\n`, { mode: 0o640 });
       else {
         const words = ['-t', `ldirectord[${process.pid}]`, '-p', `${target}.info`, '--', line];
-        startProgram('logger', words, { env: process.env, timeout: COMMAND_TIMEOUT_MS });
+        startProgram('logger', words, { env: process.env, timeout: COMMAND_TIMEOUT_MS, stdout: 'diagnostics' });
       }
     } catch {
       // A logging failure must not stop the director.

@@ -33,6 +33,7 @@ export async function sendAlert(
   const end = await startProgram('sendmail', ['-t'], {
     env: { ...env, PATH: `${env['PATH'] ?? ''}:/usr/sbin:/usr/lib` },
     timeout: MAIL_TIMEOUT_MS,
+    stdout: 'diagnostics',
     input: `${lines.join('\n')}\n`,
   }).ended;
   if (end.kind !== 'exited' || end.status !== 0) throw new Error(`sendmail: ${end.stderr.trim() || end.kind}`);

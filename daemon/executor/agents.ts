@@ -164,6 +164,7 @@ function runAlert({ path, timeout, variables }: AlertRun, sequence: number, env:
   return startProgram(path, [], {
     env: alertEnv,
     timeout,
+    stdout: 'diagnostics',
     limits: agentLimits(env),
     user: user && { uid: user.uid, gid: user.gid },
   }).ended;

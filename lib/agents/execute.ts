@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { AgentReference, ExecutionStatus } from '../clients/executor/executor.js';
 import type { Environment } from '../os/environment.js';
-import { type Printed, type ProgramEnd, startProgram } from '../os/processes/program.js';
+import { endText, type Printed, type ProgramEnd, startProgram } from '../os/processes/program.js';
 import { agentLimits } from './environment.js';
 import { agentFile, initScript, ocfDirectory, unitFile } from './list.js';
 import { CopyStore } from './stand-ins/store.js';
@@ -86,6 +86,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
   const program = startProgram(file, [action], {
     env: kind === 'ocf' ? { ...env, ...ocfVariables(agent, operation, env) } : env,
     timeout: operation.timeoutMs,
+    stdout: 'diagnostics',
     limits: agentLimits(env),
     spareGroup: operation.parameters.get('CRM_meta_on_fail') === 'block',
     mergesOutput: operation.mergesOutput,
@@ -191,6 +192,7 @@ function executionOf(file: string, { stdout, stderr, ...end }: ProgramEnd): Exec
   if (end.kind === 'exited') return { status: 'done', exit: end.status, ...output };
   if (end.kind === 'refused') return spawnFailure(file, end.code);
   if (end.kind === 'timeout') return { ...TIMED_OUT, ...output };
+  if (end.kind === 'overflow') return { status: 'error', exit: ERROR, reason: endText(end), ...output };
   const name = SIGNALS[end.signal] ?? `signal ${constants.signals[end.signal] ?? end.signal}`;
   return { status: 'error', exit: ERROR, reason: `Resource agent interrupted by ${name} signal`, ...output };
 }

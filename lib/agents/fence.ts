@@ -28,7 +28,8 @@ export async function runFenceAgent(
   timeoutMs: number,
 ): Promise<FenceRun> {
   const input = fenceInput([['action', action], ...[...parameters].filter(([name]) => name !== 'action')]);
-  const end = await startProgram(file, [], { env: process.env, timeout: timeoutMs, input }).ended;
+  const end = await startProgram(file, [], { env: process.env, timeout: timeoutMs, stdout: 'diagnostics', input })
+    .ended;
   if (end.kind === 'refused') return { exit: 1, stdout: '', stderr: `${file} ${endText(end)}` };
   const exit = end.kind === 'exited' ? end.status : undefined;
   return { exit, stdout: plainOutput(end.stdout), stderr: plainOutput(end.stderr) };

@@ -107,7 +107,7 @@ async function outputOf(
   env: Environment,
   input?: string,
 ): Promise<string> {
-  const end = await startProgram(file, args, { env, timeout, input }).ended;
+  const end = await startProgram(file, args, { env, timeout, input, stdout: 'data' }).ended;
   if (end.kind === 'exited' && end.status === 0) return end.stdout;
   throw new CibError('EIO', `${[file, ...args].join(' ')} failed: ${endText(end)}`);
 }
@@ -115,7 +115,7 @@ async function outputOf(
 /** Passes the action on standard input, like Pacemaker. Some agents only support `-o`, which release 0.1.0 used. */
 async function readFenceMetadata(file: string, env: Environment, timeout: number): Promise<string> {
   const input = 'action=metadata\n';
-  const end = await startProgram(file, [], { env, timeout, input }).ended;
+  const end = await startProgram(file, [], { env, timeout, input, stdout: 'data' }).ended;
   if (end.kind !== 'exited') throw new CibError('EIO', `${file} failed: ${endText(end)}`);
   if (end.status === 0 && end.stdout.includes('<resource-agent')) return end.stdout;
   return outputOf(timeout, file, ['-o', 'metadata'], env, input);

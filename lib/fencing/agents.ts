@@ -14,7 +14,7 @@ import type { DeviceResult } from '../clients/fencer/fencer.js';
 import type { Environment } from '../os/environment.js';
 import type { Log } from '../os/logging/log.js';
 import { condense, printable } from '../os/logging/printable.js';
-import { type ProgramEnd, startProgram } from '../os/processes/program.js';
+import { endText, type ProgramEnd, startProgram } from '../os/processes/program.js';
 import type { AgentRecords } from './agent-records.js';
 import { type AgentRun, type AgentTraits, succeeded, traitsOf } from './device.js';
 
@@ -51,7 +51,11 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
         // Without its `on`, a reboot would leave its target off.
         if (action !== 'on' || run.isUnfencing) removeRecord = records?.add(pid);
       };
-      const program = startProgram(file, [], { ...options, onSpawn });
+      const program = startProgram(file, [], {
+        ...options,
+        stdout: action === 'list' ? 'data' : 'diagnostics',
+        onSpawn,
+      });
       if (signal?.aborted) program.kill();
       else signal?.addEventListener('abort', program.kill);
       const ended = await program.ended;
@@ -91,6 +95,8 @@ function outcomeOf(ended: ProgramEnd, stderr: string): Omit<DeviceResult, 'outpu
       return { status: 'timeout', exitStatus: 1, reason: 'Fence agent did not complete in time' };
     case 'signalled':
       return { status: 'error', exitStatus: 1, reason: `Fence agent was terminated by ${ended.signal}` };
+    case 'overflow':
+      return { status: 'error', exitStatus: 1, reason: `Fence agent ${endText(ended)}` };
     case 'refused':
       return { status: 'error', exitStatus: 4, reason: `Could not execute fence agent: ${ended.code}` };
   }

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { type ProgramEnd, startProgram } from '../os/processes/program.js';
+import { endText, type ProgramEnd, startProgram } from '../os/processes/program.js';
 import { readCommand, writeCommand } from './commands.js';
 import type { Engine } from './engine.js';
 import { changeTable, serverKey, type Table, type TableChange } from './table.js';
@@ -12,7 +12,7 @@ const COMMAND_TIMEOUT_MS = 10_000;
  */
 export function ipvsEngine(program: string, env: Readonly<Record<string, string | undefined>>): Engine {
   const run = async (args: readonly string[], input?: string): Promise<string> => {
-    const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
+    const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS, stdout: 'data', input }).ended;
     // Check stderr too: the exit status of `ipvsadm -R` reflects only its last input line.
     if (end.kind === 'exited' && end.status === 0 && end.stderr === '') return end.stdout;
     throw new CibError('EIO', `${program} ${args.join(' ')}: ${reasonOf(end)}`);
@@ -44,9 +44,4 @@ function withThresholds(table: Table, listing: string): Table {
   }));
 }
 
-const reasonOf = (end: ProgramEnd): string =>
-  end.kind === 'timeout'
-    ? 'no answer'
-    : end.kind === 'refused'
-      ? end.code
-      : end.stderr.trim() || (end.kind === 'exited' ? `status ${end.status}` : end.signal);
+const reasonOf = (end: ProgramEnd): string => (end.kind === 'exited' && end.stderr.trim()) || endText(end);

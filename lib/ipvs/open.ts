@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { CibError } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
-import { startProgram } from '../os/processes/program.js';
+import { endText, startProgram } from '../os/processes/program.js';
 import type { Engine } from './engine.js';
 import { ipvsEngine } from './ipvs.js';
 import { type NftablesEngine, nftablesEngine, type PacketFilter } from './nftables.js';
@@ -27,7 +27,7 @@ export async function findIpvs(env: Environment): Promise<string | undefined> {
   const options = { env: { ...env, [PROBE.variable]: '1' }, timeout: COMMAND_TIMEOUT_MS };
   for (const program of findPrograms('ipvsadm', env)) {
     // Listing the table also loads the kernel module, if it is available.
-    const end = await startProgram(program, ['-L', '-n'], options).ended;
+    const end = await startProgram(program, ['-L', '-n'], { ...options, stdout: 'diagnostics' }).ended;
     if (end.kind === 'exited' && end.status !== PROBE.status) return end.status === 0 ? program : undefined;
   }
   return undefined;
@@ -52,18 +52,19 @@ export async function openEngine(env: Environment): Promise<Engine> {
 
 function packetFilter(nft: string, env: Environment): PacketFilter {
   const run = (args: readonly string[], input?: string) =>
-    startProgram(nft, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
+    startProgram(nft, args, { env, timeout: COMMAND_TIMEOUT_MS, input, stdout: 'data' }).ended;
   return {
     async list(table) {
       // --terse omits the set elements, which may be thousands of clients
       const end = await run(['--terse', 'list', 'table', ...table.split(' ')]);
       if (end.kind === 'exited' && end.status === 0) return end.stdout;
       if (/No such file or directory/.test(end.stderr)) return undefined;
-      throw new CibError('EIO', `nft: ${end.stderr.trim() || end.kind}`);
+      throw new CibError('EIO', `nft: ${end.stderr.trim() || endText(end)}`);
     },
     async run(script) {
       const end = await run(['-f', '-'], script);
-      if (end.kind !== 'exited' || end.status !== 0) throw new CibError('EIO', `nft: ${end.stderr.trim() || end.kind}`);
+      if (end.kind !== 'exited' || end.status !== 0)
+        throw new CibError('EIO', `nft: ${end.stderr.trim() || endText(end)}`);
     },
     allowForwarding(family) {
       const file = FORWARDING[family];

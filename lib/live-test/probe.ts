@@ -17,7 +17,8 @@ export interface Sample {
 
 export async function runProbe({ env, now }: Pick<SetupContext, 'env' | 'now'>, command: string): Promise<Sample> {
   const start = now().getTime();
-  const result = await startProgram('/bin/sh', ['-c', command], { env, timeout: TIMEOUT_MS }).ended;
+  const result = await startProgram('/bin/sh', ['-c', command], { env, timeout: TIMEOUT_MS, stdout: 'diagnostics' })
+    .ended;
   const hasSucceeded = result.kind === 'exited' && result.status === 0;
   const problem = [endText(result), result.stderr.trim().split('\n')[0]].filter(Boolean).join(': ');
   return { start, end: now().getTime(), problem: hasSucceeded ? undefined : problem };

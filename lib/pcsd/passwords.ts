@@ -14,7 +14,12 @@ export const checkWithPam: CheckPassword = async (user, password) => {
   const [file, ...args] = commandFor('pcsd');
   const { METRONOME_ARGV0: _, ...env } = process.env;
   const input = JSON.stringify([user, password]);
-  const end = await startProgram(file, [...args, LOGIN], { env, timeout: LOGIN_TIMEOUT_MS, input }).ended;
+  const end = await startProgram(file, [...args, LOGIN], {
+    env,
+    timeout: LOGIN_TIMEOUT_MS,
+    input,
+    stdout: 'diagnostics',
+  }).ended;
   return end.kind === 'exited' && end.status === 0;
 };
 

@@ -9,7 +9,7 @@ import type { Environment } from '../os/environment.js';
 import { writeDurably } from '../os/fs/write.js';
 import { isLab, labRestriction, nodeFile } from '../os/lab.js';
 import type { Log } from '../os/logging/log.js';
-import { startProgram } from '../os/processes/program.js';
+import { endText, startProgram } from '../os/processes/program.js';
 import { isStopped, type Services, servicesBy } from '../os/processes/services.js';
 import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './host.js';
 import { PCS_VERSION } from './version.js';
@@ -32,9 +32,10 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
       ...(caller && callerVariables(caller)),
       ...(cibFile !== undefined && { CIB_file: nodeFile(env, cibFile) }),
     };
-    const end = await startProgram(program, args, { env: childEnv, timeout: COMMAND_TIMEOUT_MS, input }).ended;
+    const end = await startProgram(program, args, { env: childEnv, timeout: COMMAND_TIMEOUT_MS, input, stdout: 'data' })
+      .ended;
     if (end.kind === 'exited') return end;
-    const reason = end.kind === 'refused' ? `${program}: ${end.code}` : `${program}: ${end.kind}`;
+    const reason = end.kind === 'refused' ? `${program}: ${end.code}` : `${program}: ${endText(end)}`;
     return { status: 127, stdout: end.stdout, stderr: `${end.stderr}${reason}` };
   };
   const run: PcsdHost['run'] = async (program, args, options) => {

@@ -6,7 +6,7 @@ import { clockTextOf } from '../../cib/time/text.js';
 import { Changes } from '../../lib/clients/cib/changes.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
-import { MAX_INPUT_BYTES } from '../../lib/os/fs/read.js';
+import { MAX_INPUT_BYTES, tooLarge } from '../../lib/os/fs/read.js';
 import { printable } from '../../lib/os/logging/printable.js';
 import { queryingCluster } from '../connection.js';
 import { type Console, redirected } from '../console.js';
@@ -77,7 +77,8 @@ async function outputOf(session: Session, { route, program }: Pipeline): Promise
   if (program === undefined) await redirected(console, run);
   else {
     const { text: input } = await redirected(console, () => outputFor(session, program, run));
-    const { stdout, stderr } = spawnSync('/bin/sh', ['-c', program], { input, maxBuffer: MAX_INPUT_BYTES });
+    const { stdout, stderr, error } = spawnSync('/bin/sh', ['-c', program], { input, maxBuffer: MAX_INPUT_BYTES });
+    if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOBUFS') throw tooLarge(program);
     append(`${stdout}${stderr}`);
   }
   return text;

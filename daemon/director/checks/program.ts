@@ -1,10 +1,10 @@
 import type { Environment } from '../../../lib/os/environment.js';
-import { type ProgramEnd, startProgram } from '../../../lib/os/processes/program.js';
+import { endText, type ProgramEnd, startProgram } from '../../../lib/os/processes/program.js';
 import type { Check } from '../configuration/check.js';
 
 /** @throws unless the program exits with status 0 */
 async function run(file: string, args: readonly string[], timeout: number, env: Environment): Promise<string> {
-  const end = await startProgram(file, args, { env, timeout }).ended;
+  const end = await startProgram(file, args, { env, timeout, stdout: 'diagnostics' }).ended;
   if (end.kind === 'exited' && end.status === 0) return 'Success';
   throw new Error(`${file}: ${describeExit(end)}`);
 }
@@ -12,7 +12,7 @@ async function run(file: string, args: readonly string[], timeout: number, env: 
 const describeExit = (end: ProgramEnd): string => {
   if (end.kind === 'exited') return `status ${end.status}`;
   if (end.kind === 'refused') return end.code;
-  return end.kind === 'timeout' ? 'timed out' : end.signal;
+  return end.kind === 'signalled' ? end.signal : endText(end);
 };
 
 /** Run `checkcommand` with the virtual and the real server as arguments. */

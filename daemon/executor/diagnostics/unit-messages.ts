@@ -26,7 +26,8 @@ export type Journalctl = (args: readonly string[]) => Promise<string>;
 export const journalctl =
   (env: Environment): Journalctl =>
   async (args) =>
-    (await startProgram('journalctl', args, { env, timeout: JOURNALCTL_TIMEOUT_MS }).ended).stdout;
+    (await startProgram('journalctl', args, { env, timeout: JOURNALCTL_TIMEOUT_MS, stdout: 'diagnostics' }).ended)
+      .stdout;
 
 export interface UnitIdentity {
   /** The unit's primary name. The journal does not know its aliases. */

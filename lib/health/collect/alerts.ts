@@ -20,7 +20,8 @@ export async function missingAlertAgents(cluster: Cluster, env: Environment): Pr
   const options = { env, timeout: TIMEOUT_MS, user: user && { uid: user.uid, gid: user.gid } };
   const missing: string[] = [];
   for (const path of paths) {
-    const end = await startProgram('/bin/sh', ['-c', IS_RUNNABLE, 'sh', path], options).ended;
+    const end = await startProgram('/bin/sh', ['-c', IS_RUNNABLE, 'sh', path], { ...options, stdout: 'diagnostics' })
+      .ended;
     if (end.kind === 'exited' && end.status !== 0) missing.push(path);
   }
   return missing;

@@ -88,7 +88,11 @@ export class Rehearsal implements Scope {
   async run(program: string, ...words: readonly string[]): Promise<void> {
     const [file, ...args] = commandFor(program);
     const env = { ...this.lab.layout.environment(this.dc, this.lab.env), [NODE_MARK]: this.store.directory };
-    const end = await startProgram(file, [...args, ...words], { env, timeout: COMMAND_TIMEOUT_MS }).ended;
+    const end = await startProgram(file, [...args, ...words], {
+      env,
+      timeout: COMMAND_TIMEOUT_MS,
+      stdout: 'diagnostics',
+    }).ended;
     if (end.kind !== 'exited' || end.status !== 0)
       throw new StepFailure(`${[program, ...words].join(' ')}: ${end.stderr.trim() || endText(end)}`);
   }

@@ -18,7 +18,7 @@ function switchCommand(lab: string, action: PowerAction, node: string) {
 
 export async function switchPower(lab: string, action: PowerAction, node: string): Promise<void> {
   const { file, args, options } = switchCommand(lab, action, node);
-  const end = await startProgram(file, args, options).ended;
+  const end = await startProgram(file, args, { ...options, stdout: 'diagnostics' }).ended;
   if (end.kind !== 'exited' || end.status !== 0)
     throw new Error(`Could not switch ${node} ${action}: ${end.stderr.trim() || endText(end)}`);
 }

@@ -4,8 +4,10 @@ import type { Libc } from '../ffi/libc.js';
 const O_CLOEXEC = 0x80000;
 const F_SETFL = 4;
 const F_SETPIPE_SZ = 1031;
-/** Only the end of longer output is kept. */
-const MAX_OUTPUT_BYTES = 1024 * 1024;
+const PIPE_BYTES = 1024 * 1024;
+/** Longer data is an error. Of longer diagnostics, the end is kept. */
+export const MAX_OUTPUT_BYTES = { data: 64 * 1024 * 1024, diagnostics: 1024 * 1024 } as const;
+export type OutputUse = keyof typeof MAX_OUTPUT_BYTES;
 /** Limits the reads per poll, so that a program that floods its output does not starve the event loop. */
 const MAX_READS = 17;
 
@@ -29,7 +31,8 @@ export class Pipe {
   readonly childEnd: number;
   private ownEnd: number | undefined;
   private readonly chunks: Buffer[] = [];
-  private size = 0;
+  private keptBytes = 0;
+  private readBytes = 0;
   private isEnlarged = false;
 
   /**
@@ -38,6 +41,7 @@ export class Pipe {
    */
   constructor(
     private readonly libc: Libc,
+    private readonly use: OutputUse,
     private input?: Uint8Array,
   ) {
     if (libc.pipe2(fds, O_CLOEXEC) !== 0) throw Object.assign(new Error('pipe2 failed'), { code: 'EMFILE' });
@@ -52,8 +56,16 @@ export class Pipe {
     return this.ownEnd !== undefined;
   }
 
+  /** Whether it has carried more data than the limit. Its text is then empty. */
+  get hasOverflowed(): boolean {
+    return this.use === 'data' && this.readBytes > MAX_OUTPUT_BYTES.data;
+  }
+
   get text(): string {
-    return this.size === 0 ? '' : Buffer.concat(this.chunks).subarray(-MAX_OUTPUT_BYTES).toString();
+    if (this.keptBytes === 0) return '';
+    const kept = Buffer.concat(this.chunks).subarray(-MAX_OUTPUT_BYTES[this.use]);
+    const omitted = this.readBytes - kept.length;
+    return `${omitted > 0 ? `[${omitted} bytes of earlier output omitted]\n` : ''}${kept}`;
   }
 
   /** Changes the pipe's owner, so that a child running as that user can reopen it. */
@@ -75,6 +87,7 @@ export class Pipe {
     if (this.input) this.close();
     if (!this.isOpen) return;
     this.chunks.length = 0;
+    this.keptBytes = 0;
     drained.add(this);
     const [oldest] = drained;
     if (drained.size > MAX_DRAINED_PIPES) oldest?.close();
@@ -99,15 +112,20 @@ export class Pipe {
       if (count <= 0) return reads > 0;
       if (count > scratch.length / 2 && !this.isEnlarged) {
         // Enlarge the buffer, because it limits how much the program can write between two polls.
-        this.libc.fcntl(fd, F_SETPIPE_SZ, MAX_OUTPUT_BYTES);
+        this.libc.fcntl(fd, F_SETPIPE_SZ, PIPE_BYTES);
         this.isEnlarged = true;
       }
-      if (drained.has(this)) continue;
-      this.chunks.push(Buffer.from(scratch.subarray(0, count)));
-      this.size += count;
-      while (this.size > MAX_OUTPUT_BYTES + scratch.length) this.size -= (this.chunks.shift() as Buffer).length;
+      if (!drained.has(this)) this.keep(scratch.subarray(0, count));
     }
     return true;
+  }
+
+  private keep(bytes: Buffer): void {
+    this.chunks.push(Buffer.from(bytes));
+    this.keptBytes += bytes.length;
+    this.readBytes += bytes.length;
+    const limit = this.hasOverflowed ? 0 : MAX_OUTPUT_BYTES[this.use] + scratch.length;
+    while (this.keptBytes > limit) this.keptBytes -= (this.chunks.shift() as Buffer).length;
   }
 
   private write(fd: number, input: Uint8Array): boolean {

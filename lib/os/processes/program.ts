@@ -1,5 +1,5 @@
 import { type Libc, loadLibc } from '../ffi/libc.js';
-import { Pipe } from './pipes.js';
+import { MAX_OUTPUT_BYTES, type OutputUse, Pipe } from './pipes.js';
 import { spawnProcess } from './spawn.js';
 
 export interface Printed {
@@ -15,12 +15,15 @@ type Outcome =
   | { readonly kind: 'signalled'; readonly signal: NodeJS.Signals }
   /** It was killed at its timeout. */
   | { readonly kind: 'timeout' }
+  /** It has exited, but its data exceeds the limit and was discarded. */
+  | { readonly kind: 'overflow' }
   /** It could not be spawned: `ENOENT`, `EACCES` … */
   | { readonly kind: 'refused'; readonly code: string };
 
 export function endText(end: Outcome): string {
   if (end.kind === 'exited') return `exited with status ${end.status}`;
   if (end.kind === 'signalled') return `terminated by ${end.signal}`;
+  if (end.kind === 'overflow') return `printed more than ${MAX_OUTPUT_BYTES.data / 2 ** 20} MiB`;
   return end.kind === 'timeout' ? 'timed out' : `could not be executed (${end.code})`;
 }
 
@@ -28,6 +31,11 @@ export interface ProgramOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Milliseconds. */
   readonly timeout: number;
+  /**
+   * `data` if the caller parses the standard output, which must then be complete. No amount of `diagnostics` changes
+   * the outcome. Standard error is always diagnostics.
+   */
+  readonly stdout: OutputUse;
   /** The program's standard input; empty by default. */
   readonly input?: string | Uint8Array | undefined;
   /** Standard error goes to standard output, in the order of writing. */
@@ -140,17 +148,17 @@ class RunningProgram implements Program {
     const { env, input, user, limits, sharesGroup } = this.options;
     this.pipes = [];
     try {
-      const open = (data?: Uint8Array) => {
-        const pipe = new Pipe(libc, data);
+      const open = (use: OutputUse, data?: Uint8Array) => {
+        const pipe = new Pipe(libc, use, data);
         this.pipes.push(pipe);
         if (user) pipe.giveTo(user.uid, user.gid);
         if (data) pipe.transfer();
         return pipe.childEnd;
       };
-      const stdout = open();
-      const own = open();
+      const stdout = open(this.options.stdout);
+      const own = open('diagnostics');
       const stderr = this.options.mergesOutput ? stdout : own;
-      const stdio = [input === undefined ? 'ignore' : open(Buffer.from(input)), stdout, stderr] as const;
+      const stdio = [input === undefined ? 'ignore' : open('data', Buffer.from(input)), stdout, stderr] as const;
       // Check for a free descriptor first. Bun opens one after the fork, and a failure at that point would make us
       // retry a program that has already run.
       const spare = libc.fcntl(stdout, F_DUPFD_CLOEXEC, 0);
@@ -212,7 +220,8 @@ class RunningProgram implements Program {
     this.state = 'ended';
     for (const timer of this.timers) clearTimeout(timer);
     this.transfer();
-    this.resolve({ ...outcome, ...this.printed() });
+    const hasOverflowed = outcome.kind === 'exited' && this.pipes[0]?.hasOverflowed;
+    this.resolve({ ...(hasOverflowed ? { kind: 'overflow' } : outcome), ...this.printed() });
     for (const pipe of this.pipes) pipe.release();
   }
 

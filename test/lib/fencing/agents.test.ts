@@ -43,6 +43,17 @@ t.test('an agent knows that the fencer runs it, and does not run without its sec
   t.match(await run('lrm://'), { status: 'noSecrets' });
 });
 
+t.test('too much output fails a list of targets, but no other action', async (t) => {
+  const agent = install('fence_flood', 'yes node1 | head -c 70000000');
+  const run = async (action: string) => {
+    const request = { kind: 'run', run: 1, device: 'd', agent, action, parameters: {}, timeout: 60_000 } as const;
+    const { status, exitStatus, reason } = await agents.run(request);
+    return { status, exitStatus, reason };
+  };
+  t.match(await run('list'), { status: 'error', reason: /more than 64 MiB/ });
+  for (const action of ['reboot', 'monitor']) t.match(await run(action), { status: 'done', exitStatus: 0 }, action);
+});
+
 t.test('a cancelled agent has ended when its result arrives', async (t) => {
   const agent = install('fence_hung', 'trap "" TERM; echo $$ > $0.new; mv $0.new $0.pid; exec sleep 600');
   const controller = new AbortController();

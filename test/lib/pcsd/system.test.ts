@@ -22,6 +22,13 @@ for (const state of ['activating', 'deactivating']) {
   });
 }
 
+t.test("a command's long answer arrives whole, or is an error", async (t) => {
+  const host = hostWith(t.testdir({}), { crm: 'exec /usr/bin/head -c $1 /dev/zero' });
+  t.equal((await host.run('crm', ['3000000'])).stdout?.length, 3_000_000);
+  const { status, output } = await host.run('crm', ['70000000']);
+  t.same([status, output.slice(0, 100)], [127, 'crm: printed more than 64 MiB']);
+});
+
 t.test('a warning from a tool does not make the node look offline', async (t) => {
   const host = hostWith(t.testdir({}), {
     crm_node: 'echo n1; echo warning >&2',

@@ -54,9 +54,10 @@ const embedder = (context: PcsContext, input?: string, removal?: RemovalPolicy):
 async function runExternal(program: string, args: readonly string[], env: PcsContext['env']): Promise<ToolRun> {
   const problem = labRestriction(env, program);
   if (problem !== undefined) return { status: 127, output: '', errorOutput: problem };
-  const { startProgram } = await import('../../../lib/os/processes/program.js');
-  const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS }).ended;
+  const { endText, startProgram } = await import('../../../lib/os/processes/program.js');
+  const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS, stdout: 'data' }).ended;
   if (end.kind === 'refused') throw new CibError('ENOENT', `${program}: ${end.code}`);
+  if (end.kind === 'overflow') throw new CibError('EFBIG', `${program} ${endText(end)}`);
   return { status: end.kind === 'exited' ? end.status : 1, output: end.stdout, errorOutput: end.stderr };
 }
 

@@ -5,7 +5,7 @@ import t from 'tap';
 import { type ProgramOptions, startProgram } from '../../../../lib/os/processes/program.js';
 import { eventually } from '../../../harness/eventually.js';
 
-const OPTIONS = { env: process.env, timeout: 60_000 };
+const OPTIONS = { env: process.env, timeout: 60_000, stdout: 'data' } as const;
 const sh = (line: string, more: Partial<ProgramOptions> = {}) =>
   startProgram('sh', ['-c', line], { ...OPTIONS, ...more }).ended;
 
@@ -16,9 +16,20 @@ t.test('the standard streams can be opened by name, and carry more than a pipe h
   t.match(await sh('exit 3', { input }), { kind: 'exited', status: 3 }, 'input need not be read');
 });
 
-t.test('only the end of very long output is kept', async (t) => {
-  const { stdout } = await sh('head -c 12000000 /dev/zero; echo end');
-  t.same([stdout.length, stdout.slice(-4)], [1024 * 1024, 'end\n']);
+t.test('data is complete, or an error', async (t) => {
+  const MIB = 1024 * 1024;
+  const zeros = (count: number) => sh(`head -c ${count} /dev/zero; echo done >&2`);
+  const whole = await zeros(64 * MIB);
+  t.same([whole.kind, whole.stdout.length], ['exited', 64 * MIB]);
+  const { kind, stdout, stderr } = await zeros(64 * MIB + 1);
+  t.same([kind, stdout.length, stderr], ['overflow', 0, 'done\n'], 'the program runs to its end');
+});
+
+t.test('of long diagnostics, the end is kept after a notice, and the exit status counts', async (t) => {
+  const end = await sh('(head -c 70000000 /dev/zero; echo end) | tee /dev/stderr', { stdout: 'diagnostics' });
+  t.equal(end.kind, 'exited');
+  for (const text of [end.stdout, end.stderr])
+    t.ok(text === `[68951428 bytes of earlier output omitted]\n${'\0'.repeat(1024 * 1024 - 4)}end\n`);
 });
 
 t.test('limits apply to that program alone', async (t) => {
@@ -43,7 +54,7 @@ t.test('a spawn is retried while descriptors are exhausted', async (t) => {
   const script = `
     import { closeSync, openSync } from 'node:fs';
     import { startProgram } from '${new URL('../../../../lib/os/processes/program.js', import.meta.url)}';
-    const run = (timeout) => startProgram('/bin/true', [], { env: {}, timeout }).ended;
+    const run = (timeout) => startProgram('/bin/true', [], { env: {}, timeout, stdout: 'data' }).ended;
     await run(60000);
     const taken = [];
     try { for (;;) taken.push(openSync('/dev/null')); } catch {}
