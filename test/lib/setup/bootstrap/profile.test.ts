@@ -13,6 +13,16 @@ default:
 knet-default:
   corosync.totem.token: 10000
 `.replaceAll('\n', '\r\n');
+const FLOW = 'default: {corosync.totem.token: 9000, sbd.watchdog_timeout: 15, sbd.msgwait: 45}';
+const MERGED = `common: &common
+  corosync.totem.token: 9000
+  sbd.msgwait: &long 45
+  sbd.watchdog_timeout: *long
+default:
+  <<: *common
+  sbd.watchdog_timeout: 15
+knet-default:
+`;
 const AZURE = '7783-7084-3265-9085-8269-3286-77\n';
 
 async function init(directory: string, profiles: string, tag: string, kind: string) {
@@ -27,6 +37,8 @@ async function init(directory: string, profiles: string, tag: string, kind: stri
 
 for (const [name, profiles, tag, kind, token, watchdog, msgwait, delay, timeout] of [
   ['hardware', PROFILES, '', 'none', 10000, 15, 45, 'no', undefined],
+  ['a flow mapping', FLOW, '', 'none', 9000, 15, 45, 'no', undefined],
+  ['a merge key', MERGED, '', 'none', 9000, 15, 45, 'no', undefined],
   ['a virtual machine', PROFILES, '', 'vm', 10000, 15, 45, 97, 117],
   ['Azure', PROFILES, AZURE, 'vm', 25000, 40, 80, 165, 198],
   ['Azure without the file', '', AZURE, 'vm', 30000, 60, 120, 216, 260],
@@ -45,8 +57,14 @@ for (const [name, profiles, tag, kind, token, watchdog, msgwait, delay, timeout]
     t.equal(files.has('/run/systemd/system/sbd.service.d/sbd_delay_start_disabled.conf'), kind === 'vm');
   });
 
-t.test('an invalid timeout is refused before any change', async (t) => {
-  const { said, log } = await init(t.testdir(), PROFILES.replace('45', 'long'), '', 'none');
-  t.match(said, "/etc/crm/profiles.yml:7: invalid sbd.msgwait 'long'");
-  t.notMatch(log.join(), /write|create/);
-});
+for (const [profiles, error] of [
+  [PROFILES.replace('45', 'long'), "/etc/crm/profiles.yml: invalid sbd.msgwait 'long' in profile default"],
+  ['default:\n  sbd.msgwait: 45\n corosync.totem.token: 1', '/etc/crm/profiles.yml:3: '],
+  ['default: 45', '/etc/crm/profiles.yml: invalid profile default: expected a mapping'],
+  ['default:\n  corosync.totem.token: [1]', '/etc/crm/profiles.yml: invalid corosync.totem.token in profile default'],
+] as const)
+  t.test(`refused before any change: ${error}`, async (t) => {
+    const { said, log } = await init(t.testdir(), profiles, '', 'none');
+    t.match(said, error);
+    t.notMatch(log.join(), /write|create/);
+  });
