@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { fromFileError } from '../cib/result/error.js';
-import { STANDARD_INPUT } from '../lib/os/fs/text.js';
+import { readPlainText, STANDARD_INPUT } from '../lib/os/fs/text.js';
 import { onlyReports } from './effect.js';
 import { type LogicalLine, logicalLines } from './grammar/words.js';
 import { maskLine } from './line-mask.js';
@@ -120,9 +119,15 @@ async function leaveAll(session: Session): Promise<LineResult> {
 const runImplicit = (session: Session, request: string, act: () => Promise<LineResult>): Promise<LineResult> =>
   session.options.format === 'text' ? act() : answer(session, request, act);
 
-/** Run the user's rc file. Failed commands are reported, but are not fatal. */
+/** Run the user's rc file. Failures are reported, but are not fatal. */
 export async function runStartup(session: Session, file: string): Promise<void> {
-  for (const { text } of logicalLines(readFileSync(file, 'utf8'))) {
+  let script = '';
+  try {
+    script = readPlainText(file);
+  } catch (error) {
+    session.say('error', fromFileError(error, file).located);
+  }
+  for (const { text } of logicalLines(script)) {
     if (!(await runLine(session, text, 'never')).ok) session.say('error', `Error in RC file: ${file}`);
   }
   while (session.stack.length > 1) await goUp(session, true);

@@ -16,6 +16,7 @@ import { lastWins } from '../lib/command/exclusive.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import type { Args } from '../lib/os/arguments/parse.js';
 import { readWhole } from '../lib/os/fs/read.js';
+import { readPlainText } from '../lib/os/fs/text.js';
 
 type Entry = MapValue & { readonly key: string };
 
@@ -167,9 +168,7 @@ async function deleteAll(engine: Administration, prefix: string, map: MapName): 
 }
 
 async function load(engine: Administration, file: string, map: MapName, context: Context): Promise<void> {
-  const lines = onFile(file, () => readWhole(file))
-    .toString()
-    .split('\n');
+  const lines = onFile(file, () => readPlainText(file)).split('\n');
   for (const [index, line] of lines.entries()) {
     const [name = '', type = '', value] = line.trim().split(/\s+/);
     if (name === '' || name.startsWith('#')) continue;

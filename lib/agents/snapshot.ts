@@ -1,7 +1,9 @@
 /** While `CIB_file` names a snapshot, and in a lab copy, saved agent metadata replaces the installed agents. */
+
 import { readFileSync, statSync } from 'node:fs';
 import { SNAPSHOT_ELEMENT, type Snapshot, snapshotIn } from '../../cib/document/snapshot.js';
 import { inFile } from '../../cib/result/error.js';
+import { decodeText } from '../../cib/xml/decode.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { Environment } from '../os/environment.js';
 import { MAX_INPUT_BYTES } from '../os/fs/read.js';
@@ -32,7 +34,7 @@ export function snapshotAgents(env: Environment): Snapshot['agents'] | undefined
   if (cached?.key !== key) {
     const content = contentOf(file);
     const snapshot = content?.includes(`<${SNAPSHOT_ELEMENT} `)
-      ? inFile(file, () => snapshotIn(parseXml(new TextDecoder().decode(content))))
+      ? inFile(file, () => snapshotIn(parseXml(decodeText(content))))
       : undefined;
     cached = { key, agents: snapshot?.agents };
   }

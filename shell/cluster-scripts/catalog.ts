@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import { listDirectory } from '../../lib/os/fs/read.js';
+import { readPlainText } from '../../lib/os/fs/text.js';
 import { assemble, type Loaders } from './assemble.js';
 import type { Script } from './model.js';
 import { readYaml, type Source } from './source.js';
@@ -80,7 +80,7 @@ function scriptsIn(directory: string): [name: string, file: string][] {
 async function sourceOf(file: string): Promise<Source> {
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = readPlainText(file);
   } catch (error) {
     throw fromSystemError(error, (error as Error).message);
   }

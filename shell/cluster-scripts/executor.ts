@@ -2,6 +2,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, sta
 import { tmpdir } from 'node:os';
 import { join, resolve as pathOf, relative } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
+import { readPlainText } from '../../lib/os/fs/text.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
 import { type Action, type ActionKind, commandsOf, expandTemplate, plainSettings } from './actions.js';
 import type { Script } from './model.js';
@@ -91,7 +92,7 @@ export class Executor {
 
   restore(file: string): void {
     try {
-      const data: unknown = JSON.parse(readFileSync(file, 'utf8'));
+      const data: unknown = JSON.parse(readPlainText(file));
       if (Array.isArray(data)) this.data = data;
     } catch (error) {
       throw new CibError('ENOENT', `No state for action: ${(error as Error).message}`);
@@ -175,7 +176,7 @@ export class Executor {
       for (const file of statSync(from).isDirectory() ? filesIn(from) : [from]) {
         const to = file === from ? action.to : join(action.to, relative(from, file));
         const content = action.isTemplate
-          ? expandTemplate(this.script, this.resolved, readFileSync(file, 'utf8'))
+          ? expandTemplate(this.script, this.resolved, readPlainText(file))
           : readFileSync(file);
         await runner.write(this.hostOf(node), to, content, statSync(file).mode & 0o7777);
       }

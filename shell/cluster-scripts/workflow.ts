@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { readPlainText } from '../../lib/os/fs/text.js';
 import { FORMAT, type Source } from './source.js';
 
 /** Reads Hawk's wizards: XML workflows and their templates. */
@@ -41,7 +41,7 @@ export function readWorkflow(text: string, file: string): Source {
 
 function readTemplate(file: string): Element {
   try {
-    return parsed(readFileSync(file, 'utf8'));
+    return parsed(readPlainText(file));
   } catch (error) {
     if (error instanceof CibError) throw error;
     throw fromSystemError(error, `Template does not exist: ${file}`);

@@ -24,7 +24,7 @@ export async function parseVariables(text: string, file: string): Promise<Variab
   const { default: dotenv } = await import('dotenv');
   const variables = new Map<string, string>();
   const errors: CibError[] = [];
-  const clean = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
+  const clean = text.replace(/\r\n?/g, '\n');
   let line = 1;
   for (const { 0: entry, 1: name, groups } of clean.matchAll(ENTRY)) {
     if (groups?.['invalid']) errors.push(new CibError('EINVAL', problemOf(entry), { file, line }));

@@ -73,7 +73,6 @@ function addTemplate(
 ): string {
   if (ancestors.includes(template)) throw new CibError('EINVAL', `template ${template} depends on itself`);
   const lines = load(template)
-    .replace(/^\ufeff/, '')
     .split('\n')
     .map((line) => line.trimEnd());
   const at = lines.indexOf('%generate');

@@ -1,7 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { withTemporaryDirectory } from '../../lib/os/fs/temporary.js';
+import { readPlainText } from '../../lib/os/fs/text.js';
 import { userCommand } from '../../lib/os/processes/user-command.js';
 import { scanWords } from '../grammar/words.js';
 import type { Session } from '../session.js';
@@ -24,8 +25,8 @@ export async function editText(
     writeFileSync(file, text, { mode: 0o600 });
     for (;;) {
       if (!(await openEditor(session, file))) return undefined;
-      const edited = readFileSync(file, 'utf8');
       try {
+        const edited = readPlainText(file);
         await check(edited);
         return edited;
       } catch (error) {

@@ -25,6 +25,12 @@ export async function readText(path: string): Promise<string> {
   return decodeContent(readWhole(path === STANDARD_INPUT ? 0 : path), path);
 }
 
+/**
+ * Like `readText`, for a file that is never compressed.
+ * @throws system errors; CibError `EILSEQ`, `EFBIG`
+ */
+export const readPlainText = (path: string): string => inFile(path, () => decodeText(readWhole(path)));
+
 const compressionOf = (bytes: Uint8Array): CompressionFormat | undefined =>
   NAMES.find((name) => FORMATS[name].magic.every((byte, index) => bytes[index] === byte));
 

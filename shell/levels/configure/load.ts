@@ -3,7 +3,7 @@ import { update } from '../../../lib/editing/edits.js';
 import { NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../../lib/editing/objects.js';
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { MAX_INPUT_BYTES, tooLarge } from '../../../lib/os/fs/read.js';
-import { readText as readFile } from '../../../lib/os/fs/text.js';
+import { decodeContent, readText } from '../../../lib/os/fs/text.js';
 import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -133,7 +133,7 @@ function withClusterState(workspace: Workspace, drafts: readonly PlacedDraft[]):
 export async function contentOf(file: string): Promise<string> {
   try {
     if (/^https?:\/\//.test(file)) return await download(file);
-    return await readFile(file);
+    return await readText(file);
   } catch (error) {
     throw fromFileError(error, file);
   }
@@ -149,5 +149,5 @@ async function download(url: string): Promise<string> {
     if (size > MAX_INPUT_BYTES) throw tooLarge(url);
     chunks.push(chunk);
   }
-  return new TextDecoder().decode(Buffer.concat(chunks));
+  return decodeContent(Buffer.concat(chunks), url);
 }

@@ -1,9 +1,10 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { userDirectory } from '../../../lib/command/crm-conf.js';
 import { list, maybe, object, text } from '../../../lib/command/shape.js';
 import { listDirectory } from '../../../lib/os/fs/read.js';
+import { readPlainText } from '../../../lib/os/fs/text.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
 import { found, fromSources } from '../../grammar/expectation.js';
@@ -66,7 +67,7 @@ const NEW = command({
     const directory = await templateDirectory(session);
     const load = (template: string) => {
       try {
-        return readFileSync(join(directory, template), 'utf8');
+        return readPlainText(join(directory, template));
       } catch (error) {
         throw fromSystemError(error, `${template}: no such template`);
       }
@@ -115,7 +116,7 @@ const EDIT = command({
   async run(given, session) {
     const path = pathOf(session, resolveConfigName(session, given));
     const { editText } = await import('../../terminal/edit.js');
-    const edited = await editText(session, readFileSync(path, 'utf8'), 'configuration', () => {});
+    const edited = await editText(session, readPlainText(path), 'configuration', () => {});
     if (edited === undefined) return { failed: true };
     writeDurably(path, edited);
     return undefined;
@@ -163,7 +164,7 @@ const LIST = command({
 
 /** Generates a configuration's crm syntax, and reports any problems. */
 function generateConfig(session: Session, name: string): string {
-  const { text, problems } = generate(readFileSync(pathOf(session, name), 'utf8'));
+  const { text, problems } = generate(readPlainText(pathOf(session, name)));
   for (const problem of problems) session.say(problem.level, `${name}:${problem.line}: ${problem.text}`);
   return text;
 }

@@ -18,7 +18,7 @@ function start(t: Test, files: Record<string, string>) {
 t.test('.env files', async (t) => {
   for (const text of [
     'A=x y\nB=',
-    '\ufeffA=x y\r\n\r\nB=\r\n',
+    'A=x y\r\n\r\nB=\r\n',
     '# c\nexport  A="x y" # c\n  export B=\'\'',
     'B= # c\nA=1\nA = x y  # c',
   ])

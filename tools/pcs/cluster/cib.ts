@@ -3,13 +3,14 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { holdsIn, withoutStaleHolds } from '../../../cib/merge/holds.js';
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
-import { readWhole } from '../../../lib/os/fs/read.js';
+import { readPlainText } from '../../../lib/os/fs/text.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { editorOf, userCommand } from '../../../lib/os/processes/user-command.js';
 import type { PcsResult } from '../cli/command.js';
@@ -117,13 +118,16 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
   }
 }
 
+const messageOf = (error: Error): string =>
+  error instanceof CibError && error.code === 'EILSEQ' ? error.located : error.message;
+
 function readCib(file: string): Element {
   try {
-    const text = readWhole(file).toString();
+    const text = readPlainText(file);
     checkXmlLimits(text);
     return parseXml(text);
   } catch (error) {
-    const reason = existsSync(file) ? (error as Error).message : `[Errno 2] No such file or directory: '${file}'`;
+    const reason = existsSync(file) ? messageOf(error as Error) : `[Errno 2] No such file or directory: '${file}'`;
     throw new Refused(`unable to parse new cib: ${reason}`);
   }
 }
