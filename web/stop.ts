@@ -63,7 +63,15 @@ async function planOfStop(client: LiveClient, node: string, pcs: RunPcs, context
     if (!tried.output.includes(USE_FORCE)) throw errorOf(tried);
     // The scheduler would assume that the quorum is kept.
     const errors = [errorOf(tried).message.replace(`, ${USE_FORCE}`, '.')];
-    return { ...base, errors, needsForce: true, effects: [], interrupts: true, digest: digestOf([node, errors]) };
+    return {
+      ...base,
+      errors,
+      needsForce: true,
+      effects: [],
+      sections: [],
+      interrupts: true,
+      digest: digestOf([node, errors]),
+    };
   }
   const { impact = { effects: [], interrupts: false, unknown: 'the scheduler cannot simulate this stop' } } =
     await new Transaction(client, change, operationSettings({ user: context.as, now })).plan();

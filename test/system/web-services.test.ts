@@ -341,18 +341,6 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     await must('crm configure delete t1');
     await settle();
   });
-  await t.test('a cluster that reports no rights is offered neither the editor nor a stop', async (t) => {
-    await page.route('**/page/rights', (route) => route.fulfill({ status: 404, json: { message: 'Page not found.' } }));
-    await page.reload();
-    await row('shop').locator('.name').click();
-    await page.getByRole('button', { name: 'Actions for node2' }).click();
-    await page.getByRole('menuitem', { name: 'Fence' }).waitFor();
-    t.equal(await page.getByRole('menuitem', { name: 'Stop the cluster here' }).count(), 0);
-    t.equal(await page.locator('a[href^="#/configuration"]').count(), 0);
-    await page.unrouteAll();
-    await page.evaluate(`location.hash = '#/cluster'`);
-    await page.reload();
-  });
   await t.test('one form gives a service its address', async (t) => {
     await page.getByRole('link', { name: 'Status' }).click();
     await page.getByRole('link', { name: 'New resource' }).click();

@@ -9,7 +9,6 @@ import { pendingTransition } from '../../lib/status/rows/transition.js';
 import { viewOf } from '../../web/view/cluster.js';
 import { pcsFixOf } from '../../web/view/fixes.js';
 import { headlineOf } from '../../web/view/headline.js';
-import { withServices } from '../../web/view/older.js';
 import { keptInPlace } from '../../web/view/row-order.js';
 import { withWaits } from '../../web/view/waits.js';
 import { meta, pairs, primitive } from '../harness/cib.js';
@@ -156,11 +155,6 @@ t.test('a fencing stays among the events after any number of starts', async (t) 
     events.map(({ text }) => text),
     [/^r0, r3, r6 and 7 more started on n1$/, /n2$/, /n3$/, 'n2 was fenced'],
   );
-});
-
-t.test('the view of an older release has services too', async (t) => {
-  const { services: _, events: __, ...older } = view({ resources: THREE, history: on('n1', 'ac') });
-  t.equal(headlineOf(withServices(older as never)).text, 'b and power are down');
 });
 
 t.test('only a fix that pcs can make has a button', async (t) => {

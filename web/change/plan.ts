@@ -35,7 +35,7 @@ export interface Approval {
   readonly force?: boolean;
 }
 
-const EMPTY_PLAN = { remarks: [], changes: [], effects: [], interrupts: false, digest: '' };
+const EMPTY_PLAN = { remarks: [], changes: [], sections: [], effects: [], interrupts: false, digest: '' };
 
 /** @param user whose draft is meant */
 export function commandsOf(request: ChangeRequest, user?: string): string[] {

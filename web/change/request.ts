@@ -38,8 +38,8 @@ export interface PlanView extends Impact {
   readonly needsForce?: boolean;
   /** The lines of the diff, as crm prints them. */
   readonly changes: readonly string[];
-  /** The effects by service. Absent from the plan of an older pcsd. */
-  readonly sections?: readonly PlanSection[];
+  /** The effects by service. */
+  readonly sections: readonly PlanSection[];
   /** It leaves the configuration as it was, so it cannot be part of a draft. */
   readonly isOperation?: boolean;
   /** After a problem: a command that may do instead. */

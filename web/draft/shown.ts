@@ -1,7 +1,14 @@
-/** Lays a draft over the live view. Settings and structure come from the draft, and every state from the cluster. */
 import { groupBy } from '../../cib/order/lists.js';
-import { SERVICE_STATES } from '../view/older.js';
 import type { ClusterView, Entry, NodeView, Pair, ResourceState, ResourceView, ServiceView } from '../view/view.js';
+
+const SERVICE_STATES: Readonly<Record<ResourceState, string>> = {
+  running: 'running',
+  busy: 'changing',
+  failed: 'failed',
+  unknown: 'unreachable',
+  stopped: 'down',
+  off: 'stopped',
+};
 
 export interface StagedList<Item extends Entry> {
   /** The new and changed ones. */
@@ -36,15 +43,8 @@ export function withDraft(live: ClusterView, staged: StagedView): ClusterView {
 }
 
 const settingsOf = (summary: ClusterView['summary'][number]) => {
-  const {
-    options,
-    fencingLevels = [],
-    resourceDefaults = [],
-    operationDefaults = [],
-    templates = [],
-    access,
-  } = summary;
-  return { options, fencingLevels, resourceDefaults, operationDefaults, templates, ...(access && { access }) };
+  const { options, fencingLevels, resourceDefaults, operationDefaults, templates, access } = summary;
+  return { options, fencingLevels, resourceDefaults, operationDefaults, templates, access };
 };
 
 function nodeOf(live: NodeView, { entries, former }: StagedList<NodeView>): NodeView {

@@ -14,7 +14,9 @@ const valuesOf = (pairs: readonly Pair[]) => Object.fromEntries(pairs.map(({ nam
 export function ClusterSettings({ view }: { readonly view: ClusterView }) {
   const may = useMay();
   const run = useCommands();
-  const { options = [], resourceDefaults, operationDefaults, access } = view.summary[0] ?? {};
+  const [summary] = view.summary;
+  if (!summary) return null;
+  const { options, resourceDefaults, operationDefaults, access } = summary;
   return (
     <div class="columns">
       <Card title="Cluster properties">
@@ -33,9 +35,9 @@ export function ClusterSettings({ view }: { readonly view: ClusterView }) {
         </div>
       </Card>
       <div>
-        {resourceDefaults && <Defaults title="Resource defaults" pairs={resourceDefaults} at={/^rsc_defaults /m} />}
-        {operationDefaults && <Defaults title="Operation defaults" pairs={operationDefaults} at={/^op_defaults /m} />}
-        {access && <Access access={access} />}
+        <Defaults title="Resource defaults" pairs={resourceDefaults} at={/^rsc_defaults /m} />
+        <Defaults title="Operation defaults" pairs={operationDefaults} at={/^op_defaults /m} />
+        <Access access={access} />
       </div>
     </div>
   );

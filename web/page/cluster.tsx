@@ -1,8 +1,7 @@
-import { FileCode, PowerOff } from 'lucide-preact';
+import { PowerOff } from 'lucide-preact';
 import { useCallback, useContext, useEffect, useMemo, useState } from 'preact/hooks';
 import type { Applied, ChangeRequest } from '../change/request.js';
 import { type Headline, headlineOf } from '../view/headline.js';
-import { withServices } from '../view/older.js';
 import type { ServerView } from '../view/session.js';
 import type { State } from '../view/update.js';
 import type { ClusterView } from '../view/view.js';
@@ -28,7 +27,6 @@ import { StartButton } from './post-button.js';
 import { Recent } from './recent.js';
 import { logOut } from './request.js';
 import { ResourcePanel } from './resource.js';
-import { useMay } from './rights.js';
 import { FENCE_DEVICE, type PageRoute, useRoute } from './route.js';
 import { NodeControl, StopDialog } from './stop.js';
 import { Trials } from './trial.js';
@@ -45,7 +43,7 @@ interface Props {
 export function ClusterPage({ user, server, initial, onLogout, open }: Props) {
   const live = useLive(initial, () => onLogout('Your session has expired. Log in again.'));
   const { warning } = live;
-  const view = useMemo(() => live.view && withServices(live.view), [live.view]);
+  const { view } = live;
   const headline = useMemo(() => view && headlineOf(view), [view]);
   const route = useRoute();
   const [request, setRequest] = useState<ChangeRequest>();
@@ -140,17 +138,13 @@ interface BodyProps {
 /** The views of the configuration show the draft. Those of the cluster's health and past do not. */
 function Body({ view: live, route }: BodyProps) {
   const view = useShownView(live);
-  const hasEditor = useMay()('open-text');
   return (
     <>
       {route.tab === 'cluster' && <Status view={view} route={route} />}
       {route.tab === 'constraints' && <Constraints view={view} />}
       {route.tab === 'fencing' && <Fencing view={view} />}
       {route.tab === 'settings' && <ClusterSettings view={view} />}
-      {route.tab === 'configuration' && !hasEditor && (
-        <Empty icon={FileCode} title="This cluster's release has no editor" />
-      )}
-      {route.tab === 'configuration' && hasEditor && (
+      {route.tab === 'configuration' && (
         <div class="fill">
           <Configuration id={route.edited} revision={view.summary[0]?.revision} />
         </div>

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
 import { headlineOf } from '../view/headline.js';
-import { withServices } from '../view/older.js';
 import type { State } from '../view/update.js';
 import { countsOf, LEVEL_ICONS } from './headline.js';
 import { otherHosts, stateAt } from './request.js';
@@ -59,7 +58,7 @@ interface CardProps {
 }
 
 function ClusterCard({ name, state, open }: CardProps) {
-  const view = state.kind === 'view' ? withServices(state.view) : undefined;
+  const view = state.kind === 'view' ? state.view : undefined;
   const { level, text } = view
     ? headlineOf(view)
     : { level: 'critical' as const, text: state.kind === 'lost' && state.message };

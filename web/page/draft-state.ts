@@ -10,12 +10,12 @@ export type Mark = DraftChange['change'] | 'conflict';
 
 /** What this user has staged, and may stage. */
 export interface DraftState {
-  /** Undefined while it loads, and if the cluster's release has no drafts. */
+  /** Undefined while it loads. */
   readonly summary: DraftSummary | undefined;
   /** By the id of an object, or the name of a node. A container counts as changed with its members. */
   readonly marks: ReadonlyMap<string, Mark>;
-  /** For `useMay`. An older release does not tell them. */
-  readonly rights: Rights | 'unknown';
+  /** For `useMay`. */
+  readonly rights: Rights;
   set(summary: DraftSummary): void;
 }
 
@@ -29,7 +29,7 @@ export const isOpen = (summary: DraftSummary | undefined): boolean =>
 
 function marksOf({ changes = [], conflicts = [] }: Partial<DraftSummary> = {}): Map<string, Mark> {
   return new Map<string, Mark>([
-    ...changes.flatMap(({ within = [] }) => within.map((id) => [id, 'update'] as const)),
+    ...changes.flatMap(({ within }) => within.map((id) => [id, 'update'] as const)),
     ...changes.flatMap(({ renamedFrom }) => (renamedFrom === undefined ? [] : [[renamedFrom, 'delete'] as const])),
     ...changes.map(({ id, change, renamedFrom }) => [id, renamedFrom === undefined ? change : 'create'] as const),
     ...conflicts.flatMap(({ id }) => (id === undefined ? [] : [[id, 'conflict'] as const])),
@@ -45,7 +45,7 @@ const unlessEqual =
 /** The shell can edit the draft, so it is read again when the window gets the focus. */
 export function useDraft(reloadOn: readonly unknown[]): DraftState {
   const [summary, setSummary] = useState<DraftSummary>();
-  const [rights, setRights] = useState<DraftState['rights']>(NO_RIGHTS);
+  const [rights, setRights] = useState<Rights>(NO_RIGHTS);
   // An answer is outdated by a later request, and by the result of an edit.
   const latest = useMemo(() => ({ draft: 0, rights: 0 }), []);
   useEffect(() => {
@@ -56,8 +56,8 @@ export function useDraft(reloadOn: readonly unknown[]): DraftState {
         () => {},
       );
       get<Rights>('rights').then(
-        (found) => asked.rights === latest.rights && setRights(unlessEqual<DraftState['rights']>(found)),
-        () => setRights((known) => (known === NO_RIGHTS ? 'unknown' : known)),
+        (found) => asked.rights === latest.rights && setRights(unlessEqual<Rights>(found)),
+        () => {},
       );
     };
     load();

@@ -81,9 +81,8 @@ export function Frame({ name, user, server, tab, warning, children, logOut }: Pr
   );
 }
 
-/** ACLs can hide two views, and an older release lacks the editor. */
+/** ACLs can hide two views. */
 function isOffered(tab: string, may: May): boolean {
-  if (tab === 'configuration') return may('open-text');
   return (tab !== 'history' && tab !== 'incidents') || may(tab);
 }
 

@@ -25,9 +25,7 @@ export function Levels({ view, devices }: Props) {
             <div>
               <b>{name}</b> <span>{value}</span>
             </div>
-            {mayChange && selector && (
-              <DeleteButton name={name} line={shellLine(['stonith', 'level', 'delete', ...selector])} />
-            )}
+            {mayChange && <DeleteButton name={name} line={shellLine(['stonith', 'level', 'delete', ...selector])} />}
           </li>
         ))}
       </ul>

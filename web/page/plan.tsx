@@ -4,7 +4,7 @@ import type { PlanView } from '../change/request.js';
 
 /** A preview: what needs attention, what the cluster would do, and what would be edited. */
 export function PlanText({ plan }: { readonly plan: PlanView }) {
-  const { remarks, errors = [], warnings = [], changes, unknown, stalled, sections = olderSections(plan) } = plan;
+  const { remarks, errors = [], warnings = [], changes, unknown, stalled, sections } = plan;
   const isEmpty = changes.length === 0 && !plan.isOperation && sections.length === 0;
   const down = sections[0]?.lines.filter(({ harm }) => harm === 'down') ?? [];
   const doubts = [unknown && `Further impact is unknown: ${unknown}`, stalled].filter((text) => text !== undefined);
@@ -84,21 +84,6 @@ function placeOf({ from, to }: PlanLine): string {
   if (from && to && from !== to) return `${from} → ${to}`;
   const place = to ?? from;
   return place === undefined ? '' : `on ${place}`;
-}
-
-/** A cluster of a release before 0.7.0 sends only the effects. */
-function olderSections({ effects, deferred = [], timed = [] }: PlanView): PlanSection[] {
-  const parts = { 'Planned actions': effects, Later: [...deferred, ...timed.flatMap((each) => each.effects)] };
-  return Object.entries(parts)
-    .filter(([, all]) => all.length > 0)
-    .map(([heading, all]) => ({
-      heading,
-      lines: all.map((each) => ({
-        ...each,
-        notes: each.blocked ? ['blocked'] : [],
-        harm: each.interrupts ? 'interruption' : 'none',
-      })),
-    }));
 }
 
 const LINE_CLASSES: Readonly<Record<string, string>> = { '+': 'added', '-': 'removed', '~': 'changed' };

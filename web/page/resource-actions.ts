@@ -35,12 +35,11 @@ export function useResourceActions(view: ClusterView, { id, flags, agent, places
     ],
     may('move', id)
       ? [
-          !view.summary[0]?.isOlder &&
-            places.length > 0 && {
-              label: 'Move to',
-              icon: ArrowRightLeft,
-              entries: choices(others, (node) => propose({ kind: 'operation', name: 'move', subject: id, node })),
-            },
+          places.length > 0 && {
+            label: 'Move to',
+            icon: ArrowRightLeft,
+            entries: choices(others, (node) => propose({ kind: 'operation', name: 'move', subject: id, node })),
+          },
           {
             label: 'Pin to',
             icon: Pin,
@@ -51,8 +50,7 @@ export function useResourceActions(view: ClusterView, { id, flags, agent, places
         ]
       : [],
     [
-      may('open-text') &&
-        may('rename', id) && { label: 'Rename in the editor', icon: Pencil, href: linkTo('configuration', id) },
+      may('rename', id) && { label: 'Rename in the editor', icon: Pencil, href: linkTo('configuration', id) },
       may('manage', id) &&
         (flags.includes('unmanaged')
           ? { label: 'Manage', icon: Eye, run: () => run(`resource manage ${id}`) }

@@ -1,9 +1,6 @@
 import { useContext, useMemo } from 'preact/hooks';
-import type { Action as ServerAction } from '../queries/rights.js';
+import type { Action } from '../queries/rights.js';
 import { Drafts } from './draft-state.js';
-
-/** `open-text` needs no right, only a release that has the editor. */
-export type Action = ServerAction | 'open-text';
 
 /**
  * Whether the user may do an action.
@@ -22,10 +19,8 @@ export function useMay(): May {
   const { rights, marks } = useContext(Drafts);
   return useMemo(() => {
     const may: May = (action, id) => {
-      if (action === 'open-text') return rights !== 'unknown';
       const change = id === undefined ? undefined : marks.get(id);
-      // A release that reports no rights cannot stop a node either.
-      const right = rights === 'unknown' ? action !== 'stop-cluster' : (rights[action] ?? false);
+      const right = rights[action] ?? false;
       if (change === 'delete' && !LIVE_ACTIONS.has(action)) return false;
       if (change === 'create' && LIVE_ACTIONS.has(action)) return false;
       if (typeof right === 'boolean') return right;

@@ -1,6 +1,7 @@
 import { FileCode } from 'lucide-preact';
+import type { Action } from '../queries/rights.js';
 import type { Opening } from './editor/codemirror.js';
-import { type Action, useMay } from './rights.js';
+import { useMay } from './rights.js';
 import { linkTo } from './route.js';
 
 /** It is not part of the address, so that neither a reload nor a link from elsewhere adds text. */
@@ -27,7 +28,6 @@ interface Props {
 /** A link to the editor, for one object or the whole configuration. Its label says whether the user may also edit. */
 export function TextLink({ id, at, action = 'change' }: Props) {
   const may = useMay();
-  if (!may('open-text')) return null;
   return (
     <a
       class="button quiet"
@@ -40,7 +40,7 @@ export function TextLink({ id, at, action = 'change' }: Props) {
   );
 }
 
-/** An object's id, linked to its text if the cluster has the editor. */
+/** An object's id, linked to its text. */
 export function ObjectLink({ id }: { readonly id: string }) {
-  return useMay()('open-text') ? <a href={linkTo('configuration', id)}>{id}</a> : id;
+  return <a href={linkTo('configuration', id)}>{id}</a>;
 }

@@ -6,8 +6,8 @@ import { useMay } from './rights.js';
 
 const TICK_MS = 1000;
 
-/** A commit that awaits confirmation, and rollbacks that failed. A cluster of an older release sends neither list. */
-export const Trials = ({ view: { trials = [], failedRollbacks = [] } }: { readonly view: ClusterView }) => (
+/** A commit that awaits confirmation, and rollbacks that failed. */
+export const Trials = ({ view: { trials, failedRollbacks } }: { readonly view: ClusterView }) => (
   <>
     {failedRollbacks.map((failure) => (
       <FailedRollback key={failure.id} failure={failure} />

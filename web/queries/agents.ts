@@ -26,7 +26,7 @@ export interface ParameterDescription {
   readonly default?: string;
   readonly values: readonly string[];
   readonly short: string;
-  /** Its deprecated names. Like the next fields, absent from the answer of an older pcsd. */
+  /** Its deprecated names. */
   readonly aliases?: readonly string[];
   readonly secret?: boolean;
   /** Most resources need it, although it is optional. */

@@ -21,7 +21,7 @@ export interface ConfiguredOperation {
   readonly options: Readonly<Record<string, string>>;
   /** Why the form cannot replace it without a loss. */
   readonly readOnly?: string;
-  /** With `readOnly`: the object whose text has it. Like the next field, absent from the answer of an older pcsd. */
+  /** With `readOnly`: the object whose text has it. */
   readonly owner?: string | undefined;
   /** It comes from the template, and an operation of the resource can override it without a loss. */
   readonly isOverridable?: boolean;

@@ -12,7 +12,6 @@ import { shadowNameOf, UserShadow } from '../change/shadow.js';
 import type { StagedView } from '../draft/shown.js';
 import { stagedView } from '../draft/staged.js';
 
-/** The optional fields of these types are absent from the answer of an older pcsd. */
 export interface DraftSummary {
   /** That of the shadow copy. */
   readonly name: string;
@@ -28,11 +27,11 @@ export interface DraftSummary {
 
 export interface DraftChange extends Pick<PlannedChange, 'change' | 'kind' | 'id' | 'renamedFrom'> {
   /** The id for `drop`. It differs for a node, whose `id` is its name. */
-  readonly object?: string;
+  readonly object: string;
   /** The groups, clones and bundles around it. */
-  readonly within?: readonly string[];
+  readonly within: readonly string[];
   /** Its diff, as crm prints it. */
-  readonly lines?: readonly string[];
+  readonly lines: readonly string[];
 }
 
 const containersOf = (element: Element | undefined): string[] =>

@@ -21,7 +21,7 @@ export interface PastChange {
   readonly node?: string;
   /** The IDs of the first few changed elements. */
   readonly ids: readonly string[];
-  /** Summaries such as `created primitive web`. Absent if the old CIB cannot be rebuilt, or if pcsd is older. */
+  /** Summaries such as `created primitive web`. Absent if the old CIB cannot be rebuilt. */
   readonly objects?: readonly string[];
   /** The first lines of its diff, as crm prints them. Absent where `objects` is. */
   readonly lines?: readonly string[];

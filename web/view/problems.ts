@@ -84,7 +84,7 @@ function* clusterProblems({ summary, fencing, nodes }: ClusterView): IterableIte
 }
 
 function nodeProblems({ id, state, text, health, kind, held }: NodeView): Problem[] {
-  // Only the text says that an unclean node still answers, since the views of 0.6.0 have no field for that.
+  // Only the text says that an unclean node still answers.
   if (state === 'unclean')
     return [
       {

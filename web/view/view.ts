@@ -42,16 +42,13 @@ export interface Summary extends Entry {
   readonly revision: string;
   /** Cluster options that are set. */
   readonly options: readonly Pair[];
-  /** The devices of each target and level. Absent from the view of an older pcsd. */
-  readonly fencingLevels?: readonly LevelView[];
-  /** Like the operation defaults and the ACLs, absent from the view of an older pcsd. */
-  readonly resourceDefaults?: readonly Pair[];
-  readonly operationDefaults?: readonly Pair[];
-  readonly access?: AccessView;
-  /** The ids of the resource templates. Absent from the view of an older pcsd. */
-  readonly templates?: readonly string[];
-  /** Set in the browser for a cluster of a release before 0.7.0. */
-  readonly isOlder?: boolean;
+  /** The devices of each target and level. */
+  readonly fencingLevels: readonly LevelView[];
+  readonly resourceDefaults: readonly Pair[];
+  readonly operationDefaults: readonly Pair[];
+  readonly access: AccessView;
+  /** The ids of the resource templates. */
+  readonly templates: readonly string[];
   /** The nodes from whose fencing the cluster may still be recovering. */
   readonly fenced?: readonly string[];
   /** What the cluster has been waiting for, if anything. */
@@ -83,8 +80,8 @@ export interface Pair {
 }
 
 export interface LevelView extends Pair {
-  /** The arguments of `pcs stonith level delete`. Absent from the view of an older pcsd. */
-  readonly selector?: readonly string[];
+  /** The arguments of `pcs stonith level delete`. */
+  readonly selector: readonly string[];
 }
 
 export type NodeState = 'online' | 'standby' | 'maintenance' | 'pending' | 'offline' | 'unclean';
@@ -102,7 +99,7 @@ export interface NodeView extends Entry {
   readonly health: 'red' | 'yellow' | 'green';
   readonly attributes: readonly Pair[];
   readonly utilization: readonly Pair[];
-  /** Absent for a guest node, and from the view of an older pcsd. */
+  /** Absent for a guest node. */
   readonly fenceDevices?: readonly string[];
 }
 
@@ -161,7 +158,7 @@ export interface ResourceView extends Entry {
   /** For a cloned primitive, the primitive's ID. */
   readonly child?: string;
   readonly description?: string;
-  /** The tags that list it. Like `template`, absent from the view of an older pcsd. */
+  /** The tags that list it. */
   readonly tags?: readonly string[];
   readonly template?: string;
 }
@@ -176,7 +173,7 @@ export interface Place {
 /** An operation that failed. */
 export interface FailureView extends Entry {
   readonly resource: string;
-  /** Its top-level resource, unless it was deleted. Absent from the view of an older pcsd. */
+  /** Its top-level resource, unless it was deleted. */
   readonly service?: string | undefined;
   readonly node: string;
   readonly task: string;
@@ -195,7 +192,7 @@ export interface ConstraintView extends Entry {
   readonly temporary: boolean;
   /** The resources of the tags and templates among those. */
   readonly members?: readonly string[];
-  /** For orders and colocations. Like `note`, absent from the view of an older pcsd. */
+  /** For orders and colocations. */
   readonly links?: readonly ConstraintLink[];
   /** For location and ticket constraints: the text shown on each resource in the graph. */
   readonly note?: string;
@@ -210,8 +207,8 @@ export interface ConstraintLink {
 
 export interface FencingView extends Entry {
   readonly target: string;
-  /** `on` for an unfencing. Absent from the view of an older pcsd. */
-  readonly action?: string;
+  /** `on` for an unfencing. */
+  readonly action: string;
   readonly state: 'pending' | 'success' | 'failed';
   readonly text: string;
   readonly time?: number;
