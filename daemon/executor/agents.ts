@@ -86,27 +86,10 @@ function startProgramAgent(
 ): RunningOperation {
   const parameters = new Map(Object.entries(action.parameters));
   const keepsRemoved = action.action !== 'start' && !isProbe(action.action, action.interval);
-  const revealed = revealSecrets(parameters, action.resource, action.action, env, { keepsRemoved });
-  const start = (failure?: Execution): RunningOperation => {
-    const agent = startWithSecrets(action, parameters, failure, env, onSpawn);
-    const secrets = (): Secret[] => actionSecrets(action, env);
-    return withDiagnostics(action, agent, new AgentMessages(action.resource, agent, env['HA_LOGFILE'], secrets), watch);
-  };
-  if (!(revealed instanceof Promise)) return start(revealed);
-  let running: RunningOperation | undefined;
-  return {
-    get pid() {
-      return running?.pid;
-    },
-    ended: revealed.then((failure) => {
-      running ??= start(failure);
-      return running.ended;
-    }),
-    kill() {
-      running ??= alreadyEnded({ status: 'cancelled', exit: Exit.error });
-      running.kill();
-    },
-  };
+  const failure = revealSecrets(parameters, action.resource, action.action, env, { keepsRemoved });
+  const agent = startWithSecrets(action, parameters, failure, env, onSpawn);
+  const secrets = (): Secret[] => actionSecrets(action, env);
+  return withDiagnostics(action, agent, new AgentMessages(action.resource, agent, env['HA_LOGFILE'], secrets), watch);
 }
 
 /** The resource may be active, and this node cannot control it. The scheduler does not fence the node for that. */

@@ -105,7 +105,7 @@ export class ActionJournal {
     return running;
   }
 
-  /** Removes the directory if it is empty, because the next executor may be an older release without a journal. */
+  /** Removes the directory if it is empty, because the next executor may be Pacemaker's, which keeps no journal. */
   close(): void {
     ignoreErrors(() => this.host.system.files.removeDirectory(this.directory));
   }

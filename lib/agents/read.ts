@@ -112,7 +112,7 @@ async function outputOf(
   throw new CibError('EIO', `${[file, ...args].join(' ')} failed: ${endText(end)}`);
 }
 
-/** Passes the action on standard input, like Pacemaker. Some agents only support `-o`, which release 0.1.0 used. */
+/** Passes the action on standard input, like Pacemaker. Some agents only support `-o`. */
 async function readFenceMetadata(file: string, env: Environment, timeout: number): Promise<string> {
   const input = 'action=metadata\n';
   const end = await startProgram(file, [], { env, timeout, input, stdout: 'data' }).ended;

@@ -16,7 +16,7 @@ export interface AgentCall extends Operation {
 export async function runAgent(call: AgentCall, env: Environment, variables: Environment = {}): Promise<Execution> {
   const parameters = new Map(call.parameters);
   const execution =
-    (await revealSecrets(parameters, call.instance, call.action, env)) ??
+    revealSecrets(parameters, call.instance, call.action, env) ??
     (await startOperation(call.agent, { ...call, parameters }, { ...resourceEnvironment(env), ...variables }).ended);
   return maskedRun(execution, call, env);
 }

@@ -3,7 +3,7 @@
  *
  * A secret is two files, and no rename replaces both. So both become links through `.changing/current`, one rename
  * switches that link, and they become regular files again. After every step the value matches its checksum, also for
- * Pacemaker and older releases. The next change cleans up after an interrupted one.
+ * Pacemaker. The next change cleans up after an interrupted one.
  */
 import { md5 } from '../../cib/digest/md5.js';
 
@@ -14,9 +14,6 @@ export interface SecretCommand {
 }
 
 export const checksumOf = (value: string): string => md5().update(value).digest('hex');
-
-/** Where `cibsecret sync` of 0.5.0 unpacks the secrets, before it deletes the directory and renames this one. */
-export const LEGACY_STAGING_SUFFIX = '.part';
 
 const LOCK_TIMEOUT_SECONDS = 60;
 
@@ -66,8 +63,7 @@ const SET = `lock; receive
 tail -n +2 "$incoming/input" > "$incoming/value"; head -n 1 "$incoming/input" > "$incoming/value.sign"
 replace "$incoming/value" "$root/$2" "$3"; rm -rf "$incoming"`;
 
-const REMOVE = `legacy=$root${LEGACY_STAGING_SUFFIX}/$2/$3; rm -f "$legacy" "$legacy.sign"
-[ -d "$root" ] || exit 0
+const REMOVE = `[ -d "$root" ] || exit 0
 lock; finish "$root/$2"; rm -f "$root/$2/$3.sign"; rm -f "$root/$2/$3"`;
 
 const PACK = `lock; for directory in "$root"/*; do finish "$directory"; done
@@ -92,7 +88,7 @@ const UNPACK = `merge() (
   sync "$2"
 )
 lock; receive; mkdir "$incoming/all"; base64 -d "$incoming/input" | tar -C "$incoming/all" -xpf -
-merge "$incoming/all" "$root"; rm -rf "$incoming" "$root${LEGACY_STAGING_SUFFIX}"`;
+merge "$incoming/all" "$root"; rm -rf "$incoming"`;
 
 /** The input starts with its size, because a broken connection looks like its end. */
 const commandOf = (script: string, words: readonly string[], input?: string): SecretCommand => ({

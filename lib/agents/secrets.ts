@@ -5,16 +5,8 @@ import { SECRET, SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import { CibError, fromSystemError, tryOrUndefined } from '../../cib/result/error.js';
 import type { Environment } from '../os/environment.js';
 import { MAX_INPUT_BYTES, readIfReadable } from '../os/fs/read.js';
-import { type Clock, systemClock } from '../os/time/clock.js';
 import type { Execution } from './execute.js';
-import {
-  checksumOf,
-  LEGACY_STAGING_SUFFIX,
-  packCommand,
-  removeCommand,
-  type SecretCommand,
-  setCommand,
-} from './secret-changes.js';
+import { checksumOf, packCommand, removeCommand, type SecretCommand, setCommand } from './secret-changes.js';
 import { SECRETS_DIRECTORY, secretsDirectory } from './secret-values.js';
 
 export { SECRET, SECRETS_DIRECTORY };
@@ -25,16 +17,11 @@ export const storeAdvice = (resource: string, parameter: string): string =>
 
 /** A change can fall between the reads of the two files, or remove a link that a read is following. */
 export const READ_ATTEMPTS = 4;
-/** `cibsecret` of 0.5.0 copies a value and then its checksum, each with an SSH login. This bounds the wait between them. */
-export const CHECKSUM_WAIT_MS = 5000;
-const POLL_INTERVAL_MS = 50;
 
 export interface SecretReading {
   /** Set if it matches the checksum. */
   readonly value?: string;
   readonly checksum: string | undefined;
-  /** When the value's file was replaced, if the checksum has not followed. */
-  readonly replacedAt?: number;
 }
 
 /** This node's secrets: a directory per resource, with a file and an MD5 checksum file per parameter. */
@@ -67,31 +54,15 @@ export class SecretStore {
   /** Reads a secret and verifies it against its checksum. */
   verify(resource: string, parameter: string): SecretReading {
     const file = this.fileOf(resource, parameter);
-    const staged = join(this.directory + LEGACY_STAGING_SUFFIX, resource, parameter);
     for (let attempt = 1; ; attempt++) {
       const reading = readPair(file);
-      if (reading.value !== undefined) return reading;
-      const fallback = reading.checksum === undefined || !existsSync(file) ? readPair(staged) : undefined;
-      if (fallback?.value !== undefined) return fallback;
-      // One more attempt follows, in case the checksum has arrived since the read.
-      const replacedAt = attempt >= READ_ATTEMPTS - 1 ? replacementTimeOf(file) : undefined;
-      if (replacedAt !== undefined) return { ...reading, replacedAt };
-      if (attempt === READ_ATTEMPTS) return reading;
-    }
-  }
-
-  /** Like `verify`, but waits for a checksum that is about to arrive. */
-  async awaitVerified(resource: string, parameter: string, clock: Clock = systemClock): Promise<SecretReading> {
-    for (;;) {
-      const reading = this.verify(resource, parameter);
-      if (!isChecksumDue(reading, clock)) return reading;
-      await pause(clock);
+      if (reading.value !== undefined || attempt === READ_ATTEMPTS) return reading;
     }
   }
 
   /** @throws CibError `EINVAL`, or a file system error */
   set(resource: string, parameter: string, value: string): void {
-    // A secret is trimmed when it is read, by older releases also of Unicode spaces, and would fail the checksum.
+    // A secret is trimmed when it is read, and would fail the checksum.
     if (value !== value.trimEnd())
       throw new CibError(
         'EINVAL',
@@ -146,50 +117,38 @@ export interface RevealOptions {
    * has been removed since this process read it.
    */
   readonly keepsRemoved?: boolean;
-  readonly clock?: Clock;
 }
 
 /**
  * Replaces the placeholders in `values` with their secrets.
- * @returns the result to report instead of running the agent, if a secret cannot be read; a promise only if it must wait
+ * @returns the result to report instead of running the agent, if a secret cannot be read
  */
 export function revealSecrets(
   values: Map<string, string>,
   resource: string,
   action: string,
   env: Environment,
-  options: RevealOptions = {},
-): Execution | undefined | Promise<Execution | undefined> {
+  { keepsRemoved = false }: RevealOptions = {},
+): Execution | undefined {
   const names = [...values].filter(([, value]) => value === SECRET).map(([name]) => name);
   if (names.length === 0) return undefined;
-  const { keepsRemoved = false, clock = systemClock } = options;
   const store = SecretStore.of(env);
   for (const name of names) {
     const file = store.fileOf(resource, name);
     const reading = store.verify(resource, name);
-    const value = reading.value ?? previousValue(file, reading, keepsRemoved);
+    const value = reading.value ?? (keepsRemoved ? removedValue(file, reading) : undefined);
     if (value !== undefined) {
       lastVerified.set(file, value);
       values.set(name, value);
-    } else if (isChecksumDue(reading, clock))
-      return pause(clock).then(() => revealSecrets(values, resource, action, env, options));
-    else if (action !== 'stop') return SECRETS_FAILURE;
+    } else if (action !== 'stop') return SECRETS_FAILURE;
     // A stop is attempted even without its secrets.
     else values.set(name, lastVerified.get(file) ?? SECRET);
   }
   return undefined;
 }
 
-function previousValue(
-  file: string,
-  { checksum, replacedAt }: SecretReading,
-  keepsRemoved: boolean,
-): string | undefined {
-  const value = lastVerified.get(file);
-  if (value === undefined) return undefined;
-  if (replacedAt !== undefined) return checksumOf(value) === checksum ? value : undefined;
-  return keepsRemoved && (checksum === undefined || !existsSync(file)) ? value : undefined;
-}
+const removedValue = (file: string, { checksum }: SecretReading): string | undefined =>
+  checksum === undefined || !existsSync(file) ? lastVerified.get(file) : undefined;
 
 const checksumFileOf = (file: string): string => `${file}.sign`;
 
@@ -201,23 +160,6 @@ function readPair(file: string): SecretReading {
   const value = read(file);
   return value !== undefined && checksumOf(value) === checksum ? { value, checksum } : { checksum };
 }
-
-/** When a value's file was created, if that was after its checksum was written. Damage in place does not count. */
-function replacementTimeOf(file: string): number | undefined {
-  try {
-    const { birthtimeMs, mtimeMs } = statSync(file);
-    // A copy of both files can keep their modification times. Some file systems record no creation time.
-    const createdAt = Math.min(birthtimeMs || mtimeMs, mtimeMs);
-    return createdAt > statSync(checksumFileOf(file)).mtimeMs ? createdAt : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-const isChecksumDue = ({ replacedAt }: SecretReading, clock: Clock): boolean =>
-  replacedAt !== undefined && Math.abs(clock.now() - replacedAt) < CHECKSUM_WAIT_MS;
-
-const pause = (clock: Clock): Promise<void> => new Promise((resume) => clock.after(POLL_INTERVAL_MS, resume));
 
 function runLocally({ args, input }: SecretCommand, failure: string): string {
   const env = { PATH: `/usr/bin:/bin:${process.env['PATH'] || '/sbin'}` };

@@ -14,7 +14,7 @@ import { type Execution, initAction, lsbExit, ocfExit, ocfVariables, TIMED_OUT }
 import { FENCER_PARAMETERS, fenceProgram } from './fence.js';
 import { initScript, ocfDirectory, unitName } from './list.js';
 import type { AgentCall } from './run.js';
-import { CHECKSUM_WAIT_MS, READ_ATTEMPTS, SECRETS_DIRECTORY } from './secrets.js';
+import { READ_ATTEMPTS, SECRETS_DIRECTORY } from './secrets.js';
 
 /** Runs a program on the agent's host. */
 type Run = (argv: readonly string[], input?: string) => Promise<{ status: number; stdout: string; stderr: string }>;
@@ -25,11 +25,10 @@ export const SHELL_STANDARDS: ReadonlySet<string> = new Set(['ocf', 'lsb', 'syst
 const TIMEOUT_STATUSES = [124, 137];
 const UNIT_INACTIVE = 3;
 
-/** The equivalent of `SecretStore.awaitVerified`. It sets `value` to the secret in the file `$1`. */
+/** The equivalent of `SecretStore.verify`. It sets `value` to the secret in the file `$1`. */
 const READ_SECRET = `read_secret() {
-  for attempt in $(seq ${READ_ATTEMPTS + CHECKSUM_WAIT_MS / 1000}); do
+  for attempt in $(seq ${READ_ATTEMPTS}); do
     value=$(cat "$1") && [ "$(printf %s "$value" | md5sum | cut -c -32)" = "$(cat "$1.sign")" ] && return
-    [ $attempt -lt ${READ_ATTEMPTS} ] || ! [ "$(stat -Lc %W "$1")" -gt "$(stat -Lc %Y "$1.sign")" ] || sleep 1
   done
   return 1
 }`;

@@ -41,7 +41,7 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       }
       const values = new Map(Object.entries(parameters));
       const keepsRemoved = action !== 'monitor';
-      const unreadable = await revealSecrets(values, device, parameters['action'] ?? '', env, { keepsRemoved });
+      const unreadable = revealSecrets(values, device, parameters['action'] ?? '', env, { keepsRemoved });
       if (unreadable) return { status: 'noSecrets', exitStatus: 1, reason: 'Failed to get CIB secrets', output: '' };
       if (!agent.startsWith('fence_')) values.set('plugin', agent);
       // Parameters go to standard input, so that `ps` does not show passwords.

@@ -48,7 +48,7 @@ async function get({ client, store }: Job, resource: string, parameter: string):
     const subject = `Resource ${resource} parameter ${parameter}`;
     throw new CibError('unpack_error', `${subject} not set as secret, nothing to check`);
   }
-  const { value, checksum } = await store.awaitVerified(resource, parameter);
+  const { value, checksum } = store.verify(resource, parameter);
   const subject = `for resource ${resource} parameter ${parameter}`;
   if (checksum === undefined) throw new CibError('ENOENT', `No checksum ${subject}`);
   if (value === undefined && store.get(resource, parameter)?.includes('\ufffd'))

@@ -44,7 +44,7 @@ export async function validate(
     for (const [name, value] of Object.entries(agentParameters(configured, 'validate-all', ANY_TARGET)))
       input.set(name, value);
     // A missing secret keeps its placeholder, which the agent may reject.
-    if (device !== undefined) await revealSecrets(input, device, 'validate-all', env);
+    if (device !== undefined) revealSecrets(input, device, 'validate-all', env);
   }
   const run = await runFenceAgent(file, 'validate-all', input, timeoutMs);
   const { exit, stdout, stderr } = maskedRun(run, { instance: device ?? '', action: 'validate-all', parameters }, env);

@@ -1,9 +1,8 @@
-import { renameSync, utimesSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { hostAgents, type OtherAgents } from '../../../daemon/executor/agents.js';
 import { ActionJournal, localJournalHost } from '../../../daemon/executor/journal.js';
-import { checksumOf } from '../../../lib/agents/secret-changes.js';
 import { SecretStore } from '../../../lib/agents/secrets.js';
 import type { AgentReference } from '../../../lib/clients/executor/executor.js';
 
@@ -35,22 +34,14 @@ for (const [standard, type, status, exit] of [
     t.has(await ended, { status, exit });
   });
 
-t.test('an action waits for a checksum, and a recurring one survives the removal of its secret', async (t) => {
+t.test('a recurring action survives the removal of its secret', async (t) => {
   const directory = t.testdir({ 'resource.d': { test: {} } });
   writeFileSync(join(directory, 'resource.d/test/Echo'), '#!/bin/sh\necho $OCF_RESKEY_password\n', { mode: 0o755 });
   const env = { OCF_ROOT: directory, PCMK_secrets_dir: join(directory, 'secrets') };
   const agent = { standard: 'ocf', provider: 'test', type: 'Echo' };
   const store = SecretStore.of(env);
-  const file = store.fileOf('db', 'password');
-  store.set('db', 'password', 'old');
-  utimesSync(`${file}.sign`, 1, 1);
-  writeFileSync(`${file}.new`, 'new');
-  renameSync(`${file}.new`, file);
-  const waiting = perform(env, agent);
-  const cancelled = perform(env, agent);
-  cancelled.kill();
-  writeFileSync(`${file}.sign`, checksumOf('new'));
-  t.has([await waiting.ended, await cancelled.ended], [{ stdout: 'new\n' }, { status: 'cancelled' }]);
+  store.set('db', 'password', 'new');
+  t.has(await perform(env, agent).ended, { stdout: 'new\n' });
   store.remove('db', 'password');
   t.has(await perform(env, agent, 1000).ended, { stdout: 'new\n' });
   t.has(await perform(env, agent).ended, { status: 'noSecrets' });

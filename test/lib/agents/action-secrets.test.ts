@@ -9,7 +9,7 @@ t.test('output is masked with the secrets that the agent got', async (t) => {
   const env = { PCMK_secrets_dir: t.testdir() };
   const parameters = { licence: SECRET, password: 'pw', url: 'db://me:s3cret@host', user: 'admin' };
   SecretStore.of(env).set('db', 'licence', 'first-line\nsecond-line');
-  await revealSecrets(new Map(Object.entries(parameters)), 'db', 'start', env);
+  revealSecrets(new Map(Object.entries(parameters)), 'db', 'start', env);
   SecretStore.of(env).set('db', 'licence', 'changed meanwhile');
   const mask = outputMask(actionSecrets({ resource: 'db', parameters }, env));
   t.equal(mask('> first-line\n> second-line\nadmin pw pwd s3cret'), '> ******\n> ******\nadmin ****** pwd ******');

@@ -41,7 +41,7 @@ function reset(): void {
   cpSync(before.directory, directory, { recursive: true });
 }
 
-/** Reads each file once, like Pacemaker and 0.5.0. */
+/** Reads each file once, like Pacemaker. */
 function readOnce(name: string): string {
   const checksum = readIfReadable(`${store.fileOf('db', name)}.sign`)?.trimEnd();
   if (checksum === undefined) return 'absent';
