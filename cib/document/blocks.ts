@@ -1,7 +1,7 @@
 /** Reasons for which a controller blocks actions. It stores them in its own `node_state`, for the status displays. */
 import type { Element } from '../xml/element.js';
 
-/** Holds a `PeerWait`, or else delays. Releases up to 0.5.0 ignore delays, and erase their own node's when they join. */
+/** Holds a `PeerWait`, or else delays. */
 export const WAIT_ATTRIBUTE = 'awaiting';
 export const REFUSALS_ATTRIBUTE = 'interlock-refusals';
 

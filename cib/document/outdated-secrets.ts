@@ -4,7 +4,7 @@ import type { Element } from '../xml/element.js';
 /** A child of the status section, with a `resource` and a `node` name. It outlasts a restart of all nodes. */
 export const OUTDATED_SECRET = 'outdated_secret';
 
-/** Begins the id of the constraint that stands for a record in releases up to 0.7.0, and in Pacemaker. */
+/** Begins the id of the constraint that stands for a record in Pacemaker, and in a CIB that 0.7.0 has stored. */
 export const SECRET_BAN_PREFIX = 'cibsecret-outdated-';
 
 export interface OutdatedSecret {

@@ -19,12 +19,6 @@ const sortKey = (version: string): string => version.replace(/\d+/g, (digits) =>
 /** Compares releases or feature sets. It avoids `localeCompare`, which loads ICU. */
 export const isOlder = (version: string, other: string): boolean => sortKey(version) < sortKey(other);
 
-/** Whether the DC runs a release of metronome before this one. */
-export function dcPrecedes(cib: Element, release: string): boolean {
-  const version = /metronome-(\d.*)/.exec(clusterOptions(cib).usual('dc-version') ?? '')?.[1];
-  return version !== undefined && isOlder(version, release);
-}
-
 /** Pacemaker 2.1.7 to 3.0.1 records the user as the client, so the program is unknown. */
 export function clientOf(cib: Element): string {
   const client = cib.get('update-client') ?? '';

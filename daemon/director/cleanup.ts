@@ -27,7 +27,7 @@ export function recordCleanup(instance: Instance, configuration: Configuration):
   writeFileSync(fileOf(instance), JSON.stringify(cleanupOf(configuration)));
 }
 
-/** @returns undefined for a director of release 0.6.0 or older */
+/** @returns undefined if the record is missing or damaged */
 export function recordedCleanup(instance: Instance): Cleanup | undefined {
   const value = tryParseJson(readIfReadable(fileOf(instance)) ?? '');
   return CLEANUP(value) ? (value as Cleanup) : undefined;

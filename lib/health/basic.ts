@@ -1,4 +1,5 @@
 /** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
+
 import { createHash } from 'node:crypto';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { FAILED_VALIDATION, verifyCib } from '../editing/checks.js';
@@ -8,6 +9,7 @@ import { onEach } from '../hosts/fanout.js';
 import type { Host } from '../hosts/runner.js';
 import { isFlag, record } from '../ipc/shape.js';
 import { tryParseJson } from '../os/json.js';
+import { CAPABILITY_MARKS } from '../os/previous-release.js';
 import { reasonOn } from '../os/processes/host-error.js';
 import { servicesBy } from '../os/processes/services.js';
 import { installPrefix } from '../os/processes/subdaemon.js';
@@ -37,7 +39,7 @@ export async function basicChecks(
   const results = await onEach(nodes, async (node) => {
     const reported = facts.find((each) => each.node === node)?.basic;
     const needsFix = fix && reported?.checks.some(({ check }) => check === 'enabled');
-    if (reported && !needsFix) return withBootCheck(context, node, reported);
+    if (reported && !needsFix) return reported;
     return node === context.host ? basicFacts(context, undefined, node, fix) : peerFacts(context, node, fix);
   });
   const checks = results.flatMap((result): readonly HealthFinding[] => {
@@ -49,13 +51,6 @@ export async function basicChecks(
     results.flatMap((result) => (result.ok ? [[result.node, result.value.digest] as const] : [])),
   );
   return [...checks, ...compareDigests(digests, configurationFile(context.env))];
-}
-
-/** Makes the check that an older release leaves out, if ssh reaches the node. */
-async function withBootCheck(context: SetupContext, node: string, facts: BasicFacts): Promise<BasicFacts> {
-  if (facts.coversBoot) return facts;
-  const found = await checkBoot(await context.runner(), node, node).catch(ignoreCibError);
-  return { ...facts, checks: [...facts.checks, ...(found ?? [])] };
 }
 
 /** ssh comes first, because pcsd knows nothing of disks and memory unless the cluster runs there. */
@@ -133,7 +128,11 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
   if (shortage) checks.push({ node, check: 'memory', state: 'warning', text: shortage });
   const overwritten = isBesidePacemaker() && (await redirectionWarning(runner, host, '/usr/sbin'));
   if (overwritten) checks.push({ node, check: 'commands', state: 'warning', text: overwritten });
-  return { checks, coversBoot: true, digest: digestOf(await runner.read(host, configurationFile(context.env))) };
+  return {
+    checks,
+    ...CAPABILITY_MARKS.basicFacts,
+    digest: digestOf(await runner.read(host, configurationFile(context.env))),
+  };
 }
 
 function compareDigests(digests: ReadonlyMap<string, string | undefined>, path: string): HealthFinding[] {

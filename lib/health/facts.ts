@@ -10,8 +10,6 @@ import type { HealthFinding } from './codes.js';
 
 export interface BasicFacts {
   readonly checks: readonly HealthFinding[];
-  /** `checks` covers a boot with only Corosync. Absent on release 0.5.0 or older. */
-  readonly coversBoot?: boolean | undefined;
   /** Digest of corosync.conf, if the node has one. */
   readonly digest?: string | undefined;
 }
@@ -32,27 +30,21 @@ export interface MembershipFacts {
   readonly detection: number;
   /** Members whose loss would leave the others without quorum. */
   readonly essential: readonly string[];
-  /** Absent if the node runs an older build. */
   readonly votes?: QuorumVotes | undefined;
-  /** The votes in corosync.conf. Absent on an older build. */
+  /** The votes in corosync.conf. */
   readonly configuredVotes?: QuorumVotes | undefined;
   readonly twoNode: boolean;
   /** Corosync has one link between the nodes; absent on the embedded engine, which cannot have more. */
   readonly hasSingleLink?: boolean | undefined;
-  /** Absent on the embedded engine, and if the node runs an older build. */
+  /** Absent on the embedded engine. */
   readonly disconnected?: readonly PeerLink[] | undefined;
   readonly qdevice?: { readonly timeout: number; readonly syncTimeout: number; readonly voting: boolean } | undefined;
 }
 
-/** Times are in seconds. */
 export interface SbdFacts {
   readonly active: boolean;
-  /** `SBD_WATCHDOG_TIMEOUT`; the header of a disk overrides it. */
-  readonly watchdog: number;
-  readonly disks: readonly { readonly path: string; readonly watchdog: number; readonly msgwait: number }[];
-  /** Absent on an older build, which reports only the fields above. */
-  readonly setup?: NodeSbd | undefined;
-  /** Absent if sbd is not active, or the node runs an older build. */
+  readonly setup: NodeSbd;
+  /** Absent if sbd is not active. */
   readonly monitoring?: SbdMonitoring | undefined;
 }
 
@@ -124,10 +116,10 @@ export interface NodeFacts {
   readonly durations?: readonly RecordedDuration[] | undefined;
   readonly rehearsal?: readonly DeviceRehearsal[] | undefined;
   readonly agents?: readonly AgentFacts[] | undefined;
-  /** Paths. Absent on a remote node, and on release 0.5.0 or older. */
+  /** Paths. Absent on a remote node. */
   readonly missingAlertAgents?: readonly string[] | undefined;
   readonly sessions?: readonly ResourceSession[] | undefined;
-  /** Absent on a remote node, and on release 0.3.0 or older. */
+  /** Absent on a remote node. */
   readonly versions?: StackVersions | undefined;
   /** The names of the cluster nodes, as this node resolves them. */
   readonly names?: readonly ResolvedName[] | undefined;
@@ -149,7 +141,6 @@ const NODE_FACTS = record({
   basic: optional(
     record({
       checks: records({ check: isText, state: oneOf('ok', 'warning', 'error'), text: isText }),
-      coversBoot: optional(isFlag),
       digest: optional(isText),
     }),
   ),
@@ -170,17 +161,13 @@ const NODE_FACTS = record({
   sbd: optional(
     record({
       active: isFlag,
-      watchdog: isNumber,
-      disks: SBD_DISKS,
-      setup: optional(
-        record({
-          configured: SBD_SETUP,
-          running: SBD_SETUP,
-          headers: SBD_DISKS,
-          singlePaths: optional(records({ path: isText, map: isText })),
-          hostName: optional(isText),
-        }),
-      ),
+      setup: record({
+        configured: SBD_SETUP,
+        running: SBD_SETUP,
+        headers: SBD_DISKS,
+        singlePaths: optional(records({ path: isText, map: isText })),
+        hostName: optional(isText),
+      }),
       monitoring: optional(record({ pacemaker: isFlag, hasWatcher: optional(isFlag), hasWatchdog: isFlag })),
     }),
   ),

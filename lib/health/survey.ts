@@ -10,12 +10,10 @@ import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { NodeSbd } from '../clients/sbd/description.js';
-import { defaultVotes } from '../corosync/votes.js';
 import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
 import { savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
-import type { MembershipFacts, NodeFacts, RecordedDuration, SbdFacts } from './facts.js';
+import type { MembershipFacts, NodeFacts, RecordedDuration } from './facts.js';
 
 /** How long operations took, by the CIB's resource history and the nodes' event logs. */
 class Durations {
@@ -62,11 +60,9 @@ export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): 
   const cluster = schedule(cib, { now });
   const facts = new Map(nodes.map((each) => [each.node, each]));
   const online = membersOf(cluster).filter((node) => node.online);
-  const sbd = new Map(nodes.flatMap((each) => (each.sbd ? [[each.node, setupIn(each.sbd)] as const] : [])));
+  const sbd = new Map(nodes.flatMap((each) => (each.sbd ? [[each.node, each.sbd.setup] as const] : [])));
   const membership = nodes.find((each) => each.membership)?.membership;
   const reported = nodes.find((each) => each.membership?.votes)?.membership;
-  // An older build reports only this flag.
-  const twoNodeVotes = membership?.twoNode ? defaultVotes(membersOf(cluster).map(({ name }) => name)) : undefined;
   return {
     cluster,
     facts,
@@ -75,20 +71,11 @@ export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): 
     rehearsals: new Map(nodes.flatMap(({ node, rehearsal }) => (rehearsal ? [[node, rehearsal] as const] : []))),
     sbd,
     running: new Set(facts.keys()),
-    votes: reported?.votes ?? savedVotes(cib) ?? twoNodeVotes,
+    votes: reported?.votes ?? savedVotes(cib),
     configuredVotes: nodes.find((each) => each.membership?.configuredVotes)?.membership?.configuredVotes,
     deviceSyncTimeout: (membership?.qdevice?.syncTimeout ?? 0) / 1000,
     durations: new Durations(cluster, nodes),
   };
-}
-
-function setupIn({ setup, active, watchdog, disks }: SbdFacts): NodeSbd {
-  if (setup) return setup;
-  const paths = disks.map(({ path }) => path);
-  const running = active
-    ? { name: undefined, disks: paths, watchdog: disks[0]?.watchdog ?? watchdog, debugLevel: 0 }
-    : undefined;
-  return { running, configured: running, headers: disks };
 }
 
 /** Every node but the containers of bundles. */

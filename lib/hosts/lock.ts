@@ -100,7 +100,7 @@ export class ClusterLock {
           'EBUSY',
           `Cannot continue since the lock directory exists at the node (${node}:${JOIN_LOCK})`,
           {},
-          ['A join by crmsh or an older release created it. If none is running, remove it with rmdir'],
+          ['A join by crmsh created it. If none is running, remove it with rmdir'],
         );
       await this.checkOwner(node, text);
     }
@@ -125,7 +125,7 @@ export const lockOwner = async (engine: HostEngine, node: string): Promise<LockO
 
 /** An owner whose host does not answer counts as running while that host is a Corosync member. */
 async function runningOwner(engine: HostEngine, node: string, text: string): Promise<LockOwner | undefined> {
-  const [host = '', pid, operation = 'upgrade', startTime = ''] = text.split(' ');
+  const [host = '', pid, operation = '', startTime = ''] = text.split(' ');
   if (!pid || !/^\d+$/.test(pid)) return undefined;
   const owner = { host, pid, operation, startTime };
   const isRunning =

@@ -47,8 +47,7 @@ export async function requestPower(layout: LabLayout, action: string, node: stri
       },
       () => resolve(text),
     );
-    // The server of an older release takes any other action for a reboot. After a tab, it finds no node.
-    stream.write(Buffer.from(`${action}${action === 'status' ? '\t' : ' '}${node}\n`));
+    stream.write(Buffer.from(`${action} ${node}\n`));
   });
   if (answer !== '\n') throw new CibError('EIO', answer.trim() || "lost the connection to the lab's power switch");
 }

@@ -1,8 +1,7 @@
 /** One node's part of the cluster lock, as commands that run through SSH or pcsd. */
 
-/** Release 0.4.0 locks this file for a patch run or an upgrade. */
 export const LOCK_FILE = '/run/cluster-upgrade';
-/** crmsh and release 0.4.0 create this directory for a join. It names no owner. */
+/** crmsh creates this directory for a join. It names no owner. */
 export const JOIN_LOCK = '/run/.crmsh_lock_directory';
 
 /** Whether pcsd accepts this name for the host of a lock's owner. */
@@ -36,12 +35,11 @@ cat "$file"`;
 /** Replaces the owner `from` with `to`, and prints the owner after that, or JOIN_LOCK. A free lock has the owner ''. */
 export const swapCommand = (from: string, to: string): string[] => ['sh', '-c', SWAP, 'swap-lock', from, to];
 
-const IS_RUNNING = `[ -n "$2" ] || exec grep -qs crm "/proc/$1/cmdline"
-grep -qs . "/proc/$1/cmdline" && [ "$(sed 's/.*) //' "/proc/$1/stat" | cut -d ' ' -f 20)" = "$2" ]`;
+const IS_RUNNING = `grep -qs . "/proc/$1/cmdline" && [ "$(sed 's/.*) //' "/proc/$1/stat" | cut -d ' ' -f 20)" = "$2" ]`;
 
 /**
  * Succeeds if a process runs.
- * @param startTime guards against a reused pid; empty in the locks of release 0.4.0
+ * @param startTime guards against a reused pid
  */
 export const processCommand = (pid: string, startTime: string): string[] => [
   'sh',

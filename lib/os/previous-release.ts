@@ -13,4 +13,8 @@ export const CAPABILITY_MARKS = {
   sync: { awaitsInFlight: true },
   /** Fields of a fencer's `history`. */
   fencerHistory: { sendsHeartbeats: true },
+  /** Fields of a node's basic health facts. */
+  basicFacts: { coversBoot: true },
+  /** Fields of a node's SBD facts. 0.8.0 requires them, but takes the values from `setup`. */
+  sbdFacts: { watchdog: 0, disks: [] },
 } as const;

@@ -37,7 +37,7 @@ export interface RunningOperation {
 export const delaysOf = ({ cib, dc }: Cluster): DelayNotice[] =>
   readDelays((cib.child('status')?.elements('node_state') ?? []).filter(({ id }) => id === dc?.id));
 
-/** The DC's slow actions. Pacemaker, and releases up to 0.7.0, publish none. */
+/** The DC's slow actions. Pacemaker publishes none. */
 export const publishedActions = (cluster: Cluster): ActionNotice[] =>
   delaysOf(cluster).flatMap(({ action }) => action ?? []);
 

@@ -37,7 +37,7 @@ export interface ResourceRoute {
 }
 
 export interface CleanupScope extends ResourceRoute {
-  /** Remove only the recorded failure, and keep the rest of the history. Release 0.1.0 ignores this. */
+  /** Remove only the recorded failure, and keep the rest of the history. */
   readonly failureOnly?: boolean | undefined;
 }
 

@@ -18,7 +18,7 @@ export interface EventPage {
 
 export interface EventSource {
   readonly node: string;
-  /** `unsupported`: its controller has not announced that it serves events, as older releases never do. */
+  /** `unsupported`: its controller has not yet announced that it serves events. */
   readonly state: 'ready' | 'unsupported' | 'offline';
 }
 
@@ -50,7 +50,7 @@ export interface EventReplies {
   'events-recent': readonly FailureRecord[];
 }
 
-/** @throws CibError `EACCES` unless the user is root or hacluster; `EPROTO` from an older controller */
+/** @throws CibError `EACCES` unless the user is root or hacluster */
 export type RequestEvents = <Request extends EventRequest>(request: Request) => Promise<EventReplies[Request['kind']]>;
 
 /** A request that waits is answered after this time, even if nothing has happened. */

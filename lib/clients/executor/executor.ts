@@ -110,10 +110,7 @@ export interface Executor {
   cancel(resource: string, action: string, interval: number, node?: string): Promise<boolean>;
   /** Removes a resource and cancels its actions, except a non-recurring one that has begun. */
   forget(resource: string, node?: string): Promise<void>;
-  /**
-   * The actions whose results were lost with a previous executor or client.
-   * @throws CibError `EINVAL` from an executor of an earlier release
-   */
+  /** The actions whose results were lost with a previous executor or client. */
   unreported(node?: string): Promise<readonly ResourceAction[]>;
   /**
    * The agent's metadata as XML.

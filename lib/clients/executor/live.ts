@@ -52,7 +52,7 @@ export type ExecutorEvent =
 export interface RemoteGreeting {
   /** This process has served a cluster node before: the node has not restarted. */
   readonly isResumed?: boolean;
-  /** Another cluster node is still connected, so its monitors keep running. An older daemon does not report it. */
+  /** Another cluster node is still connected, so its monitors keep running. */
   readonly isHandover?: boolean;
   /** Its `PCMK_node_start_state`, on the first connection. */
   readonly startState?: string | undefined;

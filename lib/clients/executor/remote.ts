@@ -60,8 +60,6 @@ export async function connectRemoteExecutor(
     await connection.request({ kind: 'agent', resource: '' });
   };
   const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' }).catch((error: unknown) => {
-    // Release 0.1.0 does not know the request, so assume that a migration kept the node's state.
-    if (error instanceof CibError && error.code === 'EINVAL') return { isResumed: false, isHandover: true };
     connection.close();
     throw error;
   });

@@ -10,9 +10,9 @@ export interface LauncherStatus {
   readonly state: LauncherState;
   /** The time of the reply, in milliseconds since 1970-01-01 UTC. */
   readonly updatedAt: number;
-  /** sbd's Pacemaker watcher is subscribed to the CIB. Older builds do not report it. */
+  /** sbd's Pacemaker watcher is subscribed to the CIB. Pacemaker does not report it. */
   readonly hasSbdWatcher?: boolean;
-  /** `SBD_WATCHDOG_TIMEOUT`; absent without sbd, and from older builds. */
+  /** `SBD_WATCHDOG_TIMEOUT`; absent without sbd. */
   readonly sbdWatchdogSeconds?: number | undefined;
 }
 

@@ -34,8 +34,8 @@ export interface NodeSbd {
   readonly running: SbdSetup | undefined;
   /** The headers of the configured and running disks that the node can read. */
   readonly headers: readonly SbdDisk[];
-  /** Among the disks that were read. Absent if there is none, and up to release 0.6.0. */
+  /** Among the disks that were read. Absent if there is none. */
   readonly singlePaths?: readonly SinglePath[] | undefined;
-  /** In lower case, as sbd uses it. Older builds and upstream pcsd do not report it. */
+  /** In lower case, as sbd uses it. Upstream's pcsd does not report it. */
   readonly hostName?: string | undefined;
 }

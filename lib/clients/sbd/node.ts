@@ -27,7 +27,7 @@ export interface SbdReport extends NodeSbd {
   readonly headers: readonly Header[];
   /** The node's pcsd reports no headers, and `running` is taken from the file. */
   readonly isPartial?: boolean;
-  /** Neither the kernel nor a header gave the watchdog timeout of `running`. Release 0.5.0 does not report this. */
+  /** Neither the kernel nor a header gave the watchdog timeout of `running`. */
   readonly isWatchdogAssumed?: boolean;
 }
 

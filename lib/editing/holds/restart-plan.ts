@@ -1,7 +1,6 @@
 /** What a restart will stop and start. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
-import { dcPrecedes } from '../../../cib/document/release.js';
 import type { Version } from '../../../cib/operations/request.js';
 import { versionOf } from '../../../cib/patch/patchset.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -62,7 +61,7 @@ export async function planRestart(
   );
   const demoted = promotableIn(before).filter((id) => primariesOf(held, id) < primariesOf(unheld, id));
   const affected = [...new Set([...stopping, ...demoted, ...request.ids])];
-  const canReturn = !request.on && !dcPrecedes(cib, '0.8') && !(await client.installedScheduler?.());
+  const canReturn = !request.on && !(await client.installedScheduler?.());
   const homes = canReturn ? { before, ids: affected } : undefined;
   const [adminEpoch, epoch, numUpdates] = versionOf(cib, [0, 0, 0]);
   return { ...request, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected, homes };

@@ -1,4 +1,4 @@
-/** A shadow copy and its base as one file. It is JSON, so that no older release imports it as a CIB without a base. */
+/** A shadow copy and its base as one file. It is JSON, so that no tool imports it as a CIB without a base. */
 import { createHash } from 'node:crypto';
 import { CibError, inFile } from '../../../cib/result/error.js';
 import { clusterOptions, sectionEntries } from '../../../cib/view/view.js';

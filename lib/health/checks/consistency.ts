@@ -24,9 +24,8 @@ const groupsText = (groups: ReadonlyMap<string, readonly string[]>): string =>
 export function* checkVersions({ cluster, facts }: Survey): Iterable<HealthFinding> {
   // Remote nodes are left out, since they are often upgraded long after the cluster.
   const members = membersOf(cluster).flatMap(({ name }) => facts.get(name) ?? []);
-  const managerOf = ({ versions, basic }: NodeFacts) => (versions ? versions.manager : basic && 'an older release');
   for (const [software, versionOf] of [
-    ['the cluster manager', managerOf],
+    ['the cluster manager', ({ versions }: NodeFacts) => versions?.manager],
     ['Corosync', ({ versions }: NodeFacts) => versions?.corosync],
   ] as const) {
     const groups = nodesByValue(members.map((each) => [each.node, versionOf(each)]));

@@ -15,7 +15,7 @@ import { connectFencer } from '../../clients/fencer/live.js';
 import { connectLauncher } from '../../clients/launcher/launcher.js';
 import { openAdministration } from '../../clients/membership/open.js';
 import { findPacemaker } from '../../clients/pacemaker/commands.js';
-import { readSbd, setupIn } from '../../clients/sbd/node.js';
+import { readSbd } from '../../clients/sbd/node.js';
 import { readSettings, settingOf } from '../../clients/sbd/sysconfig.js';
 import { withClient } from '../../clients/with-client.js';
 import { votesIn } from '../../corosync/votes.js';
@@ -30,6 +30,7 @@ import { fencingDisks } from '../../hosts/steps/cib.js';
 import { logFile } from '../../os/fs/directories.js';
 import { isLab, isLabCopy } from '../../os/lab.js';
 import { EVENTS_FILE, readEvents } from '../../os/logging/events.js';
+import { CAPABILITY_MARKS } from '../../os/previous-release.js';
 import { findSbd, holdsWatchdog } from '../../os/processes/panic.js';
 import { isActive, servicesBy } from '../../os/processes/services.js';
 import { type DeviceRehearsal, fencingTargets, membersOf } from '../../protection/protection.js';
@@ -130,12 +131,11 @@ async function queryFenceDevices(context: SetupContext, cluster: Cluster, node: 
 async function sbdFacts(context: SetupContext, runner: Runner, { cib }: Cluster): Promise<SbdFacts> {
   const services = servicesBy(runner);
   const unit = (await isActive(services, undefined, 'sbd_remote')) ? 'sbd_remote' : 'sbd';
-  const { text, ...setup } = await readSbd(accessTo({ context, runner, services }), fencingDisks(cib), unit);
+  const { text: _, ...setup } = await readSbd(accessTo({ context, runner, services }), fencingDisks(cib), unit);
   const { running, headers } = setup;
   const unreadable = running?.disks.find((disk) => !headers.some(({ path }) => path === disk));
   if (unreadable) throw new CibError('EIO', `Cannot get metadata from SBD device ${unreadable}`);
-  const disks = headers.filter(({ path }) => running?.disks.includes(path));
-  return { active: running !== undefined, watchdog: (running ?? setupIn(text)).watchdog, disks, setup };
+  return { active: running !== undefined, setup, ...CAPABILITY_MARKS.sbdFacts };
 }
 
 async function sbdMonitoring(context: SetupContext): Promise<SbdMonitoring> {

@@ -26,10 +26,10 @@ export interface EventAccess {
 
 export const SOURCE_PROBLEMS: Readonly<Record<Exclude<EventSource['state'], 'ready'>, string>> = {
   offline: 'the node is offline',
-  unsupported: 'the node runs a release before 0.6.0, or is still starting',
+  unsupported: 'the node is still starting',
 };
 
-/** @throws CibError `EACCES`; `ENOTSUP` on Pacemaker; `ENOTCONN`. Requests throw `EPROTO` on an older release. */
+/** @throws CibError `EACCES`; `ENOTSUP` on Pacemaker; `ENOTCONN` */
 export async function openEventAccess(context: Omit<EventContext, 'cib'>): Promise<EventAccess> {
   if (!isPrivileged(context.env['CIB_user'] || undefined)) throw new CibError('EACCES', EVENTS_DENIED);
   const controller = await (context.controller?.() ??
@@ -39,12 +39,7 @@ export async function openEventAccess(context: Omit<EventContext, 'cib'>): Promi
     controller.close();
     throw new CibError('ENOTSUP', 'Pacemaker keeps no event log; see pacemaker.log on the node');
   }
-  const request: RequestEvents = (body) =>
-    events(body).catch((error: unknown) => {
-      const isOlder = error instanceof CibError && error.code === 'EPROTO';
-      throw isOlder ? new CibError('EPROTO', 'the local controller runs a release before 0.6.0') : error;
-    });
-  return { request, controller, close: () => controller.close() };
+  return { request: events, controller, close: () => controller.close() };
 }
 
 /** @throws CibError `ENOTSUP` */

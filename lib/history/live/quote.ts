@@ -11,10 +11,7 @@ export const QUOTED_LINES = 5;
 
 export type Quote = (output: string | undefined, maxLines: number) => string[];
 
-/**
- * Masks the secrets of the present configuration. The executor knows only the built-in names, and masks nothing in
- * older releases.
- */
+/** Masks the secrets of the present configuration. The executor knows only the built-in names. */
 export const configurationMask = (configuration: Element | undefined, names?: RegExp): TextMask =>
   outputMask(secretsIn(configuration, names));
 

@@ -46,7 +46,7 @@ const GREP_EVENTS = `directory=/var/log/pacemaker
 [ -z "$METRONOME_DIR" ] || directory=\${METRONOME_DIR%%:*}/log
 grep -aF "$1" "$directory/${EVENTS_FILE}" || [ $? = 1 ]`;
 
-/** For logs that no controller serves: those of remote nodes and older releases. */
+/** For logs that no controller serves: those of remote nodes, and of nodes that are still starting. */
 export async function searchByLogin(
   context: { runner(): Promise<Runner> },
   node: string,

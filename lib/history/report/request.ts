@@ -16,7 +16,7 @@ export interface GatherOptions extends Span {
   readonly log?: string;
   /** Skip the slow steps. */
   readonly quick: boolean;
-  /** Collect only the CIB and the logs. Older releases ignore this. */
+  /** Collect only the CIB and the logs. */
   readonly logsOnly?: boolean | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Only a parent gets an exit status. So that a launcher can detect the failure of a daemon that it has adopted, the
- * daemon creates a marker file, and removes it on a clean exit. A daemon of an older release creates none.
+ * daemon creates a marker file, and removes it on a clean exit.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

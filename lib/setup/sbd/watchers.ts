@@ -4,12 +4,11 @@ import type { Element } from '../../../cib/xml/element.js';
 import { everywhere } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
 
-/** Older builds do not report the watcher, so it is found by its process title. */
+/** Pacemaker does not report the watcher, so it is found by its process title. */
 const FIND_WATCHER = "grep -qsa '^sbd: watcher: Pacemaker' /proc/[0-9]*/cmdline";
 
 /**
- * After a restart of the daemons, a node that sbd does not watch would not count as self-fencing, or on some builds
- * not join.
+ * After a restart of the daemons, a node that sbd does not watch would not count as self-fencing.
  * @throws CibError `ENOTSUP`
  */
 export async function checkSbdWatchers(

@@ -60,15 +60,14 @@ t.test('an attribute daemon that hangs fails no stop', async (t) => {
     t.equal(stop(sandbox, agent), 0, agent);
 });
 
-for (const [starter, directory] of Object.entries({ Pacemaker: 'run', '0.5.0': 'agents' }))
-  t.test(`SysInfo monitors and stops an instance of ${starter}`, async (t) => {
-    const sandbox = new Sandbox(t);
-    const file = sandbox.write(`${directory}/SysInfo-a`, '');
-    const env = { HA_VARRUN: sandbox.path('run'), HA_RSCTMP: sandbox.path('agents'), OCF_RESOURCE_INSTANCE: 'a' };
-    const status = (action: string) => sandbox.run([join(AGENTS, 'pacemaker/SysInfo'), action], env).status;
-    t.same(['monitor', 'reload-agent', 'stop', 'monitor'].map(status), [0, 0, 0, 7]);
-    t.notOk(existsSync(file));
-  });
+t.test("SysInfo monitors and stops an instance of Pacemaker's agent", async (t) => {
+  const sandbox = new Sandbox(t);
+  const file = sandbox.write('run/SysInfo-a', '');
+  const env = { HA_VARRUN: sandbox.path('run'), OCF_RESOURCE_INSTANCE: 'a' };
+  const status = (action: string) => sandbox.run([join(AGENTS, 'pacemaker/SysInfo'), action], env).status;
+  t.same(['monitor', 'reload-agent', 'stop', 'monitor'].map(status), [0, 0, 0, 7]);
+  t.notOk(existsSync(file));
+});
 
 t.test('the attribute agent publishes its stop once the attribute daemon is back', async (t) => {
   const sandbox = new Sandbox(t);

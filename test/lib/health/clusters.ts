@@ -84,7 +84,7 @@ export const factsFor = ({ nodes = NODES, membership, facts, onN2 }: Variation):
     .map((node) => ({
       node,
       membership: { token: 3000, consensus: 3600, detection: 6600, essential: [], twoNode: false, ...membership },
-      sbd: { active: false, watchdog: 5, disks: [] },
+      sbd: { active: false, setup: { running: undefined, configured: undefined, headers: [] } },
       rehearsal: [answers()],
       gaps: [],
       ...facts,
@@ -105,15 +105,20 @@ const HEURISTICS: Variation = {
 const MONITORING = { pacemaker: true, hasWatcher: true, hasWatchdog: true };
 const DISK = { path: '/dev/sdb', watchdog: 5, msgwait: 10 };
 
+function runningSbd(watchdog: number, headers: readonly (typeof DISK)[]): SbdFacts['setup'] {
+  const running = { name: undefined, disks: headers.map(({ path }) => path), watchdog, debugLevel: 0 };
+  return { running, configured: running, headers };
+}
+
 export const diskless = (timeout: string, watchdog = 5, more: Partial<SbdFacts> = {}): Variation => ({
   devices: '',
   options: { 'have-watchdog': 'true', 'stonith-watchdog-timeout': timeout, 'stonith-timeout': '84s' },
-  facts: { rehearsal: [], sbd: { active: true, watchdog, disks: [], monitoring: MONITORING, ...more } },
+  facts: { rehearsal: [], sbd: { active: true, setup: runningSbd(watchdog, []), monitoring: MONITORING, ...more } },
 });
 
 export const disk = (watchdog: number, msgwait: number, monitoring = MONITORING): Variation => ({
   devices: device({}, 'fence_sbd'),
-  facts: { sbd: { active: true, watchdog: 5, disks: [{ ...DISK, watchdog, msgwait }], monitoring } },
+  facts: { sbd: { active: true, setup: runningSbd(watchdog, [{ ...DISK, watchdog, msgwait }]), monitoring } },
 });
 
 const SETUP = { name: undefined, disks: ['/dev/sdb'], watchdog: 5, debugLevel: 0 };
@@ -137,7 +142,7 @@ function sbdWith(
   };
   return {
     devices: device(parameters, 'fence_sbd'),
-    facts: { sbd: { active: true, watchdog: 5, disks: [DISK], monitoring: MONITORING, setup } },
+    facts: { sbd: { active: true, monitoring: MONITORING, setup } },
   };
 }
 
@@ -437,8 +442,11 @@ export const BROKEN: Broken = {
     'sbd-no-watchdog',
   ],
   'SBD on a disk without a watchdog': [disk(5, 10, { ...MONITORING, hasWatchdog: false }), 'sbd-no-watchdog'],
-  'a watchdog timeout with disks': [diskless('15s', 5, { disks: [DISK] }), 'sbd-disk-with-watchdog-timeout'],
-  'diskless SBD on an older build': [diskless('15s', 5, { monitoring: undefined }), 'not-checked'],
+  'a watchdog timeout with disks': [
+    diskless('15s', 5, { setup: runningSbd(5, [DISK]) }),
+    'sbd-disk-with-watchdog-timeout',
+  ],
+  'diskless SBD whose monitoring could not be read': [diskless('15s', 5, { monitoring: undefined }), 'not-checked'],
   'diskless SBD on two nodes': [{ ...PAIR, ...diskless('15s') }, 'no-failover', 'sbd-two-node'],
   'two nodes without two_node': [{ ...PAIR, membership: { essential: ['n1', 'n2'] } }, 'quorum-at-risk'],
   'one of three nodes offline': [

@@ -82,7 +82,7 @@ t.test('durations come from successful operations and fencing', async (t) => {
 });
 
 t.test("another node's answer is validated", async (t) => {
-  const [facts] = factsFor({});
+  const [facts] = JSON.parse(JSON.stringify(factsFor({})));
   t.same(parseFacts(`Welcome\n${JSON.stringify(facts)}\n`), facts);
   for (const text of ['', 'null', '{}', JSON.stringify({ ...facts, rehearsal: [{}] })])
     t.equal(parseFacts(text), undefined);

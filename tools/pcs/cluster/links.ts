@@ -88,7 +88,7 @@ export async function addLink(words: readonly string[], context: PcsContext): Pr
   });
 }
 
-/** The local links are read directly, since upstream's pcsd and ours up to release 0.6.0 do not report any. */
+/** The local links are read directly, since upstream's pcsd does not report any. */
 async function checkStaysConnected(context: PcsContext, root: Section, links: readonly string[]): Promise<void> {
   if (context.has('corosync_conf')) return;
   const { reports } = context;

@@ -181,7 +181,7 @@ function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request
     stop: async (node, component) => void (await request(node, 'cluster_stop', { component, force: '1' })),
     controlDevice: async (node, verb) => reports.info(`${node}: ${await request(node, `qdevice_client_${verb}`)}`),
     ...pcsdNodeFiles(context, request, requestIfSupported),
-    // Upstream's pcsd, and ours up to release 0.4.0, have no lock.
+    // Upstream's pcsd has no lock.
     swapLock: async (node, from, to) =>
       JSON.parse((await requestIfSupported(node, 'cluster_lock', { from, to })) ?? 'null') ?? to,
     async isRunning({ host, pid, startTime: start }) {

@@ -26,7 +26,7 @@ export function pcsdSbd(
     async readSbd(node, disks = []) {
       const body = await requestIfSupported(node, 'get_sbd_state', { device_list: JSON.stringify(disks) });
       if (body !== undefined) return JSON.parse(body);
-      // Fallback for upstream's pcsd and our older releases.
+      // Fallback for upstream's pcsd.
       const { enabled, running } = (await check(node)).sbd;
       const text = enabled || running ? await request(node, 'get_sbd_config') : '';
       const [configured, started] = [enabled, running].map((isOn) => (isOn ? setupIn(text) : undefined));

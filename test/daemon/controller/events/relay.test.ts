@@ -46,7 +46,7 @@ t.test('a failure gets its own output, from whichever node', async (t) => {
     { lines: [], unavailable: 'cannot read the event log of c: the node is offline' },
     {
       lines: [],
-      unavailable: 'cannot read the event log of old: the node runs a release before 0.6.0, or is still starting',
+      unavailable: 'cannot read the event log of old: the node is still starting',
     },
   ]);
   t.ok(
@@ -98,16 +98,14 @@ t.test('only those who may read the event log get events', async (t) => {
   });
 });
 
-t.test('Pacemaker and older controllers are named', async (t) => {
-  const { contextOf } = startRelays(t);
-  for (const [events, message] of [
-    [undefined, /^Pacemaker keeps no event log/],
-    [() => Promise.reject(new CibError('EPROTO')), /release before 0.6.0/],
-  ] as const) {
-    const context = { ...contextOf(), controller: async () => ({ events, close() {} }) as unknown as ControllerClient };
-    t.match(await failureOutputs(context, [start('a', 1)]), [{ unavailable: message }]);
-    await t.rejects(followEvents(context).next(), { message });
-  }
+t.test('Pacemaker is named', async (t) => {
+  const message = /^Pacemaker keeps no event log/;
+  const context = {
+    ...startRelays(t).contextOf(),
+    controller: async () => ({ close() {} }) as unknown as ControllerClient,
+  };
+  t.match(await failureOutputs(context, [start('a', 1)]), [{ unavailable: message }]);
+  await t.rejects(followEvents(context).next(), { message });
 });
 
 t.test("a group's logs list each failure once, with the unit's journal", async (t) => {
@@ -192,7 +190,7 @@ t.test('a follower gets shared events once, catches up, and reports gaps', async
     const { value } = await events.next();
     return value ? `${value.nodes}: ${value.text}` : 'end';
   };
-  t.match(await next(), 'old: events are delayed: the node runs a release before');
+  t.match(await next(), 'old: events are delayed: the node is still starting');
   setOnline(c, false);
   t.equal(await next(), 'c: events are delayed: the node is offline');
   for (const node of [a, b]) node.log({ kind: 'lost', target: 'c' });

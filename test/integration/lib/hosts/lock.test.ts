@@ -1,4 +1,5 @@
 /** The lock's real commands, on a node whose /run is in the test's directory. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import type { HostEngine } from '../../../../lib/hosts/hosts.js';
 import { ClusterLock } from '../../../../lib/hosts/lock.js';
 import { sshRunner } from '../../../../lib/hosts/ssh.js';
 import { sshHosts } from '../../../../lib/hosts/ssh-hosts.js';
+import { startTimeOf } from '../../../../lib/os/processes/process.js';
 import { servicesBy } from '../../../../lib/os/processes/services.js';
 
 const directory = t.testdir({ run: {} });
@@ -18,7 +20,7 @@ const runner = sshRunner({ self: ['n1', 'n2'], env, users: [], disabled: true, i
 const engine = { hosts: sshHosts({ env } as SetupContext, runner, servicesBy(runner)) } as HostEngine;
 const lock = new ClusterLock(engine, 'remove', 'n1');
 
-t.test('it excludes this release and 0.4.0', async (t) => {
+t.test("it excludes our commands and crmsh's join", async (t) => {
   await lock.take(['n1']);
   t.match(readFileSync(file, 'utf8'), `n1 ${process.pid} remove `);
   t.throws(() => mkdirSync(joinLock), { code: 'EEXIST' });
@@ -27,13 +29,13 @@ t.test('it excludes this release and 0.4.0', async (t) => {
   t.same(readdirSync(`${directory}/run`), ['cluster-upgrade']);
 });
 
-t.test('it yields to a running 0.4.0, but not to a dead owner or a reused pid', async (t) => {
+t.test("it yields to crmsh's join and a running owner, but not to a dead owner or a reused pid", async (t) => {
   mkdirSync(joinLock);
   await t.rejects(lock.take(['n1']), /lock directory exists/);
   await lock.release();
   rmdirSync(joinLock);
   const owner = spawn('sh', ['-c', 'read line', 'crm']);
-  writeFileSync(file, `n2 ${owner.pid} patch\n`);
+  writeFileSync(file, `n2 ${owner.pid} patch ${startTimeOf(owner.pid ?? 0)}\n`);
   await t.rejects(lock.take(['n1']), /Another patch is running on n2/);
   owner.stdin.end();
   await once(owner, 'exit');
