@@ -70,8 +70,6 @@ export interface Command<Input = any, Value = any> {
   readonly grammar: Grammar<Input>;
   /** What it does. It gets only the CIB, daemons and hosts that this allows. */
   readonly effect: Effect | ((input: Input) => Effect);
-  /** Its document has `changed` even if the command only reads, because a release has had that field. */
-  readonly alwaysHasChanged?: true;
   /** Its argument is XML, JSON or a command, in which crm colours nothing and finds no pipe. */
   readonly raw?: boolean;
   /** The secret among its arguments. A faulty line then shows none of them, so the grammar's problems must quote none. */
@@ -89,7 +87,7 @@ export interface Command<Input = any, Value = any> {
   /** The minimum `core.skill_level`. */
   readonly skill?: 'administrator' | 'expert';
   readonly hidden?: boolean;
-  /** Newer than the other commands of its level, which keep their abbreviations. */
+  /** Not in crmsh, whose commands keep their abbreviations. The commands of a level that has this mark need none. */
   readonly later?: true;
   /** A top-level command that is available at every level, because its argument is a command of the current level. */
   readonly everywhere?: true;
@@ -112,6 +110,8 @@ export interface Sublevel {
   readonly name: string;
   readonly aliases?: readonly string[];
   readonly summary: string;
+  /** As for a command. */
+  readonly later?: true;
   load(): Promise<Level>;
 }
 

@@ -12,24 +12,20 @@ export const namesItself = ({ name, entries }: Level, word: string): boolean =>
 export const visibleIn = ({ entries }: Level): Entry[] =>
   entries.filter((entry) => !('hidden' in entry && entry.hidden));
 
-/** Look up an entry by name, alias, unique prefix or unique abbreviation (`cfg` for configure). */
+/** Look up an entry by name, alias, prefix or abbreviation (`cfg` for configure). If several match, crmsh's wins. */
 export function entryOf(level: Level, name: string): Entry | undefined {
   const exact = level.entries.find((entry) => isNamed(entry, name));
   if (exact) return exact;
   const visible = visibleIn(level);
-  const older = visible.filter((entry) => !('later' in entry));
-  return abbreviated(older, name) ?? abbreviated(visible, name);
+  const prefixed = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
+  const found = prefixed.length > 0 ? prefixed : visible.filter((entry) => isShortFor(name, entry.name));
+  const [only, other] = found.length > 1 ? found.filter(({ later }) => !later) : found;
+  return other ? undefined : only;
 }
 
 /** As `entryOf`, or one of the root's commands that are available at every level. */
 export const entryAt = (root: Level, level: Level, name: string): Entry | undefined =>
   entryOf(level, name) ?? root.entries.find((each) => each.name === name && 'everywhere' in each);
-
-function abbreviated(entries: readonly Entry[], name: string): Entry | undefined {
-  const prefixed = entries.filter((entry) => entry.name.startsWith(name.toLowerCase()));
-  const found = prefixed.length > 0 ? prefixed : entries.filter((entry) => isShortFor(name, entry.name));
-  return found.length === 1 ? found[0] : undefined;
-}
 
 /**
  * As `entryOf`.

@@ -55,7 +55,7 @@ export async function runCommand(
   }
   const effect = effectOf(command, input);
   // Only the arguments show that a line such as `resource param ID show NAME` is a query.
-  if (session.answer && onlyReports(effect) && !command.alwaysHasChanged) session.answer.changed = changedBefore;
+  if (session.answer && onlyReports(effect)) session.answer.changed = changedBefore;
   admit(session, effect);
   await prepare(session, command, effect);
   session.debug(`running ${session.command}`);

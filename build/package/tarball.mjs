@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { at } from '../bootstrap.mjs';
-import { ALERTS, contents, shellScript, stage, template, toolsContents } from './contents.mjs';
+import { ALERTS, contents, shellScript, stage, toolsContents } from './contents.mjs';
 import { EXECUTABLE_LICENCE } from './licences.mjs';
 
 const licenceStatement = (
@@ -20,7 +20,7 @@ function agentChecksums(entries) {
   const lines = entries
     .filter(({ path }) => path.includes('/resource.d/pacemaker/') || path.startsWith(ALERTS))
     .map(({ source }) => `${createHash('sha256').update(readFileSync(source)).digest('hex')}  ${basename(source)}\n`);
-  return { path: 'lib/metronome/agents.sha256', content: lines.join('') + template('earlier-agents.sha256') };
+  return { path: 'lib/metronome/agents.sha256', content: lines.join('') };
 }
 
 /** Writes the unpacked tarball. */

@@ -31,8 +31,6 @@ export interface OptionRow {
   readonly nonEmpty?: boolean;
   /** Deprecated: accepted, but omitted from help and completion. */
   readonly old?: boolean;
-  /** Newer than the other options of its table, which keep their abbreviations. */
-  readonly later?: true;
 }
 
 export type OptionTable = Readonly<Record<string, OptionRow>>;

@@ -140,9 +140,7 @@ function matchesIn(table: OptionTable, flag: string): [string, OptionRow][] {
   const rows = Object.entries(table);
   const exact = rows.filter(([, { flags }]) => flags.includes(flag));
   if (exact.length > 0 || !/^--./.test(flag)) return exact;
-  const abbreviated = rows.filter(([, { flags }]) => flags.some((each) => each.startsWith(flag)));
-  const older = abbreviated.filter(([, { later }]) => !later);
-  return older.length === 1 ? older : abbreviated;
+  return rows.filter(([, { flags }]) => flags.some((each) => each.startsWith(flag)));
 }
 
 const isUnquoted = ({ text, start, end }: Word): boolean => end - start === text.length;

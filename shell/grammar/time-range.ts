@@ -13,7 +13,6 @@ const RANGE_OPTIONS = {
     value: 'TIME',
     type: PAST_TIME,
     summary: 'omit what is older',
-    later: true,
   },
   until: {
     flags: ['--until'],
@@ -21,7 +20,6 @@ const RANGE_OPTIONS = {
     value: 'TIME',
     type: PAST_TIME,
     summary: 'omit what is newer',
-    later: true,
   },
 } as const;
 

@@ -3,6 +3,5 @@ export const VAR_OPTION = {
   value: 'NAME=VALUE',
   many: true,
   nonEmpty: true,
-  later: true,
   summary: 'Set one variable; repeatable, and wins over --vars',
 } as const;

@@ -39,22 +39,25 @@ const GIVEN_VALUE = new RegExp(`^(${VARIABLE_NAME.source})=(.*)$`, 's');
 
 /**
  * A later file takes precedence, and a value of `--var` over all files.
- * @param given the values of `--var`. One that is no assignment is a file, since that flag also abbreviates `--vars`.
+ * @param given the values of `--var`
  * @returns undefined without files or values
- * @throws CibError if a file is unreadable or malformed
+ * @throws CibError if a file is unreadable, or a file or value is malformed
  */
 export async function readVariables(
   files: readonly string[],
   given: readonly string[] = [],
 ): Promise<Variables | undefined> {
   const variables = new Map<string, string>();
-  for (const file of [...files, ...given.filter((word) => !GIVEN_VALUE.test(word))]) {
+  for (const file of files) {
     const text = await readText(file).catch((error) => Promise.reject(fromFileError(error, file)));
     for (const [name, value] of await parseVariables(text, file)) variables.set(name, value);
   }
   for (const word of given) {
     const [, name, value = ''] = GIVEN_VALUE.exec(word) ?? [];
-    if (name !== undefined) variables.set(name, value);
+    // The word may be a secret, so the error does not quote it.
+    if (name === undefined)
+      throw new CibError('EINVAL', 'Invalid value of --var: expected NAME=VALUE; for a file, use --vars');
+    variables.set(name, value);
   }
   return files.length + given.length > 0 ? variables : undefined;
 }

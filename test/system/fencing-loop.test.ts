@@ -5,7 +5,7 @@ import t from 'tap';
 import { buildPackage, formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { debianRepository } from '../harness/debian/image.js';
-import { hasReleasedCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
+import { hasPreviousCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
 import { runStages } from '../harness/debian/scenario.js';
 
 const PACKAGES = ['sbd', 'pacemaker-common'];
@@ -16,7 +16,7 @@ const SBD_SETTINGS =
 const BOOT_ID = '/proc/sys/kernel/random/boot_id';
 const UNITS = 'systemctl is-active corosync pacemaker metronome-hold | xargs';
 const HELD = /^inactive inactive active$/m;
-const UNMARKED_RELEASE_SECONDS = 15;
+const START_GRACE_SECONDS = 15;
 const TIMER = '[Timer]\nOnBootSec=5s\nAccuracySec=1s\n[Install]\nWantedBy=timers.target\n';
 const DECISIONS = "journalctl -q -b -u pacemaker | grep -c 'Staying out .* To join, run: crm cluster start'";
 const WHY = /held out of the cluster by fencing-loop-limit after 2 fencings, the last at .*site failed there/;
@@ -47,7 +47,7 @@ async function holdAgain(hosts: DebianHosts): Promise<void> {
   await hosts.run('node3', 'rm broken; sync');
 }
 
-const hasPrevious = hasReleasedCommit(PREVIOUS_COMMIT);
+const hasPrevious = hasPreviousCommit();
 
 function prepare(): void {
   debianRepository(['corosync']);
@@ -145,7 +145,7 @@ if (withDebianHosts(PACKAGES, prepare))
         'is released by pcs, even if Corosync has run for a while': async (t, hosts) => {
           await holdAgain(hosts);
           await hosts.run('node3', 'systemctl stop metronome-hold; systemctl start corosync');
-          await hosts.until('node3', `test $(ps -o etimes= -C corosync) -gt ${UNMARKED_RELEASE_SECONDS}`);
+          await hosts.until('node3', `test $(ps -o etimes= -C corosync) -gt ${START_GRACE_SECONDS}`);
           await hosts.run('node3', 'pcs cluster start');
           await waitForNodes(hosts);
           t.match(await hosts.run('node3', UNITS), /^active active inactive$/m);

@@ -4,7 +4,7 @@ import t from 'tap';
 import { buildPackage } from '../harness/debian/cluster.js';
 import { GATEWAY, withDebianHosts } from '../harness/debian/hosts.js';
 import { followManual } from '../harness/debian/manual.js';
-import { hasReleasedCommit, releasedBuild } from '../harness/debian/releases.js';
+import { hasPreviousCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
 const PACKAGES = ['nftables', 'rpm'];
@@ -55,21 +55,27 @@ const STAGES: Record<string, Stage> = {
     t.match(left, 'Stateful', 'removing a second installation keeps the agents of the first');
   },
 
-  async 'the tarball over a running release 0.1.0'(t, hosts) {
-    if (!hasReleasedCommit()) return t.plan(0, 'the release is not in this clone');
+  async 'the tarball over a running previous release'(t, hosts) {
+    if (!hasPreviousCommit()) return t.plan(0, 'the release is not in this clone');
     const run = (script: string) => hosts.run('node1', script);
-    await hosts.upload('node1', releasedBuild(), '/run/release.tar');
-    await run('tar -xf /run/release.tar -C /usr/local; systemctl stop corosync; crm cluster init -y');
+    await hosts.upload('node1', buildPackage('tar', previousBuild()), '/run/release.tar');
+    await run(
+      'tar -xf /run/release.tar -C /run; sh /run/metronome-0*/install.sh; rm -r /run/release.tar /run/metronome-0*',
+    );
+    await run('systemctl stop corosync; crm cluster init -y');
     await run('crm -w configure primitive one ocf:heartbeat:Dummy; ./metronome-*/install.sh');
     const pid = (await run('pgrep -x pacemaker-attrd')).trim();
     await run(`kill -KILL ${pid}`);
     await hosts.until('node1', `test ! -e /proc/${pid}; attrd_updater -n respawned -U 1`);
-    t.match(await run('crm cluster upgrade --status'), 'node1: runs 0.1.0 (protocol 0); installed');
+    t.match(
+      await run('crm cluster upgrade --status'),
+      new RegExp(`node1: runs \\S*${PREVIOUS_COMMIT.slice(0, 7)} .*; installed`),
+    );
     t.match(await run('crm cluster upgrade -y'), '1 resources kept running');
     t.notMatch(await run('crm cluster upgrade --status'), 'installed');
     t.match(await run('crm cib log'), 'cluster upgrade: end maintenance');
   },
 };
 
-if (withDebianHosts(PACKAGES, () => hasReleasedCommit() && releasedBuild()))
+if (withDebianHosts(PACKAGES, () => hasPreviousCommit() && previousBuild()))
   t.test('other packages', (t) => runStages(t, { count: 2, packages: PACKAGES }, STAGES));

@@ -4,7 +4,7 @@ import t, { type Test } from 'tap';
 import { buildPackage, formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { disableThrottling } from '../harness/debian/outages.js';
-import { hasReleasedCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
+import { hasPreviousCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 import { acknowledged, whileWriting } from '../harness/debian/writer.js';
 
@@ -42,11 +42,6 @@ commit`;
 const TRIAL = `primitive tried ocf:pacemaker:Dummy
 set app-next.score 60
 commit confirm 120`;
-
-/** What 0.5.0-dev.2 leaves on a node that has gone back and upgraded again. */
-const DROP_IN = '/etc/systemd/system/pacemaker.service.d/stack.conf';
-const LEFTOVER =
-  '[Service]\nType=simple\nExecStart=\nExecStart=/usr/sbin/pacemakerd\nEnvironment=PATH=/usr/sbin:/usr/sbin:/usr/bin:/sbin:/bin\n';
 
 const SYSTEM_FILES = 'systemctl cat pacemaker pcsd; ls /etc/systemd/system /etc/profile.d';
 let original: string[] = [];
@@ -181,10 +176,8 @@ const STAGES: Record<string, Stage> = {
     await formCluster(hosts);
     await hosts.run('node1', 'crm -w configure', RESOURCES);
     t.match(await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /Promoted: \[/), /app.*Started node3/);
-    original = await hosts.each((host) => hosts.run(host, SYSTEM_FILES));
-    await hosts.write('node2', DROP_IN, LEFTOVER);
-    await hosts.run('node2', 'systemctl daemon-reload');
     await installPackage(hosts);
+    original = await hosts.each((host) => hosts.run(host, SYSTEM_FILES));
   },
   'one node upgrades': (t, hosts) => upgrade(t, hosts, 'node2', ['node1', 'node3']),
   'a service fails over from the previous release': (t, hosts) => failOver(t, hosts, 'node3', 'node2'),
@@ -217,5 +210,5 @@ const STAGES: Record<string, Stage> = {
   'it goes back during another': (t, hosts) => upgradeDuringStart(t, hosts, '--back node1'),
 };
 
-if (!hasReleasedCommit(PREVIOUS_COMMIT)) t.plan(0, `commit ${PREVIOUS_COMMIT} is not in this clone`);
+if (!hasPreviousCommit()) t.plan(0, `commit ${PREVIOUS_COMMIT} is not in this clone`);
 else if (withDebianHosts([], previousBuild)) t.test('a rolling upgrade', (t) => runStages(t, { count: 3 }, STAGES));

@@ -1,16 +1,23 @@
-/** The commands of docs/upgrade-and-backup.md: from release 0.1.0 to this build, to a future one, and back. */
+/** The commands of docs/upgrade-and-backup.md: from the previous release to this build, to a future one, and back. */
 
 import t, { type Test } from 'tap';
 import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
-import { buildPackage, formCluster, waitForNodes } from '../harness/debian/cluster.js';
+import { buildPackage, formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
 import { followManual } from '../harness/debian/manual.js';
-import { futurePackage, hasReleasedCommit, RELEASED_COMMIT, releasedBuild } from '../harness/debian/releases.js';
+import {
+  futurePackage,
+  hasPreviousCommit,
+  OUTDATED_ID,
+  OUTDATED_PROTOCOL,
+  outdatedPackage,
+  PREVIOUS_COMMIT,
+  previousBuild,
+} from '../harness/debian/releases.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 import { acknowledged, whileWriting } from '../harness/debian/writer.js';
 
 const PAGE = 'upgrade-and-backup';
-const OLDER = 'older-upgrade-notes';
 const { max: VERSION } = PROTOCOL_VERSIONS;
 
 const RESOURCES = `primitive vip IPaddr2 params ip=192.168.1.100 cidr_netmask=24 op monitor interval=10s
@@ -44,33 +51,26 @@ const status = (hosts: DebianHosts): Promise<string> => hosts.run('node1', '/usr
  * Starts node3 on a build that the others cannot work with, then on its own again.
  * @returns `crm status` meanwhile
  */
-async function startIncompatible(hosts: DebianHosts, launcher: string, observer: string): Promise<string> {
+async function startIncompatible(hosts: DebianHosts, launcher: string): Promise<string> {
   await hosts.run(
     'node3',
     `systemctl stop pacemaker; rm -r /run/metronome; systemd-run -G -u other -p KillSignal=KILL ${launcher}`,
   );
   await hosts.until('node3', '! systemctl is-active corosync');
   await hosts.until('node1', 'corosync-quorumtool -s', /^Nodes:\s+2$/m);
-  const { output } = await hosts.attempt(observer, '/usr/sbin/crm status');
+  const { output } = await hosts.attempt('node1', '/usr/sbin/crm status');
   await hosts.run('node3', 'systemctl stop other || true; rm -r /run/metronome; systemctl start pacemaker');
   await waitForNodes(hosts);
   return output;
 }
 
 const STAGES: Record<string, Stage> = {
-  async 'a cluster of the release keeps a newer node out'(t, hosts) {
-    await hosts.each(async (host) => {
-      await hosts.upload(host, releasedBuild(), '/run/release.tar');
-      await hosts.write(host, '/etc/systemd/system/sleeper.service', '[Service]\nExecStart=sleep infinity\n');
-      await hosts.run(host, 'tar -xf /run/release.tar -C /usr/local; rm /run/release.tar; systemctl daemon-reload');
-    });
-    await formCluster(hosts);
-    await install(hosts, buildPackage('deb'));
-    t.match(
-      await startIncompatible(hosts, '/usr/sbin/pacemakerd', 'node3'),
-      /node3 cannot join: .* the cluster's is 0/,
+  async 'the previous release runs the services'(_, hosts) {
+    await hosts.each((host) =>
+      hosts.write(host, '/etc/systemd/system/sleeper.service', '[Service]\nExecStart=sleep infinity\n'),
     );
-    t.same(hosts.fenced, []);
+    await installPackage(hosts, buildPackage('deb', previousBuild()));
+    await formCluster(hosts);
     await hosts.run('node1', 'crm -w configure', RESOURCES);
     await hosts.run('node1', 'crm_shadow -b -c draft; CIB_shadow=draft crm_attribute -n drafted -v yes');
     await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /service.*Started node3.*Promoted: \[/s);
@@ -79,11 +79,12 @@ const STAGES: Record<string, Stage> = {
   async 'from the release to this build, back, and again'(t, hosts) {
     const history = await hosts.run('node1', 'crm_attribute -n era -v released; crm cib log');
     t.match(history, 'era');
+    await install(hosts, buildPackage('deb'));
     await unnoticed(t, hosts, async () => {
-      t.match(await followManual(hosts, OLDER, 'Upgrade from release 0.1.0'), 'node1 + node2 + node3');
+      t.match(await followManual(hosts, PAGE, 'Restart the daemons'), 'node1, then node2, then node3');
       await followManual(hosts, PAGE, 'Go back');
-      t.match(await status(hosts), /(runs 0\.1\.0 \(protocol 0\).*){3}/s);
-      await followManual(hosts, OLDER, 'Upgrade from release 0.1.0');
+      t.match(await status(hosts), new RegExp(`(runs \\S*${PREVIOUS_COMMIT.slice(0, 7)}.*){3}`, 's'));
+      await hosts.run('node1', '/usr/sbin/crm cluster upgrade -y');
     });
     t.match(await status(hosts), `works at protocol version ${VERSION}`);
     t.match(await hosts.run('node1', 'crm cib log 10000'), 'era -v released');
@@ -140,11 +141,14 @@ const STAGES: Record<string, Stage> = {
     t.same(await hosts.each((host) => hosts.run(host, findErrors)), ['', '', '']);
   },
 
-  async 'a node that still runs the release is kept out'(t, hosts) {
+  async 'a node without a common protocol version is kept out'(t, hosts) {
+    const outdated = outdatedPackage();
+    await hosts.each((host) => hosts.upload(host, outdated, '/root/outdated.deb'));
+    await hosts.run('node3', 'dpkg -x outdated.deb /opt/outdated');
     const before = await hosts.run('node1', 'crm_resource --locate -r web');
     t.match(
-      await startIncompatible(hosts, '/usr/local/sbin/pacemakerd', 'node1'),
-      'node3 cannot join: its protocol version is 0',
+      await startIncompatible(hosts, '/opt/outdated/usr/sbin/pacemakerd'),
+      `node3 cannot join: its protocol version is ${OUTDATED_PROTOCOL}`,
     );
     t.notMatch(await hosts.run('node1', 'crm status'), 'cannot join');
     t.equal(await hosts.run('node1', 'crm_resource --locate -r web'), before);
@@ -158,7 +162,38 @@ const STAGES: Record<string, Stage> = {
     await followManual(hosts, PAGE, 'Restore');
     t.match(await hosts.run('node1', 'crm configure show'), 'web-start');
   },
+
+  async 'an old release is refused, and upgrades by a full stop even if its build is pinned'(t, hosts) {
+    const kept = `/usr/lib/metronome-builds/${OUTDATED_ID}`;
+    await hosts.run('node1', 'crm cluster stop --all');
+    // Going back has left the drop-ins, which now pin the old build.
+    const pin = `sed -i 's,/usr/lib/metronome-builds/[^/]*,${kept},' /etc/systemd/system/*/stack.conf /etc/profile.d/cluster-stack.sh`;
+    await hosts.each((host) =>
+      hosts.run(host, `dpkg -i outdated.deb; ${pin}; systemctl daemon-reload; systemctl restart pcsd`),
+    );
+    await hosts.run('node1', 'crm cluster start --all');
+    await waitForNodes(hosts);
+    await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /service.*Started.*Promoted: \[/s);
+    const read = () => hosts.run('node1', `${kept}/bin/cibadmin -Q -o configuration`);
+    const [configuration, fenced] = [await read(), [...hosts.fenced]];
+    await install(hosts, buildPackage('deb'));
+    const refusal = await hosts.attempt('node1', '/usr/sbin/crm cluster upgrade -y');
+    t.match(refusal, { status: 1, output: /node1 runs 0\.6\.0.*crm cluster stop --all/s });
+    t.equal(await read(), configuration);
+
+    await followManual(hosts, PAGE, 'Upgrade from 0.7.0 or earlier');
+    await waitForNodes(hosts);
+    await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /service.*Started.*Promoted: \[/s);
+    t.notMatch(await status(hosts), /installed|stopped/);
+    t.same(await hosts.each((host) => hosts.run(host, 'ls -l /proc/[0-9]*/exe 2>&1 | grep outdated || true')), [
+      '',
+      '',
+      '',
+    ]);
+    t.match(await hosts.run('node1', 'crm configure show'), /web-start.*era=released/s);
+    t.same(hosts.fenced, fenced);
+  },
 };
 
-if (!hasReleasedCommit()) t.plan(0, `commit ${RELEASED_COMMIT} is not in this clone`);
-else if (withDebianHosts([], releasedBuild)) t.test('upgrades', (t) => runStages(t, { count: 3 }, STAGES));
+if (!hasPreviousCommit()) t.plan(0, `commit ${PREVIOUS_COMMIT} is not in this clone`);
+else if (withDebianHosts([], previousBuild)) t.test('upgrades', (t) => runStages(t, { count: 3 }, STAGES));

@@ -40,20 +40,6 @@ clone_tree() {
     mv "$2.new" "$2"
 }
 
-# Release 0.1.0 kept no copy of its build. Its launcher first looks for a daemon beside its own executable, so links
-# there keep it from respawning the daemons of the new build.
-retain_unversioned_build() {
-    old=$prefix/lib/metronome kept=$prefix/lib/metronome-builds/0.1.0
-    [ -x "$old/metronome" ] && [ ! -e "$old/build-id" ] && [ ! -d "$kept" ] || return 0
-    clone_tree "$old" "$kept"
-    mkdir -p "$kept/bin"
-    for link in "$prefix"/sbin/*; do
-        [ "$(readlink "$link")" = ../lib/metronome/metronome ] || continue
-        ln -sf ../metronome "$kept/bin/${link##*/}"
-        case ${link##*/} in pacemaker-* | pcsd) ln -sf "$kept/bin/${link##*/}" "$old/" ;; esac
-    done
-}
-
 # Daemons run from this copy, so installing the next version does not affect them.
 retain_build() {
     kept=$prefix/lib/metronome-builds/$(cat "$prefix/lib/metronome/build-id")
@@ -166,7 +152,6 @@ link_schemas() {
 
 before_install() {
     check_cpu /proc/cpuinfo
-    retain_unversioned_build
 }
 
 # Starts and restarts nothing: `crm cluster upgrade` does that without moving resources.

@@ -38,8 +38,6 @@ export interface OptionSpec {
   readonly short?: string;
   /** Other spellings that are accepted: `--long` names, or one letter for a short one. */
   readonly aliases?: readonly string[];
-  /** It was added after a release, so an abbreviation that also fits an older option means that one. */
-  readonly later?: true;
   /** The value's placeholder in help, e.g. FILE. */
   readonly arg?: string;
   readonly help: string;

@@ -121,8 +121,7 @@ export function parseArgs<T extends OptionTable>(
     if (word.startsWith('--')) {
       const equals = word.indexOf('=');
       const option = equals < 0 ? word : word.slice(0, equals);
-      const name =
-        names.long.get(option.slice(2)) ?? (abbreviates ? abbreviated(table, names.long, option) : undefined);
+      const name = names.long.get(option.slice(2)) ?? (abbreviates ? abbreviated(names.long, option) : undefined);
       if (name === undefined) throw new OptionError('unknown', option, word);
       const spec = table[name] as OptionSpec;
       if (spec.kind === 'flag' || spec.kind === 'count') {
@@ -162,9 +161,7 @@ export function parseArgs<T extends OptionTable>(
   return new Args(given, positional);
 }
 
-function abbreviated(table: OptionTable, long: ReadonlyMap<string, string>, option: string): string | undefined {
-  const matches = [...long].filter(([name]) => `--${name}`.startsWith(option));
-  const older = matches.filter(([, name]) => !table[name]?.later);
-  const [match, other] = older.length === 1 ? older : matches;
+function abbreviated(long: ReadonlyMap<string, string>, option: string): string | undefined {
+  const [match, other] = [...long].filter(([name]) => `--${name}`.startsWith(option));
   return other ? undefined : match?.[1];
 }

@@ -1,11 +1,11 @@
+import { isOlder } from '../../../cib/document/release.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Setup } from '../../hosts/setup.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../ipc/location.js';
 import { tryParseJson } from '../../os/json.js';
 import { HostError } from '../../os/processes/host-error.js';
 import { isActive } from '../../os/processes/services.js';
-import { RETAINED_BUILDS } from '../../os/processes/subdaemon.js';
-import { UNVERSIONED, type VersionRange } from '../../os/versions.js';
+import type { VersionRange } from '../../os/versions.js';
 
 /** A build on a node, as `metronome --version --json` describes it. */
 export interface NodeBuild {
@@ -28,9 +28,28 @@ export interface NodeSurvey {
   readonly isActive: boolean;
 }
 
-export const FIRST_RELEASE = '0.1.0';
-/** The first release's exit status for `--version`, which it treats as an unknown command. */
 const UNKNOWN_COMMAND = 127;
+
+/** The release procedure raises this to the last release. */
+export const OLDEST_UPGRADABLE = '0.8.0';
+
+/** Its development builds, such as `0.8.0~dev+…`, precede a release. */
+export function isUpgradable({ id }: Pick<NodeBuild, 'id'>): boolean {
+  const [, release = '', development] = /^([\d.]+)([~-]dev)?/.exec(id) ?? [];
+  return development ? isOlder(OLDEST_UPGRADABLE, release) : !isOlder(release, OLDEST_UPGRADABLE);
+}
+
+export const FULL_STOP_ADVICE =
+  "Stop the cluster with 'crm cluster stop --all', install the package on every node, and run 'crm cluster start --all'";
+
+/** @param subject such as `node1 runs 0.7.0` */
+export const notUpgradable = (subject: string): CibError =>
+  new CibError(
+    'ENOTSUP',
+    `${subject}, but a running cluster can switch only between ${OLDEST_UPGRADABLE} and later builds`,
+    {},
+    [FULL_STOP_ADVICE],
+  );
 
 export const isExecutable = async ({ runner }: Setup, node: string, path: string): Promise<boolean> =>
   (await runner.run(node, ['test', '-x', path])).status === 0;
@@ -42,12 +61,9 @@ export const isExecutable = async ({ runner }: Setup, node: string, path: string
 async function describe(setup: Setup, node: string, executable: string, path = executable): Promise<NodeBuild> {
   const { status, stdout, stderr } = await setup.runner.run(node, [executable, '--version', '--json']);
   if (status === 0 && stdout.startsWith('{')) return JSON.parse(stdout) as NodeBuild;
-  const prefix = /^(.*)\/lib\/metronome(?:-builds)?\//.exec(path)?.[1];
-  if (status !== UNKNOWN_COMMAND || !stderr.startsWith('metronome:') || prefix === undefined)
-    throw new HostError('ENOENT', node, `no working metronome executable at ${path}`);
-  const retained = `${prefix}/lib/${RETAINED_BUILDS}/${FIRST_RELEASE}/bin`;
-  const commands = (await isExecutable(setup, node, retained)) ? retained : `${prefix}/sbin`;
-  return { id: FIRST_RELEASE, protocol: UNVERSIONED, format: 2, commands };
+  // This is how 0.1.0 rejects the option.
+  if (stderr.startsWith('metronome:') && status === UNKNOWN_COMMAND) throw notUpgradable(`${node} has 0.1.0`);
+  throw new HostError('ENOENT', node, `no working metronome executable at ${path}`);
 }
 
 /** Prints the process id and the executable of each daemon in the launcher's roster that still runs. */

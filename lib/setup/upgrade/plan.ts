@@ -1,9 +1,18 @@
 import { CibError } from '../../../cib/result/error.js';
-import { commonVersion, rangeText } from '../../os/versions.js';
-import type { NodeBuild, NodeSurvey } from './builds.js';
+import { commonVersion } from '../../os/versions.js';
+import { FULL_STOP_ADVICE, isUpgradable, type NodeBuild, type NodeSurvey, notUpgradable } from './builds.js';
 
 const names = (nodes: readonly NodeSurvey[]): string[] => nodes.map(({ node }) => node);
 const isDown = ({ running, isActive }: NodeSurvey): boolean => running.length === 0 || !isActive;
+
+/** @throws CibError `ENOTSUP` if any node runs a build, or is to run one, that is too old to share a cluster with ours */
+export function checkUpgradable(nodes: readonly NodeSurvey[], target: NodeBuild): void {
+  for (const { node, running } of nodes) {
+    const old = running.find((build) => !isUpgradable(build));
+    if (old) throw notUpgradable(`${node} runs ${old.id}`);
+  }
+  if (!isUpgradable(target)) throw notUpgradable(`The target is ${target.id}`);
+}
 
 /** @throws CibError `EINVAL` unless the nodes have the same build installed */
 export function installedBuild(nodes: readonly NodeSurvey[]): NodeBuild {
@@ -19,8 +28,7 @@ export function installedBuild(nodes: readonly NodeSurvey[]): NodeBuild {
 }
 
 /**
- * The groups of nodes to restart, in order: one node at a time if the builds have a protocol version in common,
- * otherwise all at once. Nodes that an interrupted run has left stopped come first.
+ * The groups of nodes to restart, in order: the nodes that an interrupted run has left stopped, then one at a time.
  * @throws CibError if the restart would not be safe
  */
 export function planRestarts(nodes: readonly NodeSurvey[], selected: readonly string[], target: NodeBuild): string[][] {
@@ -33,13 +41,13 @@ export function planRestarts(nodes: readonly NodeSurvey[], selected: readonly st
       `${newer.node} stores its CIB in a format that ${target.id} cannot read; restore a backup instead`,
     );
   const builds = [target, ...nodes.flatMap(({ running }) => running)];
-  const isRolling = commonVersion(builds.map(({ protocol }) => protocol)) !== undefined;
-  const together = isRolling ? outdated.filter(isDown) : outdated;
+  if (commonVersion(builds.map(({ protocol }) => protocol)) === undefined)
+    throw new CibError('ENOTSUP', `The running builds have no protocol version in common with ${target.id}`, {}, [
+      FULL_STOP_ADVICE,
+    ]);
+  const together = outdated.filter(isDown);
   const omitted = names(together.filter((node) => !due.includes(node))).join(', ');
-  if (omitted !== '') {
-    const reason = isRolling ? 'stopped' : `incompatible with protocol ${rangeText(target.protocol)}`;
-    throw new CibError('EINVAL', `These nodes are ${reason} and must be included: ${omitted}`);
-  }
+  if (omitted !== '') throw new CibError('EINVAL', `These nodes are stopped and must be included: ${omitted}`);
   const singly = due.filter((node) => !together.includes(node)).map(({ node }) => [node]);
   return together.length === 0 ? singly : [names(together), ...singly];
 }

@@ -1,22 +1,18 @@
 /** The steps that restart one group of nodes on another build. */
 
 import { reportStep, type Step } from '../../hosts/driver.js';
-import { runOrThrow, type Setup } from '../../hosts/setup.js';
-import { SYSTEM_RUN_DIRECTORY } from '../../ipc/location.js';
-import { RETAINED_BUILDS } from '../../os/processes/subdaemon.js';
-import { redirectCommands, restoreCommands } from '../migration/redirect.js';
+import type { Setup } from '../../hosts/setup.js';
 import { selectStack } from '../migration/service.js';
 import { type Stack, StackTools } from '../migration/stack.js';
 import { enterStep, finishNodes, leaveSteps, type Maintenance } from '../rolling/maintenance.js';
 import { DaemonRestart } from '../rolling/restart.js';
-import { FIRST_RELEASE, type NodeBuild, surveyNode } from './builds.js';
+import { type NodeBuild, surveyNode } from './builds.js';
 
-/** The build to run, and the one that the last upgrade has replaced. */
+/** The build to run. */
 export interface Switch {
   /** Where metronome is installed on every node. */
   readonly prefix: string;
   readonly target: NodeBuild;
-  readonly previous: NodeBuild | undefined;
 }
 
 export const stackOf = ({ id, commands }: NodeBuild): Stack => ({ name: id, directory: commands });
@@ -25,20 +21,6 @@ export const stackOf = ({ id, commands }: NodeBuild): Stack => ({ name: id, dire
 export async function localTools(setup: Setup, prefix: string): Promise<StackTools> {
   const { running, installed } = await surveyNode(setup, setup.context.host, prefix);
   return new StackTools(setup, stackOf(running[0] ?? installed));
-}
-
-/** Release 0.1.0 under another prefix, such as /usr/local, hides the package's commands. */
-const isInstalledBeside = (build: NodeBuild): boolean =>
-  build.id === FIRST_RELEASE && !build.commands.includes(RETAINED_BUILDS);
-
-/** Makes the node's services start the target, also after a reboot. */
-async function select(setup: Setup, node: string, { target, previous }: Switch): Promise<void> {
-  await selectStack(setup, node, stackOf(target));
-  if (isInstalledBeside(target)) await restoreCommands(setup, node, target.commands);
-  else if (previous && isInstalledBeside(previous))
-    await redirectCommands(setup, node, previous.commands, target.commands);
-  // The first release's tools refuse sockets in a directory that hacluster owns.
-  if (target.id === FIRST_RELEASE) await runOrThrow(setup, node, ['rm', '-rf', SYSTEM_RUN_DIRECTORY]);
 }
 
 /** @param position such as `[1/3]` */
@@ -69,7 +51,11 @@ export function batchSteps(
       effect: 'none',
       run: () => restart.stop(batch),
     },
-    { name: 'daemons', effect: 'none', run: () => restart.start(target, (node) => select(setup, node, change)) },
+    {
+      name: 'daemons',
+      effect: 'none',
+      run: () => restart.start(target, (node) => selectStack(setup, node, stackOf(change.target))),
+    },
     findTools,
     ...finishSteps(maintenance, batch),
     reportStep(() => setup.note(`${label}: done; ${maintenance.record.services.length} resources kept running`)),

@@ -17,7 +17,7 @@ import type { StackTools } from '../migration/stack.js';
 import { EMPTY_RECORD, finishNodes, healthyState, type Maintenance } from '../rolling/maintenance.js';
 import { checkSbdWatchers } from '../sbd/watchers.js';
 import { isExecutable, type NodeBuild, previousBuild, savePreviousBuild, surveyNode } from './builds.js';
-import { installedBuild, planRestarts } from './plan.js';
+import { checkUpgradable, installedBuild, planRestarts } from './plan.js';
 import { batchSteps, finishSteps, localTools, stackOf } from './steps.js';
 
 /**
@@ -73,6 +73,7 @@ async function plan(
   const surveys = await Promise.all(members.map((node) => surveyNode(setup, node, prefix)));
   const chosen = surveys.filter(({ node }) => selected.includes(node));
   const target = isBack ? await previousBuild(setup) : { ...installedBuild(chosen), commands: `${prefix}/sbin` };
+  checkUpgradable(surveys, target);
   const record = await openRecord(setup, tools);
   if (record && !record.isUpgrade)
     throw new CibError('EBUSY', "A migration is unfinished; see 'crm cluster migrate --status'");
@@ -105,7 +106,6 @@ async function plan(
     setup.note(`Plan: start ${target.id} on ${batches.map((batch) => batch.join(' + ')).join(', then ')}`);
   if (!(await setup.confirm('Restart the cluster daemons? Resources keep running.'))) return [];
   const replaced = isBack ? undefined : surveys.flatMap(({ running }) => running).find(({ id }) => id !== target.id);
-  const previous = isBack ? undefined : (replaced ?? (await previousBuild(setup).catch(() => undefined)));
   const maintenanceWith = (savedRecord: MigrationRecord | undefined): Maintenance => ({
     setup,
     nodes: members,
@@ -115,7 +115,7 @@ async function plan(
   });
   const restarts = batches.flatMap((batch, index) => {
     const maintenance = maintenanceWith(index === 0 ? record : undefined);
-    return batchSteps(maintenance, batch, { prefix, target, previous }, `[${index + 1}/${batches.length}]`);
+    return batchSteps(maintenance, batch, { prefix, target }, `[${index + 1}/${batches.length}]`);
   });
   return [
     cleanupStep,

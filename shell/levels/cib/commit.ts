@@ -125,6 +125,7 @@ async function confirmReplacement(session: Session, shadow: Shadow, edits: Edits
 
 export const REBASE = command({
   name: 'rebase',
+  later: true,
   summary: "Rebase a shadow copy on the cluster's current configuration",
   help: "Brings the cluster's changes and its current status into the copy (by default the one in use) and keeps the copy's edits. Conflicts are resolved as in `commit`. The cluster is not changed.",
   examples: ['rebase', 'rebase test theirs'],

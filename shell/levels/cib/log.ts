@@ -174,6 +174,7 @@ async function selectChanges(session: Session, client: CibClient, selection: Sel
 
 export const LOG = command({
   name: 'log',
+  later: true,
   summary: 'List the changes of the configuration, newest last',
   help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), or else its new schema, its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nIDs, tags, patterns, or the paths of values as for \`configure set\`, select objects. It then shows their history, also under their former IDs, and on a terminal the lines that changed. A group, clone or bundle includes its members, and a resource its moves and bans.\n\n--user includes the changes made through sudo. The client reports who called sudo, so that name is marked as unverified. --since lifts the default limit; \`help Times\` has its forms.\n\nWarns of a commit that awaits confirmation, of failed rollbacks, and of changes that this node's history lacks.`,
   examples: ['log', 'log 100', 'log website', 'log --user alice --since friday'],

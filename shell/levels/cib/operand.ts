@@ -69,7 +69,11 @@ export async function configurationNamed(
   if (text === 'live') return liveConfiguration(session);
   if (text.startsWith(COPY_PREFIX)) return copyNamed(session, text.slice(COPY_PREFIX.length));
   if (isInHistory(text, session.now())) {
-    if (isCopy(session, text)) reportAmbiguity(session, text);
+    if (isCopy(session, text))
+      throw new CibError(
+        'ENOTUNIQ',
+        `'${text}' is ambiguous: write ${COPY_PREFIX}${text} for the shadow copy, or another form of the ${isRevision(text) ? 'revision' : 'time'}`,
+      );
     return onCluster(session, (client) => pastNamed(session, client, text, mayBeDropped));
   }
   if (isCopy(session, text)) return copyNamed(session, text);
@@ -79,14 +83,6 @@ export async function configurationNamed(
     'EINVAL',
     `'${text}' is neither a revision from \`cib log\`, a shadow copy from \`cib list\`, nor a time such as "1 hour ago"`,
   );
-}
-
-/** Scripts rely on the revisions and times that release 0.6.0 accepted, so only newer words such as `friday` are refused. */
-function reportAmbiguity(session: Session, text: string): void {
-  const advice = `write ${COPY_PREFIX}${text} for the shadow copy`;
-  if (/^(?!today$|yesterday$)[a-z]+$/i.test(text))
-    throw new CibError('ENOTUNIQ', `'${text}' is ambiguous: ${advice}, or a date or time of day for the revision`);
-  session.say('warning', `'${text}' is taken as a ${isRevision(text) ? 'revision' : 'time'}: ${advice}`);
 }
 
 /** The CIB that commands work on: the shadow copy in use, or the live CIB. */

@@ -10,6 +10,7 @@ import { REVERSAL_OPTIONS } from './undo.js';
 
 export const REDO = command({
   name: 'redo',
+  later: true,
   summary: 'Redo a change that was undone, or dropped in a merge',
   help: '`status` lists the changes that were dropped when partitions merged. Redo them oldest first, on the node where they were made. The change is merged, verified and confirmed as in `commit`.',
   examples: ['redo 0.12.0'],
@@ -25,6 +26,7 @@ export const REDO = command({
 
 export const DISMISS = command({
   name: 'dismiss',
+  later: true,
   summary: 'Dismiss a dropped change or a failed rollback',
   help: 'Removes a change or configuration that was dropped in a merge, or a `commit confirm` whose rollback failed, from `status`. The configuration stays as it is. `all` dismisses every one.',
   examples: ['dismiss 0.12.0', 'dismiss all'],

@@ -45,6 +45,7 @@ const OBJECTS = many(word(OBJECT));
 
 export const SHOW = command({
   name: 'show',
+  later: true,
   summary: 'Show the configuration of a revision or a shadow copy',
   help: `In crm syntax, or in XML after \`xml\`. Defaults to the current configuration. IDs, tags and patterns select objects, with their members.\n\n${OPERAND_HELP}`,
   examples: ['show 0.12.0', 'show xml 0.12.0', 'show test'],

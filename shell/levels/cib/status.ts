@@ -81,6 +81,7 @@ function statusText(status: Status, { console, isOnTerminal }: Session): string 
 
 export const STATUS = command({
   name: 'status',
+  later: true,
   summary: 'Show what changed in a shadow copy, and in the cluster, since the copy was made',
   help: 'Defaults to the copy in use. Also lists the conflicts that `commit` or `rebase` would report.',
   examples: ['status', 'status test'],

@@ -77,6 +77,7 @@ export const REVERSAL_OPTIONS = ['mine', 'theirs', 'force', 'comment'] as const;
 
 export const UNDO = command({
   name: 'undo',
+  later: true,
   summary: 'Revert one configuration change',
   help: 'Later changes stay, unlike with `restore`: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. It skips restarts and, with a warning, changes of the schema. It also warns if that change is itself an undo. A node that was down during several commits records them as one, which can also happen on Pacemaker. The undo then shows all that it would revert, and needs confirmation or `force`.',
   examples: ['undo 0.12.0'],

@@ -10,6 +10,7 @@ import { actsUnlessDry, DRY_RUN } from '../shared-options.js';
 
 export const DOWNGRADE = command({
   name: 'downgrade',
+  later: true,
   summary: "Convert a stopped node's CIB for a Pacemaker release",
   help: 'Run it on every node before Pacemaker replaces metronome. It lowers the schema and the feature set, gives cluster properties the names that the release knows, and deletes the journal of `cib log`. --dry-run only checks, also on a running node. If Pacemaker is installed beside metronome, `migrate --back` avoids the stop.',
   examples: ['downgrade --dry-run 2.1.5', 'downgrade 3.0'],

@@ -59,6 +59,7 @@ const OPTIONS = {
 
 export const MIGRATE = command({
   name: 'migrate',
+  later: true,
   summary: 'Migrate a running cluster from Pacemaker, or back to it',
   help: `Resources and Corosync keep running. The cluster enters maintenance mode, the daemons are replaced on all nodes, and the new daemons probe the resources. Maintenance mode ends only if a simulation shows that no resource would be interrupted; otherwise the affected resources are listed.
 

@@ -44,6 +44,7 @@ export function readyCommands(values: readonly string[]): Map<string, string> {
 
 export const PATCH = command({
   name: 'patch',
+  later: true,
   summary: 'Run a command on one drained node at a time',
   help: `For each cluster and remote node: checks that the others keep quorum and can run its resources, puts it in standby, stops the cluster there, runs the shell command as root, reboots it if asked, starts the cluster, restores its standby state, and waits until all resources and replicas are back. The order is chosen to interrupt services as seldom as possible. A primary is drained only when its replicas are ready; the plan says how that is checked.
 

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { installPrefix } from '../../../lib/os/processes/subdaemon.js';
+import { OLDEST_UPGRADABLE } from '../../../lib/setup/upgrade/builds.js';
 import { upgradeStatus } from '../../../lib/setup/upgrade/status.js';
 import { upgrade } from '../../../lib/setup/upgrade/upgrade.js';
 import { withOptions } from '../../grammar/options.js';
@@ -18,8 +19,9 @@ const OPTIONS = {
 
 export const UPGRADE = command({
   name: 'upgrade',
+  later: true,
   summary: 'Upgrade the running daemons to the installed build',
-  help: `Restarts the daemons of all nodes, or of the named ones, one node at a time. Resources keep running where they are: the cluster is in maintenance mode during each restart, and leaves it only if that interrupts nothing. Builds without a common protocol version are switched on all nodes at once.
+  help: `Restarts the daemons of all nodes, or of the named ones, one node at a time. Resources keep running where they are: the cluster is in maintenance mode during each restart, and leaves it only if that interrupts nothing. It refuses nodes that run a release before ${OLDEST_UPGRADABLE}: stop that cluster, install the package, and start it.
 
 Install the package first. All nodes must be online and reachable by SSH. After an interruption, run the command again on any node.`,
   examples: ['upgrade', 'upgrade -y alpha', 'upgrade --status', 'upgrade --back'],

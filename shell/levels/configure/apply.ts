@@ -41,6 +41,7 @@ type Result = CommandResult<Applied>;
 
 export const APPLY = command({
   name: 'apply',
+  later: true,
   summary: 'Apply files as the desired configuration',
   help:
     'The files contain the desired configuration in crm syntax or XML, in any order. A directory stands for its ' +
@@ -64,10 +65,11 @@ export const APPLY = command({
     'apply web.crm type:location',
   ],
   effect: ({ plan }) => (plan ? 'reads' : 'edits'),
-  alwaysHasChanged: true,
   grammar: APPLY_GRAMMAR,
   skill: 'administrator',
   async run({ snapshot, ...request }, session) {
+    // Like a dry run, `--plan` reports that nothing has changed.
+    if (session.answer) session.answer.changed ??= false;
     if (snapshot !== undefined) return planOnSnapshot(session, snapshot, request);
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     // Standard input can be read only once.

@@ -12,6 +12,7 @@ import { secretNames } from '../secrets.js';
 
 export const BLAME = command({
   name: 'blame',
+  later: true,
   summary: 'Show the last change to each part of an object, with user and time',
   help: 'Takes an ID, or the path of one value as for `set`. Shows the committed object, and follows it across renames. Limited to the changes that are still in the journal. `cib show` shows the configuration at a revision, and `cib undo` reverts its change.',
   examples: ['blame vip'],

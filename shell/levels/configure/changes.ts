@@ -26,6 +26,7 @@ export async function stagedDiff(
 
 export const CHANGES = command({
   name: 'diff',
+  later: true,
   summary: 'Show the uncommitted edits',
   help: 'Shows what `commit` would change now: each object in crm syntax, or the patchset with `xml`.',
   examples: ['diff', 'diff xml'],

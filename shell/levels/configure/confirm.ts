@@ -26,6 +26,7 @@ function requireCluster({ backend }: CibClient): void {
 
 export const CONFIRM = command({
   name: 'confirm',
+  later: true,
   summary: 'Confirm a `commit confirm`, so that it is not rolled back',
   help: 'With a revision, it confirms only that commit. A commit that was made with --rollback-on-failure needs its revision, so that no other job confirms it by accident.',
   effect: 'acknowledges',

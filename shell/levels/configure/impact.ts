@@ -10,6 +10,7 @@ import type { Session } from '../../session.js';
 
 export const IMPACT = command({
   name: 'impact',
+  later: true,
   summary: 'Summarize the impact of committing the staged edits',
   help:
     'Lists the starts, stops, moves, restarts and fencing that the edits would cause, omitting actions that would ' +

@@ -165,7 +165,6 @@ const withPropertyListing = (setting: Command): Command => ({
   ...setting,
   ...PROPERTY_LIST,
   effect: (draft) => (draft ? 'edits' : 'reads'),
-  alwaysHasChanged: true,
   async helpOn(words) {
     const [name] = words.at(-1)?.split('=') ?? [];
     if (name === undefined) return undefined;

@@ -5,6 +5,7 @@ import { remarks } from '../../result.js';
 
 export const REBASE = command({
   name: 'rebase',
+  later: true,
   summary: 'Resolve conflicts between the staged edits and the cluster',
   help: 'Staged edits are rebased by themselves when the cluster changes, unless that conflicts. This command resolves the conflicts as `commit` does, but writes nothing. `mine` or `theirs` resolves all of them.',
   examples: ['rebase', 'rebase theirs'],

@@ -8,6 +8,7 @@ import { remarks } from '../../result.js';
 
 export const RESUME = command({
   name: 'resume',
+  later: true,
   summary: 'Resume the edits that were left uncommitted',
   help: 'Uncommitted edits are saved for each user on leaving the configure level. `drop` discards them.',
   effect: 'local',

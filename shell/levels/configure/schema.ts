@@ -11,7 +11,6 @@ export const SCHEMA = command({
   help: 'The configuration is not transformed: it must already validate against the new schema.',
   examples: ['schema', 'schema pacemaker-3.9'],
   effect: (name) => (name === undefined ? 'reads' : 'edits'),
-  alwaysHasChanged: true,
   grammar: optional(word(oneOf('<schema>', SCHEMAS))),
   async run(name, session) {
     const workspace = await session.workspace();

@@ -54,6 +54,7 @@ const EDITED: Expectation = {
 
 export const UNDO = command({
   name: 'undo',
+  later: true,
   summary: 'Undo the last staged edit, or those of some objects',
   help: `${helpOf('undo')}\n\nWith IDs, patterns or \`tag:TAG\`, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
   effect: 'edits',
@@ -63,6 +64,7 @@ export const UNDO = command({
 
 export const REDO = command({
   name: 'redo',
+  later: true,
   summary: 'Redo the staged edit that was last undone',
   help: helpOf('redo'),
   effect: 'edits',

@@ -44,6 +44,7 @@ const ALL = { all: { flags: ['--all'], summary: 'list every resource of an incid
 
 export const INCIDENTS = command({
   name: 'incidents',
+  later: true,
   summary: 'List the interruptions of service, with their causes',
   help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. Resources, tags and patterns select the interruptions of those resources. The text shows eight resources for each incident, or with --all every one.',
   examples: ['incidents --since friday', 'incidents website'],
@@ -92,6 +93,7 @@ const isResourceName = async (session: Session, time = ''): Promise<boolean> =>
 
 export const WHY = command({
   name: 'why',
+  later: true,
   summary: 'Explain the last stop, move, restart or demotion of a resource, or the fencing of a node',
   help: 'Shows the first cause, the chain from it to the resource, the last lines of failed operations, why the new node was chosen, and what the downtime consists of. Of several resources, a tag or a pattern, explains the last interruption of any. Of a node, explains its last fencing. With a time, or an age such as 30m or 2h, explains the last interruption that began by then. For the present placement, see `resource why`.',
   examples: ['why website', 'why website 03:15', 'why website "2026-08-23 14:00"'],

@@ -181,7 +181,7 @@ export const MOVE = command({
   examples: ['move vip alpha', 'move vip alpha --clear', 'move vip alpha 2h', 'move vip force'],
   effect: 'edits',
   grammar: optionsAnd(
-    { clear: { flags: ['--clear'], summary: 'wait for the move, and then remove its constraint', later: true } },
+    { clear: { flags: ['--clear'], summary: 'wait for the move, and then remove its constraint' } },
     GRAMMAR,
   ),
   skill: 'administrator',

@@ -36,6 +36,7 @@ function whyText(found: Explanation, { isOnTerminal, prompter, line, console }: 
 
 export const WHY = command({
   name: 'why',
+  later: true,
   readsStatus: true,
   summary: 'Explain why a resource runs where it does, or does not run',
   help: 'If the resource does not run, shows the cause, and the smallest change that would start it, found by simulation. Undoing a stop, a move, standby or failures is preferred to changing the configuration. For root and hacluster, it quotes the last lines of failed and slow operations. The details follow: the current and planned location, dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',

@@ -27,6 +27,7 @@ export const DOWNTIME = object({
 
 export const AUDIT = command({
   name: 'audit',
+  later: true,
   readsStatus: true,
   summary: 'Audit the cluster for single points of failure',
   help: 'Simulates the failure and the isolation of each node, and the permanent local failure of each active instance, one at a time, until the cluster is idle again. It accounts for quorum and fencing, and includes staged edits. Split brain and lasting outages come first, then the recoveries and the assumptions. `nodes` or `resources` limits the audit to those. `full` lists every consequence, with the predicted downtime of each resource.\n\nThe command fails if a failure would cause a lasting outage or run a resource twice, if an enabled resource is already down, if the ordering constraints have a cycle, or if nothing could be simulated. `allow-pinned` accepts the outage of resources that location constraints allow on one node only.',

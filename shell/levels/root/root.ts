@@ -37,6 +37,7 @@ const LEVELS: readonly Sublevel[] = [
   HISTORY_LEVEL,
   {
     name: 'lab',
+    later: true,
     summary: 'A test cluster on this host',
     load: async () => (await import('../lab/lab.js')).LAB,
   },

@@ -62,6 +62,7 @@ async function commandText({ summary, output }: Command, path: string): Promise<
 
 export const SCHEMA = command({
   name: 'schema',
+  later: true,
   summary: 'Show the schema of the JSON output of commands',
   help:
     'With `-o json`, every command prints one document. For a command, shows its JSON Schema (draft 2020-12); for ' +

@@ -7,6 +7,7 @@ import { command } from '../../level.js';
 
 export const SNAPSHOT = command({
   name: 'snapshot',
+  later: true,
   summary: 'Save the cluster to a file, for checks on a laptop or in CI',
   help: 'Saves the CIB with its status, the votes, and the metadata of all installed agents; with `configured`, only of those in use. Passwords are masked. - is standard output.\n\nWith CIB_file set to that file, the shell completes, verifies, plans, audits and tests without agents, root or a network. A snapshot is not a backup: never load it into a cluster.',
   examples: ['snapshot cluster.xml', 'snapshot cluster.xml configured'],

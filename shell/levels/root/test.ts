@@ -113,6 +113,7 @@ A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`al
 
 export const TEST = command({
   name: 'test',
+  later: true,
   // A probe can hold a password in any form.
   recordsNoArguments: true,
   readsStatus: true,

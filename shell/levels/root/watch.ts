@@ -6,6 +6,7 @@ import { command } from '../../level.js';
 
 export const WATCH = command({
   name: 'watch',
+  later: true,
   summary: 'Redraw the output of a command when the cluster changes',
   help:
     'Runs at any level, until q or Ctrl-C is pressed. The command must be one that only reports, and may be followed ' +

@@ -16,6 +16,7 @@ const OPTIONS = {
 
 export const WEB = command({
   name: 'web',
+  later: true,
   summary: 'Serve the web UI on loopback and print a login link',
   help: `Serves until Ctrl-C is pressed. It needs no pcsd, and also works on a cluster that Pacemaker runs. The link logs in once, with your rights. To open it on another machine, forward the port with \`ssh -L PORT:127.0.0.1:PORT NODE\`.`,
   examples: ['web', 'web --port 8224'],

@@ -76,7 +76,6 @@ const TICKET = command({
     'resume use of the ticket. `show` and `time` report whether and when it was granted.',
   examples: ['ticket show ticketA', 'ticket standby ticketA'],
   effect: ({ action }) => (action === 'show' || action === 'time' ? 'reads' : 'edits'),
-  alwaysHasChanged: true,
   grammar: sequence({
     action: choice('grant', 'revoke', 'delete', 'standby', 'activate', 'show', 'time'),
     ticket: word(fromSources('<ticket>', (sources) => sources.tickets())),

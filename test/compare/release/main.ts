@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, constants, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { hasReleasedCommit, PREVIOUS_COMMIT, previousBuild } from '../../harness/debian/releases.js';
+import { hasPreviousCommit, PREVIOUS_COMMIT, previousBuild } from '../../harness/debian/releases.js';
 import { allCases } from './cases.js';
 import { compareCase, type Side } from './compare.js';
 import { listDifferences, listTotals, type NamedCase, type Row } from './report.js';
@@ -39,7 +39,7 @@ export function select(cases: readonly NamedCase[], filters: readonly string[]):
 
 function findPrevious(): string {
   if (process.env['METRONOME_PREVIOUS'] === undefined) {
-    if (!hasReleasedCommit(PREVIOUS_COMMIT))
+    if (!hasPreviousCommit())
       throw new Error(`Commit ${PREVIOUS_COMMIT} is not in this clone: fetch it, or set METRONOME_PREVIOUS`);
     console.error(`Building ${PREVIOUS_COMMIT}, unless it is cached …`);
   }

@@ -2,10 +2,10 @@ import t from 'tap';
 import { parseCommandLine } from '../../../shell/options.js';
 import { shop } from './cluster.js';
 
-t.test('--soak and --probe imply --follow, and leave older abbreviations alone', async (t) => {
+t.test('--soak and --probe imply --follow', async (t) => {
   t.match(parseCommandLine(['--soak', '2min']).options, { follow: true, soakMs: 120_000 });
   t.match(parseCommandLine(['--prob', 'true']).options, { follow: true, probe: 'true' });
-  t.match(parseCommandLine(['--pro', 'file', '--s', 'dir']), { profile: 'file', options: { scripts: 'dir' } });
+  t.match(parseCommandLine(['--prof', 'file', '--sc', 'dir']), { profile: 'file', options: { scripts: 'dir' } });
   t.throws(() => parseCommandLine(['--probe', ' ']), /Expected a command/);
 });
 

@@ -70,10 +70,8 @@ t.test('--var sets one variable, and wins over the files', async (t) => {
   t.ok(await run('check --var S=1 ./a.crm'), output());
   t.ok(await run("configure apply ./a.crm --var S=0 --var 'S=a=b #c' --vars ./v.env"), output());
   t.match(saved(), 'value="a=b #c"');
-  for (const flag of ['--var', '--va']) {
-    t.ok(await run(`configure apply ./a.crm ${flag} ./v.env`), `${flag} still abbreviates --vars`);
-    t.match(saved(), 'value="file"');
-  }
+  t.notOk(await run('configure apply ./a.crm --var ./v.env'));
+  t.match(output(), 'expected NAME=VALUE; for a file, use --vars');
 });
 
 t.test('findings have the positions of the file', async (t) => {

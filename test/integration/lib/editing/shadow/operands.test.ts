@@ -57,13 +57,14 @@ t.test('an object that either side has renamed is not duplicated', async (t) => 
   t.same((await show()).match(/(?<=^primitive )\S+/gm), ['pg', 'web']);
 });
 
-t.test('a revision or a time wins over the name of a copy', async (t) => {
+t.test('a revision or a time that is also the name of a copy is refused', async (t) => {
   const epoch = start.split('.')[1];
   for (const name of [epoch, 'friday']) {
     await crm(`cib new ${name}`);
     t.equal(await crm(`cib show shadow:${name}`), await show());
   }
-  t.match(await crm(`cib show ${epoch}`), /taken as a revision: write shadow:.*primitive db/s);
+  t.match(await refused(`cib show ${epoch}`), /ambiguous: write shadow:.*another form of the revision/);
+  t.match(await crm(`cib show ${start}`), 'primitive db');
   t.match(await refused('cib restore friday'), /ambiguous: write shadow:friday/);
   t.match(await refused('cib restore Monday 2026-11-20'), 'that day is a Friday');
 });
