@@ -2,9 +2,9 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { flag, LINES, maybe, object, type Shape, text } from '../lib/command/shape.js';
 import { EFFECT_OUTPUT } from '../lib/editing/impact.js';
 import { OUTCOME_OUTPUT } from '../lib/outcome/outcome.js';
+import { flag, LINES, maybe, object, type Shape, text } from '../lib/shape/shape.js';
 import { COLUMNS, type TableName } from '../lib/status/rows/columns.js';
 import { isLevel } from '../shell/level.js';
 import { EVENT_MEMBERS } from '../shell/levels/history/events.js';

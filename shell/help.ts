@@ -1,7 +1,7 @@
 import type { Option } from '../cib/options/option.js';
-import type { ValueOf } from '../lib/command/shape.js';
 import { wrap } from '../lib/command/wrap.js';
 import type { Environment } from '../lib/os/environment.js';
+import type { ValueOf } from '../lib/shape/shape.js';
 import type { HELP_OUTPUT } from './answer/help.js';
 import { optionsHelp } from './grammar/options.js';
 import { groupedByTask, HELP_LAYOUTS, type HelpLayout } from './help-groups.js';

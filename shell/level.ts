@@ -1,5 +1,5 @@
 import type { Element } from '../cib/xml/element.js';
-import type { Shape, ValueOf } from '../lib/command/shape.js';
+import type { Shape, ValueOf } from '../lib/shape/shape.js';
 import type { Goal } from '../lib/waiting/waiting.js';
 import type { Reason } from './answer/reason.js';
 import type { Effect } from './effect.js';

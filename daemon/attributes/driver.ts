@@ -1,17 +1,17 @@
 import { CibError } from '../../cib/result/error.js';
 import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
-import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
+import { ATTRIBUTES_REQUEST, type AttributesRequest } from '../../lib/clients/attributes/live.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { MessageGroup } from '../../lib/clients/membership/messages.js';
 import type { Caller, DaemonService } from '../../lib/ipc/service.js';
-import { checkRequest } from '../../lib/ipc/shape.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
 import type { Clock } from '../../lib/os/time/clock.js';
+import { checkRequest } from '../../lib/shape/request.js';
 import type { AttributeTable } from './attribute.js';
 import { AttributeManager } from './core.js';
 import type { AttributesEffect, AttributesEvent, ClientRequest } from './effects.js';
-import { ATTRIBUTES_REQUESTS, fromRemoteNode } from './request.js';
+import { fromRemoteNode } from './request.js';
 import { ATTRIBUTES_PROTOCOL } from './wire.js';
 import type { Write } from './writes.js';
 
@@ -105,7 +105,7 @@ export class AttributesDriver implements DaemonService {
 
   request(body: unknown, caller: Caller): unknown {
     const name = `${caller.program || 'unknown'}.${caller.pid}`;
-    const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
+    const request = checkRequest(body, ATTRIBUTES_REQUEST);
     return this.ask(
       caller.remoteNode === undefined ? request : fromRemoteNode(caller.remoteNode, request),
       name,

@@ -2,12 +2,11 @@ import type { Request } from '../../cib/operations/request.js';
 import type { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
-import type { AttributesRequest } from '../../lib/clients/attributes/live.js';
+import { ATTRIBUTES_REQUEST, type AttributesRequest } from '../../lib/clients/attributes/live.js';
 import { type Equivalent, WRITING_STATUS } from '../../lib/clients/cib/guard.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
-import { checkRequest } from '../../lib/ipc/shape.js';
+import { checkRequest } from '../../lib/shape/request.js';
 import { type Attribute, type AttributeTable, clearedFailures, namesOf, namesSetOn } from './attribute.js';
-import { ATTRIBUTES_REQUESTS } from './request.js';
 import { writeRequest } from './status.js';
 
 /** No attribute has this value, so setting it is always a change. */
@@ -31,13 +30,13 @@ type Target = Pick<Attribute, 'name' | 'setType' | 'setId'>;
 export const equivalentRequests =
   (known: KnownAttributes): Equivalent =>
   (body, nodes) =>
-    new Permissions(known, nodes).neededFor(checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS));
+    new Permissions(known, nodes).neededFor(checkRequest(body, ATTRIBUTES_REQUEST));
 
 /** Limits the clearing of fail counts, or of a node's attributes, to those that exist now. */
 export const narrowedRequest =
   (known: KnownAttributes) =>
   (body: unknown): unknown => {
-    const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
+    const request = checkRequest(body, ATTRIBUTES_REQUEST);
     if (request.kind === 'forget-node') return { ...request, only: namesSetOn(known.table, request.node) };
     if (request.kind !== 'clear-failures') return body;
     const updates = clearedFailures(known.table, request.filter).flatMap(({ name, node: selected }) =>

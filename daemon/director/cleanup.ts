@@ -1,20 +1,21 @@
 /** What the stop of a director removes. The director records it, so that a stop that kills it needs no name server. */
+
 import { rmSync, writeFileSync } from 'node:fs';
-import { isText, listOf, record } from '../../lib/ipc/shape.js';
 import { serviceKey } from '../../lib/ipvs/table.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 import { tryParseJson } from '../../lib/os/json.js';
+import { fits } from '../../lib/shape/check.js';
+import { listOf, object, text, type ValueOf } from '../../lib/shape/shape.js';
 import type { Configuration } from './configuration/configuration.js';
 import type { Instance } from './instance.js';
 
-export interface Cleanup {
+const CLEANUP = object({
   /** The `serviceKey` of each virtual server. */
-  readonly services: readonly string[];
+  services: listOf(text()),
   /** The instances that `execute` names. */
-  readonly others: readonly string[];
-}
-
-const CLEANUP = record({ services: listOf(isText), others: listOf(isText) });
+  others: listOf(text()),
+});
+export type Cleanup = ValueOf<typeof CLEANUP>;
 
 const fileOf = ({ pidFile }: Instance): string => `${pidFile}.cleanup`;
 
@@ -30,7 +31,7 @@ export function recordCleanup(instance: Instance, configuration: Configuration):
 /** @returns undefined if the record is missing or damaged */
 export function recordedCleanup(instance: Instance): Cleanup | undefined {
   const value = tryParseJson(readIfReadable(fileOf(instance)) ?? '');
-  return CLEANUP(value) ? (value as Cleanup) : undefined;
+  return fits(value, CLEANUP) ? value : undefined;
 }
 
 export function removeRunFiles(instance: Instance): void {

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import type { DeviceResult, FencingEvent } from '../../lib/clients/fencer/fencer.js';
-import type { FencerRequest } from '../../lib/clients/fencer/live.js';
+import { FENCER_REQUEST, type FencerRequest } from '../../lib/clients/fencer/live.js';
 import { PRESENCE_GROUP } from '../../lib/clients/launcher/presence.js';
 import type { GroupMember, Membership, MembershipView } from '../../lib/clients/membership/membership.js';
 import { MessageGroup } from '../../lib/clients/membership/messages.js';
@@ -8,13 +8,12 @@ import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import type { AgentRun, AgentTraits } from '../../lib/fencing/device.js';
 import type { Caller, DaemonService } from '../../lib/ipc/service.js';
-import { checkRequest } from '../../lib/ipc/shape.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { type Running, runMachine } from '../../lib/os/machine.js';
 import type { Clock } from '../../lib/os/time/clock.js';
+import { checkRequest } from '../../lib/shape/request.js';
 import { FencerCore } from './core.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
-import { FENCER_REQUESTS } from './request.js';
 import { FENCER_PROTOCOL } from './wire.js';
 
 /** The fencer's I/O. */
@@ -145,7 +144,7 @@ export class FencerDriver implements DaemonService {
   }
 
   request(body: unknown, caller: Caller): unknown {
-    const request = checkRequest<FencerRequest>(body, FENCER_REQUESTS);
+    const request = checkRequest(body, FENCER_REQUEST);
     if (!caller.privileged && PRIVILEGED_REQUESTS.has(request.kind)) {
       throw new CibError('EACCES', 'Unprivileged users must configure fencing by the CIB');
     }

@@ -1,16 +1,15 @@
 import type { Request } from '../../cib/operations/request.js';
 import type { Element } from '../../cib/xml/element.js';
 import { READING_STATES, writingAllStates, writingState } from '../../lib/clients/cib/guard.js';
-import type { FencerRequest } from '../../lib/clients/fencer/live.js';
-import { checkRequest } from '../../lib/ipc/shape.js';
-import { FENCER_REQUESTS } from './request.js';
+import { FENCER_REQUEST } from '../../lib/clients/fencer/live.js';
+import { checkRequest } from '../../lib/shape/request.js';
 
 /**
  * Maps a fencer request to CIB requests for the ACL check. Fencing a node or confirming that it is down needs write
  * access to its state; reading the history needs read access to node states.
  */
 export function equivalentRequests(body: unknown, nodes: readonly Element[]): readonly Request[] {
-  const request = checkRequest<FencerRequest>(body, FENCER_REQUESTS);
+  const request = checkRequest(body, FENCER_REQUEST);
   switch (request.kind) {
     case 'fence':
       return [writingState(request.request.target)];

@@ -1,26 +1,29 @@
 /** Which sets of nodes have quorum. */
+import { flag, listOf, maybe, number, object, oneOf, text, type ValueOf } from '../shape/shape.js';
 import { type Section, sectionsAt, valueIn, valuesAt, valuesIn } from './document.js';
 import { isQuorate } from './quorum.js';
 import { hasDevice } from './stack.js';
 
-export type DeviceAlgorithm = 'ffsplit' | 'lms';
+const DEVICE_ALGORITHM = oneOf(['ffsplit', 'lms']);
+export type DeviceAlgorithm = ValueOf<typeof DEVICE_ALGORITHM>;
 
 /** The settings of votequorum. Snapshots store them, so a new field must be optional. */
-export interface QuorumVotes {
-  readonly nodes: readonly { readonly name: string; readonly votes: number; readonly lacksDeviceVote?: boolean }[];
-  readonly expected: number;
+export const QUORUM_VOTES = object({
+  nodes: listOf(object({ name: text(), votes: number(), lacksDeviceVote: maybe(flag()) })),
+  expected: number(),
   /** The votes that a quorum device casts; 0 without a working one. */
-  readonly device: number;
-  readonly deviceAlgorithm?: DeviceAlgorithm | undefined;
+  device: number(),
+  deviceAlgorithm: maybe(DEVICE_ALGORITHM),
   /** A tie breaker overrides it for Corosync, but not for sbd. */
-  readonly twoNode: boolean;
-  readonly waitForAll: boolean;
+  twoNode: flag(),
+  waitForAll: flag(),
   /** With `auto_tie_breaker`: the node whose half of the cluster has quorum. */
-  readonly tieBreaker?: string | undefined;
+  tieBreaker: maybe(text()),
   /** Candidates in order of preference. In a majority partition, the first that is a member becomes the tie breaker. */
-  readonly tieBreakers?: readonly string[] | undefined;
-  readonly lastManStanding?: boolean | undefined;
-}
+  tieBreakers: maybe(listOf(text())),
+  lastManStanding: maybe(flag()),
+});
+export type QuorumVotes = ValueOf<typeof QUORUM_VOTES>;
 
 /** What `crm cluster init` and `pcs cluster setup` configure. */
 export const defaultVotes = (names: readonly string[]): QuorumVotes => ({

@@ -4,8 +4,6 @@ import type { FencingLevel, LevelTarget } from '../clients/fencer/fencer.js';
 /** Devices by level, for one target. */
 export type Levels = ReadonlyMap<number, readonly string[]>;
 
-export const HIGHEST_LEVEL = 9;
-
 /** A level's target as configured: `node1`, `node.*`, `rack=1`. */
 export function targetText(target: LevelTarget): string {
   switch (target.kind) {

@@ -7,7 +7,6 @@ import type { SetupContext } from '../hosts/context.js';
 import { configurationFile } from '../hosts/corosync/file.js';
 import { onEach } from '../hosts/fanout.js';
 import type { Host } from '../hosts/runner.js';
-import { isFlag, record } from '../ipc/shape.js';
 import { tryParseJson } from '../os/json.js';
 import { CAPABILITY_MARKS } from '../os/previous-release.js';
 import { reasonOn } from '../os/processes/host-error.js';
@@ -16,6 +15,8 @@ import { installPrefix } from '../os/processes/subdaemon.js';
 import { hasNeverRun } from '../prediction/engine/predict.js';
 import { commitWarning } from '../setup/memory.js';
 import { redirectionWarning } from '../setup/migration/redirect.js';
+import { fits } from '../shape/check.js';
+import { flag, object } from '../shape/shape.js';
 import type { HealthFinding, Severity } from './codes.js';
 import { checkBoot } from './collect/boot.js';
 import { askPcsd } from './collect/remote.js';
@@ -24,8 +25,8 @@ import type { BasicFacts, NodeFacts } from './facts.js';
 const FULL_PERCENT = 90;
 const PCSD_TIMEOUT_SECONDS = 10;
 const SERVICES = ['corosync', 'pacemaker'] as const;
-const SERVICE_STATE = record({ running: isFlag, enabled: isFlag });
-const CHECKED_HOST = record({ services: record({ corosync: SERVICE_STATE, pacemaker: SERVICE_STATE }) });
+const SERVICE_STATE = object({ running: flag(), enabled: flag() });
+const CHECKED_HOST = object({ services: object({ corosync: SERVICE_STATE, pacemaker: SERVICE_STATE }) });
 
 const isBesidePacemaker = (): boolean => (installPrefix() ?? '/usr') !== '/usr';
 
@@ -75,8 +76,8 @@ async function factsFromPcsd(context: SetupContext, node: string): Promise<Basic
   const answer = await ask('check_host');
   if (answer === undefined) return undefined;
   const host = tryParseJson(answer);
-  if (!CHECKED_HOST(host)) throw new CibError('EPROTO', 'invalid answer to check_host');
-  const { services } = host as { services: Record<(typeof SERVICES)[number], { running: boolean; enabled: boolean }> };
+  if (!fits(host, CHECKED_HOST)) throw new CibError('EPROTO', 'invalid answer to check_host');
+  const { services } = host;
   const checks = SERVICES.map((name) => serviceFinding(node, name, services[name].running ? 'active' : 'inactive'));
   if (!services.pacemaker.enabled) checks.push(bootFinding(node, false));
   // pcsd refuses the request if the file is missing.

@@ -1,197 +1,186 @@
 /** What a node reports about itself. It crosses the network as JSON, and holds no resource parameters. */
 
-import type { NodeSbd } from '../clients/sbd/description.js';
-import type { QuorumVotes } from '../corosync/votes.js';
-import { type Check, isFlag, isNumber, isText, listOf, oneOf, optional, record } from '../ipc/shape.js';
+import type { NodeSbd, SbdDisk, SbdSetup } from '../clients/sbd/description.js';
+import { QUORUM_VOTES } from '../corosync/votes.js';
 import { tryParseJson } from '../os/json.js';
-import type { DeviceRehearsal } from '../protection/protection.js';
-import { QUORUM_VOTES } from '../protection/read-votes.js';
+import type { DeviceRehearsal, TargetRehearsal } from '../protection/protection.js';
+import { fits } from '../shape/check.js';
+import {
+  describing,
+  flag,
+  listOf,
+  maybe,
+  number,
+  object,
+  objectFor,
+  oneOf,
+  text,
+  type ValueOf,
+} from '../shape/shape.js';
 import type { HealthFinding } from './codes.js';
 
-export interface BasicFacts {
-  readonly checks: readonly HealthFinding[];
+const HEALTH_FINDING = describing<HealthFinding>(
+  object({ check: text(), state: oneOf(['ok', 'warning', 'error']), text: text() }),
+);
+
+const SBD_SETUP = objectFor<SbdSetup>({
+  name: maybe(text()),
+  disks: listOf(text()),
+  watchdog: number(),
+  debugLevel: number(),
+});
+const SBD_DISK = objectFor<SbdDisk>({ path: text(), uuid: maybe(text()), watchdog: number(), msgwait: number() });
+const NODE_SBD = objectFor<NodeSbd>({
+  configured: maybe(SBD_SETUP),
+  running: maybe(SBD_SETUP),
+  headers: listOf(SBD_DISK),
+  singlePaths: maybe(listOf(object({ path: text(), map: text() }))),
+  hostName: maybe(text()),
+});
+
+const DEVICE_REHEARSAL = objectFor<DeviceRehearsal>({
+  device: text(),
+  failure: maybe(text()),
+  targets: listOf(
+    object({ target: text(), answer: describing<TargetRehearsal['answer']>(text()), reason: text(), ms: number() }),
+  ),
+});
+
+const BASIC_FACTS = object({
+  checks: listOf(HEALTH_FINDING),
   /** Digest of corosync.conf, if the node has one. */
-  readonly digest?: string | undefined;
-}
+  digest: maybe(text()),
+});
+export type BasicFacts = ValueOf<typeof BASIC_FACTS>;
 
 /** A Corosync link from this node to a peer. */
-export interface PeerLink {
-  readonly peer: string;
-  readonly number: number;
-  readonly source: string;
-  readonly destination: string;
-}
+const PEER_LINK = object({
+  peer: text(),
+  number: number(),
+  source: text(),
+  destination: text(),
+});
+export type PeerLink = ValueOf<typeof PEER_LINK>;
 
 /** The running membership engine. Times are in milliseconds. */
-export interface MembershipFacts {
-  readonly token: number;
-  readonly consensus: number;
+const MEMBERSHIP_FACTS = object({
+  token: number(),
+  consensus: number(),
   /** From a node's failure to the new membership. */
-  readonly detection: number;
+  detection: number(),
   /** Members whose loss would leave the others without quorum. */
-  readonly essential: readonly string[];
-  readonly votes?: QuorumVotes | undefined;
+  essential: listOf(text()),
+  votes: maybe(QUORUM_VOTES),
   /** The votes in corosync.conf. */
-  readonly configuredVotes?: QuorumVotes | undefined;
-  readonly twoNode: boolean;
+  configuredVotes: maybe(QUORUM_VOTES),
+  twoNode: flag(),
   /** Corosync has one link between the nodes; absent on the embedded engine, which cannot have more. */
-  readonly hasSingleLink?: boolean | undefined;
+  hasSingleLink: maybe(flag()),
   /** Absent on the embedded engine. */
-  readonly disconnected?: readonly PeerLink[] | undefined;
-  readonly qdevice?: { readonly timeout: number; readonly syncTimeout: number; readonly voting: boolean } | undefined;
-}
+  disconnected: maybe(listOf(PEER_LINK)),
+  qdevice: maybe(object({ timeout: number(), syncTimeout: number(), voting: flag() })),
+});
+export type MembershipFacts = ValueOf<typeof MEMBERSHIP_FACTS>;
 
-export interface SbdFacts {
-  readonly active: boolean;
-  readonly setup: NodeSbd;
-  /** Absent if sbd is not active. */
-  readonly monitoring?: SbdMonitoring | undefined;
-}
-
-export interface SbdMonitoring {
+const SBD_MONITORING = object({
   /** `SBD_PACEMAKER` */
-  readonly pacemaker: boolean;
+  pacemaker: flag(),
   /** sbd's Pacemaker watcher is subscribed to the CIB; absent if pacemakerd did not report it. */
-  readonly hasWatcher?: boolean | undefined;
+  hasWatcher: maybe(flag()),
   /** sbd has a watchdog device open. */
-  readonly hasWatchdog: boolean;
-}
+  hasWatchdog: flag(),
+});
+export type SbdMonitoring = ValueOf<typeof SBD_MONITORING>;
+
+const SBD_FACTS = object({
+  active: flag(),
+  setup: NODE_SBD,
+  /** Absent if sbd is not active. */
+  monitoring: maybe(SBD_MONITORING),
+});
+export type SbdFacts = ValueOf<typeof SBD_FACTS>;
 
 /** A successful operation or fencing action of the past. */
-export interface RecordedDuration {
+const RECORDED_DURATION = object({
   /** A resource, or the target of fencing. */
-  readonly subject: string;
-  readonly action: string;
-  readonly intervalMs: number;
-  readonly node: string;
-  readonly ms: number;
+  subject: text(),
+  action: text(),
+  intervalMs: number(),
+  node: text(),
+  ms: number(),
   /** When it ended, in milliseconds since 1970. */
-  readonly at: number;
-}
+  at: number(),
+});
+export type RecordedDuration = ValueOf<typeof RECORDED_DURATION>;
 
 /** The `action` of a recorded fencing. */
 export const FENCE_ACTION = 'stonith';
 
-export interface AgentFacts {
+const AGENT_FACTS = object({
   /** `class:provider:type` or `class:type`. */
-  readonly agent: string;
-  readonly state: 'installed' | 'missing' | 'masked' | 'enabled';
+  agent: text(),
+  state: describing<'installed' | 'missing' | 'masked' | 'enabled'>(text()),
   /** Digest of the agent's file, if that is a script. */
-  readonly digest?: string | undefined;
-}
+  digest: maybe(text()),
+});
+export type AgentFacts = ValueOf<typeof AGENT_FACTS>;
 
 /** The installed versions; each is absent if its program did not report it. */
-export interface StackVersions {
+const STACK_VERSIONS = object({
   /** metronome or Pacemaker. */
-  readonly manager?: string | undefined;
-  readonly corosync?: string | undefined;
-}
+  manager: maybe(text()),
+  corosync: maybe(text()),
+});
+export type StackVersions = ValueOf<typeof STACK_VERSIONS>;
 
-export interface ResolvedName {
-  readonly name: string;
+const RESOLVED_NAME = object({
+  name: text(),
   /** Empty if the name is unknown. */
-  readonly addresses: readonly string[];
-}
+  addresses: listOf(text()),
+});
+export type ResolvedName = ValueOf<typeof RESOLVED_NAME>;
 
 /** Whether a resource that does not run on the node could start there. */
-export interface DrillResult {
-  readonly resource: string;
-  readonly verdict: 'passed' | 'failed' | 'unchecked' | 'no-mount-point';
+const DRILL_RESULT = object({
+  resource: text(),
+  verdict: describing<'passed' | 'failed' | 'unchecked' | 'no-mount-point'>(text()),
   /** For `no-mount-point`, the directory. */
-  readonly reason: string;
-}
+  reason: text(),
+});
+export type DrillResult = ValueOf<typeof DRILL_RESULT>;
 
 /** A resource with processes in a login session that systemd does not keep until the cluster has stopped. */
-export interface ResourceSession {
-  readonly resource: string;
+const RESOURCE_SESSION = object({
+  resource: text(),
   /** The session's systemd unit. */
-  readonly scope: string;
-}
-
-export interface NodeFacts {
-  readonly node: string;
-  readonly basic?: BasicFacts | undefined;
-  readonly membership?: MembershipFacts | undefined;
-  readonly sbd?: SbdFacts | undefined;
-  readonly durations?: readonly RecordedDuration[] | undefined;
-  readonly rehearsal?: readonly DeviceRehearsal[] | undefined;
-  readonly agents?: readonly AgentFacts[] | undefined;
-  /** Paths. Absent on a remote node. */
-  readonly missingAlertAgents?: readonly string[] | undefined;
-  readonly sessions?: readonly ResourceSession[] | undefined;
-  /** Absent on a remote node. */
-  readonly versions?: StackVersions | undefined;
-  /** The names of the cluster nodes, as this node resolves them. */
-  readonly names?: readonly ResolvedName[] | undefined;
-  /** Only with `--drill`. */
-  readonly drill?: readonly DrillResult[] | undefined;
-  /** What could not be collected, and why. */
-  readonly gaps: readonly { readonly subject: string; readonly reason: string }[];
-}
-
-const records = (shape: Readonly<Record<string, Check>>): Check => listOf(record(shape));
-
-const SBD_SETUP = optional(
-  record({ name: optional(isText), disks: listOf(isText), watchdog: isNumber, debugLevel: isNumber }),
-);
-const SBD_DISKS = records({ path: isText, uuid: optional(isText), watchdog: isNumber, msgwait: isNumber });
-
-const NODE_FACTS = record({
-  node: isText,
-  basic: optional(
-    record({
-      checks: records({ check: isText, state: oneOf('ok', 'warning', 'error'), text: isText }),
-      digest: optional(isText),
-    }),
-  ),
-  membership: optional(
-    record({
-      token: isNumber,
-      consensus: isNumber,
-      detection: isNumber,
-      essential: listOf(isText),
-      votes: optional(QUORUM_VOTES),
-      configuredVotes: optional(QUORUM_VOTES),
-      twoNode: isFlag,
-      hasSingleLink: optional(isFlag),
-      disconnected: optional(records({ peer: isText, number: isNumber, source: isText, destination: isText })),
-      qdevice: optional(record({ timeout: isNumber, syncTimeout: isNumber, voting: isFlag })),
-    }),
-  ),
-  sbd: optional(
-    record({
-      active: isFlag,
-      setup: record({
-        configured: SBD_SETUP,
-        running: SBD_SETUP,
-        headers: SBD_DISKS,
-        singlePaths: optional(records({ path: isText, map: isText })),
-        hostName: optional(isText),
-      }),
-      monitoring: optional(record({ pacemaker: isFlag, hasWatcher: optional(isFlag), hasWatchdog: isFlag })),
-    }),
-  ),
-  durations: optional(
-    records({ subject: isText, action: isText, intervalMs: isNumber, node: isText, ms: isNumber, at: isNumber }),
-  ),
-  rehearsal: optional(
-    records({
-      device: isText,
-      failure: optional(isText),
-      targets: records({ target: isText, answer: isText, reason: isText, ms: isNumber }),
-    }),
-  ),
-  agents: optional(records({ agent: isText, state: isText, digest: optional(isText) })),
-  missingAlertAgents: optional(listOf(isText)),
-  sessions: optional(records({ resource: isText, scope: isText })),
-  versions: optional(record({ manager: optional(isText), corosync: optional(isText) })),
-  names: optional(records({ name: isText, addresses: listOf(isText) })),
-  drill: optional(records({ resource: isText, verdict: isText, reason: isText })),
-  gaps: records({ subject: isText, reason: isText }),
+  scope: text(),
 });
+export type ResourceSession = ValueOf<typeof RESOURCE_SESSION>;
+
+const NODE_FACTS = object({
+  node: text(),
+  basic: maybe(BASIC_FACTS),
+  membership: maybe(MEMBERSHIP_FACTS),
+  sbd: maybe(SBD_FACTS),
+  durations: maybe(listOf(RECORDED_DURATION)),
+  rehearsal: maybe(listOf(DEVICE_REHEARSAL)),
+  agents: maybe(listOf(AGENT_FACTS)),
+  /** Paths. Absent on a remote node. */
+  missingAlertAgents: maybe(listOf(text())),
+  sessions: maybe(listOf(RESOURCE_SESSION)),
+  /** Absent on a remote node. */
+  versions: maybe(STACK_VERSIONS),
+  /** The names of the cluster nodes, as this node resolves them. */
+  names: maybe(listOf(RESOLVED_NAME)),
+  /** Only with `--drill`. */
+  drill: maybe(listOf(DRILL_RESULT)),
+  /** What could not be collected, and why. */
+  gaps: listOf(object({ subject: text(), reason: text() })),
+});
+export type NodeFacts = ValueOf<typeof NODE_FACTS>;
 
 /** Undefined if the text is not a node's facts. A login script may have printed lines before them. */
 export function parseFacts(text: string): NodeFacts | undefined {
   const value = tryParseJson(text.trimEnd().split('\n').at(-1) ?? '');
-  return NODE_FACTS(value) ? (value as NodeFacts) : undefined;
+  return fits(value, NODE_FACTS) ? value : undefined;
 }

@@ -15,11 +15,12 @@ import { changesSince, revisionIn } from '../editing/journal.js';
 import { Transaction } from '../editing/transaction.js';
 import { readCurrent } from '../editing/workspace.js';
 import { isUnreachable } from '../hosts/fanout.js';
-import { isText, listOf, optional, record } from '../ipc/shape.js';
 import { tryParseJson } from '../os/json.js';
 import { isUp } from '../patching/nodes.js';
+import { fits } from '../shape/check.js';
+import { listOf, maybe, object, text, type ValueOf } from '../shape/shape.js';
 import type { LiveContext } from './context.js';
-import { type Crash, clearCrash } from './crash.js';
+import { CRASH, type Crash, clearCrash } from './crash.js';
 import { fence } from './nodes.js';
 import { readCluster } from './wait.js';
 
@@ -27,28 +28,23 @@ const FILE = `${NODE_PATHS.records}/live-test.json`;
 const COMMENT = 'live test: ';
 const MODE = 0o600;
 
-interface Edit {
-  readonly text: string;
+const EDIT = object({
+  text: text(),
   /** The configuration around the edit, as XML. */
-  readonly before: string;
-  readonly after: string;
-}
-
-interface Saved {
-  readonly edits: readonly Edit[];
-  readonly crashes: readonly Crash[];
-  /** The nodes that it has switched off. */
-  readonly off: readonly string[];
-  /** The nodes that it has cut off. Release 0.6.0 does not write it. */
-  readonly cut?: readonly string[];
-}
-
-const isSaved = record({
-  edits: listOf(record({ text: isText, before: isText, after: isText })),
-  crashes: listOf(record({ resource: isText, node: isText, failCount: Number.isInteger })),
-  off: listOf(isText),
-  cut: optional(listOf(isText)),
+  before: text(),
+  after: text(),
 });
+type Edit = ValueOf<typeof EDIT>;
+
+const SAVED = object({
+  edits: listOf(EDIT),
+  crashes: listOf(CRASH),
+  /** The nodes that it has switched off. */
+  off: listOf(text()),
+  /** The nodes that it has cut off. Release 0.6.0 does not write it. */
+  cut: maybe(listOf(text())),
+});
+type Saved = ValueOf<typeof SAVED>;
 
 /** The ids of the pairs and location constraints that differ. */
 function changedSettings(before: Element, after: Element): string[] {
@@ -79,7 +75,7 @@ export class OwnChanges {
     const text = (await live.setup.runner.read(node, FILE))?.toString();
     if (text === undefined) return new OwnChanges(live, node);
     const saved = tryParseJson(text);
-    if (isSaved(saved)) return new OwnChanges(live, node, saved as Saved);
+    if (fits(saved, SAVED)) return new OwnChanges(live, node, saved);
     throw new CibError('EINVAL', `${node}: ${FILE} is damaged`, {}, [
       "Undo the changes of the last live test, which 'crm cib log' lists, and delete the file",
     ]);

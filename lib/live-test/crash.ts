@@ -1,4 +1,5 @@
 /** `fail monitor of`: stops a service with its own agent, without the cluster's knowledge. */
+
 import { failures } from '../../cib/cluster/failcounts.js';
 import { recordedId } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
@@ -11,18 +12,20 @@ import type { Operation } from '../history/incidents/evidence.js';
 import { runOrThrow, runToolOrThrow, type Setup } from '../hosts/setup.js';
 import { addressOf, isUp } from '../patching/nodes.js';
 import { monitorOf } from '../prediction/engine/events.js';
+import { number, object, text, type ValueOf, where } from '../shape/shape.js';
 import { currentState } from '../waiting/waiting.js';
 import type { LiveContext } from './context.js';
 import { monitorDelayMs } from './plan.js';
 import { unloggedOperation } from './records.js';
 import { nowOf, waitFor } from './wait.js';
 
-export interface Crash {
-  readonly resource: string;
-  readonly node: string;
+export const CRASH = object({
+  resource: text(),
+  node: text(),
   /** The fail count before it. */
-  readonly failCount: number;
-}
+  failCount: where(number(), Number.isInteger),
+});
+export type Crash = ValueOf<typeof CRASH>;
 
 /** For the DC to record a result. */
 const MARGIN_MS = 10_000;

@@ -1,6 +1,7 @@
 /** The record of a live test, as plain data. Times are ISO 8601, and durations are seconds. */
-import { flag, list, maybe, number, object, oneOf, text, type ValueOf, type ValuesOf } from '../command/shape.js';
+
 import type { ScenarioResult } from '../scenarios/run.js';
+import { flag, list, maybe, number, object, oneOf, text, type ValueOf, type ValuesOf } from '../shape/shape.js';
 
 export type Bounds = ValuesOf<typeof BOUNDS>;
 const BOUNDS = { atLeast: number('Seconds'), atMost: maybe(number('Absent if unknown')) };

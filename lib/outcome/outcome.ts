@@ -1,6 +1,6 @@
 /** What the cluster did after a commit, as data and as text. See docs/design/outcome.md. */
 import { firstOf, groupBy } from '../../cib/order/lists.js';
-import { flag, list, maybe, named, number, object, oneOf, type ShapeOf, text, type ValueOf } from '../command/shape.js';
+import { flag, list, maybe, named, number, object, oneOf, type ShapeOf, text, type ValueOf } from '../shape/shape.js';
 
 /** An action that has ended. */
 export type ActionResult = ValueOf<typeof ACTION>;

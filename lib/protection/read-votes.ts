@@ -5,31 +5,19 @@ import { snapshotIn } from '../../cib/document/snapshot.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Administration, Votes } from '../clients/membership/administration.js';
-import { deviceAlgorithmOf, type QuorumVotes, tieBreakersOf } from '../corosync/votes.js';
-import { isFlag, isNumber, isText, listOf, oneOf, optional, record } from '../ipc/shape.js';
+import { deviceAlgorithmOf, QUORUM_VOTES, type QuorumVotes, tieBreakersOf } from '../corosync/votes.js';
 import { tryParseJson } from '../os/json.js';
+import { fits } from '../shape/check.js';
 
 export type Engine = Pick<Administration, 'self' | 'get' | 'keys' | 'votes' | 'quorum'>;
 export type Member = Pick<Node, 'id' | 'name'>;
-
-export const QUORUM_VOTES = record({
-  nodes: listOf(record({ name: isText, votes: isNumber, lacksDeviceVote: optional(isFlag) })),
-  expected: isNumber,
-  device: isNumber,
-  twoNode: isFlag,
-  waitForAll: isFlag,
-  tieBreaker: optional(isText),
-  tieBreakers: optional(listOf(isText)),
-  deviceAlgorithm: optional(oneOf('ffsplit', 'lms')),
-  lastManStanding: optional(isFlag),
-});
 
 /** The votes in a snapshot. */
 export function savedVotes(cib: Element): QuorumVotes | undefined {
   const json = snapshotIn(cib)?.votes;
   if (json === undefined) return undefined;
   const votes = tryParseJson(json);
-  if (QUORUM_VOTES(votes)) return votes as QuorumVotes;
+  if (fits(votes, QUORUM_VOTES)) return votes;
   throw new CibError('EINVAL', 'invalid votes in the snapshot: save it again with `crm snapshot`');
 }
 

@@ -1,6 +1,6 @@
 import type { OptionList } from '../../cib/options/option.js';
 import type { AgentMetadata, Parameter } from '../../lib/agents/metadata.js';
-import { byName, describing, flag, list, maybe, object, text, type ValueOf } from '../../lib/command/shape.js';
+import { byName, describing, flag, list, maybe, object, text, type ValueOf } from '../../lib/shape/shape.js';
 
 /** Formats agent metadata for `ra info`. */
 

@@ -1,6 +1,6 @@
 import type { Element } from '../../cib/xml/element.js';
 import { asData } from '../../lib/command/data.js';
-import { byName, either, list, maybe, named, object, type Shape, text } from '../../lib/command/shape.js';
+import { byName, either, list, maybe, named, object, type Shape, text } from '../../lib/shape/shape.js';
 
 /** XML elements within a result. In JSON they become lists, keyed by element name. */
 export class Elements {

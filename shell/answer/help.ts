@@ -1,4 +1,4 @@
-import { either, flag, list, maybe, object, oneOf, text } from '../../lib/command/shape.js';
+import { either, flag, list, maybe, object, oneOf, text } from '../../lib/shape/shape.js';
 
 const NAMED = object({ name: text(), summary: text('One line') });
 

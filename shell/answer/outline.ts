@@ -1,4 +1,4 @@
-import type { Shape } from '../../lib/command/shape.js';
+import type { Shape } from '../../lib/shape/shape.js';
 
 /** A shape as indented text, one line per member. A named shape is expanded only once. */
 export function outline(shape: Shape): string {

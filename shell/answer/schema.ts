@@ -1,5 +1,5 @@
-import type { Shape } from '../../lib/command/shape.js';
 import { OUTCOME_OUTPUT } from '../../lib/outcome/outcome.js';
+import type { Shape } from '../../lib/shape/shape.js';
 import { PREVIEW } from '../plan/preview.js';
 import { REASONS } from './reason.js';
 

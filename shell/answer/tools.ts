@@ -1,4 +1,4 @@
-import { byName, named, type Shape, text } from '../../lib/command/shape.js';
+import { byName, named, type Shape, text } from '../../lib/shape/shape.js';
 import { ELEMENT, element, elements } from './elements.js';
 
 /** Shapes of the tools' XML output, for commands that pass it through. All values are strings. */

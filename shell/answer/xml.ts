@@ -1,6 +1,6 @@
 import { toXmlText } from '../../cib/xml/characters.js';
 import { Element, Text } from '../../cib/xml/element.js';
-import type { Shape } from '../../lib/command/shape.js';
+import type { Shape } from '../../lib/shape/shape.js';
 import { Elements } from './elements.js';
 
 /** A valid XML name. */

@@ -1,4 +1,4 @@
-import { flag, list, maybe, object, text, type ValueOf } from '../../lib/command/shape.js';
+import { flag, list, maybe, object, text, type ValueOf } from '../../lib/shape/shape.js';
 import type { Session } from '../session.js';
 import type { Action } from './actions.js';
 import { json } from './json.js';

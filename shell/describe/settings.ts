@@ -12,7 +12,7 @@ import {
   settingsOf,
 } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { ValueOf } from '../../lib/command/shape.js';
+import type { ValueOf } from '../../lib/shape/shape.js';
 import type { SETTING } from './shape.js';
 
 export type EffectiveSetting = ValueOf<typeof SETTING>;

@@ -1,8 +1,8 @@
 /** The result of `describe`. */
 
-import { describing, flag, list, maybe, number, object, oneOf, orNull, text } from '../../lib/command/shape.js';
 import { OBJECT_KINDS } from '../../lib/editing/objects.js';
 import type { Dependency } from '../../lib/scheduler/dependencies/dependencies.js';
+import { describing, flag, list, maybe, number, object, oneOf, orNull, text } from '../../lib/shape/shape.js';
 import type { Row } from '../../lib/status/rows/columns.js';
 import { tableShape } from '../levels/root/get.js';
 

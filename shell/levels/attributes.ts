@@ -1,7 +1,7 @@
 import { HIDDEN, MASK } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { either, list, object, text, type ValueOf } from '../../lib/command/shape.js';
+import { either, list, object, text, type ValueOf } from '../../lib/shape/shape.js';
 import { reasonOfExit } from '../answer/reason.js';
 import { type Grammar, mapGrammar, optional, sequence, word } from '../grammar/argument.js';
 import { type Expectation, oneOf } from '../grammar/expectation.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { list, text } from '../../lib/command/shape.js';
+import { list, text } from '../../lib/shape/shape.js';
 import { HELP_OUTPUT } from '../answer/help.js';
 import type { Grammar } from '../grammar/argument.js';
 import { many, nothing, optional, word } from '../grammar/argument.js';

@@ -1,7 +1,7 @@
 import { maskedCopy } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
-import { describing, list, object, text, type ValueOf } from '../../lib/command/shape.js';
 import type { ConfiguredObject } from '../../lib/editing/objects.js';
+import { describing, list, object, text, type ValueOf } from '../../lib/shape/shape.js';
 import { ELEMENTS, Elements } from '../answer/elements.js';
 import type { ConfigurationPrinter } from '../syntax/printer.js';
 

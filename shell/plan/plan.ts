@@ -1,10 +1,10 @@
 import { parseRenames, type Renames } from '../../cib/merge/recorded.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import { list, maybe, object, oneOf, text, type ValueOf } from '../../lib/command/shape.js';
 import type { PastChange } from '../../lib/editing/journal.js';
 import { type ConfiguredObject, type ObjectChange, objectKey } from '../../lib/editing/objects.js';
 import { Diff, secretChangeText } from '../../lib/editing/transaction.js';
+import { list, maybe, object, oneOf, text, type ValueOf } from '../../lib/shape/shape.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { sameOrder } from './children.js';

@@ -1,8 +1,8 @@
 /** The output of a preview: the changes, then the actions. */
 
-import { list, maybe, object, text, type ValueOf } from '../../lib/command/shape.js';
 import { IMPACT_OUTPUT } from '../../lib/editing/impact.js';
 import { type Diff, EMPTY_PLAN_ID, type Plan, planIdText } from '../../lib/editing/transaction.js';
+import { list, maybe, object, text, type ValueOf } from '../../lib/shape/shape.js';
 import type { Command } from '../level.js';
 import type { Session } from '../session.js';
 import { impactTextFor } from './impact-text.js';

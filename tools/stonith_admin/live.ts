@@ -12,9 +12,9 @@ import type {
   FencingActionName,
   LevelTarget,
 } from '../../lib/clients/fencer/fencer.js';
+import { HIGHEST_LEVEL } from '../../lib/clients/fencer/fencer.js';
 import { codeOf } from '../../lib/clients/fencer/result-code.js';
 import type { CommandResult } from '../../lib/command/command.js';
-import { HIGHEST_LEVEL } from '../../lib/fencing/topology.js';
 import type { EventContext } from '../../lib/history/live/access.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { quotedLines } from '../../lib/services/explain/output-text.js';

@@ -1,32 +1,38 @@
+import { NAME, PERIOD, XML_TEXT } from '../../shape/request.js';
+import { flag, maybe, object, oneOf, type ValueOf } from '../../shape/shape.js';
+
 /** The element that holds the attribute. Utilization attributes define a node's capacity. */
-export type AttributeSetType = 'instance_attributes' | 'utilization';
+export const ATTRIBUTE_SET_TYPE = oneOf(['instance_attributes', 'utilization']);
+export type AttributeSetType = ValueOf<typeof ATTRIBUTE_SET_TYPE>;
 
 /** A change of a transient node attribute. */
-export interface AttributeUpdate {
-  readonly name: string;
+export const ATTRIBUTE_UPDATE = object({
+  name: NAME,
   /** The name is a POSIX extended regular expression: all attributes that match it change. */
-  readonly pattern?: boolean | undefined;
+  pattern: maybe(flag()),
   /** Absent to delete the attribute. `value++` and `value+=5` increment it. */
-  readonly value?: string | undefined;
+  value: maybe(XML_TEXT),
   /** The local node if absent. */
-  readonly node?: string | undefined;
+  node: maybe(NAME),
   /** The node is a remote or guest node, whose values do not depend on the host of its connection. */
-  readonly remote?: boolean | undefined;
+  remote: maybe(flag()),
   /**
    * Milliseconds to wait for further changes before the CIB is written. An existing attribute keeps its dampening,
    * unless `changes` includes it.
    */
-  readonly dampening?: number | undefined;
+  dampening: maybe(PERIOD),
   /** The part of an existing attribute to update; by default its value. */
-  readonly changes?: 'value' | 'dampening' | 'both' | undefined;
+  changes: maybe(oneOf(['value', 'dampening', 'both'])),
   /** Known to the attribute managers only, never written to the CIB. */
-  readonly private?: boolean | undefined;
+  private: maybe(flag()),
   /** Element and id of the set that holds it, if not the usual one. */
-  readonly set?: { readonly type?: AttributeSetType | undefined; readonly id?: string | undefined } | undefined;
-}
+  set: maybe(object({ type: maybe(ATTRIBUTE_SET_TYPE), id: maybe(NAME) })),
+});
+export type AttributeUpdate = ValueOf<typeof ATTRIBUTE_UPDATE>;
 
 /** When an update is acknowledged: once it is accepted, applied on this node, or applied on all nodes. */
-export type SyncPoint = 'no' | 'local' | 'cluster';
+export const SYNC_POINT = oneOf(['no', 'local', 'cluster']);
+export type SyncPoint = ValueOf<typeof SYNC_POINT>;
 
 export interface AttributeValue {
   readonly name: string;
@@ -35,13 +41,14 @@ export interface AttributeValue {
 }
 
 /** Selects the failures to clear; an absent field matches all. */
-export interface FailureFilter {
-  readonly resource?: string | undefined;
-  readonly node?: string | undefined;
+export const FAILURE_FILTER = object({
+  resource: maybe(NAME),
+  node: maybe(NAME),
   /** `monitor`, `start` …; with its interval in milliseconds, 0 if absent. */
-  readonly operation?: string | undefined;
-  readonly interval?: number | undefined;
-}
+  operation: maybe(NAME),
+  interval: maybe(PERIOD),
+});
+export type FailureFilter = ValueOf<typeof FAILURE_FILTER>;
 
 /** The local attribute manager; all nodes' managers hold the same values. */
 export interface Attributes {

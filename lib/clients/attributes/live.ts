@@ -1,21 +1,24 @@
+import { NAME } from '../../shape/request.js';
+import { flag, listOf, maybe, type ValueOf, variants } from '../../shape/shape.js';
 import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
-import type { Attributes, AttributeUpdate, FailureFilter, SyncPoint } from './attributes.js';
+import { ATTRIBUTE_UPDATE, type Attributes, FAILURE_FILTER, SYNC_POINT } from './attributes.js';
 
 /** Only a query returns data. */
-export type AttributesRequest =
-  | { readonly kind: 'update'; readonly updates: readonly AttributeUpdate[]; readonly wait: SyncPoint }
-  | { readonly kind: 'query'; readonly name: string; readonly node?: string | undefined }
-  | { readonly kind: 'clear-failures'; readonly filter: FailureFilter }
-  | {
-      readonly kind: 'forget-node';
-      readonly node: string;
-      readonly purge: boolean;
-      /** Attributes with other names are kept. */
-      readonly only?: readonly string[];
-    }
-  | { readonly kind: 'refresh' };
+export const ATTRIBUTES_REQUEST = variants({
+  update: { updates: listOf(ATTRIBUTE_UPDATE), wait: SYNC_POINT },
+  query: { name: NAME, node: maybe(NAME) },
+  'clear-failures': { filter: FAILURE_FILTER },
+  'forget-node': {
+    node: NAME,
+    purge: flag(),
+    /** Attributes with other names are kept. */
+    only: maybe(listOf(NAME)),
+  },
+  refresh: {},
+});
+export type AttributesRequest = ValueOf<typeof ATTRIBUTES_REQUEST>;
 
 /**
  * The attribute manager of this host.

@@ -1,6 +1,8 @@
+import { NAME } from '../../shape/request.js';
+import { flag, maybe, type ValueOf, type ValuesOf, variants } from '../../shape/shape.js';
 import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
-import type { AgentReference } from '../executor/executor.js';
+import { AGENT_REFERENCE, type AgentReference } from '../executor/executor.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import type { RequestEvents } from './events.js';
 
@@ -29,17 +31,20 @@ export interface KnownNodes {
 }
 
 /** Identifies the node of a resource operation. */
-export interface ResourceRoute {
+const RESOURCE_ROUTE = {
   /** The cluster node whose controller handles the request. */
-  readonly node?: string | undefined;
+  node: maybe(NAME),
   /** The remote node, if the resource is on a remote node that `node` is connected to. */
-  readonly remote?: string | undefined;
-}
+  remote: maybe(NAME),
+};
+export type ResourceRoute = ValuesOf<typeof RESOURCE_ROUTE>;
 
-export interface CleanupScope extends ResourceRoute {
+const CLEANUP_SCOPE = {
+  ...RESOURCE_ROUTE,
   /** Remove only the recorded failure, and keep the rest of the history. */
-  readonly failureOnly?: boolean | undefined;
-}
+  failureOnly: maybe(flag()),
+};
+export type CleanupScope = ValuesOf<typeof CLEANUP_SCOPE>;
 
 /** The options of `crm_resource --cleanup` and `--refresh`. */
 export interface WholeCleanup {
@@ -52,13 +57,15 @@ export interface WholeCleanup {
 }
 
 /** A request without a node is for the local controller. */
-export type ControllerRequest =
-  | { readonly kind: 'status'; readonly node?: string | undefined }
-  | { readonly kind: 'nodes'; readonly node?: undefined }
-  | ({ readonly kind: 'forget'; readonly resource: string } & CleanupScope)
-  | ({ readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference } & ResourceRoute)
-  | { readonly kind: 'purge'; readonly node?: string | undefined; readonly removed: string }
-  | { readonly kind: 'shutdown'; readonly node?: string | undefined };
+export const CONTROLLER_REQUEST = variants({
+  status: { node: maybe(NAME) },
+  nodes: { node: maybe(NAME) },
+  forget: { resource: NAME, ...CLEANUP_SCOPE },
+  fail: { resource: NAME, agent: AGENT_REFERENCE, ...RESOURCE_ROUTE },
+  purge: { node: maybe(NAME), removed: NAME },
+  shutdown: { node: maybe(NAME) },
+});
+export type ControllerRequest = ValueOf<typeof CONTROLLER_REQUEST>;
 
 /** The local controller, for tools. */
 export interface ControllerClient {

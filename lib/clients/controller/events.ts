@@ -1,13 +1,47 @@
 /** Requests for the event logs of the cluster's nodes, which the local controller relays. */
-import type { FailureRecord, FailureSearch } from '../../os/logging/event-search.js';
+
+import type { FailureRecord, FailureSearch, FailureSelector } from '../../os/logging/event-search.js';
 import type { EventRecord } from '../../os/logging/events.js';
+import { NAME } from '../../shape/request.js';
+import {
+  flag,
+  integer,
+  listOf,
+  maybe,
+  number,
+  object,
+  objectFor,
+  oneOf,
+  text,
+  type ValueOf,
+  type VariantsOf,
+} from '../../shape/shape.js';
+
+const COUNT = integer(0);
+
+const FAILURE_SEARCH = objectFor<FailureSearch>({
+  of: oneOf(['action', 'ignored', 'slow', 'fenced']),
+  count: COUNT,
+  maxLines: maybe(COUNT),
+  selectors: listOf(
+    objectFor<FailureSelector>({
+      resource: text(),
+      node: maybe(text()),
+      action: maybe(text()),
+      intervalMs: maybe(number()),
+      time: maybe(number()),
+      fencing: maybe(text()),
+    }),
+  ),
+});
 
 /** A position in a node's event log. It outlasts the daemons, and one rotation. */
-export interface EventCursor {
+const EVENT_CURSOR = object({
   /** The start of the file's first line, which has a time. Empty if the file was. */
-  readonly file: string;
-  readonly offset: number;
-}
+  file: text(),
+  offset: COUNT,
+});
+export type EventCursor = ValueOf<typeof EVENT_CURSOR>;
 
 export interface EventPage {
   readonly events: readonly EventRecord[];
@@ -23,24 +57,27 @@ export interface EventSource {
 }
 
 /** Requests that any node answers. */
-export type NodeEventRequest =
+const NODE_EVENT_REQUESTS = {
   /** The events after the cursor or, without one, those that are at most `ageMs` old. */
-  | {
-      readonly kind: 'events-read';
-      readonly node: string;
-      readonly cursor?: EventCursor | undefined;
-      /** Do not reply until there are some. */
-      readonly waits: boolean;
-      readonly ageMs: number;
-    }
-  | { readonly kind: 'events-search'; readonly node: string; readonly search: FailureSearch };
+  'events-read': {
+    node: NAME,
+    cursor: maybe(EVENT_CURSOR),
+    /** Do not reply until there are some. */
+    waits: flag(),
+    ageMs: number(),
+  },
+  'events-search': { node: NAME, search: FAILURE_SEARCH },
+};
+export type NodeEventRequest = VariantsOf<typeof NODE_EVENT_REQUESTS>;
 
-export type EventRequest =
-  | NodeEventRequest
+export const EVENT_REQUESTS = {
+  ...NODE_EVENT_REQUESTS,
   /** With the revision of an earlier reply, waits for a change. */
-  | { readonly kind: 'events-sources'; readonly revision?: number | undefined }
+  'events-sources': { revision: maybe(COUNT) },
   /** Searches only the latest failures of all nodes, which the local controller has in memory. */
-  | { readonly kind: 'events-recent'; readonly search: FailureSearch };
+  'events-recent': { search: FAILURE_SEARCH },
+};
+export type EventRequest = VariantsOf<typeof EVENT_REQUESTS>;
 
 export interface EventReplies {
   /** `now` is the node's time. */

@@ -1,13 +1,16 @@
 import type { Execution } from '../../../cib/cluster/history/operation.js';
+import { NAME, XML_TEXT } from '../../shape/request.js';
+import { maybe, object, type ValueOf } from '../../shape/shape.js';
 
 /** An agent, as resources and devices name it. */
-export interface AgentReference {
+export const AGENT_REFERENCE = object({
   /** `ocf`, `systemd`, `lsb`, `service`, `stonith` … */
-  readonly standard: string;
+  standard: NAME,
   /** Only OCF agents have one. */
-  readonly provider?: string | undefined;
-  readonly type: string;
-}
+  provider: maybe(XML_TEXT),
+  type: NAME,
+});
+export type AgentReference = ValueOf<typeof AGENT_REFERENCE>;
 
 /** An action of a resource on one node. */
 export interface ResourceAction {

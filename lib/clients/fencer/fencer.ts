@@ -1,23 +1,40 @@
+import { isPeriod, NAME, PERIOD } from '../../shape/request.js';
+import {
+  byName,
+  flag,
+  integer,
+  listOf,
+  maybe,
+  number,
+  object,
+  oneOf,
+  text,
+  type ValueOf,
+  variants,
+  where,
+} from '../../shape/shape.js';
 import type { ExecutionStatus } from '../executor/executor.js';
 
 /** `on` unfences a node. */
-export type FencingActionName = 'reboot' | 'off' | 'on';
+export const FENCING_ACTION_NAME = oneOf(['reboot', 'off', 'on']);
+export type FencingActionName = ValueOf<typeof FENCING_ACTION_NAME>;
 
 /** A request to fence or unfence a node. */
-export interface FencingRequest {
-  readonly target: string;
-  readonly action: FencingActionName;
+export const FENCING_REQUEST = object({
+  target: NAME,
+  action: FENCING_ACTION_NAME,
   /** Milliseconds that all devices together may take. */
-  readonly timeout: number;
+  timeout: PERIOD,
   /** Succeed at once if the same action succeeded within this many milliseconds. */
-  readonly tolerance?: number | undefined;
+  tolerance: maybe(PERIOD),
   /** Milliseconds to wait first. -1 also disables the devices' configured delays. */
-  readonly delay?: number | undefined;
+  delay: maybe(where(number(), (delay) => delay === -1 || isPeriod(delay))),
   /** The boot id of the target to fence; by default, the latest that the fencer knows. */
-  readonly boot?: string | undefined;
+  boot: maybe(NAME),
   /** The client assumes quorum. The request fails if the fencer knows that quorum is lost. */
-  readonly hadQuorum?: boolean | undefined;
-}
+  hadQuorum: maybe(flag()),
+});
+export type FencingRequest = ValueOf<typeof FENCING_REQUEST>;
 
 /** One fencing action, under way or past, as every node's fencer knows it. */
 export interface FencingAction {
@@ -63,27 +80,32 @@ export const isManual = ({ delegate }: FencingAction): boolean => delegate === H
 export const mayBeSameBoot = (a: string | undefined, b: string | undefined): boolean =>
   a === undefined || b === undefined || a === b;
 
-export interface FencingDevice {
-  readonly id: string;
+export const FENCING_DEVICE = object({
+  id: NAME,
   /** `fence_ipmilan` …, or `external/ssh` or another cluster-glue plugin. */
-  readonly agent: string;
+  agent: NAME,
   /** The agent's parameters, and the fencer's (`pcmk_host_list` …). */
-  readonly parameters: Readonly<Record<string, string>>;
-}
+  parameters: byName(text()),
+});
+export type FencingDevice = ValueOf<typeof FENCING_DEVICE>;
 
 /** The target of a fencing level: a node, a pattern of node names, or a node attribute. */
-export type LevelTarget =
-  | { readonly kind: 'name'; readonly name: string }
-  | { readonly kind: 'pattern'; readonly pattern: string }
-  | { readonly kind: 'attribute'; readonly name: string; readonly value: string };
+export const LEVEL_TARGET = variants({
+  name: { name: NAME },
+  pattern: { pattern: NAME },
+  attribute: { name: NAME, value: text() },
+});
+export type LevelTarget = ValueOf<typeof LEVEL_TARGET>;
+
+export const HIGHEST_LEVEL = 9;
 
 /** Devices that all have to succeed, tried before the levels with higher numbers. */
-export interface FencingLevel {
-  readonly target: LevelTarget;
-  /** 1 to 9. */
-  readonly index: number;
-  readonly devices: readonly string[];
-}
+export const FENCING_LEVEL = object({
+  target: LEVEL_TARGET,
+  index: integer(1, HIGHEST_LEVEL),
+  devices: listOf(NAME),
+});
+export type FencingLevel = ValueOf<typeof FENCING_LEVEL>;
 
 /** How one action of a device ended. */
 export interface DeviceResult {

@@ -1,27 +1,40 @@
+import { NAME, PERIOD } from '../../shape/request.js';
+import { integer, maybe, type ValueOf, variants } from '../../shape/shape.js';
 import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
-import type { Fencer, FencingDevice, FencingEvent, FencingLevel, FencingRequest, LevelTarget } from './fencer.js';
+import {
+  FENCING_DEVICE,
+  FENCING_LEVEL,
+  FENCING_REQUEST,
+  type Fencer,
+  type FencingEvent,
+  HIGHEST_LEVEL,
+  LEVEL_TARGET,
+} from './fencer.js';
 
 /** The replies are those of the corresponding methods of `Fencer`. */
-export type FencerRequest =
-  | { readonly kind: 'fence'; readonly request: FencingRequest }
-  | { readonly kind: 'confirm'; readonly target: string }
+export const FENCER_REQUEST = variants({
+  fence: { request: FENCING_REQUEST },
+  confirm: { target: NAME },
   /** Subscribes to events. */
-  | { readonly kind: 'listen' }
-  | { readonly kind: 'pending' }
-  | { readonly kind: 'history' | 'forget-history' | 'devices'; readonly target?: string | undefined }
-  | { readonly kind: 'register'; readonly device: FencingDevice }
-  | { readonly kind: 'deregister'; readonly device: string }
-  | { readonly kind: 'register-level'; readonly level: FencingLevel }
-  | { readonly kind: 'deregister-level'; readonly target: LevelTarget; readonly index: number }
-  | {
-      readonly kind: 'run';
-      readonly device: string;
-      readonly action: string;
-      readonly timeout: number;
-      readonly target?: string | undefined;
-    };
+  listen: {},
+  pending: {},
+  history: { target: maybe(NAME) },
+  'forget-history': { target: maybe(NAME) },
+  devices: { target: maybe(NAME) },
+  register: { device: FENCING_DEVICE },
+  deregister: { device: NAME },
+  'register-level': { level: FENCING_LEVEL },
+  'deregister-level': { target: LEVEL_TARGET, index: integer(0, HIGHEST_LEVEL) },
+  run: {
+    device: NAME,
+    action: NAME,
+    timeout: PERIOD,
+    target: maybe(NAME),
+  },
+});
+export type FencerRequest = ValueOf<typeof FENCER_REQUEST>;
 
 /**
  * The fencer of this host.

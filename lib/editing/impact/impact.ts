@@ -3,8 +3,8 @@ import { formatDate } from '../../../cib/time/format.js';
 import { formatInterval } from '../../../cib/time/interval.js';
 import { localTime } from '../../../cib/time/local.js';
 import type { GroupIndex } from '../../../cib/view/view.js';
-import { describing, flag, list, maybe, number, object, oneOf, text, type ValueOf } from '../../command/shape.js';
 import type { Exposure, ScheduledChange } from '../../prediction/exposure.js';
+import { describing, flag, list, maybe, number, object, oneOf, text, type ValueOf } from '../../shape/shape.js';
 
 /** A symbol, so that it stays out of JSON and XML. */
 export const GROUPS: unique symbol = Symbol('groups');

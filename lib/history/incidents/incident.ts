@@ -1,5 +1,5 @@
 /** The results of the analysis. Times are ISO 8601; durations are seconds. */
-import { flag, list, maybe, number, object, oneOf, text, type ValueOf } from '../../command/shape.js';
+import { flag, list, maybe, number, object, oneOf, text, type ValueOf } from '../../shape/shape.js';
 
 const CAUSE_KINDS = [
   'node-lost',

@@ -4,8 +4,9 @@
  */
 
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { isText, mapOf } from '../../ipc/shape.js';
 import { tryParseJson } from '../../os/json.js';
+import { fits } from '../../shape/check.js';
+import { byName, text } from '../../shape/shape.js';
 import type { Step } from '../driver.js';
 import { everywhere, ifReachable } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
@@ -23,7 +24,7 @@ export async function readOutdated(
   return new Map(
     nodes.map((node, at) => {
       const record = tryParseJson(records[at] || '{}');
-      return [node, mapOf(isText)(record) ? (record as OutdatedFiles) : {}];
+      return [node, fits(record, byName(text())) ? record : {}];
     }),
   );
 }

@@ -1,6 +1,6 @@
 import type { Source } from '../../../cib/cluster/model/score-trace.js';
 import type { Wait } from '../../../cib/cluster/waits/wait.js';
-import { describing, flag, list, maybe, number, object, oneOf, text, type ValueOf } from '../../command/shape.js';
+import { describing, flag, list, maybe, number, object, oneOf, text, type ValueOf } from '../../shape/shape.js';
 import { SERVICE_STATES } from '../states.js';
 
 export type Part = ValueOf<typeof PART>;

@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import { object, text } from '../../../lib/command/shape.js';
 import { define } from '../../../lib/editing/edits.js';
 import type { Configuration, Workspace } from '../../../lib/editing/workspace.js';
+import { object, text } from '../../../lib/shape/shape.js';
 import { plainWords } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import { readObject } from '../../syntax/read.js';

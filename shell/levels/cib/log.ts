@@ -4,7 +4,6 @@ import { firstOf } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
 import { pendingTrial } from '../../../lib/clients/cib/trial.js';
-import { list, maybe, object, oneOf, text, type ValueOf } from '../../../lib/command/shape.js';
 import {
   type ChangeSubject,
   failedRollbacks,
@@ -19,6 +18,7 @@ import {
 import { TAG } from '../../../lib/editing/objects.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { isBounded } from '../../../lib/history/range.js';
+import { list, maybe, object, oneOf, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { schemaSetBy } from '../../../lib/store/entry.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { flag, list, number, object, text, type ValueOf } from '../../../lib/command/shape.js';
 import { type Comparison, compareFile } from '../../../lib/hosts/compare.js';
 import { pushFile } from '../../../lib/hosts/copy.js';
 import { configurationFile } from '../../../lib/hosts/corosync/file.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { clusterNodes, otherNodes } from '../../../lib/hosts/members.js';
+import { flag, list, number, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { many, sequence, word } from '../../grammar/argument.js';
 import { FILE, free } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';

@@ -1,8 +1,8 @@
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { serviceIndex } from '../../../cib/view/view.js';
-import { flag, list, maybe, object, oneOf, text } from '../../../lib/command/shape.js';
 import { CODES, type HealthFinding } from '../../../lib/health/codes.js';
 import { commandsOf } from '../../../lib/protection/fixes.js';
+import { flag, list, maybe, object, oneOf, text } from '../../../lib/shape/shape.js';
 import type { Console } from '../../console.js';
 import { oneOf as oneWordOf } from '../../grammar/expectation.js';
 import { type OptionTable, withOptions } from '../../grammar/options.js';

@@ -1,5 +1,4 @@
 import { CibError } from '../../../cib/result/error.js';
-import { flag, list, maybe, number, object, oneOf, text } from '../../../lib/command/shape.js';
 import { EFFECT_OUTPUT } from '../../../lib/editing/impact.js';
 import type { MigrationCheck } from '../../../lib/migration-check/check.js';
 import { FINDING_CODES } from '../../../lib/migration-check/findings.js';
@@ -7,6 +6,7 @@ import { checkLines } from '../../../lib/migration-check/text.js';
 import { commandDirectory, installPrefix } from '../../../lib/os/processes/subdaemon.js';
 import { migrate } from '../../../lib/setup/migration/migrate.js';
 import { migrationStatus } from '../../../lib/setup/migration/status.js';
+import { flag, list, maybe, number, object, oneOf, text } from '../../../lib/shape/shape.js';
 import { FILE } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import { byName, maybe, object, text, type ValueOf } from '../../../lib/command/shape.js';
 import { valuesAt } from '../../../lib/corosync/document.js';
 import { COMPONENTS } from '../../../lib/corosync/stack.js';
 import { configurationFile, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { type ServiceState, servicesBy } from '../../../lib/os/processes/services.js';
+import { byName, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { nothing, optional } from '../../grammar/argument.js';
 import { duration } from '../../grammar/time.js';
 import { typed } from '../../grammar/value-type.js';

@@ -1,10 +1,10 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
-import { flag, list, maybe, object, text, type ValueOf } from '../../../lib/command/shape.js';
 import { EXIT_CHANGES, IMPACT_OUTPUT } from '../../../lib/editing/impact.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { EMPTY_PLAN_ID } from '../../../lib/editing/transaction.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { flag, list, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { commitNothing } from '../../change/commit.js';
 import { isAtPrompt } from '../../change/immediate.js';
 import { declare } from '../../change/options.js';

@@ -1,8 +1,8 @@
 import { maskedValue } from '../../../cib/options/secrets.js';
-import { list, maybe, object, text } from '../../../lib/command/shape.js';
 import { type Blamed, blame, gapsIn, gapText, readJournal, revisionOf } from '../../../lib/editing/journal.js';
 import { noSuchObject } from '../../../lib/editing/objects.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
+import { list, maybe, object, text } from '../../../lib/shape/shape.js';
 import { word } from '../../grammar/argument.js';
 import { fromSources, orAnyName } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

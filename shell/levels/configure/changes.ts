@@ -1,8 +1,8 @@
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
-import { list, maybe, object, text, type ValueOf } from '../../../lib/command/shape.js';
 import { maskedPatch } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { list, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { PLANNED_CHANGE, planOf, planText } from '../../plan/plan.js';

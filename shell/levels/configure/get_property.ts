@@ -2,7 +2,7 @@ import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import { optionValue } from '../../../cib/view/view.js';
 import { isYes } from '../../../lib/command/boolean.js';
-import { list, maybe, object, text } from '../../../lib/command/shape.js';
+import { list, maybe, object, text } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { command } from '../../level.js';

@@ -1,5 +1,5 @@
-import { list, text } from '../../../lib/command/shape.js';
 import { OBJECT_KINDS } from '../../../lib/editing/objects.js';
+import { list, text } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { foreign } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';

@@ -4,10 +4,10 @@ import { dropReference, hasNoEffect, isTagOrTemplate } from '../../../cib/refere
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import { Element, positionOf } from '../../../cib/xml/element.js';
+import { HIGHEST_LEVEL } from '../../../lib/clients/fencer/fencer.js';
 import { constraintsOn } from '../../../lib/editing/edits.js';
 import { FENCING_TOPOLOGY, noSuchObject, withIds } from '../../../lib/editing/objects.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
-import { HIGHEST_LEVEL } from '../../../lib/fencing/topology.js';
 import { parseTarget, targetOf } from '../../syntax/kinds/fencing_topology.js';
 
 export interface MemberEdit {

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { isTemporary, withoutHolds } from '../../../cib/merge/holds.js';
 import { fromFileError } from '../../../cib/result/error.js';
-import { text as textShape } from '../../../lib/command/shape.js';
 import { Workspace } from '../../../lib/editing/workspace.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
+import { text as textShape } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

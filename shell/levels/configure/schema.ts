@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isKnown, SCHEMAS } from '../../../cib/schema/versions.js';
-import { object, text } from '../../../lib/command/shape.js';
+import { object, text } from '../../../lib/shape/shape.js';
 import { optional, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

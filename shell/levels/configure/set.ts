@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { maybe, number, object } from '../../../lib/command/shape.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { maybe, number, object } from '../../../lib/shape/shape.js';
 import { type Grammar, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import type { Word } from '../../grammar/words.js';

@@ -6,7 +6,6 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { tokenize } from '../../../cib/xpath/diagnose.js';
-import { list, maybe, number, object, oneOf, text, type ValueOf } from '../../../lib/command/shape.js';
 import { nearest } from '../../../lib/command/suggest.js';
 import {
   addByXpath,
@@ -20,6 +19,7 @@ import {
   type XpathMatch,
 } from '../../../lib/editing/edits.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { list, maybe, number, object, oneOf, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { attributeNamesAt, completeXpath } from '../../complete/xpath.js';
 import { choice, type Grammar, word } from '../../grammar/argument.js';
 import { type Expectation, free } from '../../grammar/expectation.js';

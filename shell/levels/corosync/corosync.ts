@@ -1,11 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { LINES, list, text } from '../../../lib/command/shape.js';
 import { pathsOf, type Section, setAt, valuesAt, writeDocument } from '../../../lib/corosync/document.js';
 import { isBounded, linesWithin } from '../../../lib/history/range.js';
 import { configurationFile, configurationText, readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { addNode, removeNode } from '../../../lib/hosts/corosync/nodes.js';
 import { checkChange, rejectionOf } from '../../../lib/hosts/corosync/validate.js';
+import { LINES, list, text } from '../../../lib/shape/shape.js';
 import { ELEMENTS, Elements } from '../../answer/elements.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, verbatim } from '../../grammar/expectation.js';

@@ -1,5 +1,4 @@
 import { CibError } from '../../../cib/result/error.js';
-import { byName, number as integer, list, object, text } from '../../../lib/command/shape.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import {
   type Addresses,
@@ -11,6 +10,7 @@ import {
   updateLink,
 } from '../../../lib/hosts/corosync/links.js';
 import { hasLink } from '../../../lib/hosts/steps/links.js';
+import { byName, number as integer, list, object, text } from '../../../lib/shape/shape.js';
 import { type Grammar, many, nothing, sequence, word } from '../../grammar/argument.js';
 import { free, fromSources } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';

@@ -1,13 +1,13 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { text } from '../../../lib/command/shape.js';
 import { valuesAt } from '../../../lib/corosync/document.js';
 import { hasDevice } from '../../../lib/corosync/stack.js';
 import { nodesOf } from '../../../lib/editing/edits.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import type { Host } from '../../../lib/hosts/runner.js';
 import { isActive, servicesBy } from '../../../lib/os/processes/services.js';
+import { text } from '../../../lib/shape/shape.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText } from '../../result.js';

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
-import { anything, byName, either, LINES, list, maybe, object, text } from '../../../lib/command/shape.js';
 import { isBounded } from '../../../lib/history/range.js';
 import { type DescribedEvent, eventLine } from '../../../lib/history/timeline/describe.js';
 import type { Explorer } from '../../../lib/history/timeline/explorer.js';
+import { anything, byName, either, LINES, list, maybe, object, text } from '../../../lib/shape/shape.js';
 import { orAnyName } from '../../grammar/expectation.js';
 import { withRange, wordsBeforeRange } from '../../grammar/time-range.js';
 import { type CommandResult, command, type Message } from '../../level.js';

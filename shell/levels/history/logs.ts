@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseCrmshTime } from '../../../cib/time/moment.js';
 import { stampText } from '../../../cib/time/text.js';
-import { flag, LINES, list, maybe, number, object, text, type ValueOf } from '../../../lib/command/shape.js';
 import { numberOf } from '../../../lib/history/timeline/explorer.js';
 import { LIVE } from '../../../lib/history/timeline/report.js';
+import { flag, LINES, list, maybe, number, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { choice, many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE, orAnyName } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';

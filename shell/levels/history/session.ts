@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { list, maybe, object, text, type ValueOf } from '../../../lib/command/shape.js';
 import { deleteSession, requireSession, saveSession, sessionNames } from '../../../lib/history/timeline/sessions.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
+import { list, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { found } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';

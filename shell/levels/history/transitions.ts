@@ -1,6 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { stampText } from '../../../cib/time/text.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
+import { ShadowStore } from '../../../lib/editing/shadow.js';
+import { eventLine } from '../../../lib/history/timeline/describe.js';
+import { type Explorer, numberOf } from '../../../lib/history/timeline/explorer.js';
+import { attributesOf, shortName, type Transition } from '../../../lib/history/timeline/scan.js';
+import { readText } from '../../../lib/os/fs/text.js';
 import {
   byName,
   either,
@@ -12,12 +17,7 @@ import {
   text,
   type ValueOf,
   type ValuesOf,
-} from '../../../lib/command/shape.js';
-import { ShadowStore } from '../../../lib/editing/shadow.js';
-import { eventLine } from '../../../lib/history/timeline/describe.js';
-import { type Explorer, numberOf } from '../../../lib/history/timeline/explorer.js';
-import { attributesOf, shortName, type Transition } from '../../../lib/history/timeline/scan.js';
-import { readText } from '../../../lib/os/fs/text.js';
+} from '../../../lib/shape/shape.js';
 import { Elements } from '../../answer/elements.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
 import { many, nothing, word } from '../../grammar/argument.js';

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { fstatSync, readlinkSync } from 'node:fs';
-import { list, maybe, object, oneOf, text } from '../../../lib/command/shape.js';
 import { linesWithin } from '../../../lib/history/range.js';
 import type { LabNodeStatus } from '../../../lib/lab/lab.js';
 import { isReservedForScript, readIfReadable } from '../../../lib/os/fs/read.js';
+import { list, maybe, object, oneOf, text } from '../../../lib/shape/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { foreign } from '../../grammar/expectation.js';

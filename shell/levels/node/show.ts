@@ -1,7 +1,7 @@
 import { configuredPrimitives, resolved, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { byName, flag, list, object, text, type ValueOf } from '../../../lib/command/shape.js';
 import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../lib/editing/edits.js';
+import { byName, flag, list, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { many, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { PLAIN } from '../../syntax/paint.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { byName, text } from '../../../lib/command/shape.js';
+import { byName, text } from '../../../lib/shape/shape.js';
 import { nothing, optional, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';

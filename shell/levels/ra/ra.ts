@@ -4,7 +4,7 @@ import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { CibError } from '../../../cib/result/error.js';
 import { agentName, agentText } from '../../../cib/view/agent.js';
 import { providers, providersOf, standards, types } from '../../../lib/agents/list.js';
-import { list, object, text } from '../../../lib/command/shape.js';
+import { list, object, text } from '../../../lib/shape/shape.js';
 import { AGENT_OUTPUT, type AgentDescription, agentDescription, describeAgent } from '../../agents/describe.js';
 import { resolveAgent } from '../../agents/names.js';
 import { many, nothing, optional, sequence, word } from '../../grammar/argument.js';

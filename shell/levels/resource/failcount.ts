@@ -5,7 +5,7 @@ import { parseInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { findElements } from '../../../lib/clients/cib/find.js';
-import { either, list, number, object, text, type ValueOf } from '../../../lib/command/shape.js';
+import { either, list, number, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';

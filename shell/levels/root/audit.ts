@@ -1,5 +1,5 @@
-import { either, flag, list, maybe, number, object, oneOf, text } from '../../../lib/command/shape.js';
 import type { Consequence } from '../../../lib/prediction/audit.js';
+import { either, flag, list, maybe, number, object, oneOf, text } from '../../../lib/shape/shape.js';
 import { flags } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { stagedCib, warnIfUnreliable } from '../schedule.js';

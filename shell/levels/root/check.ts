@@ -1,4 +1,4 @@
-import { list, maybe, number, object, oneOf, text } from '../../../lib/command/shape.js';
+import { list, maybe, number, object, oneOf, text } from '../../../lib/shape/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type GivenOptions, withOptions } from '../../grammar/options.js';

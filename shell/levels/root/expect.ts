@@ -1,12 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseGivenDuration } from '../../../cib/time/span.js';
-import { flag, maybe, object, text, type ValueOf } from '../../../lib/command/shape.js';
 import {
   isAboutCluster,
   referencesIn,
   type ScenarioExpectation,
   type StateExpectation,
 } from '../../../lib/scenarios/scenario.js';
+import { flag, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';

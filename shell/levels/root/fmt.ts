@@ -1,5 +1,5 @@
 import { CibError, fromFileError, onFile } from '../../../cib/result/error.js';
-import { flag, list, maybe, object, text, type ValueOf } from '../../../lib/command/shape.js';
+import { flag, list, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { FILE } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';

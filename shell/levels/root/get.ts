@@ -1,8 +1,8 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { either, list, object, orNull, type Shape } from '../../../lib/command/shape.js';
 import { nearest } from '../../../lib/command/suggest.js';
+import { either, list, object, orNull, type Shape } from '../../../lib/shape/shape.js';
 import { COLUMNS, type Column, type Row, type TableName } from '../../../lib/status/rows/columns.js';
 import { type Grammar, word } from '../../grammar/argument.js';
 import { type Expectation, existingId, fromSources, oneOf } from '../../grammar/expectation.js';

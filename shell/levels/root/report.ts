@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import { list, number, object, text } from '../../../lib/command/shape.js';
 import type { Collected } from '../../../lib/history/report/report.js';
 import type { GatherOptions } from '../../../lib/history/report/request.js';
+import { list, number, object, text } from '../../../lib/shape/shape.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { REPORT_GRAMMAR, reportOptions } from './report_options.js';

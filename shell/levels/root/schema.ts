@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { anything, either, list, object, text } from '../../../lib/command/shape.js';
+import { anything, either, list, object, text } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type Command, command, isLevel, type Level } from '../../level.js';

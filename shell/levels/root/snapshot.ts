@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { CibError, onFile } from '../../../cib/result/error.js';
-import { maybe, text } from '../../../lib/command/shape.js';
+import { maybe, text } from '../../../lib/shape/shape.js';
 import { flags, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { flag, list, maybe, number, object, text } from '../../../lib/command/shape.js';
 import { LIVE_FIELDS } from '../../../lib/live-test/result.js';
+import { flag, list, maybe, number, object, text } from '../../../lib/shape/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type GivenOptions, withOptions } from '../../grammar/options.js';

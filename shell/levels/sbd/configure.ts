@@ -8,7 +8,6 @@ import {
   effectiveLines,
   effectiveSetting,
 } from '../../../lib/clients/sbd/sysconfig.js';
-import { text } from '../../../lib/command/shape.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import { deviceSyncSeconds } from '../../../lib/hosts/corosync/timing.js';
 import { nodesWhere } from '../../../lib/hosts/fanout.js';
@@ -18,6 +17,7 @@ import { isActive } from '../../../lib/os/processes/services.js';
 import { DEBUG_FRACTION } from '../../../lib/protection/rules/timeouts.js';
 import { startDelay } from '../../../lib/setup/bootstrap/sbd.js';
 import type { SbdRecord } from '../../../lib/setup/sbd/change.js';
+import { text } from '../../../lib/shape/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { assignments } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';

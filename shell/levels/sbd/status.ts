@@ -1,5 +1,5 @@
-import { list, maybe, object, oneOf, text, type ValueOf } from '../../../lib/command/shape.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
+import { list, maybe, object, oneOf, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText } from '../../result.js';

@@ -1,4 +1,4 @@
-import { flag, list, maybe, named, object, type ShapeOf, text, type ValueOf } from '../../../lib/command/shape.js';
+import { flag, list, maybe, named, object, type ShapeOf, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { wrapParagraphs } from '../../cluster-scripts/format.js';
 import { isTemplate, type Parameter, type Script, type Step } from '../../cluster-scripts/model.js';
 import { COMMON } from '../../cluster-scripts/parameters.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { anything, list } from '../../../lib/command/shape.js';
+import { anything, list } from '../../../lib/shape/shape.js';
 import { json } from '../../cluster-scripts/json.js';
 import { isRecord, type UserValues } from '../../cluster-scripts/model.js';
 import { jsonProgress } from '../../cluster-scripts/progress.js';

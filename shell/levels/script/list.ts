@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { either, list, object, text, type ValueOf } from '../../../lib/command/shape.js';
+import { either, list, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { choice, many } from '../../grammar/argument.js';
 import { command, type Message } from '../../level.js';
 import { catalogOf } from './catalog.js';

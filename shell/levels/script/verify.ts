@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { list, object, text, type ValueOf } from '../../../lib/command/shape.js';
+import { list, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { checkSettings } from '../../change/settings.js';
 import { type Action, actionsOf, commandsOf } from '../../cluster-scripts/actions.js';
 import type { Script, UserValues } from '../../cluster-scripts/model.js';

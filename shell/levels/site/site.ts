@@ -1,7 +1,7 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { ctime } from '../../../cib/time/ctime.js';
-import { flag, maybe, object, text, type ValueOf } from '../../../lib/command/shape.js';
+import { flag, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { committingCib } from '../../change/immediate.js';
 import { choice, sequence, word } from '../../grammar/argument.js';
 import { fromSources } from '../../grammar/expectation.js';

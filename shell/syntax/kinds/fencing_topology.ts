@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
+import { HIGHEST_LEVEL } from '../../../lib/clients/fencer/fencer.js';
 import { FENCING_TOPOLOGY } from '../../../lib/editing/objects.js';
-import { HIGHEST_LEVEL } from '../../../lib/fencing/topology.js';
 import { fromSources } from '../../grammar/expectation.js';
 import type { ObjectSyntax } from '../kind.js';
 

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import t from 'tap';
-import { ATTRIBUTES_REQUESTS } from '../../../daemon/attributes/request.js';
-import { FENCER_REQUESTS } from '../../../daemon/fencer/request.js';
-import { checkRequest } from '../../../lib/ipc/shape.js';
+import { ATTRIBUTES_REQUEST } from '../../../lib/clients/attributes/live.js';
+import { FENCER_REQUEST } from '../../../lib/clients/fencer/live.js';
 import { CAPABILITY_MARKS } from '../../../lib/os/previous-release.js';
 import { PROTOCOL_VERSIONS } from '../../../lib/os/versions.js';
+import { checkRequest } from '../../../lib/shape/request.js';
 import { GroupBus } from '../../lib/clients/membership/bus.js';
 import { currentSchemas, PROTOCOLS, type Recording, recordingFile, replay } from './recording.js';
 
@@ -45,8 +45,8 @@ for (let version = PROTOCOL_VERSIONS.min; version <= PROTOCOL_VERSIONS.max; vers
     });
 
   t.test(`version ${version}: requests of clients`, async (t) => {
-    for (const text of textsOn('pacemaker-attrd')) t.ok(checkRequest(JSON.parse(text), ATTRIBUTES_REQUESTS));
-    for (const text of textsOn('pacemaker-fenced')) t.ok(checkRequest(JSON.parse(text), FENCER_REQUESTS));
+    for (const text of textsOn('pacemaker-attrd')) t.ok(checkRequest(JSON.parse(text), ATTRIBUTES_REQUEST));
+    for (const text of textsOn('pacemaker-fenced')) t.ok(checkRequest(JSON.parse(text), FENCER_REQUEST));
     t.same(await replay(requests), results, 'CIB requests have the same effect');
   });
 }

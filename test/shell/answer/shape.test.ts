@@ -13,7 +13,7 @@ import {
   oneOf,
   type Shape,
   text,
-} from '../../../lib/command/shape.js';
+} from '../../../lib/shape/shape.js';
 import { ELEMENTS, Elements } from '../../../shell/answer/elements.js';
 import { outline } from '../../../shell/answer/outline.js';
 import { documentSchema } from '../../../shell/answer/schema.js';

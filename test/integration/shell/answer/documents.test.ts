@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import type { Shape } from '../../../../lib/command/shape.js';
+import type { Shape } from '../../../../lib/shape/shape.js';
 import { commandOf, type Document, problemsOf } from '../../../shell/answer/validate.js';
 import type { Bench } from '../../../shell/harness.js';
 import { clusterBench, installAgent } from '../../../shell/levels/cluster.js';
