@@ -1,6 +1,5 @@
 /**
- * Bundles the library for Node.js and Bun: `bun library.js JSON`. A bundle loads faster than the compiled files, and
- * has private copies of the npm packages, one of which we patch (cib/xpath/legacy/evaluate.ts).
+ * Bundles the library for Node.js and Bun: `bun library.js JSON`. A bundle loads faster than the compiled files.
  */
 import { join } from 'node:path';
 import { substituting } from './substitutes.js';

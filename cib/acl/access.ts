@@ -4,7 +4,7 @@ import type { Origin } from '../operations/request.js';
 import { isTrue } from '../options/boolean.js';
 import { configuredOptions } from '../options/read.js';
 import { CibError } from '../result/error.js';
-import { loadEngine, type Semantics } from '../xpath/select.js';
+import { loadEngine } from '../xpath/select.js';
 import { needsAcl, unpackAcl } from './acl.js';
 import { budgetFor } from './budget.js';
 import { Enforcer, type Trace } from './enforce.js';
@@ -13,7 +13,6 @@ import { Marks } from './marks.js';
 
 interface AccessOptions {
   readonly trace?: Trace;
-  readonly semantics?: Semantics;
 }
 
 /**
@@ -40,9 +39,9 @@ export function permittedAccess(
   cib: Cib,
   user: string,
   groups: readonly string[],
-  { trace, semantics }: AccessOptions = {},
+  { trace }: AccessOptions = {},
 ): Access {
-  const acl = { ...unpackAcl(cib.root, user, groups), semantics };
+  const acl = unpackAcl(cib.root, user, groups);
   const marks = new Marks(cib, acl);
   let view: View | undefined;
   const getView = (): View => {
@@ -54,7 +53,7 @@ export function permittedAccess(
     writes: trace !== undefined || acl.permissions.some(({ kind }) => kind === 'write'),
     budget: (request) => budgetFor(cib.root, request),
     readable: () => getView().root,
-    select: (xpath) => getView().select(xpath, semantics),
+    select: (xpath) => getView().select(xpath),
     canRead: (element) => marks.may(element, 'read'),
     check(editor) {
       const refused = new Enforcer(cib, acl, marks, trace).refused(editor.changes(), editor.unchangedWrites);

@@ -1,6 +1,5 @@
 import { isPrivileged } from '../operations/request.js';
 import type { Element } from '../xml/element.js';
-import type { Semantics } from '../xpath/select.js';
 
 export type Kind = 'read' | 'write' | 'deny';
 
@@ -14,8 +13,6 @@ export interface Permission {
 export interface Acl {
   readonly user: string;
   readonly permissions: readonly Permission[];
-  /** What their XPaths mean. The default is `current`. */
-  readonly semantics?: Semantics | undefined;
 }
 
 /** A fault in the ACL section that a valid CIB cannot have; the permission is ignored or read leniently. */

@@ -1,5 +1,5 @@
 import { Element, type Node } from '../xml/element.js';
-import { type Match, type Semantics, select } from '../xpath/select.js';
+import { type Match, select } from '../xpath/select.js';
 import { unpackAcl } from './acl.js';
 import { Marks } from './marks.js';
 
@@ -17,9 +17,9 @@ export class View {
    * Evaluate an XPath on the readable part.
    * @returns nodes of the original document
    */
-  select(expression: string, semantics?: Semantics): Match[] {
+  select(expression: string): Match[] {
     if (!this.root) return [];
-    return select(this.root, expression, semantics).map((match) => {
+    return select(this.root, expression).map((match) => {
       if (match.kind === 'document') return match;
       if (match.kind === 'attribute') return { ...match, element: this.originals.get(match.element) as Element };
       return this.originals.get(match) as Exclude<Match, { kind: 'attribute' | 'document' }>;

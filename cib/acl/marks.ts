@@ -54,9 +54,9 @@ export class Marks {
 }
 
 /** @throws CibError `E2BIG`, which blames the permission rather than the user's request */
-function permitted(tree: Cib | Element, xpath: string, { user, semantics }: Acl): Element[] {
+function permitted(tree: Cib | Element, xpath: string, { user }: Acl): Element[] {
   try {
-    return selectElements(tree, xpath, semantics);
+    return selectElements(tree, xpath);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     throw new CibError(error.code, `Cannot evaluate an ACL permission of user ${user}: ${error.message}`);

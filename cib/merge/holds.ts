@@ -22,9 +22,6 @@ export const HELD_SCORE = '-1000000';
 export const isHoldingBan = (constraint: Element | undefined): boolean =>
   constraint !== undefined && isBan(constraint) && constraint.some((part) => part.get('score') === HELD_SCORE);
 
-/** Whether XML text may contain a hold. */
-export const mentionsHold = (text: string): boolean => /\.held-for-|-stop-before-removal/.test(text);
-
 /** The previous value has to fit into an id. */
 export const canBeHeld = (pair: Element): boolean => /^[A-Za-z]+$/.test(pair.get('value') ?? '');
 

@@ -3,7 +3,7 @@ import type { Cib } from '../document/cib.js';
 import type { Editor } from '../document/editor.js';
 import type { CibError } from '../result/error.js';
 import type { Element } from '../xml/element.js';
-import type { Match, Semantics } from '../xpath/select.js';
+import type { Match } from '../xpath/select.js';
 import type { Origin, Request } from './request.js';
 
 /**
@@ -13,8 +13,6 @@ import type { Origin, Request } from './request.js';
 export interface PerformEnv {
   /** Milliseconds since 1970-01-01 UTC, for `cib-last-written`. */
   readonly now: number;
-  /** What XPaths and replacements by XPath mean. `access` must use the same. The default is `current`. */
-  readonly semantics?: Semantics;
   /** Reject a CIB whose feature set is newer than ours. Files are not checked. */
   readonly checkFeatureSet?: boolean;
   /**

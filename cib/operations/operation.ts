@@ -4,7 +4,7 @@ import { sectionOf } from '../document/sections.js';
 import { CibError } from '../result/error.js';
 import type { Element, Node } from '../xml/element.js';
 import { dropText } from '../xml/text.js';
-import { type Match, type Semantics, select } from '../xpath/select.js';
+import { type Match, select } from '../xpath/select.js';
 import type { Access } from './environment.js';
 import type { Request } from './request.js';
 
@@ -14,12 +14,11 @@ export interface OperationContext {
   readonly request: Request;
   /** The user's permissions; undefined if unrestricted. */
   readonly access?: Access | undefined;
-  readonly semantics?: Semantics | undefined;
 }
 
 /** Evaluate an XPath on the part of the CIB that the user may read. */
-export const selectFor = ({ cib, access, semantics }: OperationContext, xpath: string): Match[] =>
-  access ? access.select(xpath) : select(cib, xpath, semantics);
+export const selectFor = ({ cib, access }: OperationContext, xpath: string): Match[] =>
+  access ? access.select(xpath) : select(cib, xpath);
 
 export interface UpdateContext extends OperationContext {
   readonly editor: Editor;

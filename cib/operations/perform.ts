@@ -119,7 +119,7 @@ function edit(editor: Editor, request: Request, env: PerformEnv, access?: Access
   const { cib } = editor;
   if (request.operation === 'transaction') return editAll(editor, request.requests ?? [], env, access);
   if (request.operation === 'upgrade') return editByUpgrade(editor, request, env);
-  (OPERATIONS[request.operation] as UpdateOperation).run({ cib, editor, request, access, semantics: env.semantics });
+  (OPERATIONS[request.operation] as UpdateOperation).run({ cib, editor, request, access });
   return undefined;
 }
 
@@ -153,7 +153,7 @@ function finishChange(editor: Editor, from: Version, request: Request, env: Perf
   if (env.checkFeatureSet && features !== undefined && isNewerFeatureSet(features)) {
     throw new CibError('EPROTONOSUPPORT');
   }
-  if (env.semantics !== 'legacy') checkRange(editor);
+  checkRange(editor);
   checkAdvance(from, cib.version);
   if (!keepsVersion(request.operation)) advance(editor);
   if (editor.changesConfiguration && !request.options?.noModificationTime) setOrigin(editor, env.now, request.origin);

@@ -55,8 +55,7 @@ function replaceMatches(change: UpdateContext, xpath: string): void {
     // An earlier replacement may have removed it.
     if (!parent) continue;
     cib.budget?.spend(costOf(input));
-    // Older releases append the replacement.
-    const position = match.kind === 'attribute' || change.semantics === 'legacy' ? undefined : positionOf(match);
+    const position = match.kind === 'attribute' ? undefined : positionOf(match);
     if (match.kind === 'attribute') editor.removeAttribute(match.element, match.name);
     else editor.remove(match);
     editor.insert(parent, copyOf(input), position);

@@ -27,27 +27,12 @@ export interface Pattern {
 const MAX_PATTERN_LENGTH = 4096;
 
 /** A POSIX extended regular expression; undefined if it is not valid or too large, and so matches nothing. */
-export const posixPattern = (source: string): Pattern | undefined => compilePattern(source, 'posix');
-
-/**
- * Compiles a pattern from a message that every node applies. All releases must match it identically, so stacked
- * repetitions, an unmatched `)`, `[[.x.]]` and `[[=x=]]` are unsupported.
- */
-export const replicatedPattern = (source: string): Pattern | undefined => compilePattern(source, 'replicated');
-
-/** Whether `replicatedPattern` reads a pattern as `posixPattern` does. */
-export const isReplicable = (source: string): boolean =>
-  replicatedPattern(source) !== undefined &&
-  tokenize(source, 'replicated')?.join('') === tokenize(source, 'posix')?.join('');
-
-type Syntax = 'posix' | 'replicated';
-
-function compilePattern(source: string, syntax: Syntax): Pattern | undefined {
-  const tokens = source.length > MAX_PATTERN_LENGTH ? undefined : tokenize(source, syntax);
+export function posixPattern(source: string): Pattern | undefined {
+  const tokens = source.length > MAX_PATTERN_LENGTH ? undefined : tokenize(source);
   if (!tokens) return undefined;
   try {
     // `RegExp` only checks the syntax.
-    new RegExp((syntax === 'posix' ? separateRepetitions(tokens) : tokens).join(''));
+    new RegExp(separateRepetitions(tokens).join(''));
     const program = compile(tokens);
     return { test: (text) => run(program, text) !== undefined, exec: (text) => run(program, text) };
   } catch {
@@ -60,13 +45,13 @@ const separateRepetitions = (tokens: readonly string[]): string[] =>
   tokens.map((token, at) => (boundsOf(token) && boundsOf(tokens[at - 1]) ? `.${token}` : token));
 
 /** The pattern's tokens in `RegExp` syntax. */
-function tokenize(source: string, syntax: Syntax): string[] | undefined {
+function tokenize(source: string): string[] | undefined {
   const tokens: string[] = [];
   let openGroups = 0;
   for (let at = 0; at < source.length; at++) {
     const character = source[at] as string;
     if (character === '[') {
-      const bracket = readBracket(source, at + 1, syntax);
+      const bracket = readBracket(source, at + 1);
       if (!bracket) return undefined;
       tokens.push(bracket.pattern);
       at = bracket.end;
@@ -80,7 +65,7 @@ function tokenize(source: string, syntax: Syntax): string[] | undefined {
       const [bounds] = /^\{(?:\d+|\d*,\d*)\}/.exec(source.slice(at)) ?? [];
       tokens.push(bounds?.replace('{,', '{0,') ?? '\\{');
       at += (bounds?.length ?? 1) - 1;
-    } else if (character === ')' && openGroups === 0 && syntax === 'posix') {
+    } else if (character === ')' && openGroups === 0) {
       tokens.push('\\)');
     } else {
       if (character === '(') openGroups++;
@@ -91,11 +76,7 @@ function tokenize(source: string, syntax: Syntax): string[] | undefined {
   return tokens;
 }
 
-function readBracket(
-  source: string,
-  start: number,
-  syntax: Syntax,
-): { readonly pattern: string; readonly end: number } | undefined {
+function readBracket(source: string, start: number): { readonly pattern: string; readonly end: number } | undefined {
   const negated = source[start] === '^';
   const first = negated ? start + 1 : start;
   let members = '';
@@ -108,7 +89,7 @@ function readBracket(
       if (set === undefined) return undefined;
       members += set;
       at += named[0].length - 1;
-    } else if (syntax === 'posix' && /^\[[.=]/.test(source.slice(at))) {
+    } else if (/^\[[.=]/.test(source.slice(at))) {
       // In the C locale, a collating symbol or an equivalence class is one character.
       const [whole = '', , member] = /^\[([.=])(.)\1\]/s.exec(source.slice(at)) ?? [];
       if (member === undefined) return undefined;

@@ -11,8 +11,6 @@ import { DOCUMENT, Tree } from './engine/tree.js';
 import { NodeSet, stringOf, type Value } from './engine/values.js';
 import type { Match } from './select.js';
 
-export { evaluateLegacy } from './legacy/evaluate.js';
-
 /**
  * The matches of an expression in document order; none if it is invalid or scalar.
  * @throws CibError `E2BIG`, which names the limit that the expression exceeds

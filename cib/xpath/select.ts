@@ -17,9 +17,6 @@ export interface DocumentMatch {
   readonly kind: 'document';
 }
 
-/** A change that is replicated to an older release has that release's meaning: see docs/design/versions.md. */
-export type Semantics = 'current' | 'legacy';
-
 export const MAX_XPATH_LENGTH = 10_000;
 
 /** @throws CibError `E2BIG` */
@@ -48,11 +45,10 @@ export function loadEngine(): Promise<void> | undefined {
  * Plain paths use the id index of a Cib, or walk a bare root. For other expressions, await `loadEngine()` first.
  * @throws CibError `E2BIG`, which names the limit that the expression exceeds
  */
-export function select(tree: Cib | Element, expression: string, semantics: Semantics = 'current'): Match[] {
+export function select(tree: Cib | Element, expression: string): Match[] {
   const plain = parsePlain(expression);
   if (plain) return selectPlain(tree, plain);
-  const { evaluate, evaluateLegacy } = engineFor(expression);
-  return (semantics === 'legacy' ? evaluateLegacy : evaluate)('root' in tree ? tree.root : tree, expression);
+  return engineFor(expression).evaluate('root' in tree ? tree.root : tree, expression);
 }
 
 /** The first error in an expression. Unless it is plain, await `loadEngine()` first. */
@@ -66,10 +62,10 @@ function engineFor(expression: string): Engine {
 }
 
 /** The elements an expression selects, or that hold the attributes and comments it selects. */
-export function selectElements(tree: Cib | Element, expression: string, semantics?: Semantics): Element[] {
+export function selectElements(tree: Cib | Element, expression: string): Element[] {
   const root = 'root' in tree ? tree.root : tree;
   const elements = new Set<Element>();
-  for (const match of select(tree, expression, semantics)) {
+  for (const match of select(tree, expression)) {
     if (match.kind === 'element') elements.add(match);
     else if (match.kind === 'document') elements.add(root);
     else {

@@ -2,17 +2,6 @@
  * What we use of the `xpath` package. Its own declarations are in terms of the browser's DOM, which
  * they would add to the globals of the whole program.
  */
-interface Expression {
-  evaluate(options: { node: unknown }): unknown;
-}
-
-interface NodeSet {
-  nodes: unknown[];
-  size: number;
-  /** The nodes in document order, built lazily. */
-  tree: unknown;
-  addArray(this: NodeSet, nodes: readonly unknown[]): void;
-}
 
 /** A node of the syntax tree. Its class tells which of the interfaces below it has. */
 export type Syntax = object;
@@ -63,8 +52,6 @@ type BinaryClass = `${
   | `${'Less' | 'Greater'}Than${'' | 'OrEqual'}`}Operation`;
 
 declare const xpath: Record<BinaryClass, new () => BinarySyntax> & {
-  parse(expression: string): Expression;
-  XNodeSet: { prototype: NodeSet };
   XPathParser: (new () => Parser) & Record<TokenType, number>;
   Step: { STEPNAMES: Record<number, string> };
   PathExpr: new () => PathSyntax;

@@ -1,8 +1,9 @@
 import { INFINITY_SCORE, parseScore } from '../../cib/number/score.js';
-import { isReplicable, posixPattern, replicatedPattern } from '../../cib/posix/pattern.js';
+import { posixPattern } from '../../cib/posix/pattern.js';
 import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
 import { failurePattern } from '../../lib/clients/attributes/failures.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
+import { isPortablePattern } from '../../lib/os/previous-release.js';
 
 /** One node's value of an attribute; undefined once it has been unset. */
 export interface NodeValue {
@@ -43,9 +44,9 @@ export type AttributeChange =
 export type AttributeTable = Map<string, Attribute>;
 
 /** The names of the attributes that an update affects. */
-export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate, compile = posixPattern): string[] {
+export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate): string[] {
   if (!pattern) return [name];
-  const expression = compile(name);
+  const expression = posixPattern(name);
   return [...table.keys()].filter((known) => expression?.test(known));
 }
 
@@ -54,7 +55,7 @@ const byName = (names: readonly string[], update: SentUpdate): SentUpdate[] =>
 
 /** The updates to multicast for a client's update. The sender expands a pattern that the receivers would misread. */
 export const replicableUpdates = (table: AttributeTable, update: SentUpdate): SentUpdate[] =>
-  update.pattern && !isReplicable(update.name) ? byName(namesOf(table, update), update) : [update];
+  update.pattern && !isPortablePattern(update.name) ? byName(namesOf(table, update), update) : [update];
 
 /** Attributes without a value on any node. They are kept so that a new writer deletes them from the CIB. */
 export const unsetNames = (table: AttributeTable): string[] =>
@@ -76,7 +77,7 @@ export const namesSetOn = (table: AttributeTable, node: string): string[] =>
  */
 export function applyUpdate(table: AttributeTable, update: SentUpdate): AttributeChange[] {
   if (update.pattern) {
-    return byName(namesOf(table, update, replicatedPattern), update).flatMap((each) => applyUpdate(table, each));
+    return byName(namesOf(table, update), update).flatMap((each) => applyUpdate(table, each));
   }
   const { changes = 'value' } = update;
   const known = table.get(update.name);

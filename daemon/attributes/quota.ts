@@ -1,4 +1,3 @@
-import { replicatedPattern } from '../../cib/posix/pattern.js';
 import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
 import { type AttributeTable, namesOf } from './attribute.js';
 
@@ -47,7 +46,7 @@ export class Quota {
     }
     this.size += growthOf(table, update);
     if (update.value !== undefined) return;
-    for (const name of namesOf(table, update, replicatedPattern)) this.deletedSize += sizeOf(name, update.node);
+    for (const name of namesOf(table, update)) this.deletedSize += sizeOf(name, update.node);
   }
 }
 

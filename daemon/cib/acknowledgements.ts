@@ -39,7 +39,7 @@ export function unstoredReplyTo(job: Job, result: Success): Effect {
 }
 
 /**
- * Withholds replies until their changes are stored; in a cluster the changes themselves take effect at once. After one
+ * Withholds replies until their changes are stored; the changes themselves take effect at once. After one
  * change times out, replies are sent immediately until the disks catch up. Otherwise the delays would add up for an
  * agent that writes several attributes within one operation timeout.
  */

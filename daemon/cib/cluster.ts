@@ -1,11 +1,18 @@
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RequestReader, writeRequest } from '../../lib/clients/cib/protocol.js';
+import { aloneMembership } from '../../lib/clients/membership/alone.js';
 import { DeliveryClock } from '../../lib/clients/membership/delivery-clock.js';
-import type { GroupMember, MemberKey, Membership, MembershipView } from '../../lib/clients/membership/membership.js';
+import type {
+  GroupMember,
+  Member,
+  MemberKey,
+  Membership,
+  MembershipView,
+} from '../../lib/clients/membership/membership.js';
 import { type Agreement, MessageGroup } from '../../lib/clients/membership/messages.js';
 import type { Log } from '../../lib/os/logging/log.js';
-import { CAPABILITY_MARKS } from '../../lib/os/previous-release.js';
+import { CAPABILITY_MARKS, isMislabelled } from '../../lib/os/previous-release.js';
 import {
   type DocumentState,
   type Entry,
@@ -20,11 +27,7 @@ import {
 import type { ReplicationEffect, ReplicationEvent } from './replication/events.js';
 import type { Presence, ReplicaDocument } from './replication/message.js';
 import { Replication } from './replication/replication.js';
-import { OWNERS_SINCE } from './trial-steps.js';
 import { CIB_PROTOCOL, type Update } from './wire.js';
-
-/** From this protocol version on, XPath means what it means in libxml2, and a replacement keeps its position. */
-const CURRENT_SEMANTICS_SINCE = 3;
 
 /**
  * Orders changes in a cluster: each is multicast to the process group, and performed when it is delivered.
@@ -42,6 +45,15 @@ export const clusterOrdering =
   (sequence, term, emit) =>
     new ClusterOrdering(membership, { node: membership.self.id, pid }, log, onJoinFailed, agreed, sequence, term, emit);
 
+/**
+ * Orders changes for a daemon without a cluster layer. It stays in the term that it has stored: its directory may be a
+ * stopped node's, whose changes would outrank the cluster's if they had a later term.
+ */
+export const aloneOrdering =
+  (self: Member, pid: number, log: Log): OpenOrdering =>
+  (sequence, term, emit) =>
+    clusterOrdering(aloneMembership(self, pid), pid, log, () => {})(sequence, term - 1, emit);
+
 type PerformEffect = Extract<ReplicationEffect<Update>, { kind: 'perform' }>;
 
 /** The driver of the `Replication` state machine. */
@@ -49,8 +61,6 @@ class ClusterOrdering implements Ordering {
   private readonly replication: Replication<Update>;
   /** Changes from local clients that await delivery, by update number. */
   private readonly localJobs = new Map<number, Job>();
-  /** The protocol versions of the delivered changes that were sent with an older one. */
-  private readonly olderVersions = new WeakMap<Update, number>();
   private members: readonly GroupMember[] = [];
   private lastNumber = 0;
   private shouldRetryNodeCount = false;
@@ -91,14 +101,6 @@ class ClusterOrdering implements Ordering {
     return this.replication.leads;
   }
 
-  get protocol(): number {
-    return this.group.version;
-  }
-
-  get refusesChanges(): boolean {
-    return this.replication.refusesChanges;
-  }
-
   get isStalled(): boolean {
     return this.delivery.isStalled;
   }
@@ -128,12 +130,12 @@ class ClusterOrdering implements Ordering {
   }
 
   submit(job: Job): void {
-    const { request, now, rollback } = job;
+    const { request, now } = job;
     const number = ++this.lastNumber;
     this.localJobs.set(number, job);
     const { origin } = request;
     const update = { number, now, request: writeRequest(request), ...(origin && { origin }) };
-    this.step({ kind: 'submit', update: rollback ? { ...update, rollback } : update });
+    this.step({ kind: 'submit', update });
   }
 
   stored(sequence: number): void {
@@ -150,11 +152,7 @@ class ClusterOrdering implements Ordering {
 
   private join(): void {
     const { membership } = this;
-    // Join the capability group first: a peer that saw this daemon only in the CIB group would assume an older release.
-    const announcing = membership.join(CAPABILITY_MARKS.cibGroup, {
-      changed: (members) => this.step({ kind: 'capable', members }),
-      received() {},
-    });
+    const announcing = membership.join(CAPABILITY_MARKS.cibGroup, { changed() {}, received() {} });
     // The group may deliver events before the join's promise resolves.
     const joining: Promise<void> = this.group.join(membership, this.log, {
       changed: (members, joined) => {
@@ -162,8 +160,7 @@ class ClusterOrdering implements Ordering {
         void joining.then(() => this.step({ kind: 'changed', members, joined }));
       },
       received: (message, from, version) => {
-        if (message.kind === 'update' && version < OWNERS_SINCE) this.olderVersions.set(message.update, version);
-        void joining.then(() => this.step({ kind: 'received', message, from }));
+        void joining.then(() => this.step({ kind: 'received', message, from, isMislabelled: isMislabelled(version) }));
       },
       agreed: this.agreed,
       echoed: () => this.delivery.echoed(),
@@ -195,14 +192,10 @@ class ClusterOrdering implements Ordering {
       case 'diverged':
         this.log('error', `The CIB differs between nodes after change ${effect.sequence}; resynchronising`);
         return;
-      case 'timed-out': {
-        const remedy = effect.canExclude
-          ? 'continuing without it'
-          : 'still waiting, since a node runs an older release';
+      case 'timed-out':
         for (const name of this.namesOf(effect.members))
-          this.log('warning', `The CIB manager on ${name} does not respond; ${remedy}`);
+          this.log('warning', `The CIB manager on ${name} does not respond; continuing without it`);
         return;
-      }
       case 'perform':
         this.emit({ kind: 'entry', entry: this.entryOf(effect) });
         return;
@@ -220,14 +213,12 @@ class ClusterOrdering implements Ordering {
     }
   }
 
-  private entryOf({ update, from, sequence, quorate, established, isProvisional }: PerformEffect): Entry {
+  private entryOf({ kind: _, update, from, ...conditions }: PerformEffect): Entry {
     const isOwn = from.node === this.self.node && from.pid === this.self.pid;
     const job = (isOwn && this.removeLocalJob(update)) || readUpdate(update, this.log);
-    const version = this.olderVersions.get(update) ?? OWNERS_SINCE;
-    const semantics = version < CURRENT_SEMANTICS_SINCE ? 'legacy' : 'current';
-    const entry = { kind: 'request', job, sequence, quorate, established, isProvisional, semantics } as const;
-    if (version >= OWNERS_SINCE) return entry;
-    return { ...entry, job: { ...job, request: { ...job.request, trial: undefined } }, ignoresOwners: true };
+    // The digest does not cover a trial's owner, which the previous release ignores in such a change.
+    const request = conditions.isMislabelled ? { ...job.request, trial: undefined } : job.request;
+    return { kind: 'request', job: { ...job, request }, ...conditions };
   }
 
   private removeLocalJob({ number }: Update): Job | undefined {
@@ -244,7 +235,7 @@ const presenceOf = ({ quorate, members }: MembershipView): Presence => ({
 
 /** Parse a change from another node. An invalid one becomes a no-op on every node. */
 function readUpdate({ now, rollback, origin, request: text }: Update, log: Log): Job {
-  const job = { client: NO_CLIENT, id: 0, now, ...(rollback && { rollback }) };
+  const job = { client: NO_CLIENT, id: 0, now, ...(rollback && { isPeerRollback: true }) };
   try {
     const { origin: _, ...request } = new RequestReader(parseXml, origin ?? { user: 'root', client: '' }).read(text);
     return { ...job, request: origin ? { ...request, origin } : request };

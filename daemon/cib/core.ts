@@ -8,12 +8,7 @@ import { type CommittedUpdate, type Effect, type Event, fail, log, type Performe
 import { type Entry, type Job, NO_CLIENT } from './ordering.js';
 import { TrialSlot } from './trial-slot.js';
 
-/** A result that a standalone daemon withholds until the journal is synced up to `sequence`. */
-interface WithheldResult {
-  readonly sequence: number;
-  readonly job: Job;
-  readonly result: Exclude<Performed, { kind: 'early' }>;
-}
+type Result = Exclude<Performed, { kind: 'early' }>;
 
 type Performing = Extract<Entry, { kind: 'request' | 'install' }>;
 
@@ -25,30 +20,26 @@ const INSTALLATION: Job = { client: NO_CLIENT, id: 0, request: { operation: 'syn
  * takes events and returns effects, which the driver executes in order.
  *
  * Entries are performed one at a time on the document in memory. A change is then appended to the journal, and
- * acknowledged when it is committed: synced locally or, in a cluster, on enough nodes. A standalone daemon undoes a
- * change that it cannot store, so it publishes none before that. A replica undoes nothing and publishes each change at
- * once, so that no disk can block the cluster.
+ * acknowledged when it is committed: synced on enough nodes. A change is published at once and never undone, so that no
+ * disk can block the cluster.
  */
 export class Core {
   /** Delivered entries. The entries from index `next` on have not been performed yet. */
   private queue: Entry[] = [];
   private next = 0;
   private performing: Performing | undefined;
-  private waiting: WithheldResult[] = [];
   private readonly subscribers = new Set<number>();
-  /** Why changes are refused. */
-  private writeError: CibError | undefined;
-  /** The disk failed during a request, so unstored changes must be undone when it ends. */
-  private failing = false;
+  /** The last write of the journal has failed, and no probe has succeeded since. */
+  private isUnwritable = false;
   private appended: number;
   private durable: number;
   private readonly acknowledgements: Acknowledgements;
   /** The sequence number of the last change that must be stored before it is acknowledged. */
   private lastHeld = 0;
-  /** Why a replica's journal is not complete. */
+  /** Why the journal is not complete. */
   private failure: string | undefined;
   /**
-   * Whether the journal holds all changes. After a disk failure a replica resumes it with a checkpoint, and it is
+   * Whether the journal holds all changes. After a disk failure the daemon resumes it with a checkpoint, and it is
    * complete again when that checkpoint is on disk.
    */
   private journal: 'complete' | 'interrupted' | 'resumed' = 'complete';
@@ -67,7 +58,7 @@ export class Core {
     /** The change that awaits confirmation. */
     pending?: PendingConfirmation,
   ) {
-    this.slot = new TrialSlot(settings.replicated === true, pending);
+    this.slot = new TrialSlot(pending);
     this.appended = sequence;
     this.durable = sequence;
     this.acknowledgements = new Acknowledgements(sequence);
@@ -81,21 +72,16 @@ export class Core {
         break;
       case 'committed':
         effects.push(...this.acknowledgements.commit(event.sequence));
-        this.releaseReplies(effects);
         break;
       case 'doubtful':
         this.doubt(event.sequence, effects);
         break;
       case 'uncertain':
-        if (event.job.rollback) this.slot.retryRollback();
         fail(
           event.job,
           new CibError('ECOMM', 'Membership changed during the request: the change may have been applied'),
           effects,
         );
-        break;
-      case 'rollback-deferred':
-        this.slot.retryRollback();
         break;
       case 'performed':
         this.handleResult(event.result, event.now, effects);
@@ -108,8 +94,7 @@ export class Core {
         this.handleJournalFailure(event.error, effects);
         break;
       case 'writable':
-        this.writeError = undefined;
-        if (!this.settings.replicated) log(effects, 'notice', 'Journal is writable again; accepting changes');
+        this.isUnwritable = false;
         this.resumeJournal(effects);
         break;
       case 'started':
@@ -133,8 +118,7 @@ export class Core {
   }
 
   get idle(): boolean {
-    const isAnswering = this.waiting.length > 0 || !this.acknowledgements.isEmpty;
-    return !this.performing && this.next === this.queue.length && !isAnswering && !this.checkpointing;
+    return !this.performing && this.next === this.queue.length && this.acknowledgements.isEmpty && !this.checkpointing;
   }
 
   get trial(): PendingConfirmation | undefined {
@@ -166,7 +150,7 @@ export class Core {
         this.slot.clear(effects);
         continue;
       }
-      if (entry.kind === 'request' && this.answerDirectly(entry, effects)) continue;
+      if (entry.kind === 'request' && this.slot.answer(entry, effects)) continue;
       if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
       const pending = this.trial;
@@ -186,75 +170,36 @@ export class Core {
       effects.push({ kind: 'append', record: RECORD.term, sequence, payload: termPayload(term) });
   }
 
-  /**
-   * Answer a request that does not need the document.
-   * @returns whether it was such a request
-   */
-  private answerDirectly(entry: Extract<Entry, { kind: 'request' }>, effects: Effect[]): boolean {
-    if (this.slot.answer(entry, effects)) return true;
-    if (!this.writeError || this.settings.replicated || !isChange(entry.job.request.operation)) return false;
-    this.refuse(entry.job, effects);
-    return true;
-  }
-
   private handleResult(result: Performed, now: number, effects: Effect[]): void {
     const entry = this.performing;
     invariant(entry, 'a result belongs to the entry being performed');
     this.performing = undefined;
     const job = entry.kind === 'request' ? entry.job : INSTALLATION;
     if (result.kind === 'early') {
-      this.postpone(job, effects);
-      if (this.failing) this.undoUnstored(effects);
+      if (job.client !== NO_CLIENT) effects.push({ kind: 'resubmit', job });
       return;
     }
-    const { replicated = false } = this.settings;
     const sequence = entry.sequence ?? this.appended;
     const change = result.kind === 'ok' ? result.change : undefined;
-    if (change && this.failing) {
-      effects.push({ kind: 'undo', change });
-      this.refuse(job, effects);
-    } else {
-      if (change) {
-        this.appended = sequence;
-        this.unsavedBytes += change.payload.length;
-        if (change.configuration) this.unsavedSince ??= now;
-        this.slot.record(job, sequence, result, effects);
-        const kind = replicated && !change.configuration && change.isRoutine ? 'defer' : 'append';
-        if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
-      }
-      if (replicated) this.publish(entry, job, result, effects);
-      else this.waiting.push({ sequence: this.appended, job, result });
+    if (change) {
+      this.appended = sequence;
+      this.unsavedBytes += change.payload.length;
+      if (change.configuration) this.unsavedSince ??= now;
+      this.slot.record(job, sequence, result, effects);
+      const kind = !change.configuration && change.isRoutine ? 'defer' : 'append';
+      if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
     }
+    this.publish(entry, job, result, effects);
     // End the trial now, at the same position in the message order on all nodes. The time of the commit varies by node.
-    if (replicated) this.slot.conclude(job, result, effects);
-    this.releaseReplies(effects);
-    if (this.failing) this.undoUnstored(effects);
+    this.slot.conclude(job, result, effects);
     if (this.isCheckpointDue(now)) this.checkpoint(effects);
-  }
-
-  private postpone(job: Job, effects: Effect[]): void {
-    if (job.rollback) this.slot.retryRollback();
-    else if (job.client !== NO_CLIENT) effects.push({ kind: 'resubmit', job });
-  }
-
-  /** Send the withheld replies whose changes are committed, in order. */
-  private releaseReplies(effects: Effect[]): void {
-    const blocked = this.waiting.findIndex(({ sequence }) => !this.acknowledgements.isCommitted(sequence));
-    for (const { job, result } of this.waiting.splice(0, blocked < 0 ? this.waiting.length : blocked)) {
-      this.slot.conclude(job, result, effects);
-      if (!job.rollback) {
-        if (result.kind === 'error') fail(job, result.error, effects);
-        else effects.push(replyTo(job, result));
-      }
-      this.notify(job, result, effects);
-    }
   }
 
   /**
    * Replies to the client and notifies subscribers. Configuration changes are acknowledged only once they are stored.
    * So are ticket changes, because booth grants a ticket to another site as soon as its revocation is acknowledged.
    */
-  private publish(entry: Performing, job: Job, result: WithheldResult['result'], effects: Effect[]): void {
+  private publish(entry: Performing, job: Job, result: Result, effects: Effect[]): void {
     const { isDoubtful = false, isProvisional = false } = entry.kind === 'request' ? entry : {};
     const change = result.kind === 'ok' ? result.change : undefined;
     if (change?.configuration || change?.changesTickets) this.lastHeld = this.appended;
@@ -265,7 +210,8 @@ export class Core {
       else if (isProvisional && change?.configuration) effects.push(unstoredReplyTo(job, result));
       else effects.push(...this.acknowledgements.hold(this.lastHeld, job, result));
     }
-    this.notify(job, result, effects);
+    if (change && this.subscribers.size > 0)
+      effects.push({ kind: 'notify', clients: [...this.subscribers], change, job });
   }
 
   /**
@@ -282,52 +228,17 @@ export class Core {
     effects.push(...this.acknowledgements.doubt(sequence));
   }
 
-  /** Notify subscribers of a change from any node. */
-  private notify(job: Job, result: WithheldResult['result'], effects: Effect[]): void {
-    const change = result.kind === 'ok' ? result.change : undefined;
-    if (change && this.subscribers.size > 0) {
-      effects.push({ kind: 'notify', clients: [...this.subscribers], change, job });
-    }
-  }
-
-  private refuse(job: Job, effects: Effect[]): void {
-    // A later tick retries the rollback, once the disk works.
-    if (job.rollback) this.slot.retryRollback();
-    else fail(job, this.writeError as CibError, effects);
-  }
-
-  /** Handle a failed journal write. */
-  private handleJournalFailure(error: CibError, effects: Effect[]): void {
-    this.writeError = new CibError(error.code, `the CIB is read-only: ${error.message}`);
-    if (this.settings.replicated) {
-      this.journal = 'interrupted';
-      if (this.failure === undefined)
-        log(effects, 'error', `cannot write the journal (${error.message}): changes are stored on peer nodes only`);
-      this.failure ??= error.message;
-      return;
-    }
-    log(effects, 'error', `cannot write the journal (${error.message}): changes are refused until it can be written`);
-    this.failing = true;
-    if (!this.performing) this.undoUnstored(effects);
-  }
-
-  private undoUnstored(effects: Effect[]): void {
-    invariant(!this.settings.replicated, 'a replica never undoes an ordered change');
-    invariant(!this.performing, 'changes are undone only between requests');
-    this.failing = false;
-    const lost = this.waiting;
-    this.waiting = [];
-    for (const { result } of [...lost].reverse()) {
-      if (result.kind === 'ok' && result.change) effects.push({ kind: 'undo', change: result.change });
-    }
-    for (const { job } of lost) this.refuse(job, effects);
-    this.appended = this.durable;
-    if (this.trial && this.trial.sequence > this.durable) this.slot.clear(effects);
+  private handleJournalFailure({ message }: CibError, effects: Effect[]): void {
+    this.isUnwritable = true;
+    this.journal = 'interrupted';
+    if (this.failure === undefined)
+      log(effects, 'error', `cannot write the journal (${message}): changes are stored on peer nodes only`);
+    this.failure ??= message;
   }
 
   /** Resumes an interrupted journal with a checkpoint. Retried at each tick until it succeeds. */
   private resumeJournal(effects: Effect[]): void {
-    if (this.journal !== 'interrupted' || this.writeError || this.checkpointing || this.performing) return;
+    if (this.journal !== 'interrupted' || this.isUnwritable || this.checkpointing || this.performing) return;
     this.journal = 'resumed';
     // Rewrite the stored unconfirmed change, which may have been confirmed during the interruption.
     effects.push({ kind: 'pending', pending: this.trial });
@@ -351,19 +262,15 @@ export class Core {
     effects.push({ kind: 'stored', sequence: Math.max(this.checkpointSequence, this.durable) });
   }
 
-  private tick({ now, leads, isStalled, isWatched }: Extract<Event, { kind: 'tick' }>, effects: Effect[]): void {
-    if (this.writeError && !this.failing)
-      effects.push({ kind: 'probe', after: this.settings.replicated ? this.appended : this.durable });
+  private tick({ now, isStalled }: Extract<Event, { kind: 'tick' }>, effects: Effect[]): void {
+    if (this.isUnwritable) effects.push({ kind: 'probe', after: this.appended });
     this.resumeJournal(effects);
-    if (this.settings.replicated && !isStalled) effects.push(...this.acknowledgements.tick(this.appended));
-    // While a request is being performed, the document may hold edits that validation will refuse.
-    const canRevert = !this.performing && !isWatched && (!this.writeError || this.settings.replicated);
-    if (canRevert) this.slot.revertIfOverdue(now, leads, effects);
+    if (!isStalled) effects.push(...this.acknowledgements.tick(this.appended));
     if (!this.performing && this.isCheckpointDue(now)) this.checkpoint(effects);
   }
 
   private isCheckpointDue(now: number): boolean {
-    if (this.checkpointing || this.writeError) return false;
+    if (this.checkpointing || this.isUnwritable) return false;
     const { checkpointBytes, checkpointDelay } = this.settings;
     if (this.unsavedBytes >= checkpointBytes) return true;
     if (this.unsavedSince === undefined) return false;

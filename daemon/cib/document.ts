@@ -16,7 +16,6 @@ import { ownStrings } from '../../cib/xml/own-strings.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RepeatedTag } from '../../cib/xml/repeated-tag.js';
 import { openTag, serialize, serializePretty, serializeTo } from '../../cib/xml/serialize.js';
-import type { Semantics } from '../../cib/xpath/select.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import type { Lineage } from '../../lib/store/entry.js';
 import { type PendingConfirmation, ROLLBACK } from '../../lib/store/pending-confirmation.js';
@@ -84,7 +83,6 @@ export class LiveDocument {
   private size = Number.POSITIVE_INFINITY;
   private readonly root = new RepeatedTag();
   private readonly signatures = new WeakMap<Origin, string>();
-  private readonly rollbacks = new WeakMap<CommittedUpdate, () => void>();
 
   constructor(
     private readonly cib: Cib,
@@ -126,7 +124,7 @@ export class LiveDocument {
       for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
       // The check of quorum needs the edits, so `finishRequest` rolls a dry run back.
       const real = request.options?.dryRun ? { ...request, options: { ...request.options, dryRun: false } } : request;
-      const outcome = performNow(this.cib, real, daemonEnvironment(this.validation, now, entry.semantics));
+      const outcome = performNow(this.cib, real, daemonEnvironment(this.validation, now));
       return outcome instanceof Promise ? outcome.then(done).catch((error) => this.errorResult(error)) : done(outcome);
     } catch (error) {
       return this.errorResult(error);
@@ -191,12 +189,6 @@ export class LiveDocument {
     return { ...frozenCopy(this.cib.root, this.serialized, boot, sequence), term: this.term, ...this.rank };
   }
 
-  /** Changes must be undone in reverse order. */
-  undo(change: CommittedUpdate): void {
-    this.rollbacks.get(change)?.();
-    this.validation.reset();
-  }
-
   private answerTrial({ request, now }: Job, pending: PendingConfirmation | undefined): Performed | Promise<Performed> {
     const answer = (output?: string[]): Performed => ({
       kind: 'ok',
@@ -227,7 +219,7 @@ export class LiveDocument {
     const { request, now } = entry.job;
     const { edits } = outcome;
     const needsQuorum = edits?.changesConfiguration && !request.options?.withoutQuorum;
-    if (needsQuorum && !quorate && !this.ignoresQuorum(now, entry.semantics)) {
+    if (needsQuorum && !quorate && !this.ignoresQuorum(now)) {
       edits.rollback();
       return { kind: 'error', error: new CibError('no_quorum', NO_QUORUM) };
     }
@@ -246,10 +238,12 @@ export class LiveDocument {
       changesConfiguration: changesConfiguration(outcome),
       cib: this.cib.root,
     };
-    const performed = this.buildResult(outcome, request, now, rankAfter(this.rank, step));
-    const change = performed.kind === 'ok' ? performed.change : undefined;
-    if (!change || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
-    this.undo(change);
+    const { rank } = this;
+    const performed = this.buildResult(outcome, request, now, rankAfter(rank, step));
+    if (!edits || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
+    this.rank = rank;
+    edits.rollback();
+    this.validation.reset();
     return {
       kind: 'error',
       error: new CibError('EFBIG', 'CIB size limit reached: only root can make further changes'),
@@ -267,10 +261,8 @@ export class LiveDocument {
     return this.size > MAX_USER_CIB_LENGTH;
   }
 
-  /** Older releases know only the lower-case value, and all replicas must decide alike. */
-  ignoresQuorum(now: number, semantics: Semantics = 'current'): boolean {
-    const policy = this.options(now).get('no-quorum-policy');
-    return (semantics === 'legacy' ? policy : policy?.toLowerCase()) === 'ignore';
+  ignoresQuorum(now: number): boolean {
+    return this.options(now).get('no-quorum-policy')?.toLowerCase() === 'ignore';
   }
 
   private buildResult(
@@ -288,8 +280,7 @@ export class LiveDocument {
     this.size += patch.length;
     // The history lists a rollback even if later changes have left it nothing to do.
     const undo = edits.changesConfiguration || origin?.client === ROLLBACK ? this.inverse(edits) : undefined;
-    const before = this.rank;
-    this.rank = rank ?? before;
+    this.rank = rank ?? this.rank;
     const isFromDaemon = origin?.client.startsWith('pacemaker-') === true;
     const change: CommittedUpdate = {
       payload: changePayload(this.signatureOf(origin), now, from, version, patch, undo, rank),
@@ -301,10 +292,6 @@ export class LiveDocument {
       status:
         trial?.owner === undefined ? undefined : serialize(this.cib.root.child('status') ?? new Element('status')),
     };
-    this.rollbacks.set(change, () => {
-      this.rank = before;
-      edits.rollback();
-    });
     return { kind: 'ok', version, output: text, change };
   }
 

@@ -1,6 +1,6 @@
 import { needsAcl } from '../../cib/acl/acl.js';
 import { Cib } from '../../cib/document/cib.js';
-import type { FailedRollback } from '../../cib/document/trial.js';
+import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
 import type { OperationOutput } from '../../cib/operations/perform.js';
 import type { Request, TrialRequest } from '../../cib/operations/request.js';
 import { endsTrial, isChange } from '../../cib/operations/table.js';
@@ -19,13 +19,11 @@ import { LiveDocument } from './document.js';
 import { Losses } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { Interests } from './interests.js';
-import { EDITS_SINCE, LateEdit, loadEditMerge } from './late-edit.js';
-import { MAX_NOTICES, NoticeFile } from './notice-file.js';
-import { type Job, localOrdering, NO_CLIENT, type OpenOrdering, type Ordering, STANDALONE } from './ordering.js';
-import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
-import { restoreStatusRequest } from './running-status.js';
+import { LateEdit, loadEditMerge } from './late-edit.js';
+import { MAX_NOTICES, NoticeFile, type NoticeKind } from './notice-file.js';
+import { type Job, NO_CLIENT, type OpenOrdering, type Ordering } from './ordering.js';
 import { storageNotices } from './storage-notices.js';
-import { asRollbackOf, isFinalWrite, OWNERS_SINCE } from './trial-steps.js';
+import { asRollbackOf, isFinalWrite } from './trial-steps.js';
 import { TrialWatch } from './trial-watch.js';
 import { Writer, type WriterOptions } from './writer.js';
 
@@ -34,16 +32,19 @@ const MAX_LOGGED_RENAMES_LENGTH = 8192;
 const EDIT_ORIGIN = { user: 'root', client: 'cluster', command: 'apply the edit of cib.xml' };
 /** The client id under which this daemon submits an edit. */
 const OWN_CLIENT = -3;
-const TOO_FEW_DISKS =
-  'the configuration cannot be changed: too few nodes can write the CIB to disk, and some run an older release';
+
+const FAILED_ROLLBACKS: NoticeKind<FailedRollback> = {
+  file: 'failed-rollbacks',
+  name: FAILED_ROLLBACK,
+  noticeOf: failureNotice,
+};
 
 /** The driver's injected dependencies. */
 export interface CibHost extends Omit<WriterOptions, 'historyBytes'> {
   readonly settings: Settings & { readonly historyBytes: number };
-  /** Absent for a standalone daemon. */
-  readonly openOrdering?: OpenOrdering;
-  /** Runs the process that rolls a trial back, until it exits. Without it, this daemon does that itself. */
-  readonly runRollback?: (() => Promise<void>) | undefined;
+  readonly openOrdering: OpenOrdering;
+  /** Runs the process that rolls a trial back, until it exits. */
+  runRollback(): Promise<void>;
 }
 
 /** The recipient of replies. Calls after it has disconnected have no effect. */
@@ -71,10 +72,6 @@ export class Driver {
   private events: Event[] = [];
   /** Changes that arrived before the term allowed them. They are resubmitted at the next tick. */
   private readonly postponed: Job[] = [];
-  /** The journal entries since the unconfirmed change, loaded for the next rollback attempt. */
-  private trialJournal: readonly JournalEntry[] | undefined;
-  /** The edit of this node's file, which has just lost a round. */
-  private edit: LateEdit | undefined;
   /** The file that was rejected at the start, until this node's name is known for its notice. */
   private rejected: Element | undefined;
   private onIdle: (() => void) | undefined;
@@ -95,15 +92,14 @@ export class Driver {
   }
 
   /**
-   * Recover the CIB from its directory, and write a checkpoint if needed. The daemon also starts on an unwritable disk;
-   * a standalone daemon then refuses changes.
+   * Recover the CIB from its directory. The daemon also starts on an unwritable disk.
    * @throws the system error, if the disk cannot be read
    */
   static async start(host: CibHost): Promise<Driver> {
     const { files, directory, boot, log, settings } = host;
     await files.makeDirectory(directory);
-    const recovered = await recover(files, directory, boot, log, settings.replicated);
-    const { root, sequence, digest, unsaved, terms } = recovered;
+    const recovered = await recover(files, directory, boot, log);
+    const { root, sequence, digest, terms } = recovered;
     if (terms.isNewerEdit) await loadEditMerge();
     const pending = await readPending(files, directory, sequence);
     const document = new LiveDocument(new Cib(root), terms, log);
@@ -111,16 +107,11 @@ export class Driver {
     driver.rejected = recovered.rejected;
     await driver.dropped.load();
     await driver.failedRollbacks.load();
-    /** Events from opening the journal, held until the ordering exists. */
-    const early: Event[] = [];
-    const step = (event: Event) => (driver.ordering ? driver.step(event) : void early.push(event));
+    const step = (event: Event): void => driver.step(event);
     const options = { ...host, historyBytes: settings.historyBytes };
     driver.writer = new Writer(options, sequence, digest, step, () => driver.checkIdle());
-    if (settings.replicated) early.push({ kind: 'started' });
-    else await driver.writer.open();
-    if (unsaved && early.length === 0) await driver.writer.save(document.freeze(boot, sequence));
-    driver.ordering = (host.openOrdering ?? localOrdering)(sequence, terms.term, step);
-    for (const event of early) driver.step(event);
+    driver.ordering = host.openOrdering(sequence, terms.term, step);
+    step({ kind: 'started' });
     return driver;
   }
 
@@ -149,23 +140,13 @@ export class Driver {
       this.ordering.submit({ ...job, request: { ...request, options: { withoutQuorum: true } } });
     } else if (isFinalWrite(request)) this.ordering.submit({ ...job, request: asRollbackOf(this.core.trial, request) });
     else if (isChange(operation) || endsTrial(operation)) this.ordering.submit(job);
-    else this.step({ kind: 'entry', entry: { kind: 'request', job, ...STANDALONE } });
+    else this.step({ kind: 'entry', entry: { kind: 'request', job, quorate: true, established: true } });
   }
 
   private nameOwner(client: number, id: number): void {
-    const owner = this.watchesOwners ? this.watch.nameOf(client, this.ordering.node) : undefined;
-    const output = owner === undefined ? undefined : [serialize(new Element('owner', { id: owner }))];
-    this.client(client)?.done(id, this.version, output);
+    const owner = new Element('owner', { id: this.watch.nameOf(client, this.ordering.node) });
+    this.client(client)?.done(id, this.version, [serialize(owner)]);
     this.flush();
-  }
-
-  /** While the members change, their protocol version is not known yet. */
-  private get watchesOwners(): boolean {
-    return this.host.runRollback !== undefined && (this.ordering.protocol >= OWNERS_SINCE || this.isJoining);
-  }
-
-  private get isJoining(): boolean {
-    return this.host.settings.replicated === true && this.ordering.peers === undefined;
   }
 
   private submitStep(trial: TrialRequest): void {
@@ -178,7 +159,7 @@ export class Driver {
     if (effect?.kind === 'step') this.submitStep(effect.trial);
     if (effect?.kind !== 'start') return;
     void host
-      .runRollback?.()
+      .runRollback()
       .catch((error: Error) => host.log('error', `Could not start the rollback: ${error.message}`))
       .then(() => watch.ended());
   }
@@ -195,7 +176,7 @@ export class Driver {
     const { trial } = this.core;
     const loss = this.watch.gone(client) && trial && this.watch.localLoss(trial, this.ordering.node);
     // A client can be evicted in the middle of a step. The next tick then reports it.
-    if (loss && this.watchesOwners && !this.onIdle && this.events.length === 0) this.submitStep(loss);
+    if (loss && !this.onIdle && this.events.length === 0) this.submitStep(loss);
   }
 
   tick(): void {
@@ -207,16 +188,11 @@ export class Driver {
   private doPeriodicWork(): void {
     this.writer.flush();
     this.ordering.tick();
-    const { leads, peers, refusesChanges, isStalled = false } = this.ordering;
-    for (const job of this.postponed.splice(0)) {
-      if (refusesChanges) this.client(job.client)?.failed(job.id, new CibError('EROFS', TOO_FEW_DISKS));
-      else this.ordering.submit(job);
-    }
+    const { leads, peers, isStalled } = this.ordering;
+    for (const job of this.postponed.splice(0)) this.ordering.submit(job);
+    this.step({ kind: 'tick', now: this.host.now(), isStalled });
     const { trial } = this.core;
-    // The child process needs the CIB after the trial, which protocol 1 did not record.
-    const isWatched = trial?.after !== undefined && this.watchesOwners;
-    this.step({ kind: 'tick', now: this.host.now(), leads, isStalled, isWatched });
-    if (trial && isWatched && !this.isJoining) this.watchTrial(trial);
+    if (trial && peers) this.watchTrial(trial);
     if (peers && this.rejected) {
       this.dropped.recordRejected(this.rejected, this.document.element, peers.self);
       this.rejected = undefined;
@@ -224,18 +200,14 @@ export class Driver {
     this.examineLosses();
     this.publishNotices(this.dropped.changes);
     this.publishNotices(this.dropped.configurations);
-    this.submitEdit();
-    this.edit = undefined;
     this.publishNotices(this.failedRollbacks);
     for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
       this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
   }
 
-  /** The protocol version may not be agreed yet when the edit loses, so this is also tried at the next tick. */
-  private submitEdit(): void {
-    const { edit, ordering, host } = this;
-    if (!edit || ordering.protocol < EDITS_SINCE) return;
-    this.edit = undefined;
+  /** Submits the edit of this node's file, which has just lost a round. */
+  private submitEdit(edit: LateEdit): void {
+    const { ordering, host } = this;
     const origin = { ...EDIT_ORIGIN, node: ordering.peers?.self ?? '' };
     this.attach(OWN_CLIENT, {
       done: () => host.log('notice', "Applied the edit of this node's cib.xml to the cluster's configuration"),
@@ -269,8 +241,8 @@ export class Driver {
   /** @throws CibError `EIO` if the journal lacks changes: an undo would then revert the wrong one */
   async history(range: HistoryRange): Promise<JournalEntry[]> {
     if (range.dropped) return this.dropped.entries;
-    // A replica publishes changes before storing them, so wait for the journal to catch up.
-    if (this.host.settings.replicated) await this.writer.catchUp();
+    // Changes are published before they are stored, so wait for the journal to catch up.
+    await this.writer.catchUp();
     const failure = this.core.storageFailure;
     if (failure === undefined) return this.writer.history(range);
     throw new CibError('EIO', `this node cannot write its CIB history (${failure}); run the command on another node`);
@@ -283,10 +255,9 @@ export class Driver {
       this.onIdle = resolve;
       this.checkIdle();
     });
-    await this.saveAtStop().catch((error: Error) => {
-      if (!this.host.settings.replicated) throw error;
-      this.host.log('error', `cannot write the CIB file: ${error.message}`);
-    });
+    await this.saveAtStop().catch((error: Error) =>
+      this.host.log('error', `cannot write the CIB file: ${error.message}`),
+    );
     await this.writer.close();
   }
 
@@ -352,9 +323,6 @@ export class Driver {
       case 'resubmit':
         this.postponed.push(effect.job);
         return;
-      case 'undo':
-        this.document.undo(effect.change);
-        return;
       case 'notify':
         this.notify(effect.clients, effect.change, effect.job);
         return;
@@ -363,9 +331,6 @@ export class Driver {
         return;
       case 'pending':
         this.writer.append({ pending: effect.pending });
-        return;
-      case 'revert':
-        this.revert(effect.pending);
         return;
       case 'rollback-failed':
         this.failedRollbacks.add([effect.failure]);
@@ -381,30 +346,6 @@ export class Driver {
 
   private append({ record, sequence, payload }: Extract<Effect, { kind: 'append' }>): void {
     this.writer.append({ ...(record !== undefined && { kind: record }), sequence, payload });
-  }
-
-  private revert(pending: PendingConfirmation): void {
-    const submit = (request: Request): void =>
-      this.ordering.submit({ client: NO_CLIENT, id: 0, request, now: this.host.now(), rollback: true });
-    const giveUp = (error: unknown): void => {
-      this.host.log('error', `Could not calculate the rollback: ${(error as Error).message}`);
-      submit(failingRequest(pending));
-    };
-    try {
-      const journal = this.trialJournal;
-      this.trialJournal = undefined;
-      const request = rollbackRequest(this.document.element, pending, this.ordering.protocol, journal);
-      if (request) submit(request);
-      else this.prepareMerge(pending).then(() => this.step({ kind: 'rollback-deferred' }), giveUp);
-    } catch (error) {
-      giveUp(error);
-    }
-  }
-
-  /** An unreadable journal does not prevent the rollback: the merge then infers renames. */
-  private async prepareMerge(pending: PendingConfirmation): Promise<void> {
-    await loadMerge();
-    this.trialJournal = await this.writer.history(sinceTrial(pending)).catch(() => []);
   }
 
   private client(id: number): Client | undefined {
@@ -429,12 +370,10 @@ export class Driver {
         this.performed = entry.sequence;
         this.host.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
         const notice = this.dropped.record(this.document, entry.document, this.ordering.peers?.self ?? '');
-        this.edit = notice === undefined ? undefined : LateEdit.of(this.document, entry.document, notice);
+        const edit = notice === undefined ? undefined : LateEdit.of(this.document, entry.document, notice);
         this.examineLosses();
-        // This precedes the local controller's new join, without which the DC calculates no transition.
-        if (entry.restoresStatus) this.submit(NO_CLIENT, 0, restoreStatusRequest(this.document.element));
         report(this.document.install(entry, entry.term, this.host.now()));
-        this.submitEdit();
+        if (edit) this.submitEdit(edit);
         return;
       }
       case 'request': {
@@ -453,7 +392,7 @@ export class Driver {
   private notify(clients: readonly number[], { payload, configuration, isRoutine }: CommittedUpdate, job: Job): void {
     const { user = 'root', client = '', command, comment, renames } = job.request.origin ?? {};
     const patch = payload.slice(payload.indexOf('\n') + 1);
-    if (configuration && (job.client !== NO_CLIENT || job.rollback) && !client.startsWith('pacemaker-')) {
+    if (configuration && job.client !== NO_CLIENT && !client.startsWith('pacemaker-')) {
       const version = /"to":"([^"]*)"/.exec(payload)?.[1] ?? '';
       const event = { kind: 'configuration', version, user, client, command: verbOf(command), comment } as const;
       const text = `Configuration changed by client ${client} (user ${user})`;

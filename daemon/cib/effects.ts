@@ -5,7 +5,7 @@ import type { LogLevel } from '../../lib/os/logging/log.js';
 import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import type { Entry, Job, Ordered } from './ordering.js';
 
-/** A change that was performed in memory. `LiveDocument.undo` can revert it. */
+/** A change that was performed in memory. */
 export interface CommittedUpdate {
   /** Its journal record. */
   readonly payload: string;
@@ -44,22 +44,12 @@ export type Event =
   /** The journal could not be written. Records after the last flush are lost. */
   | { readonly kind: 'failed'; readonly error: CibError }
   | { readonly kind: 'writable' }
-  /** A replica has started. It serves requests at once, and opens its journal by writing a checkpoint. */
+  /** The daemon has started. It serves requests at once, and opens its journal by writing a checkpoint. */
   | { readonly kind: 'started' }
-  /** The rollback has not been submitted yet: retry at the next tick. */
-  | { readonly kind: 'rollback-deferred' }
   | { readonly kind: 'checkpointed'; readonly ok: boolean; readonly now: number; readonly error?: string | undefined }
   | { readonly kind: 'subscribe'; readonly client: number }
   | { readonly kind: 'gone'; readonly client: number }
-  | {
-      readonly kind: 'tick';
-      readonly now: number;
-      /** This node is the leader. */
-      readonly leads: boolean;
-      readonly isStalled?: boolean;
-      /** A child process rolls the pending trial back, instead of this daemon. */
-      readonly isWatched?: boolean;
-    };
+  | { readonly kind: 'tick'; readonly now: number; readonly isStalled?: boolean };
 
 export type Effect =
   /** Entries run one at a time. A request or an installation ends with a `performed` event. */
@@ -76,7 +66,6 @@ export type Effect =
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
   /** Submit the job again at the next tick. */
   | { readonly kind: 'resubmit'; readonly job: Job }
-  | { readonly kind: 'undo'; readonly change: CommittedUpdate }
   /** Tell the ordering that the journal is on disk up to `sequence`. */
   | { readonly kind: 'stored'; readonly sequence: number }
   | {
@@ -97,8 +86,6 @@ export type Effect =
   | { readonly kind: 'checkpoint'; readonly sequence: number }
   /** Store the unconfirmed change, or delete the stored one if undefined. */
   | { readonly kind: 'pending'; readonly pending: PendingConfirmation | undefined }
-  /** Submit the rollback of an unconfirmed change. */
-  | { readonly kind: 'revert'; readonly pending: PendingConfirmation }
   /** Store and announce the failure until an operator dismisses it. */
   | { readonly kind: 'rollback-failed'; readonly failure: FailedRollback }
   /** Find out whether the journal can be written again, from `after` on. */
@@ -110,11 +97,6 @@ export interface Settings {
   readonly checkpointBytes: number;
   /** Maximum delay in milliseconds between a configuration change and writing the CIB file. */
   readonly checkpointDelay: number;
-  /**
-   * The daemon is a replica in a cluster. It acknowledges status changes before they are on disk, and keeps running if
-   * its own disk fails.
-   */
-  readonly replicated?: boolean;
 }
 
 export function fail({ client, id }: Job, error: CibError, effects: Effect[]): void {

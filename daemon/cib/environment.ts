@@ -11,7 +11,6 @@ import { loadValidator, validateConfigured } from '../../cib/schema/validate.js'
 import { isKnown, type SchemaName, versionOf } from '../../cib/schema/versions.js';
 import { upgrade } from '../../cib/upgrade/upgrade.js';
 import type { Element, Node } from '../../cib/xml/element.js';
-import type { Semantics } from '../../cib/xpath/select.js';
 import { checkStorable } from './storable.js';
 
 /** Validates changes against the schema. Once the document is known to be valid, only edited elements are checked. */
@@ -82,14 +81,13 @@ function* changesOf(editor: Editor): Iterable<EditedElement> {
   for (const element of reordered) yield { element };
 }
 
-export function daemonEnvironment(validation: Validation, now: number, semantics: Semantics = 'current'): PerformEnv {
+export function daemonEnvironment(validation: Validation, now: number): PerformEnv {
   return {
     now,
-    semantics,
     checkFeatureSet: true,
     checkStorable,
     validate: (_, editor) => validation.check(editor),
-    access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now, { semantics }) : undefined),
+    access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now) : undefined),
     upgrade: async (root, schema) => {
       const { root: upgraded, failure } = await upgrade(root, schema === undefined ? {} : { to: schema });
       return { root: upgraded, error: failure };

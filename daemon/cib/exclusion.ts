@@ -2,11 +2,9 @@ import { writeCompatibility } from '../../lib/clients/cib/compatibility.js';
 import { speaks } from '../../lib/clients/membership/agreement.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import type { Agreement } from '../../lib/clients/membership/messages.js';
-import { openAdministration } from '../../lib/clients/membership/open.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { FATAL } from '../../lib/os/processes/panic.js';
-import { rangeText, UNVERSIONED } from '../../lib/os/versions.js';
-import { NAME } from './settings.js';
+import { rangeText } from '../../lib/os/versions.js';
 
 /**
  * Keeps incompatible nodes out of the cluster. The CIB daemon decides this for its whole node: until it has
@@ -20,19 +18,11 @@ export function standDown(problem: string, log: Log): never {
   process.exit(FATAL);
 }
 
-/** Stops Corosync on an incompatible node. Release 0.1.0 does not exit by itself, and would block the CIB sync. */
-async function evict(node: number): Promise<void> {
-  const engine = await openAdministration(process.env, NAME);
-  await engine.kill(node).finally(() => engine.close());
-}
-
 export function enforcingAgreements(membership: Membership, log: Log): (agreement: Agreement) => void {
   /** Incompatibility messages by node id. Each is kept until the node rejoins with a compatible build. */
   const problems = new Map<number, string>();
   let current: number | undefined;
   return ({ version, members }) => {
-    // Only one node requests the eviction: a duplicate could stay queued and stop the target's restarted Corosync.
-    const evictor = Math.min(...members.filter((member) => speaks(member, version)).map(({ node }) => node));
     for (const member of members) {
       const { node } = member;
       problems.delete(node);
@@ -43,8 +33,6 @@ export function enforcingAgreements(membership: Membership, log: Log): (agreemen
       if (node === membership.self.id) standDown(problem, log);
       problems.set(node, problem);
       log('error', problem);
-      if (member.max === UNVERSIONED.max && evictor === membership.self.id)
-        evict(node).catch((error: Error) => log('warning', `Could not stop Corosync on ${name}: ${error.message}`));
     }
     if (version !== current) log('info', `Cluster protocol version is ${version}`);
     current = version;

@@ -18,9 +18,6 @@ import { areRelated, countMissing, endsWithFile } from '../../lib/store/lineage.
 import type { LiveDocument } from './document.js';
 import type { ReplicaDocument } from './replication/message.js';
 
-/** From this protocol version on, the members agree on what an edit is. */
-export const EDITS_SINCE = 3;
-
 /** An edit must not take effect by surprise long after its node has joined. */
 const MAX_RETRIES = 10;
 

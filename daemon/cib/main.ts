@@ -13,28 +13,25 @@ import { openNodeLog } from '../../lib/os/settings.js';
 import { writeAll } from '../../lib/os/stdio.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { NewerFormat } from '../../lib/os/versions.js';
-import { clusterOrdering } from './cluster.js';
+import { aloneOrdering, clusterOrdering } from './cluster.js';
 import { Driver } from './driver.js';
 import { enforcingAgreements, standDown } from './exclusion.js';
 import { TICK_MS } from './ordering.js';
 import { serve } from './server.js';
-import { LIMITS, NAME, ROLLBACK_PROGRAM, readOptions } from './settings.js';
+import { isLaunched, LIMITS, NAME, ROLLBACK_PROGRAM, readOptions } from './settings.js';
 
 /** Owner of the CIB directory when root runs the daemon, so that Pacemaker can take it over. */
 const FILE_OWNER = 'hacluster';
 
-/** Whether `pacemakerd` started this daemon. */
-const isLaunched = (env: NodeJS.ProcessEnv): boolean => env['METRONOME_RUN'] !== undefined;
-
 /**
- * Connect to the cluster layer. Returns undefined for a standalone daemon: one in a lab without an engine, or one
+ * Connect to the cluster layer. Returns undefined for a cluster of one: a daemon in a lab without an engine, or one
  * started manually on a host where no engine runs.
  * @throws CibError `ENOTCONN` if an engine is required but not running
  */
 async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefined> {
   const { METRONOME_ENGINE: engine, METRONOME_DIR: lab } = env;
   if (engine === 'alone') return undefined;
-  // The engine may have just died. A standalone daemon would acknowledge changes that never reach the other nodes.
+  // The engine may have just died. A cluster of one would acknowledge changes that never reach the other nodes.
   if (isLaunched(env)) return connectWithRetry(() => openMembership(env, systemClock), systemClock);
   if (lab !== undefined && engine === undefined) return undefined;
   try {
@@ -45,9 +42,10 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
   }
 }
 
-async function runRollback(): Promise<void> {
+async function runRollback(socket: string): Promise<void> {
   const { startDaemon } = await import('../../lib/os/processes/subdaemon.js');
-  await new Promise((resolve) => startDaemon(ROLLBACK_PROGRAM, resolve));
+  const environment = { ...process.env, PCMK_cib_socket: socket };
+  await new Promise((resolve) => startDaemon(ROLLBACK_PROGRAM, resolve, { environment }));
 }
 
 /**
@@ -80,31 +78,30 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       process.exit(1);
     };
     cluster?.onClosed(lost);
+    const self = cluster?.self ?? { id: 1, name: hostname() };
     const driver = await Driver.start({
-      files: cluster ? withTimeouts(files, systemClock) : files,
+      files: withTimeouts(files, systemClock),
       directory,
       boot: runId(process.env),
-      settings: { ...settings, replicated: cluster !== undefined },
+      settings,
       log,
       now: Date.now,
       pause: yieldToEventLoop,
-      // Without the other daemons, there is no recovery to follow.
-      ...(isLaunched(process.env) && { runRollback }),
-      ...(cluster && {
-        openOrdering: clusterOrdering(cluster, process.pid, log, lost, enforcingAgreements(cluster, log)),
-      }),
+      runRollback: () => runRollback(socket),
+      openOrdering: cluster
+        ? clusterOrdering(cluster, process.pid, log, lost, enforcingAgreements(cluster, log))
+        : aloneOrdering(self, process.pid, log),
     });
     const serving = await serve({
       driver,
       limits: LIMITS,
       path: socket,
-      node: cluster?.self.name ?? hostname(),
+      node: self.name,
       log,
     });
     log('notice', `serving the CIB in ${directory} on ${socket}`);
     const ticking = setInterval(() => driver.tick(), TICK_MS);
     await stopped;
-    if (!cluster) clearInterval(ticking);
     serving.close();
     await driver.stop();
     clearInterval(ticking);

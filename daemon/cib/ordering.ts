@@ -1,6 +1,4 @@
 import type { Request, Version } from '../../cib/operations/request.js';
-import type { Semantics } from '../../cib/xpath/select.js';
-import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
 import type { Received } from './replication/events.js';
 import type { Provenance, ReplicaDocument } from './replication/message.js';
 
@@ -15,8 +13,8 @@ export interface Job {
   readonly request: Request;
   /** When it was accepted, in Unix milliseconds. It is replicated, so that all nodes get the same result. */
   readonly now: number;
-  /** The rollback of an unconfirmed change. Clients cannot set this. */
-  readonly rollback?: boolean;
+  /** A rollback that a peer has calculated itself: see `isMislabelled` in lib/os/previous-release.ts. */
+  readonly isPeerRollback?: boolean;
   /** The request replaces the local CIB with the cluster's. Clients cannot set this. */
   readonly isTakeover?: boolean;
 }
@@ -38,10 +36,8 @@ export type Entry =
       readonly isProvisional?: boolean;
       /** A merge with another partition may undo the change. */
       readonly isDoubtful?: boolean;
-      /** Follows from the protocol version that the change was sent with. The default is `current`. */
-      readonly semantics?: Semantics;
-      /** It was sent with a protocol version in which trials have no owner. */
-      readonly ignoresOwners?: boolean;
+      /** See `isMislabelled` in lib/os/previous-release.ts. */
+      readonly isMislabelled?: boolean;
     }
   /** Begin a term. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
@@ -89,10 +85,7 @@ export interface Peers {
   readonly silent: readonly string[];
 }
 
-/**
- * Gives changes the total order in which every replica performs them: arrival order for a standalone daemon, and the
- * process group's message order in a cluster.
- */
+/** Gives changes the total order in which every replica performs them: the process group's message order. */
 export interface Ordering {
   submit(job: Job): void;
   /** The journal is on disk up to `sequence`. */
@@ -105,39 +98,15 @@ export interface Ordering {
   leave(): void;
   /** Whether the CIB manager of a node is in the cluster. */
   hasReplica(node: string): boolean;
-  /** This node's name; empty if the daemon is standalone. */
+  /** This node's name. */
   readonly node: string;
   /** Whether this node is the leader. */
   readonly leads: boolean;
-  /** The protocol version that all replicas support. */
-  readonly protocol: number;
-  /** Postponed configuration changes must fail, because they would wait until a failed disk is repaired. */
-  readonly refusesChanges?: boolean;
   /** The cluster layer delivers nothing, so no peer or disk can be blamed for a delay. */
-  readonly isStalled?: boolean;
-  /** Absent if the daemon is standalone or not synchronised. */
-  readonly peers?: Peers | undefined;
+  readonly isStalled: boolean;
+  /** Undefined if the daemon is not synchronised. */
+  readonly peers: Peers | undefined;
 }
 
 /** Creates an ordering that continues from this sequence number and term. */
 export type OpenOrdering = (sequence: number, term: number, emit: (ordered: Ordered) => void) => Ordering;
-
-/** The conditions for requests that are not replicated. */
-export const STANDALONE = { quorate: true, established: true } as const;
-
-/** The ordering of a standalone daemon. */
-export const localOrdering: OpenOrdering = (after, _term, emit) => {
-  let sequence = after;
-  return {
-    hasReplica: (node) => node === '',
-    node: '',
-    leads: true,
-    protocol: PROTOCOL_VERSIONS.max,
-    submit: (job) => emit({ kind: 'entry', entry: { kind: 'request', job, sequence: ++sequence, ...STANDALONE } }),
-    stored: (upTo) => emit({ kind: 'committed', sequence: upTo }),
-    described() {},
-    captured() {},
-    tick() {},
-    leave() {},
-  };
-};

@@ -3,20 +3,24 @@ import { CibError } from '../../cib/result/error.js';
 import { openLive } from '../../lib/clients/cib/live.js';
 import { withClient } from '../../lib/clients/with-client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
+import { openLog } from '../../lib/os/logging/log.js';
 import { openNodeLog } from '../../lib/os/settings.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { rollBackOverdue } from '../../lib/outcome/adopt.js';
 import { trialLines } from '../../lib/outcome/outcome.js';
-import { ROLLBACK_PROGRAM } from './settings.js';
+import { isLaunched, ROLLBACK_PROGRAM } from './settings.js';
 
 /** @returns the exit status */
 export async function runRollback(): Promise<number> {
   const { env } = process;
-  const { log } = openNodeLog(ROLLBACK_PROGRAM, env, systemClock.now);
+  // Like the daemon, it writes to the cluster's logs only under the launcher.
+  const log = isLaunched(env)
+    ? openNodeLog(ROLLBACK_PROGRAM, env, systemClock.now).log
+    : openLog(ROLLBACK_PROGRAM, 'info', systemClock.now);
   const context = { ...localDaemons(env, ROLLBACK_PROGRAM), now: () => new Date(systemClock.now()) };
   try {
     const opening = openLive(env, ROLLBACK_PROGRAM, { command: ROLLBACK_PROGRAM });
-    const end = await withClient(opening, (client) => rollBackOverdue(client, context));
+    const end = await withClient(opening, (client) => rollBackOverdue(client, context, !isLaunched(env)));
     const level = end?.state === 'rolled-back' && end.recovered !== false ? 'notice' : 'warning';
     for (const line of end ? trialLines(end) : []) log(level, line);
     return 0;

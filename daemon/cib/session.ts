@@ -4,8 +4,6 @@ import { CibError } from '../../cib/result/error.js';
 import { type ParseLimits, parseXml } from '../../cib/xml/parse.js';
 import type { HistoryRange, Interest, JournalEntry } from '../../lib/clients/cib/client.js';
 import {
-  FEATURES,
-  PROTOCOL,
   putVersion,
   RequestReader,
   readHello,
@@ -182,12 +180,9 @@ export class Session {
 
   private acceptClient(
     version: number,
-    { protocol, program, command, node, user, sudoUser }: ReturnType<typeof readHello>,
+    { program, command, node, user, sudoUser }: ReturnType<typeof readHello>,
   ): void {
     const { limits } = this.daemon;
-    if (protocol !== PROTOCOL) {
-      throw new CibError('EPROTO', `protocol version mismatch: daemon ${PROTOCOL}, client ${protocol}`);
-    }
     const { identity } = this.admitted;
     const origin: Origin = {
       ...this.daemon.actingAs(identity, user),
@@ -204,7 +199,7 @@ export class Session {
     const xml = identity.privileged ? limits.xml : limits.userXml;
     const requests = new RequestReader((text) => parseXml(text, xml), origin);
     this.state = { kind: 'ready', origin, requests };
-    const welcome: Welcome = { protocol: version, features: FEATURES, featureSet: FEATURE_SET, user: origin.user };
+    const welcome: Welcome = { protocol: version, featureSet: FEATURE_SET, user: origin.user };
     this.connection.send(encodeFrame(FRAME.welcome, 0, JSON.stringify(welcome)));
   }
 

@@ -93,3 +93,6 @@ function defaultRunDirectory(env: ClientEnvironment, baseDirectory: string | und
 }
 
 export const ROLLBACK_PROGRAM = 'metronome-rollback';
+
+/** Whether `pacemakerd` started this daemon, and so the other daemons too. */
+export const isLaunched = (env: NodeJS.ProcessEnv): boolean => env['METRONOME_RUN'] !== undefined;

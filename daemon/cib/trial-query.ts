@@ -1,11 +1,13 @@
 /** The answer to a `trial` request. `lib/clients/cib/trial.ts` reads it. */
+import { configurationOf } from '../../cib/merge/configuration.js';
 import type { Access } from '../../cib/operations/environment.js';
 import type { Request } from '../../cib/operations/request.js';
+import { readPatchset } from '../../cib/patch/patchset.js';
 import { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
 import { openTag, serialize } from '../../cib/xml/serialize.js';
 import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import { versionText } from '../../lib/store/record.js';
-import { inverseOf } from './rollback.js';
 
 /**
  * Describes the unconfirmed change. A user restricted by ACLs sees it only if the user made it or can read the root
@@ -24,9 +26,10 @@ export function describeTrial(
   const trial = new Element('trial', { revision: versionText(version), user, deadline: String(deadline) });
   if (stage) trial.set('stage', stage === 'followed' && owner === undefined ? 'abandoned' : stage);
   if (options?.noChildren) return [serialize(trial)];
-  if (!access && after !== undefined) return [`${openTag(trial)}>`, after, inverse, status, '</trial>'];
+  // The oldest stored trials lack the CIB after them, so their inverse applies to the current one.
+  if (!access) return [`${openTag(trial)}>`, after ?? serialize(configurationOf(cib)), inverse, status, '</trial>'];
   for (const element of changedElements(cib, pending)) {
-    if (!access || access.canRead(element)) trial.append(new Element('changed', { id: element.id ?? '' }));
+    if (access.canRead(element)) trial.append(new Element('changed', { id: element.id ?? '' }));
   }
   return [serialize(trial)];
 }
@@ -35,7 +38,8 @@ export function describeTrial(
 function changedElements(cib: Element, pending: PendingConfirmation): Set<Element> {
   const changed = new Set<string>();
   const created = new Set<string>();
-  for (const { operation, path } of inverseOf(pending).changes) {
+  for (const { operation, path } of readPatchset(parseXml(pending.inverse)).changes) {
+    if (path.startsWith('/cib/status')) continue;
     const id = /\[@id='([^']*)'\][^[]*$/.exec(path)?.[1];
     if (id !== undefined) (operation === 'delete' && path.endsWith(']') ? created : changed).add(id);
   }

@@ -1,4 +1,5 @@
 /** The core's state of the one pending trial: a change that awaits confirmation. See docs/design/outcome.md. */
+import { failedRollback } from '../../cib/document/trial.js';
 import { isPrivileged } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { invariant } from '../../lib/os/invariant.js';
@@ -6,21 +7,9 @@ import { overlapNotes, type PendingConfirmation } from '../../lib/store/pending-
 import { versionText } from '../../lib/store/record.js';
 import { type Effect, fail, log, type Performed } from './effects.js';
 import type { Entry, Job } from './ordering.js';
-import { failureOf, isOutdated } from './rollback.js';
-import {
-  ALREADY_REVERTING,
-  afterStep,
-  continues,
-  isFinalWrite,
-  whyNotConfirmed,
-  whyNotReverted,
-  whyNotThis,
-} from './trial-steps.js';
+import { afterStep, continues, isFinalWrite, whyNotConfirmed, whyNotReverted, whyNotThis } from './trial-steps.js';
 
 type RequestEntry = Extract<Entry, { kind: 'request' }>;
-
-const CONFIRMED_LOCALLY =
-  'Confirmed only in this partition, which has no quorum: confirm on a node with quorum, or the change may be rolled back';
 
 const NOT_CONFIRMED = 'This partition has no quorum: confirm on a node with quorum, or the change will be rolled back';
 
@@ -30,19 +19,11 @@ const NO_TRIAL = 'no change is awaiting confirmation';
 
 const RESERVATION_MS = 60_000;
 
-/** If the leader has not rolled a change back this long after its deadline, any node does. */
-const LEADER_TIMEOUT_MS = 10_000;
-
 export class TrialSlot {
-  /** This daemon's own rollback is in progress. */
-  private reverting = false;
   /** When an administrator last requested a trial while an unprivileged user's was pending. */
   private reservedAt: number | undefined;
 
-  constructor(
-    private readonly replicated: boolean,
-    private pending: PendingConfirmation | undefined,
-  ) {}
+  constructor(private pending: PendingConfirmation | undefined) {}
 
   get trial(): PendingConfirmation | undefined {
     return this.pending;
@@ -62,7 +43,6 @@ export class TrialSlot {
     if (!this.pending && !trial) return;
     // A stored trial with a sequence number beyond the journal is deleted after a crash, as if it had been confirmed.
     const known = this.pending?.deadline === trial?.deadline ? this.pending : undefined;
-    this.reverting = false;
     this.store(trial && { ...trial, sequence: known?.sequence ?? sequence }, effects);
   }
 
@@ -78,7 +58,7 @@ export class TrialSlot {
     else if (operation === 'confirm') this.confirm(entry, effects);
     else if (operation === 'rollback') this.recordStep(entry, effects);
     // A confirmation was ordered before this rollback.
-    else if (job.rollback && !this.isOverdue(job.now)) this.reverting = false;
+    else if (job.isPeerRollback && !this.isOverdue(job.now)) fail(job, new CibError('ENXIO', NO_TRIAL), effects);
     else if (confirmWithin !== undefined && this.pending && !continues(this.pending, job.request))
       this.rejectSecond(job, this.pending, effects);
     else return false;
@@ -100,40 +80,18 @@ export class TrialSlot {
     else this.store({ ...trial, stage: 'followed', owner, status: earlier?.status ?? change.status }, effects);
   }
 
-  /** Starts this daemon's own rollback, if that is due. */
-  revertIfOverdue(now: number, leads: boolean, effects: Effect[]): void {
-    if (!this.pending || this.reverting || !this.isOverdue(leads ? now : now - LEADER_TIMEOUT_MS)) return;
-    this.reverting = true;
-    effects.push({ kind: 'revert', pending: this.pending });
-  }
-
-  /** The rollback was not performed, so the next tick calculates it again. */
-  retryRollback(): void {
-    this.reverting = false;
-  }
-
   /** Ends the trial if a performed change was its rollback. */
   conclude(job: Job, result: Performed, effects: Effect[]): void {
     const { pending } = this;
-    const { request, now } = job;
-    const isWritten = result.kind === 'ok' && result.change !== undefined && isFinalWrite(request);
-    if (!pending || !(job.rollback || isWritten)) return;
-    const error = result.kind === 'error' ? result.error : undefined;
-    if (error && (isOutdated(request, error) || error.code === 'no_quorum')) {
-      // Another change came in between, or quorum may return.
-      this.retryRollback();
-      return;
-    }
-    if (error) {
-      const reason = [error.message, ...error.details].join('; ');
-      log(effects, 'error', `Could not roll back the ${subjectOf(pending)}: ${reason}`);
-      effects.push({ kind: 'rollback-failed', failure: failureOf(pending, new CibError(error.code).message, now) });
-    } else log(effects, 'notice', `Rolled back the ${subjectOf(pending)}${overlapNotes(pending, request.origin)}`);
+    const { request, isPeerRollback } = job;
+    const isWritten =
+      result.kind === 'ok' && (isPeerRollback || (result.change !== undefined && isFinalWrite(request)));
+    if (!pending || !isWritten) return;
+    log(effects, 'notice', `Rolled back the ${subjectOf(pending)}${overlapNotes(pending, request.origin)}`);
     this.clear(effects);
   }
 
   clear(effects: Effect[]): void {
-    this.reverting = false;
     this.store(undefined, effects);
   }
 
@@ -158,45 +116,41 @@ export class TrialSlot {
     fail(job, new CibError('EBUSY', problem), effects);
   }
 
-  private confirm({ job, quorate, semantics, ignoresOwners }: RequestEntry, effects: Effect[]): void {
+  private confirm({ job, quorate }: RequestEntry, effects: Effect[]): void {
     const { pending } = this;
-    const lacksQuorum = !quorate && !job.request.options?.withoutQuorum;
-    const refusal =
-      pending &&
-      (whyNotThis(pending, job.request) ?? (ignoresOwners ? undefined : whyNotConfirmed(pending, job.request)));
+    const { request, client, id } = job;
+    const refusal = pending && (whyNotThis(pending, request) ?? whyNotConfirmed(pending, request));
     if (!pending) fail(job, new CibError('ENXIO', NO_TRIAL), effects);
-    // In a cluster only the leader knows that a rollback is in flight, so the message order decides which comes first.
-    else if (this.reverting && !this.replicated) fail(job, new CibError('ETIME', ALREADY_REVERTING), effects);
     else if (refusal) fail(job, refusal, effects);
-    else if (lacksQuorum && semantics !== 'legacy') fail(job, new CibError('no_quorum', NOT_CONFIRMED), effects);
+    else if (!quorate && !request.options?.withoutQuorum) fail(job, new CibError('no_quorum', NOT_CONFIRMED), effects);
     else {
       this.clear(effects);
-      // Older releases apply a confirmation without quorum, so this replica must too. Only the reply may differ.
-      if (lacksQuorum) fail(job, new CibError('no_quorum', CONFIRMED_LOCALLY), effects);
-      else effects.push({ kind: 'reply', client: job.client, id: job.id, version: pending.version, output: undefined });
+      effects.push({ kind: 'reply', client, id, version: pending.version, output: undefined });
     }
   }
 
   /** Records a step of a rollback that a client or the leader's child process makes. */
-  private recordStep({ job, quorate, ignoresOwners }: RequestEntry, effects: Effect[]): void {
+  private recordStep({ job, quorate }: RequestEntry, effects: Effect[]): void {
     const { pending } = this;
     const { request, client, id, now } = job;
     const next = pending && (whyNotThis(pending, request) ?? afterStep(pending, job));
-    if (ignoresOwners) fail(job, new CibError('ENOTSUP', 'a node runs an older release'), effects);
-    else if (!pending) fail(job, new CibError('ENXIO', NO_TRIAL), effects);
+    if (!pending) fail(job, new CibError('ENXIO', NO_TRIAL), effects);
     else if (!quorate && !request.options?.withoutQuorum) fail(job, new CibError('no_quorum', NOT_REVERTED), effects);
     else if (next instanceof CibError) fail(job, next, effects);
     else {
       const { step, reason = '' } = request.trial ?? {};
+      const { version, user, deadline } = pending;
       const subject = subjectOf(pending);
       if (step === 'abandon') log(effects, 'notice', `The ${subject} has lost its client, and will be rolled back`);
       if (step === 'fail') {
         log(effects, 'error', `Could not roll back the ${subject}: ${reason}`);
-        effects.push({ kind: 'rollback-failed', failure: failureOf(pending, reason, now) });
+        effects.push({
+          kind: 'rollback-failed',
+          failure: failedRollback({ revision: versionText(version), user, deadline }, reason, now),
+        });
       }
-      this.reverting = false;
       this.store(next, effects);
-      effects.push({ kind: 'reply', client, id, version: pending.version, output: undefined });
+      effects.push({ kind: 'reply', client, id, version, output: undefined });
     }
   }
 }

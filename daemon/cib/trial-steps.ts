@@ -6,15 +6,12 @@ import { type PendingConfirmation, rollbackOrigin } from '../../lib/store/pendin
 import { versionText } from '../../lib/store/record.js';
 import type { Job } from './ordering.js';
 
-/** From this protocol version on, a trial can have an owner. */
-export const OWNERS_SINCE = 4;
-
 /** The time in which an operator can still keep a trial that has lost its owner. */
 const ABANDONED_MS = 10_000;
 /** After this time, the cluster takes over a rollback that has not ended. */
 const CLAIM_MS = 600_000;
 
-export const ALREADY_REVERTING = 'Cannot confirm: the change is already being rolled back';
+const ALREADY_REVERTING = 'Cannot confirm: the change is already being rolled back';
 const NOT_REVERTING = 'the change is not being rolled back';
 
 /** Whether a change replaces the pending trial, as a deletion does the stop that precedes it. */

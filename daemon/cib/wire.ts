@@ -32,6 +32,7 @@ export interface Update {
   /** The sender's serial number. */
   readonly number: number;
   readonly now: number;
+  /** See `Job.isPeerRollback`. */
   readonly rollback?: boolean;
   readonly origin?: Request['origin'];
   /** In the client protocol's format. */
@@ -72,12 +73,12 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
           sequence: 'number',
           term: 'number',
           configurationTerm: 'number',
-          quorateEpoch: maybe('number'),
-          hasTrial: maybe('boolean'),
-          provenance: maybe({ history: 'string', isEmpty: 'boolean', isEdited: 'boolean', hasFinalTrial: 'boolean' }),
+          quorateEpoch: 'number',
+          hasTrial: 'boolean',
+          provenance: { history: 'string', isEmpty: 'boolean', isEdited: 'boolean', hasFinalTrial: 'boolean' },
           establishedTerm: 'number',
-          hadQuorum: maybe('boolean'),
-          hasTickets: maybe('boolean'),
+          hadQuorum: 'boolean',
+          hasTickets: 'boolean',
           companions: 'number',
         },
       },

@@ -55,7 +55,7 @@ export class Writer {
   private checkpointError: string | undefined;
   private readonly journal: Journal;
 
-  /** The journal is opened by `open`, or by the first checkpoint. */
+  /** The journal is opened by the first checkpoint. */
   constructor(
     private readonly options: WriterOptions,
     /** Sequence up to which the journal is on disk. */
@@ -67,15 +67,6 @@ export class Writer {
   ) {
     this.journal = new Journal(options.files, options.directory, options.boot, durable);
     this.endMark = new EndMark(options.files, options.directory);
-  }
-
-  /** A failure is reported like a failed write. */
-  async open(): Promise<void> {
-    try {
-      await this.journal.rotate(this.durable);
-    } catch (error) {
-      this.emit({ kind: 'failed', error: fromSystemError(error, (error as Error).message) });
-    }
   }
 
   get isIdle(): boolean {

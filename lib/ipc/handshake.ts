@@ -3,7 +3,7 @@ import { commonVersion, PROTOCOL_VERSIONS, rangeText, type VersionRange } from '
 
 /**
  * A client offers its protocol versions in the id of its hello frame, on local sockets and on the link to a remote
- * node alike. Release 0.1.0 ignores that id and sends 0; on these connections it speaks version 1.
+ * node alike.
  */
 export const helloId = ({ min, max }: VersionRange = PROTOCOL_VERSIONS): number => min * 0x1_0000 + max;
 
@@ -12,7 +12,7 @@ export const helloId = ({ min, max }: VersionRange = PROTOCOL_VERSIONS): number 
  * @throws CibError `EPROTONOSUPPORT`
  */
 export function acceptHello(id: number): number {
-  const offered = id === 0 ? { min: 1, max: 1 } : { min: id >>> 16, max: id & 0xffff };
+  const offered = { min: id >>> 16, max: id & 0xffff };
   const version = commonVersion([offered, PROTOCOL_VERSIONS]);
   if (version !== undefined) return version;
   const problem = `protocol version mismatch: daemon ${rangeText(PROTOCOL_VERSIONS)}, client ${rangeText(offered)}`;

@@ -7,6 +7,8 @@
 export const CAPABILITY_MARKS = {
   /** A process group that the CIB manager joins before its own. */
   cibGroup: 'cib-timeouts',
+  /** Fields of a client's hello to the CIB manager, which 0.8.0 refuses without them. */
+  cibHello: { protocol: 1 },
   /** Fields of a controller's candidacy. */
   candidate: { hasTimeouts: true, marksReleases: true },
   /** Fields of the DC's `sync`. */
@@ -18,3 +20,13 @@ export const CAPABILITY_MARKS = {
   /** Fields of a node's SBD facts. 0.8.0 requires them, but takes the values from `setup`. */
   sbdFacts: { watchdog: 0, disks: [] },
 } as const;
+
+/**
+ * 0.8.0 labels its changes of the CIB with protocol 1 while a member has not announced its versions. Its replicas then
+ * give those changes an older meaning, and it rolls trials back by a change of its own.
+ */
+export const isMislabelled = (version: number): boolean => version < 4;
+
+/** Whether 0.8.0 is certain to read an attribute pattern as POSIX does. The sender expands any other. */
+export const isPortablePattern = (source: string): boolean =>
+  !/\[[.=]|[*+?}][*+?{]|\)/.test(source.replace(/(?<!\\)\(([^()\\[\]]*)\)/g, 'x$1x'));

@@ -5,10 +5,11 @@ import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { parseRenames } from '../../cib/merge/recorded.js';
 import { parseRevision, revisionBefore } from '../../cib/operations/revision.js';
 import { CibError, ignoreCode } from '../../cib/result/error.js';
+import { POLL_INTERVAL_MS, realSleep } from '../clients/cib/changes.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
 import { versionsOfTrial } from '../clients/cib/other-trial.js';
-import { ownerName, pendingTrial, pendingTrialContent, type TrialContent } from '../clients/cib/trial.js';
+import { pendingTrial, pendingTrialContent, type TrialContent } from '../clients/cib/trial.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { changesSince, entryOf } from '../editing/journal.js';
 import { resourcesInFlight, Stopwatch, waitUntil } from '../waiting/waiting.js';
@@ -32,7 +33,7 @@ async function adopt(
   const { before, after } = versionsOfTrial(trial);
   const entry = entryOf(await changesSince(client, revisionBefore(version)), trial.revision);
   const edits = { base: withoutEndedHolds(before, after), cib: after, renames: parseRenames(entry?.renames) };
-  const rollback: Rollback = { client, owner: await ownerName(client), waiter: context, edits, version, reason };
+  const rollback: Rollback = { client, waiter: context, edits, version, reason };
   // Without the earlier status, no failure can be attributed to the trial.
   if (!trial.status) return use(rollback, undefined);
   const log = await ResultLog.open(client, withStatus(edits.base, trial.status));
@@ -53,22 +54,36 @@ export async function rollBackNow(
   context: FollowerContext,
 ): Promise<TrialEnd | undefined> {
   if ('after' in trial) return adopt(client, trial, context, 'requested', rollBack);
-  if ((await ownerName(client)) === undefined)
-    throw new CibError('ENOTSUP', `only the timer can roll back commit ${trial.revision} in this cluster`);
   await client.call({ operation: 'rollback', trial: { step: 'claim', revision: trial.revision } });
   return undefined;
 }
 
+/** Without a DC, only the CIB manager's refusal shows that quorum is missing. */
+async function rollBackUnattended(rollback: Rollback): Promise<TrialEnd> {
+  const { sleep = realSleep } = rollback.waiter;
+  for (; ; await sleep(POLL_INTERVAL_MS)) {
+    const attempt = rollBack({ ...rollback, recover: undefined, isPlain: true, lacksController: true });
+    const end = await attempt.catch(ignoreCode('no_quorum'));
+    if (end) return end;
+  }
+}
+
 /**
  * The cluster's rollback.
+ * @param lacksController the CIB manager runs without the other daemons, so there is no DC to wait for
  * @returns undefined if another process has ended or claimed the trial meanwhile
  */
-export async function rollBackOverdue(client: CibClient, context: FollowerContext): Promise<TrialEnd | undefined> {
+export async function rollBackOverdue(
+  client: CibClient,
+  context: FollowerContext,
+  lacksController = false,
+): Promise<TrialEnd | undefined> {
   const trial = await pendingTrialContent(client);
   if (!trial || trial.deadline > context.now().getTime()) return undefined;
   const reason = trial.stage === 'followed' ? 'not confirmed in time' : 'its command has ended';
   const isDue = async (): Promise<boolean> => (await pendingTrial(client))?.revision === trial.revision;
   return adopt(client, trial, context, reason, async (rollback, follower) => {
+    if (lacksController) return rollBackUnattended(rollback);
     const fencing = new Stopwatch(context);
     const last = await waitUntil(client, { ...context, timeoutMs: Number.POSITIVE_INFINITY }, async (read) => {
       const cluster = await read();
@@ -82,6 +97,6 @@ export async function rollBackOverdue(client: CibClient, context: FollowerContex
     });
     if (!(await isDue())) return undefined;
     const stopTimeoutMs = canAct(last) ? undefined : last.options.fencingTimeoutMs;
-    return rollBack({ ...rollback, isPlain: !follower, stopTimeoutMs }).catch(ignoreCode('EALREADY'));
-  });
+    return rollBack({ ...rollback, isPlain: !follower, stopTimeoutMs });
+  }).catch(ignoreCode('EALREADY'));
 }

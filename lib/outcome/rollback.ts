@@ -5,8 +5,6 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
-import { updateNotices } from '../../cib/document/notices.js';
-import { failedRollback, failureNotice } from '../../cib/document/trial.js';
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { invertRenames } from '../../cib/merge/recorded.js';
 import { type Overlap, overlapOf } from '../../cib/merge/revert.js';
@@ -17,7 +15,7 @@ import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
 import { withCall } from '../clients/cib/forced.js';
-import { confirmTrial, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
+import { ownerName, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { revisionOf } from '../editing/journal.js';
 import { type RemovalPolicy, Transaction } from '../editing/transaction.js';
@@ -28,8 +26,6 @@ import type { TrialEnd } from './outcome.js';
 
 export interface Rollback {
   readonly client: CibClient;
-  /** The name of the client's connection. Without one, the cluster cannot finish an interrupted rollback. */
-  readonly owner: string | undefined;
   readonly waiter: Waiter;
   /** The trial's edits, and the version that they led to. */
   readonly edits: Edits;
@@ -38,10 +34,12 @@ export interface Rollback {
   readonly reason: string;
   /** The cluster's rollback of a plain trial also removes the later changes that depend on it. */
   readonly isPlain?: boolean;
+  /** The CIB manager runs without the other daemons, so nothing will stop. */
+  readonly lacksController?: boolean;
   /** How long to wait for stops, if a node has not been fenced in time. Its resources will not stop. */
   readonly stopTimeoutMs?: number | undefined;
   /** Clears the trial's failures, calls `onCleaned`, and waits for the resources. */
-  recover?(kept: readonly string[], onCleaned: () => Promise<void>): Promise<TrialEnd>;
+  readonly recover?: ((kept: readonly string[], onCleaned: () => Promise<void>) => Promise<TrialEnd>) | undefined;
 }
 
 /** Another attempt, or one with full rights, may not meet these. */
@@ -69,20 +67,18 @@ export const canAct = (cluster: Cluster): boolean =>
 
 /** @throws CibError if the trial has ended, another process has claimed it, or the error may pass */
 export async function rollBack(rollback: Rollback): Promise<TrialEnd> {
-  const { client, version, recover } = rollback;
-  const isClaimed = await claim(rollback);
+  const { client, recover } = rollback;
+  await record(rollback, { step: 'claim', owner: await ownerName(client) });
   let kept: string[];
   try {
-    await awaitBlockingStops(rollback);
+    if (!rollback.lacksController) await awaitBlockingStops(rollback);
     kept = await revert(rollback);
   } catch (error) {
     if (!(error instanceof CibError) || !(await isFinal(rollback, error))) throw error;
-    await recordFailure(rollback, isClaimed, error);
+    await record(rollback, { step: 'fail', reason: reasonOf(error) });
     return { state: 'rollback-failed', problems: [error.message, ...error.details] };
   }
-  // If either fails, the cluster finds nothing left to revert.
-  if (!isClaimed) await confirmTrial(client, revisionOf(version)).catch(ignoreCibError);
-  let isOpen = isClaimed;
+  let isOpen = true;
   const end = async (): Promise<void> => {
     if (isOpen) await record(rollback, { step: 'end' }).catch(ignoreCibError);
     isOpen = false;
@@ -94,19 +90,6 @@ export async function rollBack(rollback: Rollback): Promise<TrialEnd> {
 
 const record = ({ client, version }: Rollback, trial: TrialRequest): Promise<unknown> =>
   client.call({ operation: 'rollback', trial: { ...trial, revision: revisionOf(version) } });
-
-/** @returns false if the cluster does not know the request */
-async function claim(rollback: Rollback): Promise<boolean> {
-  const { owner } = rollback;
-  if (owner === undefined) return false;
-  try {
-    await record(rollback, { step: 'claim', owner });
-    return true;
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'ENOTSUP') return false;
-    throw error;
-  }
-}
 
 const blockingIn = (cib: Element): string[] =>
   configuredPrimitives(cib).flatMap((each) =>
@@ -167,13 +150,15 @@ async function revert(rollback: Rollback): Promise<string[]> {
     checks: 'none',
     prefer: 'theirs',
     note,
-    removal: removalOf(rollback),
+    ...(!rollback.lacksController && { removal: removalOf(rollback) }),
   }).commit({
     merged({ edits: merged, discarded, overridden }) {
       wanted = merged.cib;
       overlap = overlapOf({ mine: discarded, theirs: overridden });
     },
   });
+  // The write ends a plain trial. The history must list the rollback even if later changes have left it nothing to do.
+  if (isPlain && (await pendingTrial(client))?.revision === revision) await checked.call({ operation: 'bump', note });
   return [...new Set(overlap.kept)];
 }
 
@@ -211,15 +196,5 @@ async function isFinal({ client, waiter }: Rollback, { code }: CibError): Promis
   return canAct(await scheduleConfigured(await queryCib(client), waiter.now().getTime()));
 }
 
-/** Also ends the trial, whose timer would force the rollback. */
-async function recordFailure(rollback: Rollback, isClaimed: boolean, { code }: CibError): Promise<void> {
-  const { client, version, waiter } = rollback;
-  const reason = code === 'EBUSY' ? 'a resource could not be stopped' : new CibError(code).message;
-  if (isClaimed) {
-    await record(rollback, { step: 'fail', reason });
-    return;
-  }
-  const trial = await pendingTrial(client);
-  await confirmTrial(client, revisionOf(version));
-  if (trial) await client.call(updateNotices([failureNotice(failedRollback(trial, reason, waiter.now().getTime()))]));
-}
+const reasonOf = ({ code }: CibError): string =>
+  code === 'EBUSY' ? 'a resource could not be stopped' : new CibError(code).message;

@@ -64,8 +64,6 @@ function suspensionsIn(cib: Element): Map<string, boolean> {
 }
 
 export interface TrialOptions extends Checks {
-  /** The name of the log's connection, if it owns the trial. */
-  readonly owner?: string | undefined;
   /** Gets the outcome before the trial ends. */
   onVerdict?(outcome: Outcome): void;
 }
@@ -84,7 +82,6 @@ export async function followTrial(follower: Follower, options: TrialOptions): Pr
   const cause = context.isInterrupted?.() ? 'interrupted' : verdict;
   const rollback: Rollback = {
     client: log.client,
-    owner: options.owner,
     waiter: context,
     edits,
     version,

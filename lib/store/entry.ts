@@ -18,7 +18,7 @@ export interface HistoryRange {
   readonly last?: number;
   /** Only configuration changes, without the frequent status updates. */
   readonly configuration?: boolean;
-  /** With `configuration`, also the changes of the schema alone. Release 0.6.0 ignores it. */
+  /** With `configuration`, also the changes of the schema alone. */
   readonly schema?: boolean;
   /** Only changes after this version, `admin_epoch.epoch.num_updates`. */
   readonly since?: string;
@@ -55,7 +55,7 @@ export interface JournalEntry {
   readonly lineage?: Lineage;
   /** The journal lacks configuration changes after this one, and resumes at this version. It is set when reading. */
   readonly resumesAt?: Version;
-  /** The members changed after this entry. It is set when reading, by releases after 0.5.0. */
+  /** The members changed after this entry. It is set when reading. */
   readonly endsTerm?: boolean;
   /** Instead of a patch, a whole CIB without status that a merge has dropped. */
   readonly configuration?: string;

@@ -26,8 +26,6 @@ export interface Recovered {
   readonly terms: Terms;
   /** The digest of `cib.xml`, if recovery started from that file. */
   readonly digest: string | undefined;
-  /** The files do not hold the document yet: a checkpoint is due. */
-  readonly unsaved: boolean;
   /** The content of `cib.xml`, if that did not match its signature. */
   readonly rejected: Element | undefined;
 }
@@ -64,13 +62,7 @@ interface Start extends Omit<CheckpointState, 'status' | 'attributes' | 'digest'
  * file), or if a base file has its digest (the daemon crashed between replacing the two). Otherwise it is archived, and
  * the backups are tried.
  */
-export async function recover(
-  files: Files,
-  directory: string,
-  boot: string,
-  log: Log,
-  isReplica = false,
-): Promise<Recovered> {
+export async function recover(files: Files, directory: string, boot: string, log: Log): Promise<Recovered> {
   const names = await files.list(directory);
   const store: Store = { files, directory, names, states: statesNewestFirst(names), log };
   const segments = await readSegments(files, directory, names);
@@ -92,20 +84,18 @@ export async function recover(
     const root = candidate?.root ?? emptyCib();
     section(root, 'status');
     for (const name of VERSION_ATTRIBUTES) if (!root.has(name)) root.set(name, '0');
-    if (!isReplica) return { root, sequence, terms: NO_TERMS, digest, unsaved: true, rejected };
     // An administrator may have installed a saved CIB. Its tickets and resource history are stale.
     dropStatus(root);
     const predecessor = await readPredecessor(store, segments);
     const terms = current ? adoptFile(root, predecessor) : { ...NO_TERMS, term: predecessor?.term ?? 0 };
     if (terms.lineage?.isEdited) log('notice', `${directory}/${CIB_FILE} was edited while the node was stopped`);
     // The file takes a sequence number, so that its base file is the newest.
-    return { root, sequence: predecessor ? sequence + 1 : sequence, terms, digest, unsaved: true, rejected };
+    return { root, sequence: predecessor ? sequence + 1 : sequence, terms, digest, rejected };
   }
-  const { root, replayed, boot: last, term, configurationTerm, lineage, isIncomplete } = result;
+  const { root, replayed, boot: last, term, configurationTerm, lineage } = result;
   if (last !== boot && dropStatus(root)) log('info', 'Daemons have restarted; discarding the status section');
   log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
-  const unsaved = replayed > 0 || isIncomplete || digest === undefined || !candidate.state || last !== boot;
-  return { root, sequence, terms: { term, configurationTerm, lineage }, digest, unsaved, rejected };
+  return { root, sequence, terms: { term, configurationTerm, lineage }, digest, rejected };
 }
 
 /** `cib.xml` with the journal applied, without repairing anything; undefined if the journal adds nothing to it. */
@@ -282,8 +272,6 @@ interface Replayed extends Terms {
   readonly boot: string;
   /** The sequence number of the last replayed record. */
   readonly sequence: number;
-  /** The replay stopped at a gap or an invalid record. */
-  readonly isIncomplete: boolean;
 }
 
 /** Bring a CIB file up to date from the journal; undefined if the journal does not belong to it. */
@@ -356,10 +344,10 @@ function replay(
   segments: readonly ReadSegment[],
   log: Log,
 ): Replayed {
-  const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence, isIncomplete: false };
+  const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence };
   const abortReplay = (at: string, problem: string): Replayed => {
     log('error', `Could not replay the journal from ${at}: ${problem}`);
-    return { ...state, isIncomplete: true };
+    return state;
   };
   for (const { header, changes, name } of segments) {
     const later = changes.filter((record) => record.sequence > sequence);

@@ -78,11 +78,6 @@ function followToEnd(session: Session, change: LineChange, log: ResultLog): Prom
   });
 }
 
-function trialNotice(revision: string, { owner }: LineChange): string {
-  const olderNode = "only the cluster's timer rolls it back, because a node runs an older release";
-  return `Change ${revision} is on trial: if this command dies, ${owner ? 'the cluster rolls it back' : olderNode}.`;
-}
-
 async function follow(
   session: Session,
   change: LineChange,
@@ -105,12 +100,9 @@ async function follow(
   const checks = checksOf(session, print);
   let outcome: Outcome;
   if (options.rollbackOnFailure && follower.revision) {
-    const notice = trialNotice(follower.revision, change);
-    if (answer && !change.owner) session.say('warning', notice);
-    print([notice]);
+    print([`Change ${follower.revision} is on trial: if this command dies, the cluster rolls it back.`]);
     outcome = await followTrial(follower, {
       ...checks,
-      owner: change.owner,
       onVerdict(early) {
         printVerdict(early);
         if (!hasWorked(early)) print(['Rolling back:']);

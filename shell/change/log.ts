@@ -28,7 +28,8 @@ export async function openLog(session: Session): Promise<void> {
     return ignoreCibError(error);
   });
   onCancel(() => closeLog(change));
-  if (change.log && session.options.rollbackOnFailure) change.owner = await ownerName(change.log.client);
+  if (change.log?.client.backend === 'live' && session.options.rollbackOnFailure)
+    change.owner = await ownerName(change.log.client);
   throwIfInterrupted();
 }
 

@@ -35,18 +35,18 @@ export async function startCib(
   pid: number,
   log: (text: string) => void,
   health: DiskHealth = new DiskHealth(),
-  runRollback?: () => Promise<void>,
+  runRollback: (driver: Driver) => Promise<void> = () => Promise.reject(new Error('not simulated')),
 ): Promise<SimulatedCib> {
   const wait = (longest: number) => new Promise<void>((resolve) => host.after(random.between(0, longest), resolve));
-  const driver = await Driver.start({
+  const driver: Driver = await Driver.start({
     files: withTimeouts(disk.files(health.fate(host, random)), host.clock),
     directory: DIRECTORY,
     boot,
-    settings: { checkpointBytes: 20_000, checkpointDelay: 5000, historyBytes: 20_000, replicated: true },
+    settings: { checkpointBytes: 20_000, checkpointDelay: 5000, historyBytes: 20_000 },
     log: (level, text) => log(`${level}: ${text}`),
     now: host.clock.now,
     pause: () => wait(0),
-    runRollback,
+    runRollback: () => runRollback(driver),
     openOrdering: clusterOrdering(
       membership,
       pid,

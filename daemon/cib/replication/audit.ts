@@ -1,5 +1,12 @@
+import type { MemberKey } from '../../../lib/clients/membership/membership.js';
+
 /** Seconds between two comparisons of the replicas, while the CIB changes. */
 const AUDIT_INTERVAL_TICKS = 10;
+
+export interface Digest {
+  readonly sequence: number;
+  readonly digest: string;
+}
 
 /**
  * Replicas re-execute requests, so a bug or a difference between builds can make them diverge. To detect this, the
@@ -7,8 +14,8 @@ const AUDIT_INTERVAL_TICKS = 10;
  */
 export class Audit {
   private ticks = 0;
-  /** The latest audit, and the first digest that was reported for it. */
-  private reference: { readonly sequence: number; readonly digest: string } | undefined;
+  /** The latest audit, the first digest that was reported for it, and the members that have reported. */
+  private reference: (Digest & { readonly members: Set<MemberKey> }) | undefined;
 
   /**
    * @param sequence the last change's sequence number
@@ -19,9 +26,17 @@ export class Audit {
   }
 
   /** The result depends only on the order of the reports, so all replicas detect a divergence at the same message. */
-  diverges(sequence: number, digest: string): boolean {
-    if (!this.reference || sequence > this.reference.sequence) this.reference = { sequence, digest };
-    return sequence === this.reference.sequence && digest !== this.reference.digest;
+  diverges(member: MemberKey, { sequence, digest }: Digest): boolean {
+    if (!this.reference || sequence > this.reference.sequence)
+      this.reference = { sequence, digest, members: new Set() };
+    if (sequence < this.reference.sequence) return false;
+    this.reference.members.add(member);
+    return digest !== this.reference.digest;
+  }
+
+  /** The members that have not answered the latest audit. */
+  missing(members: Iterable<MemberKey>): MemberKey[] {
+    return [...members].filter((member) => !this.reference?.members.has(member));
   }
 
   reset(): void {

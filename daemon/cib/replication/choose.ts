@@ -12,9 +12,7 @@ type Order = (a: ReplicaState, b: ReplicaState) => number;
 export function chooseDocument(states: ReadonlyMap<string, ReplicaState>): string {
   const reports = [...states];
   const within = orderWithinHistory([...states.values()]);
-  // All members must choose the same CIB, and older releases know only one history.
-  if (!allHave([...states.values()], 'provenance')) return best(reports, within)[0];
-  const historyOf = ([, state]: Report) => state.provenance?.history;
+  const historyOf = ([, state]: Report) => state.provenance.history;
   const finalists = reports.filter((report) => {
     const rivals = reports.filter((other) => historyOf(other) === historyOf(report));
     return best(rivals, within) === report;
@@ -36,30 +34,27 @@ export function chooseStatus(winner: ReplicaState, states: readonly ReplicaState
 }
 
 const isAhead = (one: ReplicaState, other: ReplicaState): boolean =>
-  (!allHave([one, other], 'provenance') || one.provenance?.history === other.provenance?.history) &&
-  (one.configurationTerm - other.configurationTerm || (one.quorateEpoch ?? 0) - (other.quorateEpoch ?? 0)) > 0;
+  one.provenance.history === other.provenance.history &&
+  (one.configurationTerm - other.configurationTerm || one.quorateEpoch - other.quorateEpoch) > 0;
 
 /** A partition that has never had quorum can still run resources, with `no-quorum-policy=ignore`. */
 const compareStatus: Order = (one, other) =>
-  Number(one.hadQuorum === true) - Number(other.hadQuorum === true) ||
+  Number(one.hadQuorum) - Number(other.hadQuorum) ||
   one.establishedTerm - other.establishedTerm ||
-  (one.establishedTerm === 0 ? Number(one.hasTickets === true) - Number(other.hasTickets === true) : 0);
+  (one.establishedTerm === 0 ? Number(one.hasTickets) - Number(other.hasTickets) : 0);
 
 /** Whether a member has seen the end of the trial that is still pending in the winning CIB. */
 export function isTrialOver(winner: ReplicaState, states: readonly ReplicaState[]): boolean {
-  if (!winner.provenance?.hasFinalTrial || !allHave(states, 'provenance')) return false;
+  if (!winner.provenance.hasFinalTrial) return false;
   return states.some(
     (state) =>
       !state.hasTrial &&
-      state.provenance?.history === winner.provenance?.history &&
+      state.provenance.history === winner.provenance.history &&
       state.version.adminEpoch === winner.version.adminEpoch &&
       state.configurationTerm === winner.configurationTerm &&
       state.quorateEpoch === winner.quorateEpoch,
   );
 }
-
-const allHave = (states: readonly ReplicaState[], field: keyof ReplicaState): boolean =>
-  states.every((state) => state[field] !== undefined);
 
 function best(reports: readonly Report[], order: Order): Report {
   let found: Report | undefined;
@@ -71,8 +66,8 @@ function best(reports: readonly Report[], order: Order): Report {
 /** Pacemaker's rule, except that an empty CIB always loses and provisional changes do not count. */
 const compareHistories: Order = (a, b) =>
   a.version.adminEpoch - b.version.adminEpoch ||
-  Number(b.provenance?.isEmpty) - Number(a.provenance?.isEmpty) ||
-  (a.quorateEpoch ?? 0) - (b.quorateEpoch ?? 0);
+  Number(b.provenance.isEmpty) - Number(a.provenance.isEmpty) ||
+  a.quorateEpoch - b.quorateEpoch;
 
 /**
  * The criteria, in order:
@@ -85,23 +80,17 @@ const compareHistories: Order = (a, b) =>
  * 6. The CIB without a pending trial: the other has missed the confirmation, and would roll the change back.
  * 7. The status that more nodes have shared, then the one with more updates.
  * 8. The CIB that more members hold, which outvotes a replica that has diverged.
- *
- * A criterion counts only if all members report its field, since an older release would choose otherwise.
  */
 function orderWithinHistory(states: readonly ReplicaState[]): Order {
-  const epochOf = ({ version, quorateEpoch = 0 }: ReplicaState) =>
-    allHave(states, 'quorateEpoch') ? quorateEpoch : version.epoch;
-  const edits = ({ provenance }: ReplicaState) => Number(allHave(states, 'provenance') && provenance?.isEdited);
-  const trials = ({ hasTrial }: ReplicaState) => Number(allHave(states, 'hasTrial') && hasTrial);
   const copies = (state: ReplicaState) => states.filter(({ digest }) => digest === state.digest).length;
   return (a, b) =>
     a.version.adminEpoch - b.version.adminEpoch ||
     a.configurationTerm - b.configurationTerm ||
-    epochOf(a) - epochOf(b) ||
+    a.quorateEpoch - b.quorateEpoch ||
     a.establishedTerm - b.establishedTerm ||
-    edits(a) - edits(b) ||
+    Number(a.provenance.isEdited) - Number(b.provenance.isEdited) ||
     a.version.epoch - b.version.epoch ||
-    trials(b) - trials(a) ||
+    Number(b.hasTrial) - Number(a.hasTrial) ||
     a.companions - b.companions ||
     a.version.numUpdates - b.version.numUpdates ||
     copies(a) - copies(b);

@@ -6,6 +6,8 @@ import type { Conditions } from './term.js';
 export interface Change<Update> extends Conditions {
   readonly update: Update;
   readonly from: GroupMember;
+  /** See `isMislabelled` in lib/os/previous-release.ts. */
+  readonly isMislabelled: boolean;
 }
 
 /** The CIB that has won a round. */
@@ -13,8 +15,6 @@ export interface Received {
   readonly document: ReplicaDocument;
   /** The text of the running partition's CIB, whose status replaces that of `document`. */
   readonly running?: string;
-  /** This replica must submit its former status as a change. */
-  readonly restoresStatus?: boolean;
 }
 
 /** The part of a replica's report that comes from its CIB. */
@@ -24,7 +24,12 @@ export type ReplicationEvent<Update> =
   /** A local client requests a change. */
   | { readonly kind: 'submit'; readonly update: Update }
   | { readonly kind: 'changed'; readonly members: readonly GroupMember[]; readonly joined: readonly GroupMember[] }
-  | { readonly kind: 'received'; readonly message: ReplicaMessage<Update>; readonly from: GroupMember }
+  | {
+      readonly kind: 'received';
+      readonly message: ReplicaMessage<Update>;
+      readonly from: GroupMember;
+      readonly isMislabelled?: boolean;
+    }
   /** The answer to `describe`. */
   | { readonly kind: 'described'; readonly state: Description }
   /** The answer to `capture`. */
@@ -33,8 +38,6 @@ export type ReplicationEvent<Update> =
   | { readonly kind: 'stored'; readonly sequence: number }
   /** Quorum and membership from the cluster layer, at least as recent as the last `changed` event. */
   | ({ readonly kind: 'presence' } & Presence)
-  /** These daemons support the timeout messages: `unstored`, `silent` and `responsive`. */
-  | { readonly kind: 'capable'; readonly members: readonly GroupMember[] }
   /** A second has passed. */
   | { readonly kind: 'tick' }
   /** This daemon is about to stop. */
@@ -48,8 +51,8 @@ export type ReplicationEffect<Update> =
   /** Without quorum, a change of the configuration is refused, unless it is forced. */
   | ({ readonly kind: 'perform'; readonly sequence: number } & Change<Update>)
   | { readonly kind: 'describe' }
-  /** These members have timed out. They are excluded only if no daemon runs an older release. */
-  | { readonly kind: 'timed-out'; readonly members: readonly MemberKey[]; readonly canExclude: boolean }
+  /** These members have timed out. They will be excluded. */
+  | { readonly kind: 'timed-out'; readonly members: readonly MemberKey[] }
   /** An audit has found different digests. */
   | { readonly kind: 'diverged'; readonly sequence: number }
   /** A member of the round has seen the pending trial confirmed. */

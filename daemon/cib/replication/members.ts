@@ -7,12 +7,6 @@ export class Members {
   all: readonly GroupMember[] = [];
   /** The members that are not excluded. The first is the leader. */
   active: readonly MemberKey[] = [];
-  /** The members whose release supports exclusions and unstored terms. */
-  capable: ReadonlySet<MemberKey> = new Set();
-
-  get areAllCapable(): boolean {
-    return this.all.every((member) => this.capable.has(memberKey(member)));
-  }
 
   /** Identifies the current membership. An exclusion message carries it, and is ignored if it no longer matches. */
   get groupKey(): string {

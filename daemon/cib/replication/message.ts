@@ -25,18 +25,17 @@ export interface ReplicaState {
   /** The current term, and the term of the last configuration change. */
   readonly term: number;
   readonly configurationTerm: number;
-  /** The epoch without provisional changes. Daemons of version 0.1.0 do not send it. */
-  readonly quorateEpoch?: number;
-  /** A change awaits confirmation. Older daemons do not send this. */
-  readonly hasTrial?: boolean;
-  /** Daemons of protocol versions 1 and 2 do not send this. */
-  readonly provenance?: Provenance;
+  /** The epoch without provisional changes. */
+  readonly quorateEpoch: number;
+  /** A change awaits confirmation. */
+  readonly hasTrial: boolean;
+  readonly provenance: Provenance;
   /** The last term that allowed changes while this replica was synchronised; 0 after a start. */
   readonly establishedTerm: number;
-  /** Its partition had quorum until this round. Release 0.5.0 and earlier do not send this, and cannot combine CIBs. */
-  readonly hadQuorum?: boolean;
-  /** The status has a `tickets` section. Sent along with `hadQuorum`. */
-  readonly hasTickets?: boolean;
+  /** Its partition had quorum until this round. */
+  readonly hadQuorum: boolean;
+  /** The status has a `tickets` section. */
+  readonly hasTickets: boolean;
   /** The number of members that last shared this CIB; 0 after a start. */
   readonly companions: number;
 }

@@ -1,6 +1,6 @@
 import { type GroupMember, type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 import { invariant } from '../../../lib/os/invariant.js';
-import { Audit } from './audit.js';
+import { Audit, type Digest } from './audit.js';
 import { RequiredDisks } from './disks.js';
 import type { Change, Description, ReplicationEffect, ReplicationEvent } from './events.js';
 import { Members } from './members.js';
@@ -8,6 +8,9 @@ import { Merges } from './merges.js';
 import type { Presence, ReplicaDocument, ReplicaMessage } from './message.js';
 import { Round, type Winner } from './round.js';
 import { Term } from './term.js';
+import { UnverifiedChanges } from './unverified.js';
+
+type Delivery<Update> = Extract<ReplicationEvent<Update>, { kind: 'received' }>;
 
 /**
  * One replica's side of the protocol in docs/design/replication.md. It passes events to the round, which decides
@@ -24,6 +27,9 @@ export class Replication<Update> {
   private readonly disks = new RequiredDisks();
   private readonly merges = new Merges();
   private readonly audit = new Audit();
+  private readonly unverified = new UnverifiedChanges();
+  /** The sequence number up to which this node's journal is on disk. */
+  private stored = 0;
   /** Quorum and membership as the local cluster layer reports them. The leader broadcasts its view. */
   private presence: Presence = { quorate: false, nodes: [] };
   /** The last term that allowed changes while this replica was synchronised; 0 if none has since it started. */
@@ -80,11 +86,6 @@ export class Replication<Update> {
     return this.members.silence.excludedMembers;
   }
 
-  /** Storing the term has timed out, and a daemon of an older release prevents provisional changes. */
-  get refusesChanges(): boolean {
-    return this.term.haveDisksTimedOut && !this.members.areAllCapable;
-  }
-
   /** A timeout for a peer, or for the disks, may be running. */
   get isWaiting(): boolean {
     return (
@@ -117,9 +118,6 @@ export class Replication<Update> {
         this.presence = { quorate: event.quorate, nodes: event.nodes };
         this.announceQuorum();
         return;
-      case 'capable':
-        this.members.capable = new Set(event.members.map(memberKey));
-        return;
       case 'tick':
         this.tick();
         return;
@@ -127,7 +125,7 @@ export class Replication<Update> {
         this.send({ kind: 'leaving' });
         return;
       case 'received':
-        this.receive(event.message, event.from);
+        this.receive(event);
         return;
       case 'described':
         this.sendDescription(event.state);
@@ -136,7 +134,8 @@ export class Replication<Update> {
         this.send({ kind: 'document', sequence: event.sequence, document: event.document });
         return;
       case 'stored':
-        this.send({ kind: 'stored', sequence: event.sequence });
+        this.stored = event.sequence;
+        this.reportStored();
         return;
       case 'configured':
         this.disks.configuredNodes = event.nodes;
@@ -144,7 +143,8 @@ export class Replication<Update> {
     }
   }
 
-  private receive(message: ReplicaMessage<Update>, from: GroupMember): void {
+  private receive(delivery: Delivery<Update>): void {
+    const { message, from } = delivery;
     const { winner } = this.round;
     if (!winner && memberKey(from) === memberKey(this.self)) {
       if (message.kind === 'state') this.isReporting = false;
@@ -166,14 +166,14 @@ export class Replication<Update> {
         this.disks.noteLeaving(memberKey(from));
         return;
       default:
-        if (winner) this.receiveInTerm(message, from, winner);
+        if (winner) this.receiveInTerm(delivery, winner);
     }
   }
 
-  private receiveInTerm(message: ReplicaMessage<Update>, from: GroupMember, winner: Winner): void {
+  private receiveInTerm({ message, from, isMislabelled = false }: Delivery<Update>, winner: Winner): void {
     switch (message.kind) {
       case 'update':
-        this.perform({ update: message.update, from, ...this.term.conditions });
+        this.perform({ update: message.update, from, isMislabelled, ...this.term.conditions });
         return;
       case 'presence':
         if (message.term === this.term.number) this.handleAnnouncement(message);
@@ -187,20 +187,40 @@ export class Replication<Update> {
         return;
       case 'installed':
         this.round.installed(memberKey(from), message.sequence);
+        this.auditUnverified();
         return;
       case 'audit':
         if (this.isSynchronised) this.describe(this.sequence);
         return;
       case 'digest':
-        if (message.sequence < winner.sequence || !this.audit.diverges(message.sequence, message.digest)) return;
-        this.effects.push({ kind: 'diverged', sequence: message.sequence });
-        this.beginRound();
+        if (message.sequence >= winner.sequence) this.compareDigest(memberKey(from), message, winner);
         return;
       case 'stored':
         if (message.sequence < winner.sequence) return;
         this.disks.noteStored(memberKey(from), message.sequence);
         this.commit();
     }
+  }
+
+  private compareDigest(member: MemberKey, report: Digest, { holders }: Winner): void {
+    const { sequence } = report;
+    if (this.audit.diverges(member, report)) {
+      this.effects.push({ kind: 'diverged', sequence });
+      this.beginRound();
+    } else if (this.audit.missing(holders).length === 0 && this.unverified.verify(sequence)) {
+      this.reportStored();
+      this.commit();
+      this.auditUnverified();
+    }
+  }
+
+  /** Also needed when the holders change, since the audit under way may then never be complete. */
+  private auditUnverified(): void {
+    if (this.unverified.exist) this.send({ kind: 'audit' });
+  }
+
+  private reportStored(): void {
+    this.send({ kind: 'stored', sequence: this.unverified.limit(this.stored) });
   }
 
   private tick(): void {
@@ -212,11 +232,11 @@ export class Replication<Update> {
     const awaited = this.awaitedMembers().filter((key) => key !== memberKey(this.self));
     if (awaited.length === 0 && holders === members.all.length) members.silence.resetTimeout();
     if (members.silence.tick(awaited)) {
-      this.effects.push({ kind: 'timed-out', members: awaited, canExclude: members.areAllCapable });
-      if (members.areAllCapable) this.send({ kind: 'silent', members: awaited, group: members.groupKey });
+      this.effects.push({ kind: 'timed-out', members: awaited });
+      this.send({ kind: 'silent', members: awaited, group: members.groupKey });
     }
     term.tick(this.awaitsDaemons);
-    if (term.haveDisksTimedOut && members.areAllCapable) this.send(term.report('unstored'));
+    if (term.haveDisksTimedOut) this.send(term.report('unstored'));
   }
 
   /** The members from which a state report, the CIB or a quorum announcement is outstanding. */
@@ -232,7 +252,8 @@ export class Replication<Update> {
       case 'receiving':
         return this.round.awaitedSenders;
       case 'synchronised':
-        return this.term.hasQuorum === this.presence.quorate ? [] : active.slice(0, 1);
+        if (this.term.hasQuorum !== this.presence.quorate) return active.slice(0, 1);
+        return this.unverified.exist ? this.audit.missing(state.winner.holders) : [];
     }
   }
 
@@ -332,6 +353,7 @@ export class Replication<Update> {
     if (!this.isSynchronised) return;
     this.sequence = sequence;
     this.effects.push({ kind: 'begin', sequence, term: number });
+    this.auditUnverified();
   }
 
   /** Until a round has finished, only the term's number is kept. */
@@ -339,6 +361,7 @@ export class Replication<Update> {
     this.reportUncertain(this.round.begin());
     this.term = new Term(this.term.number, this.term.firstSequence);
     this.audit.reset();
+    this.unverified.clear();
   }
 
   private announceQuorum(): void {
@@ -361,8 +384,12 @@ export class Replication<Update> {
 
   private perform(change: Change<Update>): void {
     const { state } = this.round;
-    if (state.name === 'receiving') state.backlog.push(change);
-    else this.effects.push({ kind: 'perform', ...change, sequence: ++this.sequence });
+    if (state.name === 'receiving') {
+      state.backlog.push(change);
+      return;
+    }
+    this.effects.push({ kind: 'perform', ...change, sequence: ++this.sequence });
+    if (change.isMislabelled && this.unverified.add(this.sequence)) this.send({ kind: 'audit' });
   }
 
   /**
@@ -377,7 +404,7 @@ export class Replication<Update> {
   /** Commit the changes that the required disks have stored. The term is established once its first entry is stored. */
   private commit(): void {
     if (!this.isSynchronised || this.term.state.name === 'unannounced') return;
-    const sequence = this.disks.storedBy(this.members.active);
+    const sequence = this.unverified.limit(this.disks.storedBy(this.members.active));
     if (sequence > this.answered) {
       this.answered = sequence;
       this.effects.push({ kind: 'committed', sequence });

@@ -14,8 +14,6 @@ export interface Winner {
   readonly sender: MemberKey;
   /** The member that sends its CIB too, because its status replaces the sender's. */
   readonly statusSender: MemberKey | undefined;
-  /** Instead, if an older release cannot combine CIBs: the member that writes its status back afterwards. */
-  readonly statusRestorer: MemberKey | undefined;
 }
 
 interface Choice {
@@ -114,8 +112,8 @@ export class Round<Update> {
   receive(from: MemberKey, sequence: number, part: ReplicaDocument): Received | undefined {
     const { state, documents } = this;
     if (state.name !== 'receiving' || sequence !== state.winner.sequence) return undefined;
-    const { sender, statusSender, statusRestorer } = state.winner;
-    if (!statusSender) return { document: part, restoresStatus: statusRestorer === this.self };
+    const { sender, statusSender } = state.winner;
+    if (!statusSender) return { document: part };
     documents.set(from, part);
     const document = documents.get(sender);
     const running = documents.get(statusSender);
@@ -150,17 +148,13 @@ export class Round<Update> {
 function rolesOf(reports: ReadonlyMap<MemberKey, ReplicaState>, chosen: ReplicaState): Omit<Winner, 'sequence'> {
   const members = [...reports.keys()];
   const holdersOf = (state: ReplicaState) => members.filter((key) => isSame(reports.get(key)!, state));
-  const canCombine = (key: MemberKey) => reports.get(key)?.hadQuorum !== undefined;
   const holders = holdersOf(chosen);
   const running = chooseStatus(chosen, [...reports.values()]);
-  const keeper = running && !isSame(running, chosen) ? holdersOf(running).find(canCombine) : undefined;
-  const statusSender = members.every(canCombine) ? keeper : undefined;
+  const statusSender = running && !isSame(running, chosen) ? holdersOf(running)[0] : undefined;
   return {
     holders: new Set(statusSender ? [] : holders),
     sender: holders[0] as MemberKey,
     statusSender,
-    // An older release does not report whether it had quorum, so only a daemon that has just started is overruled.
-    statusRestorer: !statusSender && chosen.establishedTerm === 0 ? keeper : undefined,
   };
 }
 

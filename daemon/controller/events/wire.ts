@@ -1,6 +1,5 @@
 /**
- * The relay's messages travel in the controllers' group, as responses to node 0. No node has that id, so older releases
- * ignore them silently.
+ * The relay's messages travel in the controllers' group, as responses to node 0. No node has that id.
  */
 
 import { EVENT_REQUESTS, type EventRequest, type NodeEventRequest } from '../../../lib/clients/controller/events.js';

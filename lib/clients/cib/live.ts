@@ -5,6 +5,7 @@ import { encodeFrame, FRAME, type FrameKind, FrameReader } from '../../ipc/frame
 import { helloId } from '../../ipc/handshake.js';
 import { socketPaths } from '../../ipc/location.js';
 import { readError } from '../../ipc/message.js';
+import { CAPABILITY_MARKS } from '../../os/previous-release.js';
 import { nextSerial } from '../../os/serial.js';
 import type { Stream } from '../daemon-stream.js';
 import { connectToDaemon } from '../listener.js';
@@ -19,7 +20,7 @@ import type {
   Notification,
   Reply,
 } from './client.js';
-import { getVersion, MAX_COMMAND_LENGTH, PROTOCOL, readEntries, writeHello, writeRequest } from './protocol.js';
+import { getVersion, MAX_COMMAND_LENGTH, readEntries, writeHello, writeRequest } from './protocol.js';
 import { continueIfUnstored } from './unstored.js';
 
 /** The daemon splits replies into chunks, but sends each notification as one frame. */
@@ -109,7 +110,13 @@ class Connection implements LiveClient {
   /** Send the hello. Requests may follow at once; if the daemon refuses the connection, they fail with its error. */
   sendHello({ CIB_user, SUDO_USER }: ClientEnvironment, program: string, about: About): void {
     const command = redactCommand(about.command ?? [program, ...process.argv.slice(2)].join(' '));
-    const hello = { protocol: PROTOCOL, program, command, ...(CIB_user && { user: CIB_user }), node: about.node };
+    const hello = {
+      ...CAPABILITY_MARKS.cibHello,
+      program,
+      command,
+      ...(CIB_user && { user: CIB_user }),
+      node: about.node,
+    };
     this.stream.write(encodeFrame(FRAME.hello, helloId(), writeHello({ ...hello, sudoUser: SUDO_USER })));
   }
 

@@ -17,15 +17,8 @@ import { isJsonObject } from '../../os/json.js';
 import { printable } from '../../os/logging/printable.js';
 import type { HistoryRange, Interest, JournalEntry } from './client.js';
 
-/** Release 0.1.0 requires this value in a hello. Versions are negotiated by `lib/ipc/handshake.ts`. */
-export const PROTOCOL = 1;
-
-/** The features that this daemon supports beyond protocol 1. */
-export const FEATURES: readonly string[] = ['confirm', 'history', 'subscribe', 'transaction', 'trial'];
-
 /** A client's first message. Its content is not verified. */
 export interface Hello {
-  readonly protocol: number;
   /** Name of the tool, for logs and `update-client`. */
   readonly program: string;
   /** Command line, for the journal. */
@@ -40,7 +33,6 @@ export interface Hello {
 /** The daemon's answer to a Hello. */
 export interface Welcome {
   readonly protocol: number;
-  readonly features: readonly string[];
   /** Pacemaker's feature set that CIBs of this daemon carry. */
   readonly featureSet: string;
   /** The effective user. */
@@ -217,10 +209,9 @@ export function writeHello(hello: Hello): string {
 /** @throws CibError `EPROTO` */
 export function readHello(body: string): Hello {
   const hello = parseJson(body);
-  if (!isJsonObject(hello) || typeof hello['protocol'] !== 'number') throw malformed('hello');
+  if (!isJsonObject(hello)) throw malformed('hello');
   const sudoUser = printableField(hello, 'sudoUser', MAX_NAME_LENGTH);
   return {
-    protocol: hello['protocol'],
     program: printableField(hello, 'program', MAX_NAME_LENGTH) ?? '',
     command: printableField(hello, 'command', MAX_COMMAND_LENGTH),
     node: printableField(hello, 'node', MAX_NAME_LENGTH),

@@ -1,5 +1,5 @@
 import { TRIAL_STAGES, type Trial } from '../../../cib/document/trial.js';
-import { CibError, ignoreCode } from '../../../cib/result/error.js';
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, JournalEntry } from './client.js';
 
@@ -7,7 +7,7 @@ import type { CibClient, JournalEntry } from './client.js';
 export type TrialContent =
   /** The CIB just after the commit, without status, the patchset that reverts it, and a followed one's status then. */
   | { readonly after: Element; readonly inverse: Element; readonly status?: Element }
-  /** Only the ids of readable changed elements, if ACLs restrict the user or the trial began under protocol 1. */
+  /** Only the ids of readable changed elements, if ACLs restrict the user. */
   | { readonly changedIds: readonly string[] };
 
 /** The `commit confirm` that awaits confirmation, if there is one and this user may see it. */
@@ -28,7 +28,7 @@ export async function pendingTrialContent(client: CibClient): Promise<(Trial & T
   return { ...parseTrial(reply), after, inverse, ...(status && { status }) };
 }
 
-/** Confirms only this commit. Before protocol 4 the daemon ignores the revision, so it is checked here too. */
+/** Confirms only this commit. */
 export async function confirmTrial(client: CibClient, revision: string, withoutQuorum = false): Promise<void> {
   if ((await pendingTrial(client))?.revision !== revision) {
     throw new CibError('ENXIO', `Cannot confirm: commit ${revision} is not awaiting confirmation`);
@@ -36,10 +36,11 @@ export async function confirmTrial(client: CibClient, revision: string, withoutQ
   await client.call({ operation: 'confirm', trial: { revision }, options: { withoutQuorum } });
 }
 
-/** @returns the name under which this connection can own a trial; undefined if a node runs an older release */
-export async function ownerName(client: CibClient): Promise<string | undefined> {
-  if (client.backend !== 'live') return undefined;
-  return (await client.call({ operation: 'follow' }).catch(ignoreCode('EPROTO')))?.output?.id;
+/** The name under which this connection to a CIB manager can own a trial. */
+export async function ownerName(client: CibClient): Promise<string> {
+  const name = (await client.call({ operation: 'follow' })).output?.id;
+  if (name === undefined) throw new CibError('EAGAIN', 'the CIB manager cannot follow a trial at present; try again');
+  return name;
 }
 
 /** The start of the journal's comment on a client's rollback of a trial. */
@@ -61,6 +62,5 @@ function parseTrial(reply: Element): Trial {
 
 async function queryTrial(client: CibClient, noChildren: boolean): Promise<Element | undefined> {
   if (client.backend !== 'live') return undefined;
-  // A daemon of protocol version 1 does not know the request.
-  return (await client.call({ operation: 'trial', options: { noChildren } }).catch(ignoreCode('EPROTO')))?.output;
+  return (await client.call({ operation: 'trial', options: { noChildren } })).output;
 }

@@ -1,7 +1,7 @@
 import { findMismatch, maybe, type Schema } from '../../ipc/schema.js';
 import { tryParseJson } from '../../os/json.js';
 import type { Log } from '../../os/logging/log.js';
-import { commonVersion, PROTOCOL_VERSIONS, UNVERSIONED } from '../../os/versions.js';
+import { commonVersion, PROTOCOL_VERSIONS } from '../../os/versions.js';
 import { type AbsenceCounts, Absences, type Split } from './absences.js';
 import { agreeOnVersion, type Offer, speaks } from './agreement.js';
 import { type Group, type GroupListener, type GroupMember, type Membership, memberKey } from './membership.js';
@@ -39,7 +39,7 @@ interface Notice {
   readonly split?: Split | undefined;
 }
 
-/** The first line of every message, in every version. Release 0.1.0 ignores it as a message of an unknown kind. */
+/** The first line of every message, in every version. */
 interface Header extends Offer, Notice {
   readonly kind: 'protocol';
   readonly version: number;
@@ -63,6 +63,8 @@ const HEADER: Schema<Header> = {
     },
   },
 };
+/** Stands in for a missing or invalid header, so that its sender counts as incompatible. */
+const NO_OFFER: Offer = { min: 0, max: 0, since: 0 };
 const NEWLINE = 0x0a;
 /** The limit between two membership changes, so that a broken peer cannot fill the log. */
 const MAX_LOGGED_DROPS = 10;
@@ -74,7 +76,10 @@ function parseHeader(line: string): Header | undefined {
 
 /** A member of a process group. It negotiates the protocol version, and delivers only messages that fit the schema. */
 export class MessageGroup<Message> {
-  /** The version of outgoing messages: the agreed version, or our lowest until all members have announced theirs. */
+  /**
+   * The version of outgoing messages. A member that has not announced its versions has no say: it may be hanging, and
+   * a lower version would change what the others' messages mean.
+   */
   version: number;
   private group: Group | undefined;
   /** Messages queued until `join` returns: the first membership callback can come earlier. */
@@ -92,7 +97,7 @@ export class MessageGroup<Message> {
     private readonly protocol: GroupProtocol<Message>,
     private readonly offer: Offer = { ...PROTOCOL_VERSIONS, since: Math.floor(performance.timeOrigin) },
   ) {
-    this.version = offer.min;
+    this.version = offer.max;
   }
 
   async join(membership: Membership, log: Log, listener: MessageListener<Message>): Promise<void> {
@@ -119,7 +124,7 @@ export class MessageGroup<Message> {
     this.transmit(this.protocol.encode?.(message) ?? Buffer.from(JSON.stringify(message)));
   }
 
-  /** Tests whether the cluster layer delivers. The message is a split without members, which every release ignores. */
+  /** Tests whether the cluster layer delivers. The message is a split without members, which changes nothing. */
   echo(): void {
     this.transmit(Buffer.alloc(0), { split: { seenBy: this.node, returned: {} } });
   }
@@ -145,11 +150,10 @@ export class MessageGroup<Message> {
       const offer = this.offers.get(memberKey(member));
       return offer ? [{ ...offer, ...member }] : [];
     });
-    this.version = this.offer.min;
-    if (members.length === 0 || members.length < this.members.length) return;
+    if (members.length === 0) return;
     const version = agreeOnVersion(members);
     if (speaks(this.offer, version)) this.version = version;
-    listener.agreed?.({ version, members });
+    if (members.length === this.members.length) listener.agreed?.({ version, members });
   }
 
   private receive(data: Buffer, from: GroupMember, listener: MessageListener<Message>): void {
@@ -158,7 +162,7 @@ export class MessageGroup<Message> {
     const line = data.toString('utf8', 0, bodyStart);
     const { header, isCompatible } = this.headerOf(sender, line);
     if (!this.offers.has(sender)) {
-      this.offers.set(sender, header ?? { ...UNVERSIONED, since: 0 });
+      this.offers.set(sender, header ?? NO_OFFER);
       this.negotiate(listener);
     }
     if (header && bodyStart === data.length) {

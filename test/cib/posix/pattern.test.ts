@@ -1,5 +1,5 @@
 import t from 'tap';
-import { posixPattern, replicatedPattern } from '../../../cib/posix/pattern.js';
+import { posixPattern } from '../../../cib/posix/pattern.js';
 import { fc } from '../../harness/property.js';
 
 const CASES: readonly [pattern: string, matching: string[], other: string[]][] = [
@@ -32,11 +32,6 @@ t.test('names match as POSIX extended regular expressions do', async (t) => {
 
 t.test('an invalid expression is rejected', async (t) => {
   for (const pattern of ['[', '(', '[[:nope:]]', 'a\\', '(?:a)']) t.equal(posixPattern(pattern), undefined, pattern);
-});
-
-t.test('replicated patterns keep the syntax of earlier releases', async (t) => {
-  for (const pattern of ['a**', 'a)']) t.equal(replicatedPattern(pattern), undefined, pattern);
-  t.equal(replicatedPattern('[[.x.]]')?.test('x'), false);
 });
 
 t.test('no pattern takes long', async (t) => {

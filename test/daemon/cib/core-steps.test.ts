@@ -8,7 +8,6 @@ import { type Job, NO_CLIENT } from '../../../daemon/cib/ordering.js';
 
 const VERSION = { adminEpoch: 0, epoch: 1, numUpdates: 0 };
 const PENDING = { sequence: 0, version: VERSION, deadline: 10, inverse: '<diff/>', user: 'alice' };
-const ROLLBACK: Job = { client: NO_CLIENT, id: 0, request: { operation: 'modify' }, now: 10, rollback: true };
 
 const entry = (job: Job, more = {}): Event => ({
   kind: 'entry',
@@ -23,7 +22,7 @@ const FINAL: Partial<Request> = { trial: { step: 'end', revision: '0.1.0' } };
 const ended = (result: Performed): Event => ({ kind: 'performed', result, now: 0 });
 const done = (payload = 'a') =>
   ended({ kind: 'ok', version: VERSION, output: undefined, change: { payload, configuration: true, inverse: '<i/>' } });
-const tick = (now = 0): Event => ({ kind: 'tick', now, leads: true });
+const tick = (now = 0): Event => ({ kind: 'tick', now });
 const FAILED: Event = { kind: 'failed', error: new CibError('ENOSPC', 'full') };
 const WRITABLE: Event = { kind: 'writable' };
 const checkpointed = (ok: boolean): Event => ({ kind: 'checkpointed', ok, now: 0, error: ok ? undefined : 'full' });
@@ -31,107 +30,34 @@ const checkpointed = (ok: boolean): Event => ({ kind: 'checkpointed', ok, now: 0
 function textOf(effect: Effect): string {
   if (effect.kind === 'fail') return `fail ${effect.id} ${effect.error.code}`;
   if (effect.kind === 'log') return `${effect.level}: ${effect.text}`;
-  if (effect.kind === 'undo') return `undo ${effect.change.payload}`;
   if (effect.kind === 'pending') return `pending ${effect.pending?.deadline ?? 'none'}`;
   if (effect.kind === 'probe') return `probe ${effect.after}`;
   return 'sequence' in effect ? `${effect.kind} ${effect.sequence}` : effect.kind;
 }
 
-const REFUSING = 'error: cannot write the journal (full): changes are refused until it can be written';
 const ON_PEERS = 'error: cannot write the journal (full): changes are stored on peer nodes only';
-const ACCEPTING = 'notice: Journal is writable again; accepting changes';
 const ROLLED_BACK = 'notice: Rolled back the unconfirmed change to 0.1.0';
 
 interface Story {
-  readonly replicated?: boolean;
   readonly hasTrial?: boolean;
   /** Each event, and its effects. */
   readonly steps: readonly (readonly [Event, ...string[]])[];
 }
 
 const STORIES: Readonly<Record<string, Story>> = {
-  'a standalone daemon undoes what it could not store, newest first, after the running request': {
-    steps: [
-      [change(1), 'perform'],
-      [done('a'), 'append 1'],
-      [change(2), 'perform'],
-      [done('b'), 'append 2'],
-      [change(3), 'perform'],
-      [FAILED, REFUSING],
-      [tick()],
-      [done('c'), 'undo c', 'fail 3 ENOSPC', 'undo b', 'undo a', 'fail 1 ENOSPC', 'fail 2 ENOSPC'],
-      [change(4), 'fail 4 ENOSPC'],
-      [tick(), 'probe 0'],
-      [WRITABLE, ACCEPTING],
-      [change(5), 'perform'],
-      [done(), 'append 5'],
-    ],
-  },
-  'it also does so after a request that must wait for its term': {
-    steps: [
-      [change(1), 'perform'],
-      [done(), 'append 1'],
-      [change(2), 'perform'],
-      [FAILED, REFUSING],
-      [ended({ kind: 'early' }), 'resubmit', 'undo a', 'fail 1 ENOSPC'],
-    ],
-  },
-  'a trial that was not stored is not rolled back': {
-    steps: [
-      [change(1, { confirmWithin: 5 }), 'perform'],
-      [done(), 'pending 10', 'append 1'],
-      [FAILED, REFUSING, 'undo a', 'fail 1 ENOSPC', 'pending none'],
-    ],
-  },
-  'a rollback that the disk refuses is tried again once it works': {
-    hasTrial: true,
-    steps: [
-      [tick(9)],
-      [tick(10), 'revert'],
-      [tick(10)],
-      [request(1, { operation: 'confirm' }), 'fail 1 ETIME'],
-      [FAILED, REFUSING],
-      [entry(ROLLBACK)],
-      [tick(10), 'probe 0'],
-      [WRITABLE, ACCEPTING],
-      [tick(10), 'revert'],
-    ],
-  },
-  'a rollback is tried again until it has a final result': {
-    replicated: true,
-    hasTrial: true,
-    steps: [
-      [tick(10), 'revert'],
-      [{ kind: 'uncertain', job: ROLLBACK }, 'fail 0 ECOMM'],
-      [tick(10), 'revert'],
-      [{ kind: 'rollback-deferred' }],
-      [tick(10), 'revert'],
-      [entry(ROLLBACK), 'perform'],
-      [ended({ kind: 'early' })],
-      [tick(10), 'revert'],
-      [entry(ROLLBACK), 'perform'],
-      [ended({ kind: 'error', error: new CibError('no_quorum') })],
-      [tick(10), 'revert'],
-      [entry(ROLLBACK, { sequence: 1 }), 'perform'],
-      [done(), 'append 1', ROLLED_BACK, 'pending none'],
-      [tick(10)],
-    ],
-  },
   'a rollback that fails for good is reported': {
-    replicated: true,
     hasTrial: true,
     steps: [
-      [entry(ROLLBACK), 'perform'],
       [
-        ended({ kind: 'error', error: new CibError('EINVAL', 'invalid') }),
+        request(1, { operation: 'rollback', trial: { step: 'fail', reason: 'invalid' } }),
         'error: Could not roll back the unconfirmed change to 0.1.0: invalid',
         'rollback-failed',
         'pending none',
+        'reply',
       ],
     ],
   },
   "a confirmation needs quorum, and the trial's user or an administrator": {
-    replicated: true,
     hasTrial: true,
     steps: [
       [request(1, { operation: 'confirm', ...by('bob') }), 'fail 1 EACCES'],
@@ -140,28 +66,14 @@ const STORIES: Readonly<Record<string, Story>> = {
       [request(4, { operation: 'confirm' }), 'fail 4 ENXIO'],
     ],
   },
-  'beside an older release, a confirmation without quorum takes effect but is no success': {
-    replicated: true,
-    hasTrial: true,
-    steps: [
-      [
-        request(1, { operation: 'confirm' }, { quorate: false, semantics: 'legacy' }),
-        'pending none',
-        'fail 1 no_quorum',
-      ],
-    ],
-  },
   "only an administrator's trial ends that of a user": {
     hasTrial: true,
     steps: [
       [change(1, { confirmWithin: 5, ...by('bob') }), 'fail 1 EBUSY'],
-      [tick(5)],
       [change(2, { confirmWithin: 5, ...by('root') }), 'pending 5', 'fail 2 EBUSY'],
-      [tick(5), 'revert'],
     ],
   },
   "only a trial's own user continues it": {
-    replicated: true,
     steps: [
       [change(1, { ...OWNED, ...by('alice') }), 'perform'],
       [done(), 'pending 10', 'append 1'],
@@ -170,7 +82,6 @@ const STORIES: Readonly<Record<string, Story>> = {
     ],
   },
   'the write of a rollback ends a trial that has been claimed, unless it fails': {
-    replicated: true,
     hasTrial: true,
     steps: [
       [change(1, FINAL), 'fail 1 EINVAL'],
@@ -183,11 +94,10 @@ const STORIES: Readonly<Record<string, Story>> = {
     ],
   },
   'a replica goes on without its journal, and resumes it with a checkpoint': {
-    replicated: true,
     steps: [
       [FAILED, ON_PEERS],
       [FAILED],
-      [entry({ ...ROLLBACK, rollback: false }, { sequence: 1 }), 'perform'],
+      [entry({ client: NO_CLIENT, id: 0, request: { operation: 'modify' }, now: 10 }, { sequence: 1 }), 'perform'],
       [done()],
       [tick(), 'probe 1'],
       [WRITABLE, 'pending none', 'checkpoint 1'],
@@ -200,13 +110,9 @@ const STORIES: Readonly<Record<string, Story>> = {
   },
 };
 
-for (const [name, { replicated = false, hasTrial, steps }] of Object.entries(STORIES))
+for (const [name, { hasTrial, steps }] of Object.entries(STORIES))
   t.test(name, async (t) => {
-    const core = new Core(
-      { checkpointBytes: 1e6, checkpointDelay: 1e6, replicated },
-      0,
-      hasTrial ? PENDING : undefined,
-    );
+    const core = new Core({ checkpointBytes: 1e6, checkpointDelay: 1e6 }, 0, hasTrial ? PENDING : undefined);
     t.same(
       steps.map(([event]) => core.step(event).map(textOf)),
       steps.map(([, ...effects]) => effects),
@@ -214,7 +120,7 @@ for (const [name, { replicated = false, hasTrial, steps }] of Object.entries(STO
   });
 
 t.test('a replica that cannot write its first checkpoint reports why', async (t) => {
-  const core = new Core({ checkpointBytes: 1e6, checkpointDelay: 1e6, replicated: true }, 0);
+  const core = new Core({ checkpointBytes: 1e6, checkpointDelay: 1e6 }, 0);
   for (const event of [{ kind: 'started' } as const, checkpointed(false)]) core.step(event);
   t.equal(core.storageFailure, 'full');
 });

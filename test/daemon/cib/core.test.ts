@@ -5,8 +5,8 @@ import { type Entry, type Job, NO_CLIENT } from '../../../daemon/cib/ordering.js
 
 const CLIENT = 1;
 const SUBSCRIBER = 2;
-const ROLLBACK = { client: NO_CLIENT, rollback: true };
-const SETTINGS = { checkpointBytes: 1e6, checkpointDelay: 1e6, replicated: true };
+const ROLLBACK = { client: NO_CLIENT, isPeerRollback: true };
+const SETTINGS = { checkpointBytes: 1e6, checkpointDelay: 1e6 };
 
 const entryOf = (sequence: number, job: Partial<Job> = {}, isProvisional = false): Event => {
   const whole = { client: CLIENT, id: sequence, request: { operation: 'modify' }, now: 0, ...job } as const;
@@ -31,7 +31,7 @@ const OVERDUE = { sequence: 0, version: result.version, deadline: 0, inverse: '<
 const performed: Event = { kind: 'performed', result, now: 0 };
 const unchanged: Event = { kind: 'performed', result: { ...result, change: undefined }, now: 0 };
 const CONTROLLER = { user: 'hacluster', client: 'pacemaker-controld' };
-const ticks = (count: number): Event[] => Array(count).fill({ kind: 'tick', now: 0, leads: false });
+const ticks = (count: number): Event[] => Array(count).fill({ kind: 'tick', now: 0 });
 const committed = (sequence: number): Event => ({ kind: 'committed', sequence });
 const doubtful = (sequence: number): Event => ({ kind: 'doubtful', sequence });
 
@@ -70,21 +70,20 @@ const STORIES: readonly {
     told: ['1 is done', 'notified', '2: no_quorum', 'notified'],
   },
   {
-    name: 'it rolls back an unconfirmed change',
+    name: "it is a peer's rollback of an unconfirmed change",
     events: [entryOf(1, ROLLBACK), performed, committed(1)],
     told: ['notified'],
   },
   {
     name: 'a confirmation that is ordered before the rollback cancels it',
     events: [
-      { kind: 'tick', now: 0, leads: true },
       entryOf(1, { request: { operation: 'confirm' } }),
       entryOf(2, ROLLBACK),
       entryOf(3),
       performed,
       committed(3),
     ],
-    told: ['1 is done', 'notified', '3 is done'],
+    told: ['1 is done', '2: ENXIO', 'notified', '3 is done'],
   },
   {
     name: 'the slot is free after a rollback, whenever this node learns of its commit',
@@ -139,14 +138,8 @@ t.test('the client learns whether its change is durable, and subscribers are not
 t.test('setting the clock back does not delay a checkpoint', async (t) => {
   const core = new Core(SETTINGS, 0);
   core.step({ kind: 'checkpointed', ok: false, now: 1e12 });
-  t.same(core.step({ kind: 'tick', now: 1e12, leads: true }), []);
-  t.same(core.step({ kind: 'tick', now: 1e9, leads: true }), [{ kind: 'checkpoint', sequence: 0 }]);
-});
-
-t.test('any node rolls a change back that the leader has left overdue', async (t) => {
-  const core = new Core(SETTINGS, 0, OVERDUE);
-  t.same(core.step({ kind: 'tick', now: 9000, leads: false }), []);
-  t.same(core.step({ kind: 'tick', now: 10_000, leads: false }), [{ kind: 'revert', pending: OVERDUE }]);
+  t.same(core.step({ kind: 'tick', now: 1e12 }), []);
+  t.same(core.step({ kind: 'tick', now: 1e9 }), [{ kind: 'checkpoint', sequence: 0 }]);
 });
 
 t.test('a queued confirmation is performed after its client has disconnected, as on the other nodes', async (t) => {
@@ -155,5 +148,5 @@ t.test('a queued confirmation is performed after its client has disconnected, as
   core.step(entryOf(2, { request: { operation: 'confirm' } }));
   core.step({ kind: 'gone', client: CLIENT });
   core.step(performed);
-  t.same(core.step({ kind: 'tick', now: 0, leads: true }), []);
+  t.equal(core.trial, undefined);
 });

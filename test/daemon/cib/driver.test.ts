@@ -1,10 +1,10 @@
-/** The driver of a standalone CIB manager, with its clients and its disk. */
+/** The driver of a CIB manager, with its clients and its disk. */
 import t from 'tap';
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { Core } from '../../../daemon/cib/core.js';
 import { storageNotices } from '../../../daemon/cib/storage-notices.js';
-import { begin, DIRECTORY, freshDisk, type LifeOptions, randomFrom, START } from './simulation.js';
+import { begin, DIRECTORY, freshDisk, type LifeOptions, randomFrom, START, tick } from './simulation.js';
 
 const SETTINGS = { checkpointBytes: 1e6, checkpointDelay: 1e6 };
 const origin = (client: string) => ({ user: 'root', client });
@@ -33,10 +33,12 @@ async function started(options: LifeOptions = {}, disk = freshDisk()) {
   return { ...life, calls, submit };
 }
 
-t.test('the reply to a change is sent before its notifications, which end with the connection', async (t) => {
+t.test('a reply that waits for no disk precedes the notifications, which end with the connection', async (t) => {
   const { driver, submit, logged } = await started();
   driver.subscribe(2);
-  t.same(await submit(addNode(1)), ['1 done', '1 flush', '2 event', '2 flush']);
+  const status = { ...addNode(1), section: 'status', input: parseXml('<node_state id="1"/>') } as const;
+  t.same(await submit(status), ['1 done', '1 flush', '2 event', '2 flush']);
+  t.same(await submit(addNode(1)), ['2 event', '2 flush', '1 done', '1 flush']);
   driver.gone(2);
   t.same(await submit(addNode(2, 'pacemaker-controld')), ['1 done', '1 flush']);
   t.same(
@@ -46,7 +48,7 @@ t.test('the reply to a change is sent before its notifications, which end with t
 });
 
 t.test("a disconnected client's queries and subscription are dropped", async (t) => {
-  const core = new Core({ ...SETTINGS, replicated: true }, 0);
+  const core = new Core(SETTINGS, 0);
   const job = (client: number) => ({ client, id: 1, request: { operation: 'query' } as const, now: 0 });
   for (const client of [1, 2, 3])
     core.step({ kind: 'entry', entry: { kind: 'request', job: job(client), quorate: true, established: true } });
@@ -69,12 +71,11 @@ t.test('the server is told to hold other requests during an asynchronous one', a
 
 t.test("after an administrator has ended a user's trial, users start none for a minute", async (t) => {
   let now = 1_700_000_000_000;
-  const { driver, scheduler, submit } = await started({ now: () => now });
+  const { submit, ...life } = await started({ now: () => now });
   const trial = async (id: number, user: string) =>
     (await submit({ ...addNode(id), confirmWithin: 600_000, origin: { user, client: 'crm' } }))[0];
   t.same([await trial(1, 'alice'), await trial(2, 'root')], ['1 done', '1 EBUSY']);
-  driver.tick();
-  while (await scheduler.run());
+  await tick(life);
   now += 59_999;
   t.equal(await trial(3, 'alice'), '1 EBUSY');
   now += 1;

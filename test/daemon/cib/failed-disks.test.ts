@@ -3,7 +3,6 @@ import t from 'tap';
 import { storageFailuresIn } from '../../../cib/document/storage.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { CAPABILITY_MARKS } from '../../../lib/os/previous-release.js';
 import { DiskHealth } from '../../simulator/disk-health.js';
 import { Host } from '../../simulator/host.js';
 import { FakeMembership } from '../../simulator/membership.js';
@@ -15,7 +14,6 @@ import { freshDisk } from './simulation.js';
 const NODES = [1, 2].map((id) => ({ id, name: `node${id}` }));
 const PROMPT_MS = 7000;
 const SETTLE_MS = 15_000;
-const DEAF = { changed() {}, received() {} };
 
 class Node {
   readonly health = new DiskHealth();
@@ -23,8 +21,6 @@ class Node {
   process!: Host;
   cib!: SimulatedCib;
   close = (): void => {};
-  /** Its release knows no timeouts. */
-  isOld = false;
 }
 
 class Pair {
@@ -47,10 +43,6 @@ class Pair {
     node.process = new Host(this.timeline);
     const pid = ++this.pid;
     const connection = this.membership.connect(this.nodes.indexOf(node) + 1, pid, node.process);
-    const { join } = connection;
-    if (node.isOld)
-      connection.join = (group, listener) =>
-        group === CAPABILITY_MARKS.cibGroup ? join('other', DEAF) : join(group, listener);
     node.close = () => connection.close();
     void startCib(node.process, this.random, node.disk, 'boot', connection, pid, () => {}, node.health).then((cib) => {
       node.cib = cib;
@@ -128,16 +120,6 @@ t.test('a starting daemon continues without a peer that hangs, which rejoins whe
   t.same(await pair.failures(starting), []);
   t.equal(await pair.text(hung), await pair.text(starting));
   t.match(await pair.text(hung), 'id="meanwhile"');
-});
-
-t.test('beside an older release, a change in a term that is not stored is refused', async (t) => {
-  const pair = new Pair();
-  const [old, failed] = pair.nodes;
-  old.isOld = true;
-  failed.health.set('full');
-  await pair.boot();
-  t.equal(await pair.add(failed, 'refused'), 'EROFS');
-  for (const node of pair.nodes) t.notMatch(await pair.text(node), 'id="refused"');
 });
 
 t.test('the history marks the changes that a full disk has missed', async (t) => {

@@ -13,6 +13,7 @@ import {
   freshDisk,
   type LifeOptions,
   randomFrom,
+  tick,
   valuesIn,
 } from './simulation.js';
 
@@ -20,12 +21,12 @@ const at = (name: string): string => `${DIRECTORY}/${name}`;
 
 const named = (disk: Disk, start: string): string[] => disk.paths.filter((path) => path.startsWith(at(start)));
 
-const status = new Counter(0, () => {});
+const status = new Counter(0);
 
 /** Run a daemon on the disk, make some changes, and stop it in order, or just leave it. */
 async function live(disk: Disk, changes: number, inOrder: boolean, options: LifeOptions = {}): Promise<string> {
   const daemon = await begin(disk, randomFrom(7), options);
-  const counters = [status, new Counter(1, () => {})];
+  const counters = [status, new Counter(1)];
   for (const [i, counter] of counters.entries()) daemon.driver.attach(i + 1, counter);
   for (let i = 0; i < changes; i++) {
     for (const [n, counter] of counters.entries()) daemon.driver.submit(n + 1, counter.lastId + 1, counter.next());
@@ -226,29 +227,27 @@ t.test('history survives restarts, within its bound', async (t) => {
   daemon.scheduler.stop();
 });
 
-t.test('a full disk fails requests until space is freed', async (t) => {
+t.test('on a full disk no change is acknowledged, until space is freed', async (t) => {
   const disk = freshDisk();
   let full = false;
   const daemon = await begin(disk, randomFrom(3), {
     failure: (operation) => (full && operation !== 'name' ? 'ENOSPC' : undefined),
   });
-  const counter = new Counter(0, () => {});
+  const counter = new Counter(1);
   daemon.driver.attach(1, counter);
   const ask = async () => {
     daemon.driver.submit(1, counter.lastId + 1, counter.next());
-    while (await daemon.scheduler.run());
+    while (counter.waiting > 0) await tick(daemon);
   };
   await ask();
   t.equal(counter.acknowledged, 1);
-  const before = await documentOf(daemon);
   full = true;
   await ask();
   await ask();
-  t.same(counter.failures, ['ENOSPC', 'ENOSPC']);
-  t.equal(await documentOf(daemon), before, 'readers see what is on disk');
+  t.same(counter.failures, ['cib_save', 'cib_save']);
+  t.equal(counter.acknowledged, 1);
   full = false;
-  daemon.driver.tick();
-  while (await daemon.scheduler.run());
+  await tick(daemon);
   await ask();
   t.equal(counter.acknowledged, 4);
   const after = await documentOf(daemon);
@@ -262,14 +261,14 @@ t.test('the daemon starts on an unwritable disk, and resumes writing when it can
   let failing = true;
   const daemon = await begin(disk, randomFrom(8), { failure: () => (failing ? 'EROFS' : undefined) });
   t.equal(await documentOf(daemon), before);
-  const counter = new Counter(1, () => {});
+  const counter = new Counter(1);
   daemon.driver.attach(5, counter);
   const change = async () => {
     daemon.driver.submit(5, counter.lastId + 1, counter.next());
-    while (await daemon.scheduler.run());
+    while (counter.waiting > 0) await tick(daemon);
   };
   await change();
-  t.same(counter.failures, ['EROFS']);
+  t.same(counter.failures, ['cib_save']);
   failing = false;
   daemon.driver.tick();
   while (await daemon.scheduler.run());
@@ -304,7 +303,7 @@ t.test('a truncated journal is reported, once', async (t) => {
     const segment = named(disk, 'journal-').at(-1)!;
     const data = Buffer.from(disk.get(segment)!);
     disk.put(segment, data.subarray(0, Math.floor(data.length * share)));
-    t.match((await look(disk)).logged.join('\n'), /error: The journal .* is truncated: .* instead of 12;/);
+    t.match((await look(disk)).logged.join('\n'), /error: The journal .* is truncated: .* instead of 14;/);
     t.notMatch((await look(disk)).logged.join('\n'), 'truncated');
   }
 });

@@ -1,10 +1,12 @@
 /** One client's connection to the CIB manager, without a socket. */
+
 import t from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import { type Daemon, type Limits, Session } from '../../../daemon/cib/session.js';
 import { LIMITS } from '../../../daemon/cib/settings.js';
 import type { AdmittedClient } from '../../../lib/ipc/admission.js';
 import { CHUNK_SIZE, encodeFrame, FRAME, FrameReader } from '../../../lib/ipc/frame.js';
+import { helloId } from '../../../lib/ipc/handshake.js';
 
 const VERSION = { adminEpoch: 0, epoch: 1, numUpdates: 2 };
 const QUERY = '{"operation":"query"}\n';
@@ -75,7 +77,7 @@ class Peer {
   }
 
   greeted(): this {
-    this.send('hello', 0, JSON.stringify({ protocol: 1, program: 'pacemaker-tool', node: 'there' }));
+    this.send('hello', helloId(), JSON.stringify({ program: 'pacemaker-tool', node: 'there' }));
     return this;
   }
 }
@@ -87,15 +89,23 @@ const refusal = (text: string, code: string, client = '5') => [
 ];
 
 t.test('the first message is a hello of our protocol, or a ping', async (t) => {
-  t.same(new Peer().send('hello', 0, '{"protocol":1}'), ['handshake', 'welcome 0']);
-  const mismatch = refusal('protocol version mismatch: daemon 1, client 2', 'EPROTO');
-  t.same(new Peer().send('hello', 0, '{"protocol":2}'), mismatch);
+  t.same(new Peer().send('hello', helloId(), '{"protocol":1}'), ['handshake', 'welcome 0']);
+  const mismatch = refusal(
+    "protocol version mismatch: daemon 4, client 1-3; see 'crm cluster upgrade --status'",
+    'EPROTONOSUPPORT',
+  );
+  t.same(new Peer().send('hello', helloId({ min: 1, max: 3 }), '{}'), mismatch);
   const pinging = new Peer();
   const early = new Peer();
   t.same(pinging.send('ping', 0), ['destroy']);
   t.same(early.send('request', 1, QUERY), refusal('unexpected message 3', 'EPROTO'));
-  for (const peer of [pinging, early]) t.same(peer.send('hello', 0, '{"protocol":1}'), [], 'nothing more is read');
-  t.match(new Peer({ greetingBytes: 5 }).send('hello', 0, '{"protocol":1}'), [/closing/, 'failed 0 EPROTO', 'end']);
+  for (const peer of [pinging, early])
+    t.same(peer.send('hello', helloId(), '{"protocol":1}'), [], 'nothing more is read');
+  t.match(new Peer({ greetingBytes: 5 }).send('hello', helloId(), '{"protocol":1}'), [
+    /closing/,
+    'failed 0 EPROTO',
+    'end',
+  ]);
 });
 
 t.test('an unprivileged client poses as no daemon or node, and has lower limits', async (t) => {

@@ -1,11 +1,15 @@
-import type { Request, Version } from '../../../cib/operations/request.js';
+import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { aloneOrdering } from '../../../daemon/cib/cluster.js';
 import { type Client, Driver } from '../../../daemon/cib/driver.js';
 import type { OpenOrdering } from '../../../daemon/cib/ordering.js';
+import { Children } from './child.js';
 import { Disk, type Fate, randomFrom } from './disk.js';
 
 export const DIRECTORY = '/cib';
+
+export const ALONE = aloneOrdering({ id: 1, name: 'n1' }, 1, () => {});
 
 export const START = `<cib crm_feature_set="3.20.5" validate-with="none" admin_epoch="0" epoch="1" num_updates="0">
   <configuration><crm_config/><nodes/><resources/><constraints/></configuration>
@@ -51,9 +55,12 @@ export class Scheduler {
   }
 }
 
-/** A client that counts: its attribute goes from one value to the next, one request after the other. */
+/**
+ * A client that counts: its attribute goes from one value to the next, one request after the other.
+ * An even one uses a ticket, the part of the status that is stored before it is acknowledged.
+ */
 export class Counter implements Client {
-  /** Highest value asked for, acknowledged, and seen in an answer to anyone. */
+  /** Highest value asked for, and acknowledged. */
   asked = 0;
   acknowledged = 0;
   failures: string[] = [];
@@ -61,10 +68,7 @@ export class Counter implements Client {
   private id = 0;
   private readonly expected = new Map<number, number>();
 
-  constructor(
-    readonly number: number,
-    private readonly seen: (text: string) => void,
-  ) {}
+  constructor(readonly number: number) {}
 
   /** The request that sets the next value. */
   next(): Request {
@@ -89,10 +93,9 @@ export class Counter implements Client {
     return `counter-${this.number}`;
   }
 
-  done(id: number, _version: Version, output: readonly string[] | undefined): void {
+  done(id: number): void {
     this.waiting--;
     this.acknowledged = this.expected.get(id) ?? this.acknowledged;
-    if (output) this.seen(output.join(''));
   }
 
   failed(id: number, error: CibError): void {
@@ -109,7 +112,7 @@ export class Counter implements Client {
     const nvpair = `<nvpair id="${this.name}" name="${this.name}" value="${value}"/>`;
     const text =
       this.number % 2 === 0
-        ? `<node_state id="n${this.number}"><transient_attributes id="t${this.number}"><instance_attributes id="i${this.number}">${nvpair}</instance_attributes></transient_attributes></node_state>`
+        ? `<tickets><ticket_state id="${this.name}" name="${this.name}" value="${value}"/></tickets>`
         : `<cluster_property_set id="s${this.number}">${nvpair}</cluster_property_set>`;
     return parseXml(text);
   }
@@ -128,6 +131,7 @@ export interface Life {
   readonly driver: Driver;
   readonly scheduler: Scheduler;
   readonly logged: string[];
+  readonly children: Children;
 }
 
 export interface LifeOptions {
@@ -139,11 +143,13 @@ export interface LifeOptions {
   readonly openOrdering?: OpenOrdering;
 }
 
-/** A daemon on a simulated disk. */
+/** A cluster of one on a simulated disk, which has opened its journal. */
 export async function begin(disk: Disk, random: () => number, options: LifeOptions = {}): Promise<Life> {
   const scheduler = new Scheduler(random);
   const logged: string[] = [];
-  let now = 1_700_000_000_000;
+  let time = 1_700_000_000_000;
+  const now = options.now ?? (() => (time += 7));
+  const children = new Children();
   const starting = Driver.start({
     files: disk.files({ turn: scheduler.turn, failure: options.failure ?? (() => undefined) }),
     directory: DIRECTORY,
@@ -154,11 +160,21 @@ export async function begin(disk: Disk, random: () => number, options: LifeOptio
       historyBytes: 20_000,
     },
     log: (level, text) => logged.push(`${level}: ${text}`),
-    now: options.now ?? (() => (now += 7)),
+    now,
     pause: scheduler.turn,
-    ...(options.openOrdering && { openOrdering: options.openOrdering }),
+    openOrdering: options.openOrdering ?? ALONE,
+    runRollback: () => children.run(driver, now),
   });
-  return { driver: await scheduler.until(starting), scheduler, logged };
+  const driver: Driver = await scheduler.until(starting);
+  while (await scheduler.run());
+  return { driver, scheduler, logged, children };
+}
+
+/** Lets a second pass, and the daemon and its child finish what that starts. */
+export async function tick({ driver, scheduler, children }: Life): Promise<void> {
+  driver.tick();
+  do await children.rest();
+  while ((await scheduler.run()) || children.areBusy);
 }
 
 /** The document that a daemon serves. */

@@ -1,14 +1,8 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import {
-  type DocumentState,
-  type Entry,
-  localOrdering,
-  NO_CLIENT,
-  type Ordered,
-} from '../../../daemon/cib/ordering.js';
+import { type DocumentState, type Entry, NO_CLIENT, type Ordered } from '../../../daemon/cib/ordering.js';
 import type { Disk } from './disk.js';
-import { begin, freshDisk, randomFrom, START } from './simulation.js';
+import { ALONE, begin, freshDisk, randomFrom, START, tick } from './simulation.js';
 
 const CHANGE = {
   client: NO_CLIENT,
@@ -39,7 +33,8 @@ async function live(disk: Disk, entries: readonly Entry[]): Promise<DocumentStat
       const described = (now: DocumentState) => {
         state = now;
       };
-      return { ...localOrdering(sequence, term, told), described };
+      const ignore = () => {};
+      return Object.assign(ALONE(sequence, term, ignore), { described, stored: ignore });
     },
   });
   for (const entry of [...entries, { kind: 'describe' } as const]) {
@@ -54,6 +49,18 @@ t.test('a synced CIB keeps its configuration term, also after a restart', async 
   const disk = freshDisk();
   t.equal((await live(disk, [TAKEOVER]))?.configurationTerm, 3);
   t.match(await live(disk, []), { configurationTerm: 3, version: { epoch: 9 } });
+});
+
+t.test("a daemon that runs alone on a stopped node's directory does not outrank the cluster", async (t) => {
+  const disk = freshDisk();
+  await live(disk, [TAKEOVER]);
+  for (const id of ['a', 'b']) {
+    const life = await begin(disk, randomFrom(1));
+    life.driver.submit(1, 1, { ...CHANGE.request, input: parseXml(`<cluster_property_set id="${id}"/>`) });
+    await tick(life);
+    life.scheduler.stop();
+  }
+  t.match(await live(disk, []), { configurationTerm: 7, version: { epoch: 11 } });
 });
 
 t.test('a change advances the configuration term', async (t) => {

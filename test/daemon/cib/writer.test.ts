@@ -44,7 +44,6 @@ t.test('a checkpoint in progress is reported once if the journal fails', async (
     pause: scheduler.turn,
   };
   const writer = new Writer(options, 0, undefined, note, () => {});
-  await scheduler.until(writer.open());
   writer.append({ frozen: FROZEN });
   writer.append(CHANGE);
   while (await scheduler.run());

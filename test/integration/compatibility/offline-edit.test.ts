@@ -31,7 +31,7 @@ function copyOfFixture(t: Test) {
 }
 
 t.test('the marks of a lineage', async (t) => {
-  const { lineage } = (await recover(systemFiles(), join(copyOfFixture(t).directory, 'cib'), '', () => {}, true)).terms;
+  const { lineage } = (await recover(systemFiles(), join(copyOfFixture(t).directory, 'cib'), '', () => {})).terms;
   t.match(lineage, { quorateEpoch: 8, isEdited: true });
   t.same(foundationOf(lineage!), { time: 1798690650888, epoch: 0 });
   t.equal(countMissing(lineage!, { lastChanges: { '#term 3 1798690651944@node1': 3 } }), Number.POSITIVE_INFINITY);

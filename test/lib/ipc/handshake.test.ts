@@ -35,11 +35,12 @@ function connect(offer: number) {
 
 t.test('a client is served if it has a version in common with the daemon', async (t) => {
   const { max } = PROTOCOL_VERSIONS;
-  for (const offer of [0, helloId(), helloId({ min: max, max: max + 1 })])
+  for (const offer of [helloId({ min: 1, max }), helloId(), helloId({ min: max, max: max + 1 })])
     t.equal(await connect(offer).client.request({}), 1);
   const { client, served } = connect(helloId({ min: 90, max: 91 }));
   await t.rejects(client.request({}), { code: 'EPROTONOSUPPORT', message: /client 90-91/ });
   t.same(served, []);
+  await t.rejects(connect(helloId({ min: 1, max: 3 })).client.request({}), { message: /mismatch: .*client 1-3/ });
 });
 
 t.test('a malformed reply ends the connection, not the client', async (t) => {

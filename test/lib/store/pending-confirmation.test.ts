@@ -4,7 +4,6 @@ import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
-import { loadMerge } from '../../../daemon/cib/rollback.js';
 import type { Disk } from '../../daemon/cib/disk.js';
 import {
   begin,
@@ -14,6 +13,7 @@ import {
   type Life,
   type LifeOptions,
   randomFrom,
+  tick as tickOnce,
 } from '../../daemon/cib/simulation.js';
 
 const MINUTE = 60_000;
@@ -22,9 +22,6 @@ const MINUTE = 60_000;
 async function start(disk: Disk, clock: { now: number }, options: LifeOptions = {}): Promise<Life> {
   return begin(disk, randomFrom(1), { ...options, now: () => clock.now });
 }
-
-// The simulated scheduler does not wait for modules.
-t.before(loadMerge);
 
 let lastClient = 0;
 
@@ -53,11 +50,9 @@ const option = (name: string, value: string, confirmWithin?: number): Request =>
   ...(confirmWithin === undefined ? {} : { confirmWithin }),
 });
 
+/** Long enough for all attempts at a rollback. */
 async function tick(life: Life): Promise<void> {
-  for (let i = 0; i < 3; i++) {
-    life.driver.tick();
-    while (await life.scheduler.run());
-  }
+  for (let i = 0; i < 40; i++) await tickOnce(life);
 }
 
 t.test('an unconfirmed change is rolled back, and later changes are kept', async (t) => {
@@ -105,15 +100,18 @@ t.test('a trial survives a crash of the daemon', async (t) => {
   t.notMatch(await documentOf(second), 'name="a"');
 });
 
-t.test('a change that was never stored needs no confirmation', async (t) => {
+t.test('a trial that a full disk has not stored is still rolled back', async (t) => {
   const clock = { now: 1_700_000_000_000 };
   let failing = false;
   const life = await start(freshDisk(), clock, { failure: () => (failing ? 'ENOSPC' : undefined) });
   failing = true;
-  t.equal(await ask(life, option('a', '1', MINUTE)), 'ENOSPC');
-  failing = false;
+  const asking = ask(life, option('a', '1', MINUTE));
   await tick(life);
-  t.equal(await ask(life, { operation: 'confirm' }), 'ENXIO');
+  t.equal(await asking, 'cib_save');
+  failing = false;
+  clock.now += MINUTE;
+  await tick(life);
+  t.notMatch(await documentOf(life), 'name="a"');
 });
 
 t.test('a trial that a crash kept out of the journal does not return at a later start', async (t) => {
@@ -147,6 +145,7 @@ t.test('a user can neither block a trial by root nor pose as the rollback', asyn
   t.equal(await ask(life, option('b', '1', MINUTE), 'bob'), 'done');
   const named = { ...option('c', '1'), origin: { user: 'bob', client: 'rollback' } };
   life.driver.submit(77, 1, named);
+  await tickOnce(life);
   t.match(await documentOf(life), 'name="c"');
   life.scheduler.stop();
   clock.now += 2 * MINUTE;

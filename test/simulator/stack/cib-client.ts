@@ -5,7 +5,7 @@ import type { Driver } from '../../../daemon/cib/driver.js';
 import { type Daemon, Session } from '../../../daemon/cib/session.js';
 import { LIMITS } from '../../../daemon/cib/settings.js';
 import type { LiveClient, Notification } from '../../../lib/clients/cib/client.js';
-import { getVersion, PROTOCOL, readEntries, writeHello, writeRequest } from '../../../lib/clients/cib/protocol.js';
+import { getVersion, readEntries, writeHello, writeRequest } from '../../../lib/clients/cib/protocol.js';
 import type { AdmittedClient } from '../../../lib/ipc/admission.js';
 import { encodeFrame, FRAME, type FrameKind, FrameReader } from '../../../lib/ipc/frame.js';
 import { helloId } from '../../../lib/ipc/handshake.js';
@@ -87,7 +87,7 @@ export function cibClient(driver: Driver, socket: Socket, id: number, program: s
     }
   });
   const feed = openSession(driver, id, (data) => reader.push(data));
-  feed(encodeFrame(FRAME.hello, helloId(), writeHello({ protocol: PROTOCOL, program })));
+  feed(encodeFrame(FRAME.hello, helloId(), writeHello({ program })));
   const exchange = (kind: FrameKind, body: string) =>
     socket.call<Answer>((reply, fail) => {
       waiting.set(++lastRequest, { chunks: [], reply, fail });

@@ -2,11 +2,13 @@
  * Three replicas with the real `Replication`, whose every step is the caller's choice. The CIB is a list of changes,
  * and the cluster layer one queue per sender.
  */
+
 import assert from 'node:assert/strict';
 import type { ReplicationEffect, ReplicationEvent } from '../../../../daemon/cib/replication/events.js';
 import type { ReplicaMessage } from '../../../../daemon/cib/replication/message.js';
 import { Replication } from '../../../../daemon/cib/replication/replication.js';
 import type { GroupMember } from '../../../../lib/clients/membership/membership.js';
+import { PLAIN_REPORT } from './report.js';
 
 interface Document {
   readonly changes: readonly string[];
@@ -85,7 +87,10 @@ class Replica {
         const { changes, configurationTerm, quorateEpoch } = document;
         const version = { adminEpoch: 0, epoch: changes.length, numUpdates: 0 };
         const digest = `${changes.join()} ${quorateEpoch}`;
-        this.step({ kind: 'described', state: { version, digest, sequence, configurationTerm, quorateEpoch } });
+        this.step({
+          kind: 'described',
+          state: { ...PLAIN_REPORT, version, digest, sequence, configurationTerm, quorateEpoch },
+        });
         return;
       }
       case 'capture': {
@@ -213,7 +218,6 @@ export class Model {
       if (!replica || (joined.length === 0 && members.length === known.length)) continue;
       node.known = members;
       replica.step({ kind: 'presence', quorate: members.length >= 2, nodes: members.map((member) => member.node) });
-      replica.step({ kind: 'capable', members });
       replica.step({ kind: 'changed', members, joined });
     }
   }

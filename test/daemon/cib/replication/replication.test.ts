@@ -11,6 +11,7 @@ import { FakeMembership } from '../../../simulator/membership.js';
 import { Random } from '../../../simulator/random.js';
 import { FIRST_SEED } from '../../../simulator/seeds.js';
 import { Timeline } from '../../../simulator/timeline.js';
+import { PLAIN_REPORT } from './report.js';
 
 const SEEDS = Number(process.env['SEEDS'] ?? 200);
 const FIRST = FIRST_SEED;
@@ -124,7 +125,14 @@ class Replica {
         const digest = createHash('md5')
           .update(JSON.stringify([changes, status]))
           .digest('hex');
-        const state = { version, digest, sequence: this.sequence, configurationTerm };
+        const state = {
+          ...PLAIN_REPORT,
+          version,
+          digest,
+          sequence: this.sequence,
+          configurationTerm,
+          quorateEpoch: version.epoch,
+        };
         this.host.after(0, () => this.step({ kind: 'described', state }));
         return;
       }

@@ -1,14 +1,19 @@
 /** When a replica may send a change again that came back to it during a round. */
+
 import t from 'tap';
 import type { ReplicationEvent } from '../../../../daemon/cib/replication/events.js';
 import { Replication } from '../../../../daemon/cib/replication/replication.js';
 import type { GroupMember } from '../../../../lib/clients/membership/membership.js';
+import { PLAIN_REPORT } from './report.js';
 
 const ONE = { node: 1, pid: 101 };
 const TWO = { node: 2, pid: 102 };
 const SELF = { node: 3, pid: 103 };
 const FOUR = { node: 4, pid: 104 };
 const STATE = {
+  ...PLAIN_REPORT,
+  quorateEpoch: 1,
+  hadQuorum: false,
   version: { adminEpoch: 0, epoch: 1, numUpdates: 0 },
   digest: 'same',
   sequence: 0,

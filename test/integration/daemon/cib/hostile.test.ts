@@ -4,6 +4,7 @@ import { type Daemon, type Limits, Session } from '../../../../daemon/cib/sessio
 import { LIMITS } from '../../../../daemon/cib/settings.js';
 import { Admission, admissionLimits } from '../../../../lib/ipc/admission.js';
 import { encodeFrame, FRAME, FrameReader } from '../../../../lib/ipc/frame.js';
+import { helloId } from '../../../../lib/ipc/handshake.js';
 import { actingAs } from '../../../../lib/ipc/identity.js';
 import { readError } from '../../../../lib/ipc/message.js';
 import { readAccounts } from '../../../../lib/os/accounts.js';
@@ -55,7 +56,7 @@ class Wire implements SocketConnection {
     this.data(chunk);
   }
   hello(user = 'root'): void {
-    this.receive(encodeFrame(FRAME.hello, 0, JSON.stringify({ protocol: 1, program: 'test', user })));
+    this.receive(encodeFrame(FRAME.hello, helloId(), JSON.stringify({ program: 'test', user })));
   }
 }
 
@@ -115,7 +116,7 @@ t.test('garbage closes its own connection and no other', async (t) => {
     t.equal(rude.state, 'ended', `message ${early} before hello`);
   }
   const other = connect(daemon, 40);
-  other.receive(encodeFrame(FRAME.hello, 0, '{"protocol":99}'));
+  other.receive(encodeFrame(FRAME.hello, helloId({ min: 99, max: 99 }), '{}'));
   t.equal(other.state, 'ended', 'another protocol');
   good.receive(request(1, '{"operation":"query"}\n'));
   await settle(daemon);
@@ -162,7 +163,7 @@ t.test('a client that does not read is evicted without blocking others', async (
   t.equal(slow.state, 'destroyed');
   t.match(
     quick.sent.slice(-2).map(({ kind }) => kind),
-    [FRAME.done, FRAME.event],
+    [FRAME.event, FRAME.done],
   );
   daemon.scheduler.stop();
 });
@@ -337,7 +338,7 @@ for (const [name, texts] of Object.entries(POISONS)) {
 t.test("a user's messages have a tag limit, and cannot pose as a daemon's", async (t) => {
   const daemon = await begin(freshDisk(), randomFrom(1));
   const ann = connect(daemon, 1, { ...LIMITS, userMessageTags: 10 }, 1000);
-  ann.receive(encodeFrame(FRAME.hello, 0, '{"protocol":1,"program":"pacemaker-pacemaker-attrd"}'));
+  ann.receive(encodeFrame(FRAME.hello, helloId(), '{"program":"pacemaker-pacemaker-attrd"}'));
   ann.receive(request(1, ofStatus('create', nested(10))));
   t.match(ann.sent.at(-1)?.text, 'E2BIG');
   ann.receive(request(2, '{"operation":"create","section":"nodes"}\n<node id="1" uname="n"/>'));

@@ -59,7 +59,7 @@ t.test(`kill -9 under load, ${KILLS} times, seed ${SEED}`, { timeout: 60_000 + K
   mkdirSync(join(directory, 'cib'));
   writeFileSync(join(directory, 'cib', 'cib.xml'), START);
   const writers: Writer[] = Array.from({ length: CLIENTS }, (_, i) => ({
-    counter: new Counter(i, () => {}),
+    counter: new Counter(i),
     asked: 0,
     acknowledged: 0,
   }));

@@ -6,8 +6,9 @@ import { failedRollbacksIn } from '../../../../cib/document/trial.js';
 import type { Request } from '../../../../cib/operations/request.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { loadEngine } from '../../../../cib/xpath/select.js';
-import { loadMerge } from '../../../../daemon/cib/rollback.js';
+import type { Driver } from '../../../../daemon/cib/driver.js';
 import { writingState } from '../../../../lib/clients/cib/guard.js';
+import { Children } from '../../../daemon/cib/child.js';
 import { Disk } from '../../../daemon/cib/disk.js';
 import { freshDisk, START } from '../../../daemon/cib/simulation.js';
 import { cibFileOf, editByHand, editWithTool, restoreFile, WINNING_EDITS } from '../../../simulator/cib-files.js';
@@ -25,7 +26,8 @@ const TRIAL_MS = 600_000;
 const SHORT_TRIAL_MS = 60_000;
 
 class Replicas {
-  readonly timeline = new Timeline();
+  private readonly timeline = new Timeline();
+  private readonly children = new Children();
   private readonly random = new Random(FIRST_SEED);
   private readonly membership = new FakeMembership(
     this.timeline,
@@ -35,8 +37,6 @@ class Replicas {
   readonly disks = new Map<number, Disk>(IDS.map((id) => [id, freshDisk()]));
   private readonly running = new Map<number, { host: Host; cib: SimulatedCib }>();
   private pid = 0;
-  /** The nodes whose reports are those of release 0.5.0. */
-  readonly oldNodes = new Set<number>();
   /** What a node makes of a message. */
   tamper = (_id: number, data: Buffer): Buffer => data;
 
@@ -50,17 +50,23 @@ class Replicas {
       connection.join = (group, listener) =>
         joinGroup(group, {
           ...listener,
-          received: (data, from) => listener.received(this.tamper(id, this.asSentBy(from.node, data)), from),
+          received: (data, from) => listener.received(this.tamper(id, data), from),
         });
-      const starting = startCib(host, this.random, this.disks.get(id)!, `boot-${pid}`, connection, pid, () => {});
-      await this.timeline.play(SETTLE_MS);
+      const sleep = (ms: number) => new Promise<void>((resolve) => host.after(ms, resolve));
+      const rollBack = (driver: Driver) => this.children.run(driver, host.clock.now, sleep);
+      const disk = this.disks.get(id)!;
+      const starting = startCib(host, this.random, disk, `boot-${pid}`, connection, pid, () => {}, undefined, rollBack);
+      await this.play(SETTLE_MS);
       this.running.set(id, { host, cib: await starting });
     }
     return this;
   }
 
-  private asSentBy(node: number, data: Buffer): Buffer {
-    return this.oldNodes.has(node) ? Buffer.from(String(data).replace(/,"(?:hadQuorum|hasTickets)":\w+/g, '')) : data;
+  /** Lets time pass, except while a rollback loads its modules. */
+  async play(milliseconds: number): Promise<void> {
+    const { timeline, children } = this;
+    for (const end = timeline.now + milliseconds; timeline.now < end; await children.rest())
+      await timeline.play(end - timeline.now, () => children.areBusy);
   }
 
   async setTicket(id: number, isGranted: boolean): Promise<void> {
@@ -77,7 +83,7 @@ class Replicas {
         this.disks.get(id)!.cut(() => 0),
       );
     }
-    await this.timeline.play(SETTLE_MS);
+    await this.play(SETTLE_MS);
   }
 
   /** The node will boot from its disk as it is now. */
@@ -93,18 +99,18 @@ class Replicas {
       [id],
       IDS.filter((other) => other !== id),
     );
-    await this.timeline.play(SETTLE_MS);
+    await this.play(SETTLE_MS);
   }
 
   async heal(): Promise<void> {
     this.membership.heal();
-    await this.timeline.play(SETTLE_MS);
+    await this.play(SETTLE_MS);
   }
 
   /** @returns the output, or the error code */
   async ask(id: number, request: Request, waitMs = 2000): Promise<string> {
     const asking = this.running.get(id)!.cib.ask(request);
-    await this.timeline.play(waitMs);
+    await this.play(waitMs);
     const answer = await asking;
     return answer instanceof Error ? answer.code : answer.text;
   }
@@ -116,7 +122,7 @@ class Replicas {
       void this.running
         .get(id)!
         .cib.ask({ operation: 'modify', section: 'status', input, options: { canCreate: true } });
-      await this.timeline.play(1);
+      await this.play(1);
     }
   }
 
@@ -219,12 +225,11 @@ t.test('a node that joins learns of the unconfirmed change', async (t) => {
   await cluster.add(2, 'trial', { confirmWithin: TRIAL_MS });
   await cluster.start(1);
   t.equal(await cluster.add(1, 'second', { confirmWithin: TRIAL_MS }), 'EBUSY');
-  await cluster.timeline.play(TRIAL_MS);
+  await cluster.play(TRIAL_MS);
   for (const id of IDS) t.same((await cluster.state(id)).kept, [], 'as the new leader it rolls the change back');
 });
 
 t.test('a node that joins can roll back around a later change', async (t) => {
-  await loadMerge();
   const cluster = await new Replicas().start(2, 3);
   const resource = parseXml('<primitive id="new" class="ocf" provider="metronome" type="Dummy"/>');
   const reference = parseXml('<rsc_location id="later" rsc="new" node="node1" score="1"/>');
@@ -233,7 +238,7 @@ t.test('a node that joins can roll back around a later change', async (t) => {
   await cluster.add(2, 'unrelated');
   await cluster.start(1);
   await cluster.crash(2);
-  await cluster.timeline.play(SHORT_TRIAL_MS);
+  await cluster.play(SHORT_TRIAL_MS);
   for (const id of [1, 3]) {
     t.notMatch(await cluster.ask(id, { operation: 'query' }), /"new"|"later"|failed_rollback/);
     t.same((await cluster.state(id)).kept, ['unrelated']);
@@ -253,7 +258,7 @@ t.test('a failed rollback is announced when the leader that tried it is gone', a
   // The next leader gets an inverse patch that cannot be applied.
   cluster.tamper = (_id, data) => Buffer.from(data.toString().replace('operation=\\"delete', 'operation=\\"spoil'));
   await cluster.start(1);
-  await cluster.timeline.play(SHORT_TRIAL_MS);
+  await cluster.play(2 * SHORT_TRIAL_MS);
   await cluster.crash(...IDS);
   await cluster.start(2, 3);
   t.equal(failedRollbacksIn(parseXml(await cluster.ask(3, { operation: 'query' }))).length, 1);
@@ -264,7 +269,7 @@ t.test('a rollback waits for quorum', async (t) => {
   const cluster = await new Replicas().start(1, 2);
   await cluster.add(1, 'trial', { confirmWithin: TRIAL_MS });
   await cluster.crash(2);
-  await cluster.timeline.play(TRIAL_MS);
+  await cluster.play(TRIAL_MS);
   await cluster.start(3);
   t.same((await cluster.state(3)).kept, []);
 });
@@ -277,7 +282,7 @@ t.test('a replica that executes a request differently is outvoted and resynchron
     return Buffer.from(data.toString().replace('set-right', 'set-wrong'));
   };
   await cluster.add(2, 'right');
-  await cluster.timeline.play(SETTLE_MS);
+  await cluster.play(SETTLE_MS);
   t.ok(divergences > 0);
   for (const id of IDS) t.same((await cluster.state(id)).kept, ['right']);
 });
@@ -288,7 +293,7 @@ t.test('a node that missed a confirmation does not roll the change back after a 
   await cluster.crash(1);
   t.equal(await cluster.ask(2, { operation: 'confirm' }), '');
   await cluster.crash(2, 3);
-  await cluster.timeline.play(TRIAL_MS);
+  await cluster.play(TRIAL_MS);
   await cluster.start(1, 2, 3);
   t.same((await cluster.state(1)).kept, ['trial']);
 });
@@ -301,7 +306,7 @@ t.test('nor does it if it was cut off, and keeps running while the others restar
   await cluster.crash(2, 3);
   await cluster.heal();
   await cluster.start(2, 3);
-  await cluster.timeline.play(TRIAL_MS);
+  await cluster.play(TRIAL_MS);
   for (const id of IDS) t.same((await cluster.state(id)).kept, ['trial']);
 });
 
@@ -323,7 +328,7 @@ t.test('a node that crashes at any step of rejoining does not confirm the trial'
     await cluster.start(3);
     await cluster.crash(3);
   }
-  await cluster.timeline.play(TRIAL_MS);
+  await cluster.play(TRIAL_MS);
   t.same((await cluster.state(1)).kept, []);
 });
 
@@ -350,8 +355,7 @@ t.test('an epoch with a leading zero does not prevent a rollback', async (t) => 
   const cluster = await new Replicas().start(1, 2);
   await cluster.ask(1, { operation: 'modify', input: parseXml('<cib admin_epoch="010"/>') });
   await cluster.add(1, 'trial', { confirmWithin: SHORT_TRIAL_MS });
-  await loadMerge();
-  await cluster.timeline.play(2 * SHORT_TRIAL_MS);
+  await cluster.play(2 * SHORT_TRIAL_MS);
   t.same((await cluster.state(1)).kept, []);
 });
 
@@ -481,18 +485,16 @@ for (const [name, edit] of Object.entries(WINNING_EDITS)) {
     return cluster.ask(3, { operation: 'query' });
   };
 
-  for (const oldNodes of [[], [1], [3], [1, 3]])
-    t.test(`${name} keeps the running status, with old nodes [${oldNodes}]`, async (t) => {
-      const cluster = new Replicas();
-      await loadEngine();
-      for (const id of oldNodes) cluster.oldNodes.add(id);
-      await cluster.start(1, 2, 3);
-      await cluster.add(1, 'before');
-      await cluster.crash(3);
-      const text = await startEdited(cluster);
-      t.match(text, /set-file.*granted="true"/s);
-      for (const id of [1, 2]) t.equal(await cluster.ask(id, { operation: 'query' }), text);
-    });
+  t.test(`${name} keeps the running status`, async (t) => {
+    const cluster = new Replicas();
+    await loadEngine();
+    await cluster.start(1, 2, 3);
+    await cluster.add(1, 'before');
+    await cluster.crash(3);
+    const text = await startEdited(cluster);
+    t.match(text, /set-file.*granted="true"/s);
+    for (const id of [1, 2]) t.equal(await cluster.ask(id, { operation: 'query' }), text);
+  });
 
   t.test(`${name} keeps the tickets of a node that has never had quorum`, async (t) => {
     const cluster = await new Replicas().start(1, 2, 3);

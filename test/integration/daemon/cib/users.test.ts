@@ -4,6 +4,7 @@ import { createServer } from 'node:net';
 import t from 'tap';
 import { openLive } from '../../../../lib/clients/cib/live.js';
 import { encodeFrame, FRAME } from '../../../../lib/ipc/frame.js';
+import { helloId } from '../../../../lib/ipc/handshake.js';
 import { systemAccounts } from '../../../../lib/os/accounts.js';
 import { DaemonProcess } from '../../../daemon/cib/process.js';
 
@@ -12,7 +13,7 @@ const NOBODY = 65534;
 
 /** What the daemon first says to a process of another user, which claims to be root. */
 function firstAnswer(socket: string, gid: number, groups: readonly number[] = []): Promise<string> {
-  const hello = encodeFrame(FRAME.hello, 0, JSON.stringify({ protocol: 1, program: 'x', user: 'root' }));
+  const hello = encodeFrame(FRAME.hello, helloId(), JSON.stringify({ program: 'x', user: 'root' }));
   const code = `process.setgroups([${groups}]); process.setgid(${gid}); process.setuid(${NOBODY});
     const s = require('net').connect(process.argv[1]);
     s.on('data', (d) => { process.stdout.write(d.subarray(9)); s.destroy(); }).on('error', () => {});

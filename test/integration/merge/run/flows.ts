@@ -176,11 +176,7 @@ async function runRevert(site: Site, { flow, base, ...scripts }: Case): Promise<
   const { about, replayer, withResult, downgrade } = await inputsOf(site, changed, base, theirs.end, [mine, theirs]);
   const verdict = { mine, theirs, ...about, outcome: 'clean' } as const;
   if (flow === 'rollback') {
-    // The daemon may take several ticks, and answers a query only after the changes before it.
-    for (const milliseconds of [TRIAL_MINUTES * 60_000, 1000]) {
-      cluster.advance(milliseconds);
-      await cluster.run({ line: 'cibadmin --query --no-children' });
-    }
+    await cluster.advance(TRIAL_MINUTES * 60_000);
     const result = await cluster.read();
     return {
       ...verdict,

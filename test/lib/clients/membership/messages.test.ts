@@ -17,7 +17,7 @@ t.test('a group works at the version of its oldest build', async (t) => {
   older.group.leave();
   t.equal(newer.group.version, 3);
   bus.add(3);
-  t.equal(newer.group.version, 1, 'until a new member has announced its versions');
+  t.equal(newer.group.version, 3, 'a member that hangs before it has announced its versions lowers nothing');
 });
 
 t.test('incompatible members agree on one version, and ignore each other', async (t) => {
@@ -30,7 +30,7 @@ t.test('incompatible members agree on one version, and ignore each other', async
   t.same(first.received, []);
 });
 
-t.test('a member without headers is release 0.1.0', async (t) => {
+t.test('a member without headers speaks no version', async (t) => {
   const bus = newBus();
   const { agreements, received } = await bus.join(1, { min: 1, max: 1 });
   bus.add(2);

@@ -2,9 +2,13 @@ import t from 'tap';
 import type { ReplicationEffect, ReplicationEvent } from '../../../../../daemon/cib/replication/events.js';
 import type { ReplicaMessage } from '../../../../../daemon/cib/replication/message.js';
 import { Replication } from '../../../../../daemon/cib/replication/replication.js';
+import { PLAIN_REPORT } from '../../../../daemon/cib/replication/report.js';
 
 const SELF = { node: 2, pid: 7 };
 const STATE = {
+  ...PLAIN_REPORT,
+  quorateEpoch: 1,
+  hadQuorum: false,
   version: { adminEpoch: 0, epoch: 1, numUpdates: 5 },
   digest: '',
   sequence: 10,
