@@ -24,7 +24,7 @@ const HOST_COMMANDS = [
 export const GROUPS = {
   /** Runs for every change. */
   core: {
-    tests: below('system', 'first-cluster previous-release shadow-copies'),
+    tests: below('system', 'first-cluster previous-release.test shadow-copies'),
     paths: [],
   },
   /** Corosync, systemd, SBD, quorum devices and real agents. */
@@ -60,7 +60,7 @@ export const GROUPS = {
   platforms: {
     tests: [
       ...below('companions', 'migration sbd-migration systemd'),
-      ...below('system', 'debian-13/ pacemaker.test upgrade'),
+      ...below('system', 'debian-13/ pacemaker.test previous-release-lab upgrade'),
       'system/platforms/glibc',
     ],
     paths: [

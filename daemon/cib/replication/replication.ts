@@ -206,6 +206,8 @@ export class Replication<Update> {
     const { sequence } = report;
     if (this.audit.diverges(member, report)) {
       this.effects.push({ kind: 'diverged', sequence });
+      // This replica has given the change its proper meaning, so it should win a tie.
+      if (this.unverified.exist) this.round.companions++;
       this.beginRound();
     } else if (this.audit.missing(holders).length === 0 && this.unverified.verify(sequence)) {
       this.reportStored();

@@ -75,6 +75,7 @@ for (const previous of [1, 3])
       await timeline.play(PROMPT_MS);
       const [final = '', ...others] = await texts();
       t.same(others, [final, final], `seed ${seed}: the replicas are equal`);
+      t.match(final, '"new"');
       const meaning = (text: string) => /"(?:old|new)"/.exec(text)?.[0];
       for (const seen of await Promise.all([first, second]))
         if (seen && meaning(seen)) t.equal(meaning(seen), meaning(final), `seed ${seed}`);
