@@ -1,34 +1,38 @@
 import { INFINITY_SCORE, parseScore } from '../../cib/number/score.js';
 import { posixPattern } from '../../cib/posix/pattern.js';
-import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../../lib/clients/attributes/attributes.js';
+import {
+  ATTRIBUTE_SET_TYPE,
+  type AttributeSetType,
+  type AttributeUpdate,
+  type FailureFilter,
+} from '../../lib/clients/attributes/attributes.js';
 import { failurePattern } from '../../lib/clients/attributes/failures.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import { isPortablePattern } from '../../lib/os/previous-release.js';
+import { flag, listOf, maybe, number, object, text, tuple, type ValueOf } from '../../lib/shape/shape.js';
 
 /** One node's value of an attribute; undefined once it has been unset. */
-export interface NodeValue {
-  readonly value: string | undefined;
+const NODE_VALUE = object({
+  value: maybe(text()),
   /** The node is a remote or guest node. */
-  readonly remote: boolean;
-}
+  remote: flag(),
+});
+export type NodeValue = ValueOf<typeof NODE_VALUE>;
 
 /** An attribute and its values by node. */
 export interface Attribute {
   readonly name: string;
   readonly setType: AttributeSetType;
   /** Id of its attribute set, if a client has named one. */
-  readonly setId: string | undefined;
+  readonly setId?: string | undefined;
   readonly isPrivate: boolean;
   /** Milliseconds for which a write waits for further changes. */
   dampening: number;
   readonly values: Map<string, NodeValue>;
 }
 
-/** An update as it is multicast to all managers. */
-export type SentUpdate = Omit<AttributeUpdate, 'node'> & {
-  /** Absent: all nodes that have a value. */
-  readonly node?: string | undefined;
-};
+/** An update as it is multicast to all managers. Without a node, it is for all nodes that have a value. */
+export type SentUpdate = AttributeUpdate;
 
 export type AttributeChange =
   | {
@@ -137,9 +141,15 @@ export function clearedFailures(table: AttributeTable, filter: FailureFilter): S
 }
 
 /** An attribute's wire format. */
-export type SentAttribute = Omit<Attribute, 'values'> & {
-  readonly values: readonly (readonly [node: string, value: NodeValue])[];
-};
+export const SENT_ATTRIBUTE = object({
+  name: text(),
+  setType: ATTRIBUTE_SET_TYPE,
+  setId: maybe(text()),
+  isPrivate: flag(),
+  dampening: number(),
+  values: listOf(tuple(text(), NODE_VALUE)),
+});
+export type SentAttribute = ValueOf<typeof SENT_ATTRIBUTE>;
 
 export const toSent = (attribute: Attribute): SentAttribute => ({ ...attribute, values: [...attribute.values] });
 export const fromSent = (attribute: SentAttribute): Attribute => ({

@@ -11,8 +11,8 @@ import { checkRequest } from '../../lib/shape/request.js';
 import type { AttributeTable } from './attribute.js';
 import { AttributeManager } from './core.js';
 import type { AttributesEffect, AttributesEvent, ClientRequest } from './effects.js';
+import { ATTRIBUTES_PROTOCOL } from './messages.js';
 import { fromRemoteNode } from './request.js';
-import { ATTRIBUTES_PROTOCOL } from './wire.js';
 import type { Write } from './writes.js';
 
 /** The attribute manager's I/O. */

@@ -14,7 +14,7 @@ import type { Clock } from '../../lib/os/time/clock.js';
 import { checkRequest } from '../../lib/shape/request.js';
 import { FencerCore } from './core.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
-import { FENCER_PROTOCOL } from './wire.js';
+import { FENCER_PROTOCOL } from './messages.js';
 
 /** The fencer's I/O. */
 export interface FencerHost extends Pick<FencerSettings, 'boot' | 'followsCib'> {

@@ -2,8 +2,9 @@ import { toSeconds } from '../../cib/cluster/interval.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { tryInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
+import type { DeviceResult, FencingDevice } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
+import { flag, maybe, number, object, text, type ValueOf } from '../shape/shape.js';
 
 /** The parts of a fence agent's metadata that the fencer uses. */
 export interface AgentTraits {
@@ -218,25 +219,29 @@ export function agentParameters(device: Device, action: string, target?: string)
   return values;
 }
 
-/** An entry in the reply to a device query. */
-export interface CapableDevice {
-  readonly id: string;
-  readonly isVerified: boolean;
-  readonly supportsOn: boolean;
-  /** It is configured to leave its target off after a reboot. */
-  readonly staysOff: boolean;
-  /** Has to be used when the target is unfenced. */
-  readonly unfences: boolean;
-  /** By action; a reboot may become an off and an on. */
-  readonly actions: Readonly<Partial<Record<FencingActionName, ActionSettings>>>;
-}
-
 /** A node's timeout, delays and permission for one action of a device. Times are in seconds. */
-export interface ActionSettings extends Delays {
-  readonly timeout?: number | undefined;
+const ACTION_SETTINGS = object({
+  base: number(),
+  max: number(),
+  timeout: maybe(number()),
   /** This node may not run it. */
-  readonly disallowed?: boolean | undefined;
-}
+  disallowed: maybe(flag()),
+});
+export type ActionSettings = ValueOf<typeof ACTION_SETTINGS>;
+
+/** An entry in the reply to a device query. */
+export const CAPABLE_DEVICE = object({
+  id: text(),
+  isVerified: flag(),
+  supportsOn: flag(),
+  /** It is configured to leave its target off after a reboot. */
+  staysOff: flag(),
+  /** Has to be used when the target is unfenced. */
+  unfences: flag(),
+  /** By action; a reboot may become an off and an on. */
+  actions: object({ on: maybe(ACTION_SETTINGS), off: maybe(ACTION_SETTINGS), reboot: maybe(ACTION_SETTINGS) }),
+});
+export type CapableDevice = ValueOf<typeof CAPABLE_DEVICE>;
 
 /** Run a fence agent. Its result arrives as a `ran` event with the same `run`. */
 export interface AgentRun {

@@ -114,10 +114,9 @@ export const where = <Value>(shape: ShapeOf<Value>, test: (value: Value) => bool
 export const integer = (min: number, max = Number.MAX_SAFE_INTEGER): ShapeOf<number> =>
   where(number(), (value) => Number.isInteger(value) && value >= min && value <= max);
 
-/** The object of a type that is declared elsewhere. A member that only one of them has is a type error. */
-export const objectFor = <Value>(
-  members: { readonly [Name in keyof Required<Value>]: ShapeOf<Value[Name]> },
-): ShapeOf<Value> => ({ kind: 'object', members });
+/** The members of a type that is declared elsewhere. A member that only one of them has is a type error. */
+export type MembersFor<Value> = { readonly [Name in keyof Required<Value>]: ShapeOf<Value[Name]> };
+export const objectFor = <Value>(members: MembersFor<Value>): ShapeOf<Value> => ({ kind: 'object', members });
 
 /** Gives a shape a type that is declared elsewhere, and checks that the type fits. */
 export const describing = <Value>(shape: Shape & { readonly type?: (value: Value) => unknown }): ShapeOf<Value> =>

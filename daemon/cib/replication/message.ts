@@ -1,87 +1,130 @@
 import type { Version } from '../../../cib/operations/request.js';
-import type { MemberKey } from '../../../lib/clients/membership/membership.js';
+import {
+  byName,
+  flag,
+  listOf,
+  maybe,
+  number,
+  object,
+  objectFor,
+  oneOf,
+  text,
+  type ValueOf,
+  type ValuesOf,
+  type VariantsOf,
+} from '../../../lib/shape/shape.js';
 import type { Lineage } from '../../../lib/store/entry.js';
 import type { PendingConfirmation } from '../../../lib/store/pending-confirmation.js';
 
+const VERSION = objectFor<Version>({ adminEpoch: number(), epoch: number(), numUpdates: number() });
+
+const LINEAGE = objectFor<Lineage>({
+  lastChanges: byName(number()),
+  quorateEpoch: maybe(number()),
+  isEdited: maybe(flag()),
+});
+
+const PENDING_CONFIRMATION = objectFor<PendingConfirmation>({
+  sequence: number(),
+  version: VERSION,
+  deadline: number(),
+  inverse: text(),
+  after: maybe(text()),
+  user: text(),
+  stage: maybe(oneOf(['followed', 'reverting'])),
+  owner: maybe(text()),
+  status: maybe(text()),
+});
+
 /** Where a member's configuration comes from. */
-export interface Provenance {
+const PROVENANCE = object({
   /** Equal for the configurations that descend from the same start. */
-  readonly history: string;
+  history: text(),
   /** It began empty, and has no resources or no final change yet. */
-  readonly isEmpty: boolean;
+  isEmpty: flag(),
   /** It has an edit of the CIB file that no majority has adopted yet. */
-  readonly isEdited: boolean;
+  isEdited: flag(),
   /** The change that awaits confirmation is not provisional. */
-  readonly hasFinalTrial: boolean;
-}
+  hasFinalTrial: flag(),
+});
+export type Provenance = ValueOf<typeof PROVENANCE>;
 
 /** A member's report in a round. */
-export interface ReplicaState {
-  readonly version: Version;
+const REPLICA_STATE = object({
+  version: VERSION,
   /** Covers the whole document. */
-  readonly digest: string;
+  digest: text(),
   /** The sequence number of the last performed change. */
-  readonly sequence: number;
+  sequence: number(),
   /** The current term, and the term of the last configuration change. */
-  readonly term: number;
-  readonly configurationTerm: number;
+  term: number(),
+  configurationTerm: number(),
   /** The epoch without provisional changes. */
-  readonly quorateEpoch: number;
+  quorateEpoch: number(),
   /** A change awaits confirmation. */
-  readonly hasTrial: boolean;
-  readonly provenance: Provenance;
+  hasTrial: flag(),
+  provenance: PROVENANCE,
   /** The last term that allowed changes while this replica was synchronised; 0 after a start. */
-  readonly establishedTerm: number;
+  establishedTerm: number(),
   /** Its partition had quorum until this round. */
-  readonly hadQuorum: boolean;
+  hadQuorum: flag(),
   /** The status has a `tickets` section. */
-  readonly hasTickets: boolean;
+  hasTickets: flag(),
   /** The number of members that last shared this CIB; 0 after a start. */
-  readonly companions: number;
-}
+  companions: number(),
+});
+export type ReplicaState = ValueOf<typeof REPLICA_STATE>;
 
 /** The winning CIB, sent to the members whose CIB differs. */
-export interface ReplicaDocument {
-  readonly text: string;
+const REPLICA_DOCUMENT = object({
+  text: text(),
   /** The term in which its configuration was last changed. */
-  readonly configurationTerm: number;
-  readonly lineage?: Lineage | undefined;
-  readonly pending?: PendingConfirmation | undefined;
-}
+  configurationTerm: number(),
+  lineage: maybe(LINEAGE),
+  pending: maybe(PENDING_CONFIRMATION),
+});
+export type ReplicaDocument = ValueOf<typeof REPLICA_DOCUMENT>;
 
 /** A partition, as the cluster layer reports it. */
-export interface Presence {
-  readonly quorate: boolean;
+const PRESENCE = {
+  quorate: flag(),
   /** Includes nodes without a CIB manager. */
-  readonly nodes: readonly number[];
-}
+  nodes: listOf(number()),
+};
+export type Presence = ValuesOf<typeof PRESENCE>;
 
 /** Whether the required disks have stored a term. `word` is the number of the leader's latest quorum announcement. */
-export type TermReport =
-  | { readonly kind: 'established'; readonly term: number; readonly word: number }
-  | { readonly kind: 'unstored'; readonly term: number; readonly word: number };
+const TERM_REPORTS = {
+  established: { term: number(), word: number() },
+  unstored: { term: number(), word: number() },
+};
+export type TermReport = VariantsOf<typeof TERM_REPORTS>;
+
+/** The messages other than `update`. */
+export const REPLICA_MESSAGES = {
+  /** The sender's report in a round. */
+  state: { state: REPLICA_STATE },
+  /** The cluster's CIB as of `sequence`, for members whose CIB differs. */
+  document: { sequence: number(), document: REPLICA_DOCUMENT },
+  /** The sender holds the cluster's document as of `sequence` now. */
+  installed: { sequence: number() },
+  /** The leader's announcement of the quorum. */
+  presence: { term: number(), ...PRESENCE },
+  ...TERM_REPORTS,
+  /** These members have timed out, and are excluded if the group still has exactly the members in `group`. */
+  silent: { members: listOf(text()), group: text() },
+  /** The sender has received its own exclusion, and rejoins. */
+  responsive: {},
+  /** Requests each synchronised replica's digest at this position in the message order. */
+  audit: {},
+  digest: { sequence: number(), digest: text() },
+  /** The sender is shutting down, so peers need not wait for it. */
+  leaving: {},
+  /** All changes up to `sequence` are on the sender's disk. */
+  stored: { sequence: number() },
+};
 
 /** The totally ordered messages between CIB managers. `Update` is opaque here. */
 export type ReplicaMessage<Update> =
   /** A change that every replica performs. */
-  | { readonly kind: 'update'; readonly update: Update }
-  /** The sender's report in a round. */
-  | { readonly kind: 'state'; readonly state: ReplicaState }
-  /** The cluster's CIB as of `sequence`, for members whose CIB differs. */
-  | { readonly kind: 'document'; readonly sequence: number; readonly document: ReplicaDocument }
-  /** The sender holds the cluster's document as of `sequence` now. */
-  | { readonly kind: 'installed'; readonly sequence: number }
-  /** The leader's announcement of the quorum. */
-  | ({ readonly kind: 'presence'; readonly term: number } & Presence)
-  | TermReport
-  /** These members have timed out, and are excluded if the group still has exactly the members in `group`. */
-  | { readonly kind: 'silent'; readonly members: readonly MemberKey[]; readonly group: string }
-  /** The sender has received its own exclusion, and rejoins. */
-  | { readonly kind: 'responsive' }
-  /** Requests each synchronised replica's digest at this position in the message order. */
-  | { readonly kind: 'audit' }
-  | { readonly kind: 'digest'; readonly sequence: number; readonly digest: string }
-  /** The sender is shutting down, so peers need not wait for it. */
-  | { readonly kind: 'leaving' }
-  /** All changes up to `sequence` are on the sender's disk. */
-  | { readonly kind: 'stored'; readonly sequence: number };
+  { readonly kind: 'update'; readonly update: Update } | VariantsOf<typeof REPLICA_MESSAGES>;

@@ -1,5 +1,6 @@
 import { CibError, type ErrorCode } from '../../../cib/result/error.js';
 import type { ControllerRequest, KnownNode, KnownNodes } from '../../../lib/clients/controller/controller.js';
+import { anything, describing, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import type { Emit } from '../effects.js';
 import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
 import type { OperationEvent, UnrecordedResult } from '../operations/effects.js';
@@ -17,10 +18,11 @@ interface RequestHost {
   leave(): void;
 }
 
-export interface RequestResult {
-  readonly value?: unknown;
-  readonly error?: { readonly code: ErrorCode; readonly message: string } | undefined;
-}
+export const REQUEST_RESULT = object({
+  value: anything(),
+  error: maybe(object({ code: describing<ErrorCode>(text()), message: text() })),
+});
+export type RequestResult = ValueOf<typeof REQUEST_RESULT>;
 
 /** The key of a client's operation, which belongs to no transition. */
 const KEY = /^client:(\d+):(\d+)$/;

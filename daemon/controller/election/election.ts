@@ -1,29 +1,31 @@
 import type { GroupMember } from '../../../lib/clients/membership/membership.js';
 import { isSameName } from '../../../lib/clients/membership/registry.js';
+import { flag, listOf, maybe, number, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 
 /** The state that a controller announces in an election. */
-export interface Candidate {
-  readonly node: number;
-  readonly name: string;
-  readonly boot: string;
-  readonly featureSet: string;
+export const CANDIDATE = object({
+  node: number(),
+  name: text(),
+  boot: text(),
+  featureSet: text(),
   /** Milliseconds. */
-  readonly uptime: number;
+  uptime: number(),
   /** The controller's own term if it is the DC, otherwise the term in which it last joined a DC. */
-  readonly term?: string | undefined;
-  readonly isDc: boolean;
+  term: maybe(text()),
+  isDc: flag(),
   /** The node has had quorum ever since it joined, so it has missed no fencing. */
-  readonly isEstablished: boolean;
+  isEstablished: flag(),
   /** The node may be running resources. */
-  readonly hasServed: boolean;
-  readonly isLeaving: boolean;
+  hasServed: flag(),
+  isLeaving: flag(),
   /** The controller is exiting, is being fenced, has just resigned as DC, or is a DC whose daemons hang. */
-  readonly isUnfit: boolean;
+  isUnfit: flag(),
   /** Nodes with pending fencing, which may not know that they are targets. */
-  readonly fencingTargets: readonly string[];
+  fencingTargets: listOf(text()),
   /** The remote nodes that it is connected to, if any. */
-  readonly connections?: readonly string[] | undefined;
-}
+  connections: maybe(listOf(text())),
+});
+export type Candidate = ValueOf<typeof CANDIDATE>;
 
 function compareVersions(a: string, b: string): number {
   const left = a.split('.').map(Number);

@@ -1,15 +1,18 @@
+import { maybe, number, object, oneOf, type ValueOf } from '../../../lib/shape/shape.js';
 import type { LoadLimits } from '../transition/execution.js';
 
 /** The throttling level that follows from a node's load. */
-type ThrottleLevel = 'high' | 'medium' | 'low' | 'none';
+const THROTTLE_LEVEL = oneOf(['high', 'medium', 'low', 'none']);
+type ThrottleLevel = ValueOf<typeof THROTTLE_LEVEL>;
 
-export interface NodeLoad {
-  readonly strain: ThrottleLevel;
+export const NODE_LOAD = object({
+  strain: THROTTLE_LEVEL,
   /** The number of concurrent actions on an idle node. */
-  readonly capacity: number;
+  capacity: number(),
   /** `PCMK_node_action_limit`, which overrides `capacity` and the cluster option. */
-  readonly limit?: number | undefined;
-}
+  limit: maybe(number()),
+});
+export type NodeLoad = ValueOf<typeof NODE_LOAD>;
 
 /** By how much the load exceeds the threshold (Pacemaker's throttle_check_thresholds). */
 const THROTTLE_FACTORS: readonly (readonly [ThrottleLevel, number])[] = [

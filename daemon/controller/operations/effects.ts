@@ -1,6 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { ActionResult, AgentReference, ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { LogEffect } from '../../../lib/os/logging/log.js';
+import { flag, maybe, number, object, text, type ValueOf, type ValuesOf } from '../../../lib/shape/shape.js';
 import type { GraphAction } from '../transition/graph.js';
 
 /** The events that concern one node's resources. */
@@ -33,15 +34,15 @@ export type OperationEvent =
   | { readonly kind: 'cancelled'; readonly request: Cancellation; readonly found: boolean };
 
 /** Earlier migrations of a resource to `target` no longer show where it is. */
-export interface MigrationObsolete {
-  readonly kind: 'migration-obsolete';
-  readonly resource: string;
-  readonly target: string;
+export const MIGRATION_OBSOLETE = {
+  resource: text(),
+  target: text(),
   /** Id of the node from which a new migration begins, if one does. */
-  readonly source?: string | undefined;
+  source: maybe(text()),
   /** The message only acknowledges that the target has received the announcement of the new migration. */
-  readonly isConfirmation?: boolean | undefined;
-}
+  isConfirmation: maybe(flag()),
+};
+export type MigrationObsolete = { readonly kind: 'migration-obsolete' } & ValuesOf<typeof MIGRATION_OBSOLETE>;
 
 export interface Cancellation {
   readonly resource: string;
@@ -76,11 +77,12 @@ export type OperationEffect =
   | LogEffect;
 
 /** The result of an action that has no history entry. */
-export interface UnrecordedResult {
-  readonly key: string;
-  readonly exitStatus: number;
+export const UNRECORDED_RESULT = object({
+  key: text(),
+  exitStatus: number(),
   /** Why the action was not executed. */
-  readonly refused?: string | undefined;
+  refused: maybe(text()),
   /** Not a result: an action needs more time. `key` is then empty, so that an older DC ignores the answer. */
-  readonly queued?: { readonly key: string; readonly waitMs: number } | undefined;
-}
+  queued: maybe(object({ key: text(), waitMs: number() })),
+});
+export type UnrecordedResult = ValueOf<typeof UNRECORDED_RESULT>;

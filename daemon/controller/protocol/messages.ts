@@ -1,83 +1,129 @@
-import type { ControllerRequest } from '../../../lib/clients/controller/controller.js';
-import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
-import type { RequestResult } from '../clients/requests.js';
-import type { Candidate } from '../election/election.js';
-import type { NodeLoad } from '../nodes/load.js';
-import type { MigrationObsolete, UnrecordedResult } from '../operations/effects.js';
+import { CONTROLLER_REQUEST } from '../../../lib/clients/controller/controller.js';
+import { AGENT_REFERENCE } from '../../../lib/clients/executor/executor.js';
+import { FENCING_ACTION } from '../../../lib/clients/fencer/fencer.js';
+import {
+  byName,
+  describing,
+  flag,
+  listOf,
+  type MembersFor,
+  maybe,
+  number,
+  object,
+  oneOf,
+  text,
+  type ValueOf,
+  type ValuesOf,
+  type VariantsOf,
+  variants,
+} from '../../../lib/shape/shape.js';
+import { REQUEST_RESULT } from '../clients/requests.js';
+import { CANDIDATE } from '../election/election.js';
+import { NODE_LOAD } from '../nodes/load.js';
+import { MIGRATION_OBSOLETE, UNRECORDED_RESULT } from '../operations/effects.js';
 import type { GraphAction } from '../transition/graph.js';
 
+const ACTION = {
+  id: number(),
+  task: text(),
+  key: text(),
+  node: maybe(object({ id: text(), name: text() })),
+  router: maybe(text()),
+  timeout: number(),
+  interval: number(),
+  noWait: flag(),
+  expected: number(),
+  resource: maybe(object({ id: text(), longId: maybe(text()), agent: AGENT_REFERENCE })),
+  parameters: byName(text()),
+  downed: listOf(text()),
+  maintenance: maybe(listOf(object({ node: text(), isOn: flag() }))),
+  lockedAt: number(),
+  inCib: flag(),
+  limit: maybe(number()),
+  reason: maybe(text()),
+} satisfies MembersFor<Omit<GraphAction, 'kind'>>;
+const GRAPH_ACTION = describing<GraphAction>(
+  variants({ resource: ACTION, cluster: ACTION, fencing: ACTION, pseudo: ACTION }),
+);
+
 /** The messages that only the DC sends. */
-export type DcOrder =
+const DC_ORDERS = {
   /** `nodes` must update their resource history in the CIB; those in `rewrite` replace all of it. */
-  | {
-      readonly kind: 'sync';
-      readonly round: number;
-      readonly nodes: readonly number[];
-      readonly rewrite: readonly number[];
-      /** Ids of recent fencing actions that the DC has accounted for; a slow fencer may still report them. */
-      readonly fencings: readonly string[];
-    }
+  sync: {
+    round: number(),
+    nodes: listOf(number()),
+    rewrite: listOf(number()),
+    /** Ids of recent fencing actions that the DC has accounted for; a slow fencer may still report them. */
+    fencings: listOf(text()),
+  },
   /**
    * Join acknowledgement: the CIB lists these nodes as members. With an empty list it is the DC's heartbeat. With
    * `isIdle` it announces that the DC became idle or busy.
    */
-  | { readonly kind: 'welcome'; readonly nodes: readonly number[]; readonly isIdle?: boolean | undefined }
+  welcome: { nodes: listOf(number()), isIdle: maybe(flag()) },
   /** Execute an action; the key pairs the result with it. */
-  | { readonly kind: 'ask'; readonly to: number; readonly action: GraphAction; readonly key: string }
+  ask: { to: number(), action: GRAPH_ACTION, key: text() },
   /** A remote node enters or leaves maintenance mode. */
-  | { readonly kind: 'maintenance'; readonly node: string; readonly isOn: boolean }
+  maintenance: { node: text(), isOn: flag() },
   /** The node's resources have stopped: it may shut down. */
-  | { readonly kind: 'stop'; readonly node: number };
+  stop: { node: number() },
+};
+export type DcOrder = VariantsOf<typeof DC_ORDERS>;
 
 /** Sent by every controller when an election begins. */
-export interface Hello {
-  readonly kind: 'hello';
+const HELLO = {
   /** Identifies the group's membership (`groupName`). */
-  readonly group: string;
-  readonly candidate: Candidate;
+  group: text(),
+  candidate: CANDIDATE,
   /** Set when the message is resent after `election-timeout`: the election ends without these nodes. */
-  readonly silent?: readonly number[] | undefined;
-}
+  silent: maybe(listOf(number())),
+};
+export type Hello = { readonly kind: 'hello' } & ValuesOf<typeof HELLO>;
 
 /** Reply to `sync`: the sender's history is in the CIB, and it takes orders from now on. */
-export interface Synced {
-  readonly kind: 'synced';
-  readonly term: string;
-  readonly round: number;
+const SYNCED = {
+  term: text(),
+  round: number(),
   /** The sender's start state, as a value of the node attribute, if the CIB has refused it. */
-  readonly standby?: string | undefined;
-}
+  standby: maybe(text()),
+};
+export type Synced = { readonly kind: 'synced' } & ValuesOf<typeof SYNCED>;
 
 /** Controller messages reach all controllers, in the same order. */
-export type ControllerMessage =
-  | (DcOrder & { readonly term: string })
-  | Hello
+export const CONTROLLER_MESSAGE = variants({
+  sync: { term: text(), ...DC_ORDERS.sync },
+  welcome: { term: text(), ...DC_ORDERS.welcome },
+  ask: { term: text(), ...DC_ORDERS.ask },
+  maintenance: { term: text(), ...DC_ORDERS.maintenance },
+  stop: { term: text(), ...DC_ORDERS.stop },
+  hello: HELLO,
   /** Calls an election, because the DC has resigned, is being fenced, or does not respond. */
-  | { readonly kind: 'elect' }
-  | Synced
+  elect: {},
+  synced: SYNCED,
   /**
    * A fencing result, forwarded for controllers whose own fencer did not report it. A result without a boot id is
    * accepted only from the DC.
    */
-  | { readonly kind: 'fenced'; readonly term: string; readonly action: FencingAction }
+  fenced: { term: text(), action: FENCING_ACTION },
   /** The sender's history in the CIB may be incomplete, or its start state has been stored: it asks for a `sync`. */
-  | { readonly kind: 'rejoin' }
+  rejoin: {},
   /** The result of an action that leaves no history entry. Its transition key names the term. */
-  | { readonly kind: 'answer'; readonly answer: UnrecordedResult }
+  answer: { answer: UNRECORDED_RESULT },
   /** The sender exits. `isClean`: it leaves no managed resource running. */
-  | { readonly kind: 'exiting'; readonly isClean: boolean }
+  exiting: { isClean: flag() },
   /** A remote node's state, sent by the node that hosts its connection. */
-  | {
-      readonly kind: 'remote-state';
-      readonly node: string;
-      readonly state: 'connecting' | 'member' | 'lost';
-      /** The remote daemon has restarted, so no operation of an earlier connection is still running. */
-      readonly hasRestarted?: boolean | undefined;
-    }
+  'remote-state': {
+    node: text(),
+    state: oneOf(['connecting', 'member', 'lost']),
+    /** The remote daemon has restarted, so no operation of an earlier connection is still running. */
+    hasRestarted: maybe(flag()),
+  },
   /** Drops the history entries of a resource's finished migrations to `target`. */
-  | MigrationObsolete
+  'migration-obsolete': MIGRATION_OBSOLETE,
   /** A client request, forwarded to another node's controller. */
-  | { readonly kind: 'request'; readonly to: number; readonly id: number; readonly request: ControllerRequest }
-  | { readonly kind: 'response'; readonly to: number; readonly id: number; readonly outcome: RequestResult }
+  request: { to: number(), id: number(), request: CONTROLLER_REQUEST },
+  response: { to: number(), id: number(), outcome: REQUEST_RESULT },
   /** How busy the sender's node is. */
-  | { readonly kind: 'load'; readonly load: NodeLoad };
+  load: { load: NODE_LOAD },
+});
+export type ControllerMessage = ValueOf<typeof CONTROLLER_MESSAGE>;

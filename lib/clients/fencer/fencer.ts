@@ -1,6 +1,7 @@
 import { isPeriod, NAME, PERIOD } from '../../shape/request.js';
 import {
   byName,
+  describing,
   flag,
   integer,
   listOf,
@@ -14,6 +15,8 @@ import {
   where,
 } from '../../shape/shape.js';
 import type { ExecutionStatus } from '../executor/executor.js';
+
+const EXECUTION_STATUS = describing<ExecutionStatus>(text());
 
 /** `on` unfences a node. */
 export const FENCING_ACTION_NAME = oneOf(['reboot', 'off', 'on']);
@@ -37,32 +40,33 @@ export const FENCING_REQUEST = object({
 export type FencingRequest = ValueOf<typeof FENCING_REQUEST>;
 
 /** One fencing action, under way or past, as every node's fencer knows it. */
-export interface FencingAction {
+export const FENCING_ACTION = object({
   /** The same on every node. */
-  readonly id: string;
-  readonly target: string;
-  readonly action: FencingActionName;
+  id: text(),
+  target: text(),
+  action: FENCING_ACTION_NAME,
   /** The target's boot id. A manual confirmation has none, and applies to any boot. */
-  readonly boot?: string | undefined;
-  readonly state: 'pending' | 'success' | 'failed';
+  boot: maybe(text()),
+  state: oneOf(['pending', 'success', 'failed']),
   /** The node and the client that requested it. */
-  readonly origin: string;
-  readonly client: string;
+  origin: text(),
+  client: text(),
   /** Node that carried it out, if any has; `a human` after a manual confirmation. */
-  readonly delegate?: string | undefined;
+  delegate: maybe(text()),
   /** The last device that this node ran; after a failure, only if that device failed. */
-  readonly device?: string | undefined;
+  device: maybe(text()),
   /** Milliseconds since 1970-01-01 UTC; absent while it is pending. */
-  readonly completedAt?: number | undefined;
+  completedAt: maybe(number()),
   /** `noFenceDevice` if no node can fence the target. Absent while it is pending. */
-  readonly status?: ExecutionStatus | undefined;
+  status: maybe(EXECUTION_STATUS),
   /** Why it failed, if that is known. */
-  readonly reason?: string | undefined;
+  reason: maybe(text()),
   /** It was merged with an equal pending action, and shares its result. */
-  readonly merged?: boolean | undefined;
+  merged: maybe(flag()),
   /** No device has confirmed it: the target's watchdog is assumed to have expired. */
-  readonly assumed?: boolean | undefined;
-}
+  assumed: maybe(flag()),
+});
+export type FencingAction = ValueOf<typeof FENCING_ACTION>;
 
 /**
  * The placeholder boot id of a target that the fencer has never seen. It matches no real boot id, because a boot that
@@ -108,16 +112,17 @@ export const FENCING_LEVEL = object({
 export type FencingLevel = ValueOf<typeof FENCING_LEVEL>;
 
 /** How one action of a device ended. */
-export interface DeviceResult {
-  readonly status: ExecutionStatus;
+export const DEVICE_RESULT = object({
+  status: EXECUTION_STATUS,
   /** An OCF exit status. */
-  readonly exitStatus: number;
+  exitStatus: number(),
   /** Why it failed; empty if that is not known. */
-  readonly reason: string;
-  readonly output: string;
+  reason: text(),
+  output: text(),
   /** The last lines of a failed agent, masked. They are only for those who may read the event log. */
-  readonly diagnostics?: string | undefined;
-}
+  diagnostics: maybe(text()),
+});
+export type DeviceResult = ValueOf<typeof DEVICE_RESULT>;
 
 /** The fencer's notifications, on all nodes. */
 export type FencingEvent =

@@ -1,15 +1,25 @@
-import { findMismatch, maybe, type Schema } from '../../ipc/schema.js';
 import { tryParseJson } from '../../os/json.js';
 import type { Log } from '../../os/logging/log.js';
 import { commonVersion, PROTOCOL_VERSIONS } from '../../os/versions.js';
-import { type AbsenceCounts, Absences, type Split } from './absences.js';
+import { findMismatch } from '../../shape/check.js';
+import {
+  byName,
+  maybe,
+  number,
+  objectFor,
+  type ShapeOf,
+  type ValueOf,
+  type ValuesOf,
+  variants,
+} from '../../shape/shape.js';
+import { Absences, type Split } from './absences.js';
 import { agreeOnVersion, type Offer, speaks } from './agreement.js';
 import { type Group, type GroupListener, type GroupMember, type Membership, memberKey } from './membership.js';
 
 /** The messages that daemons of one kind exchange. */
 export interface GroupProtocol<Message> {
   readonly group: string;
-  readonly schema: Schema<Message>;
+  readonly shape: ShapeOf<Message>;
   /** JSON by default. */
   encode?(message: Message): Buffer;
   decode?(bytes: Buffer): unknown;
@@ -31,19 +41,20 @@ export interface MessageListener<Message> extends Pick<GroupListener, 'changed'>
   echoed?(): void;
 }
 
+const ABSENCE_COUNTS = byName(number());
+
 /** The fields of a header that has no body. */
-interface Notice {
+const NOTICE = {
   /** Sent after a join: the members that the sender has just seen rejoin. */
-  readonly returned?: AbsenceCounts | undefined;
+  returned: maybe(ABSENCE_COUNTS),
   /** A partition that some members missed. All members replay its merge on delivery. */
-  readonly split?: Split | undefined;
-}
+  split: maybe(objectFor<Split>({ seenBy: number(), returned: ABSENCE_COUNTS })),
+};
+type Notice = ValuesOf<typeof NOTICE>;
 
 /** The first line of every message, in every version. */
-interface Header extends Offer, Notice {
-  readonly kind: 'protocol';
-  readonly version: number;
-}
+const HEADER = variants({ protocol: { min: number(), max: number(), since: number(), version: number(), ...NOTICE } });
+type Header = ValueOf<typeof HEADER>;
 
 interface KnownHeader {
   readonly line: string;
@@ -51,18 +62,6 @@ interface KnownHeader {
   readonly isCompatible: boolean;
 }
 
-const HEADER: Schema<Header> = {
-  $kinds: {
-    protocol: {
-      min: 'number',
-      max: 'number',
-      since: 'number',
-      version: 'number',
-      returned: maybe({ $values: 'number' }),
-      split: maybe({ seenBy: 'number', returned: { $values: 'number' } }),
-    },
-  },
-};
 /** Stands in for a missing or invalid header, so that its sender counts as incompatible. */
 const NO_OFFER: Offer = { min: 0, max: 0, since: 0 };
 const NEWLINE = 0x0a;
@@ -74,7 +73,7 @@ function parseHeader(line: string): Header | undefined {
   return findMismatch(header, HEADER) === undefined ? (header as Header) : undefined;
 }
 
-/** A member of a process group. It negotiates the protocol version, and delivers only messages that fit the schema. */
+/** A member of a process group. It negotiates the protocol version, and delivers only messages that fit the shape. */
 export class MessageGroup<Message> {
   /**
    * The version of outgoing messages. A member that has not announced its versions has no say: it may be hanging, and
@@ -207,9 +206,9 @@ export class MessageGroup<Message> {
   }
 
   private decode(body: Buffer): Message {
-    const { decode = (bytes) => JSON.parse(bytes.toString()), schema } = this.protocol;
+    const { decode = (bytes) => JSON.parse(bytes.toString()), shape } = this.protocol;
     const message = decode(body);
-    const path = findMismatch(message, schema);
+    const path = findMismatch(message, shape);
     if (path !== undefined) throw new Error(`invalid or unknown message${path}`);
     return message as Message;
   }

@@ -16,7 +16,14 @@ const MARKS = new Set(Object.keys({ ...CAPABILITY_MARKS.sync, ...CAPABILITY_MARK
 const read = (version: number): Recording => JSON.parse(readFileSync(recordingFile(version), 'utf8'));
 
 t.test('the schemas are those that were recorded', async (t) => {
-  t.same(currentSchemas(), read(PROTOCOL_VERSIONS.max).schemas, 'after a change, run `npm run record-protocol`');
+  // The order of fields does not matter.
+  const parsed = (schemas: Recording['schemas']) =>
+    Object.fromEntries(Object.entries(schemas).map(([kind, json]) => [kind, JSON.parse(json)]));
+  t.strictSame(
+    parsed(currentSchemas()),
+    parsed(read(PROTOCOL_VERSIONS.max).schemas),
+    'after a change, run `npm run record-protocol`',
+  );
 });
 
 for (let version = PROTOCOL_VERSIONS.min; version <= PROTOCOL_VERSIONS.max; version++) {

@@ -1,10 +1,11 @@
 import { setImmediate as delivery } from 'node:timers/promises';
 import t from 'tap';
 import { agreeOnVersion } from '../../../../lib/clients/membership/agreement.js';
+import { listOf, text, variants } from '../../../../lib/shape/shape.js';
 import { GroupBus } from './bus.js';
 
 const NOTE = { kind: 'note' as const, lines: ['hello'] };
-const newBus = () => new GroupBus<typeof NOTE>({ group: 'test', schema: { $kinds: { note: { lines: ['string'] } } } });
+const newBus = () => new GroupBus({ group: 'test', shape: variants({ note: { lines: listOf(text()) } }) });
 
 t.test('a group works at the version of its oldest build', async (t) => {
   const bus = newBus();
