@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { CibError } from '../../../cib/result/error.js';
+import { decodeText } from '../../../cib/xml/decode.js';
 import { MAX_INPUT_BYTES, tooLarge } from '../../../lib/os/fs/read.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -19,7 +20,6 @@ export const FILTER = command({
     const excerpt = await excerptOf(session, await session.workspace(), selectors);
     const { status, stdout, error } = spawnSync('/bin/sh', ['-c', program], {
       input: excerpt.text,
-      encoding: 'utf8',
       stdio: ['pipe', 'pipe', 'inherit'],
       env: session.env as NodeJS.ProcessEnv,
       maxBuffer: MAX_INPUT_BYTES,
@@ -28,6 +28,7 @@ export const FILTER = command({
     // The program may exit without reading its input.
     const reason = error && (error as NodeJS.ErrnoException).code !== 'EPIPE' ? `: ${error.message}` : '';
     if (reason || status !== 0) throw new CibError('error', `${program} failed${reason}`);
-    if (stdout !== excerpt.text) await excerpt.take(stdout);
+    const text = decodeText(stdout);
+    if (text !== excerpt.text) await excerpt.take(text);
   },
 });

@@ -98,6 +98,7 @@ t.test('filter stages the output of a program', async (t) => {
   t.match(await good("filter 'sed s/good/better/' a", "filter 'sed s/better/best/' xml a", 'show a'), 'params ip=best');
   t.match(await bad('filter false'), 'ERROR: configure.filter: false failed');
   t.match(await bad("filter 'echo nonsense words'"), /ERROR: .*nonsense/);
+  t.match(await bad(`filter 'LC_ALL=C sed s/best/caf\\\\xe9/' a`), 'not valid UTF-8');
   t.match(await good('show b'), 'primitive b');
 });
 
