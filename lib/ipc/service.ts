@@ -168,8 +168,7 @@ class ClientSession {
   private negotiate(offer: number): boolean {
     try {
       const protocol = acceptHello(offer);
-      // Without a welcome, the version is 1
-      if (protocol > 1) this.send(encodeFrame(FRAME.welcome, 0, JSON.stringify({ protocol })));
+      this.send(encodeFrame(FRAME.welcome, 0, JSON.stringify({ protocol })));
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       this.isRefused = true;

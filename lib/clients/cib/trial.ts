@@ -36,10 +36,12 @@ export async function confirmTrial(client: CibClient, revision: string, withoutQ
   await client.call({ operation: 'confirm', trial: { revision }, options: { withoutQuorum } });
 }
 
+const NO_OWNER = 'the CIB manager cannot let a command end a trial, so only its deadline can; upgrade this node';
+
 /** The name under which this connection to a CIB manager can own a trial. */
 export async function ownerName(client: CibClient): Promise<string> {
   const name = (await client.call({ operation: 'follow' })).output?.id;
-  if (name === undefined) throw new CibError('EAGAIN', 'the CIB manager cannot follow a trial at present; try again');
+  if (name === undefined) throw new CibError('ENOTSUP', NO_OWNER);
   return name;
 }
 
