@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { Execution, Exit } from '../cib/cluster/history/operation.js';
 import { executionText, exitText } from '../cib/cluster/history/text.js';
 import { CibError } from '../cib/result/error.js';
@@ -7,7 +6,7 @@ import { providers, providersOf, types } from '../lib/agents/list.js';
 import { type Connection, connectDaemon } from '../lib/clients/connection.js';
 import type { AgentReference } from '../lib/clients/executor/executor.js';
 import type { ExecutorEvent, ExecutorRequest } from '../lib/clients/executor/live.js';
-import { connectRemote, defaultRemotePort, KEY_FILE } from '../lib/clients/executor/remote.js';
+import { connectRemote, defaultRemotePort, readRemoteKey } from '../lib/clients/executor/remote.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { firstListedWins } from '../lib/command/exclusive.js';
@@ -72,7 +71,7 @@ export const ctsExecHelper = command({
 /** Connect to the local executor or, with --tls, to the local pacemaker-remoted. */
 async function connectExecutor(args: Options, { env, program }: Context): Promise<Connection> {
   if (!args.has('tls')) return connectDaemon('executor', env, program);
-  const key = readFileSync(env['PCMK_authkey_location'] || KEY_FILE);
+  const key = readRemoteKey(env);
   return connectRemote({ host: 'localhost', port: defaultRemotePort(env), key }, env, program);
 }
 

@@ -1,8 +1,12 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { fromSystemError } from '../../cib/result/error.js';
+import { existsSync } from 'node:fs';
 import { nodeClock } from '../../lib/agents/stand-ins/clock.js';
 import { CopyStore } from '../../lib/agents/stand-ins/store.js';
-import { connectRemoteExecutor, defaultRemotePort, KEY_FILE } from '../../lib/clients/executor/remote.js';
+import {
+  connectRemoteExecutor,
+  defaultRemotePort,
+  readRemoteKey,
+  remoteKeyFile,
+} from '../../lib/clients/executor/remote.js';
 import { connectFencer } from '../../lib/clients/fencer/live.js';
 import { runDirectories } from '../../lib/ipc/location.js';
 import { serve } from '../../lib/ipc/service.js';
@@ -21,16 +25,7 @@ import { RemoteNodes } from './remote-nodes.js';
 import { SystemdUnits } from './systemd.js';
 import { disklessSbd } from './watchdog/settings.js';
 
-const keyFile = (): string => process.env['PCMK_authkey_location'] || KEY_FILE;
-
-/** @throws CibError */
-function readKey(): Buffer {
-  try {
-    return readFileSync(keyFile());
-  } catch (error) {
-    throw fromSystemError(error, `Could not read ${keyFile()}`);
-  }
-}
+const readKey = (): Buffer => readRemoteKey(process.env);
 
 /**
  * `pacemaker-execd`: runs agents on a cluster node.
@@ -56,8 +51,11 @@ export async function runRemoteExecutor(args: readonly string[]): Promise<number
     const { log } = settings;
     const env = process.env;
     rotateLogs(settings, systemClock);
-    if (!existsSync(keyFile()))
-      log('warning', `Cannot accept cluster connections until the authentication key ${keyFile()} exists`);
+    if (!existsSync(remoteKeyFile(process.env)))
+      log(
+        'warning',
+        `Cannot accept cluster connections until the authentication key ${remoteKeyFile(process.env)} exists`,
+      );
     const port = settings.port ?? defaultRemotePort(env);
     const service = new RemoteService(driver, log, systemClock, env['PCMK_node_start_state']);
     const sbd = isLab(env) ? undefined : disklessSbd(env);

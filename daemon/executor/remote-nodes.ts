@@ -2,7 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import { type Execution, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
 import type { ActionResult, QueuedAction, ResourceAction } from '../../lib/clients/executor/executor.js';
 import { ConnectionOutput, REMOTE_CONNECTION_LOST } from '../../lib/clients/executor/executor.js';
-import { REMOTE_PORT, type RemoteExecutor } from '../../lib/clients/executor/remote.js';
+import { endpointOf, REMOTE_PORT, type RemoteExecutor } from '../../lib/clients/executor/remote.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 
 /** The delay between connection attempts. The node may still be booting. */
@@ -118,12 +118,12 @@ export class RemoteNodes {
   /** Retries until the timeout, also after a failed handshake: a container's port is open before its daemon runs. */
   private async open({ resource: node, action, parameters }: ResourceAction, attempt: Attempt): Promise<Execution> {
     const { defaultPort = REMOTE_PORT } = this.options;
-    const { server, addr, port, CRM_meta_container: container } = parameters;
+    const { host, port } = endpointOf(node, parameters, defaultPort);
     while (!attempt.isOver && !this.connected.has(node)) {
       try {
-        const executor = await this.options.connect(server ?? addr ?? node, Number(port ?? defaultPort), node);
+        const executor = await this.options.connect(host, port, node);
         if (attempt.isOver) executor.close();
-        else this.register(node, executor, container);
+        else this.register(node, executor, parameters['CRM_meta_container']);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         attempt.timeoutReason = error.message;

@@ -1,10 +1,14 @@
+import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
-import { CibError } from '../../../cib/result/error.js';
-import { encodeFrame, FRAME } from '../../ipc/frame.js';
+import { CibError, fromSystemError } from '../../../cib/result/error.js';
+import { encodeFrame, FRAME, FrameReader } from '../../ipc/frame.js';
+import { helloId } from '../../ipc/handshake.js';
 import { type DaemonName, type LocationEnvironment, socketPaths } from '../../ipc/location.js';
 import { secure } from '../../ipc/remote/secure-stream.js';
 import type { Environment } from '../../os/environment.js';
 import type { SocketConnection } from '../../os/net/socket-listener.js';
+import { withTimeout } from '../../os/time/timeout.js';
+import type { VersionRange } from '../../os/versions.js';
 import { type Connection, connectionOver } from '../connection.js';
 import type { Stream } from '../daemon-stream.js';
 import { connectToDaemon } from '../listener.js';
@@ -20,7 +24,26 @@ export function defaultRemotePort(env: Environment): number {
 }
 
 /** Where the cluster's key is, on all nodes. */
-export const KEY_FILE = '/etc/pacemaker/authkey';
+export const remoteKeyFile = (env: Environment): string => env['PCMK_authkey_location'] || '/etc/pacemaker/authkey';
+
+/** @throws CibError */
+export function readRemoteKey(env: Environment): Buffer {
+  try {
+    return readFileSync(remoteKeyFile(env));
+  } catch (error) {
+    throw fromSystemError(error, `Could not read ${remoteKeyFile(env)}`);
+  }
+}
+
+/** The address of a node, from the parameters of its connection. */
+export const endpointOf = (
+  node: string,
+  { server, addr, port }: Readonly<Record<string, string>>,
+  defaultPort: number,
+): Pick<RemoteNode, 'host' | 'port'> => ({ host: server ?? addr ?? node, port: Number(port ?? defaultPort) });
+
+const PROBE_TIMEOUT_MS = 10_000;
+const MAX_WELCOME_BYTES = 4096;
 
 export interface RemoteNode {
   /** The node name; by default `host`. */
@@ -88,6 +111,20 @@ export async function connectRemote(node: RemoteNode, env: LocationEnvironment, 
   return attach(await openSecureSocket(node), node, env, program);
 }
 
+/**
+ * Whether a node speaks one of these versions. This sends no request, so the node keeps its host.
+ * @throws CibError if it does not answer
+ */
+export async function acceptsVersions(node: RemoteNode, versions: VersionRange): Promise<boolean> {
+  const socket = await openSecureSocket(node, AbortSignal.timeout(PROBE_TIMEOUT_MS));
+  const answer = new Promise<boolean>((resolve) => {
+    const reader = new FrameReader(MAX_WELCOME_BYTES, (kind) => resolve(kind === FRAME.welcome));
+    socket.onData((chunk) => reader.push(chunk));
+  });
+  socket.send(encodeFrame(FRAME.hello, helloId(versions), 'version check'));
+  return withTimeout(PROBE_TIMEOUT_MS, answer).finally(() => socket.destroy());
+}
+
 async function attach(
   socket: SocketConnection,
   node: RemoteNode,
@@ -101,9 +138,9 @@ async function attach(
   return connection;
 }
 
-async function openSecureSocket({ host, port, key }: RemoteNode): Promise<SocketConnection> {
+async function openSecureSocket({ host, port, key }: RemoteNode, signal?: AbortSignal): Promise<SocketConnection> {
   const socket = await new Promise<Socket>((resolve, reject) => {
-    const connecting = connect(port, host, () => resolve(connecting));
+    const connecting = connect({ port, host, ...(signal && { signal }) }, () => resolve(connecting));
     connecting.once('error', (error) =>
       reject(new CibError('ENOTCONN', `cannot reach ${host}:${port}: ${error.message}`)),
     );

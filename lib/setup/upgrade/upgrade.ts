@@ -1,3 +1,4 @@
+import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { reportStep, runOperation, type Step } from '../../hosts/driver.js';
@@ -18,6 +19,7 @@ import { EMPTY_RECORD, finishNodes, healthyState, type Maintenance } from '../ro
 import { checkSbdWatchers } from '../sbd/watchers.js';
 import { isExecutable, type NodeBuild, previousBuild, savePreviousBuild, surveyNode } from './builds.js';
 import { checkUpgradable, installedBuild, planRestarts } from './plan.js';
+import { checkRemoteNodes } from './remote-nodes.js';
 import { batchSteps, finishSteps, localTools, stackOf } from './steps.js';
 
 /**
@@ -101,6 +103,10 @@ async function plan(
     const cib = await tools.cib();
     checkMaintenanceSettable(cib);
     await checkSbdWatchers(setup, cib, batches.flat());
+    const { env, now } = setup.context;
+    const unknown = await checkRemoteNodes(unpack(cib, { now: now().getTime() }), target, env);
+    if (unknown.length > 0)
+      setup.note(`Could not ask ${unknown.join(', ')} for their version, which must be 0.8.0 or later`);
   }
   if (batches.length > 0)
     setup.note(`Plan: start ${target.id} on ${batches.map((batch) => batch.join(' + ')).join(', then ')}`);

@@ -1,8 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import t from 'tap';
+import t, { type Test } from 'tap';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { parseXml } from '../../../cib/xml/parse.js';
 import { type Agents, ExecutorDriver } from '../../../daemon/executor/driver.js';
 import { RemoteService, serveRemote } from '../../../daemon/executor/remote.js';
 import { RemoteNodes } from '../../../daemon/executor/remote-nodes.js';
@@ -13,6 +15,8 @@ import { type Caller, serve } from '../../../lib/ipc/service.js';
 import { systemAccounts } from '../../../lib/os/accounts.js';
 import type { SocketConnection } from '../../../lib/os/net/socket-listener.js';
 import { systemClock } from '../../../lib/os/time/clock.js';
+import { PROTOCOL_VERSIONS } from '../../../lib/os/versions.js';
+import { checkRemoteNodes } from '../../../lib/setup/upgrade/remote-nodes.js';
 import { Host } from '../../simulator/host.js';
 import { Timeline } from '../../simulator/timeline.js';
 
@@ -36,6 +40,27 @@ const agents: Agents = {
     throw new Error('there is no node behind this one');
   },
 };
+
+/** The check must leave the node with its host, as the rest of the test shows. */
+async function checkBeforeUpgrade(t: Test, port: number, keyFile: string): Promise<void> {
+  writeFileSync(keyFile, KEY);
+  const connection = (
+    id: string,
+    port: number,
+  ) => `<primitive id="${id}" class="ocf" provider="pacemaker" type="remote">
+    <instance_attributes id="${id}-a"><nvpair id="${id}-s" name="server" value="127.0.0.1"/>
+    <nvpair id="${id}-p" name="port" value="${port}"/></instance_attributes></primitive>`;
+  const cib = `<cib><configuration><resources>${connection('far', port)}</resources></configuration><status/></cib>`;
+  const cluster = unpack(parseXml(cib), { now: 0 });
+  const check = (version: number, key = keyFile) =>
+    checkRemoteNodes(cluster, { id: 'next', protocol: { min: version, max: version } }, { PCMK_authkey_location: key });
+  const { max } = PROTOCOL_VERSIONS;
+  t.same(await check(max + 1), [], 'a node that is offline is not asked');
+  for (const node of cluster.nodes) node.online = true;
+  t.same(await check(max), []);
+  await t.rejects(check(max + 1), { code: 'ENOTSUP', message: 'next could not connect to far' });
+  t.same(await check(max + 1, `${keyFile}.absent`), ['far']);
+}
 
 t.test('a remote node runs agents for a cluster node, and proxies its clients', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'remote-'));
@@ -75,6 +100,7 @@ t.test('a remote node runs agents for a cluster node, and proxies its clients', 
   await Promise.all(sentAway);
   const executor = await connectRemoteExecutor(node, here, 'test');
   for (const socket of strangers) socket.destroy();
+  await checkBeforeUpgrade(t, remote.port, join(directory, 'authkey'));
   const result = new Promise<ActionResult>((resolve) => executor.onResult(resolve));
   await executor.execute(START);
   t.match(await result, { request: START, status: 'done', exitStatus: 0 });

@@ -1,0 +1,36 @@
+/** An upgrade restarts no `pacemaker_remote`, so remote nodes and container images can be older than the cluster. */
+import { parameters } from '../../../cib/cluster/meta.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { acceptsVersions, defaultRemotePort, endpointOf, readRemoteKey } from '../../clients/executor/remote.js';
+import type { Environment } from '../../os/environment.js';
+import { rangeText } from '../../os/versions.js';
+import type { NodeBuild } from './builds.js';
+
+const REMEDY = 'Upgrade and restart pacemaker_remote there, or rebuild the image of the bundle, and then try again';
+
+/**
+ * @returns the online nodes that this host could not ask
+ * @throws CibError `ENOTSUP` if the target could not connect to a remote or guest node that is online
+ */
+export async function checkRemoteNodes(
+  { nodes }: Cluster,
+  target: Pick<NodeBuild, 'id' | 'protocol'>,
+  env: Environment,
+): Promise<string[]> {
+  const ask = async (name: string, connection: Resource): Promise<boolean> => {
+    const { host, port } = endpointOf(name, Object.fromEntries(parameters(connection)), defaultRemotePort(env));
+    const address = host === '#uname' ? (connection.container?.activeNodes[0]?.name ?? name) : host;
+    return acceptsVersions({ host: address, port, key: readRemoteKey(env) }, target.protocol);
+  };
+  const answers = await Promise.all(
+    nodes.map(async ({ name, remote, online }) => !remote || !online || ask(name, remote).catch(ignoreCibError)),
+  );
+  const namesWith = (answer: false | undefined): string[] =>
+    nodes.flatMap(({ name }, index) => (answers[index] === answer ? name : []));
+  const refusing = namesWith(false).join(', ');
+  if (refusing === '') return namesWith(undefined);
+  const problem = `${target.id} could not connect to ${refusing}: it needs protocol ${rangeText(target.protocol)}`;
+  throw new CibError('ENOTSUP', problem, {}, [REMEDY]);
+}
