@@ -368,7 +368,7 @@ export class ControllerDriver implements DaemonService {
     this.host.executor.unreported(node).then(
       (actions) =>
         actions.length > 0 && this.machine.post({ kind: 'operation', event: { kind: 'unreported', actions }, node }),
-      // Either the executor is too old to support this request, or the connection was lost, which is handled elsewhere.
+      // The connection was lost, which is handled elsewhere.
       () => {},
     );
   }

@@ -82,7 +82,7 @@ export const UNRECORDED_RESULT = object({
   exitStatus: number(),
   /** Why the action was not executed. */
   refused: maybe(text()),
-  /** Not a result: an action needs more time. `key` is then empty, so that an older DC ignores the answer. */
+  /** Not a result: an action needs more time. `key` is then empty. */
   queued: maybe(object({ key: text(), waitMs: number() })),
 });
 export type UnrecordedResult = ValueOf<typeof UNRECORDED_RESULT>;
