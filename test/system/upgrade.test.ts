@@ -4,7 +4,7 @@ import t, { type Test } from 'tap';
 import { PROTOCOL_VERSIONS } from '../../lib/os/versions.js';
 import { buildPackage, formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
-import { followManual } from '../harness/debian/manual.js';
+import { blocksOf, followManual, runBlock } from '../harness/debian/manual.js';
 import {
   futurePackage,
   hasPreviousCommit,
@@ -181,7 +181,9 @@ const STAGES: Record<string, Stage> = {
     t.match(refusal, { status: 1, output: /node1 runs 0\.6\.0.*crm cluster stop --all/s });
     t.equal(await read(), configuration);
 
-    await followManual(hosts, PAGE, 'Upgrade from 0.7.0 or earlier');
+    const [, stop = 'false'] = /'(\S+ cluster stop --all)'/.exec(refusal.output) ?? [];
+    await hosts.run('node1', stop);
+    for (const block of blocksOf(PAGE, 'Upgrade from 0.7.0 or earlier').slice(1)) await runBlock(hosts, block);
     await waitForNodes(hosts);
     await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /service.*Started.*Promoted: \[/s);
     t.notMatch(await status(hosts), /installed|stopped/);

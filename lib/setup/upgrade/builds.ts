@@ -39,17 +39,17 @@ export function isUpgradable({ id }: Pick<NodeBuild, 'id'>): boolean {
   return development ? isOlder(OLDEST_UPGRADABLE, release) : !isOlder(release, OLDEST_UPGRADABLE);
 }
 
-export const FULL_STOP_ADVICE =
-  "Stop the cluster with 'crm cluster stop --all', install the package on every node, and run 'crm cluster start --all'";
+/** @param running the installed `crm` may have no protocol version in common with this build's daemons */
+export function fullStopAdvice(running?: NodeBuild): string {
+  const crm = running ? `${running.commands}/crm` : 'crm';
+  return `Stop the cluster with '${crm} cluster stop --all', install the package on every node, and run 'crm cluster start --all'`;
+}
 
 /** @param subject such as `node1 runs 0.7.0` */
-export const notUpgradable = (subject: string): CibError =>
-  new CibError(
-    'ENOTSUP',
-    `${subject}, but a running cluster can switch only between ${OLDEST_UPGRADABLE} and later builds`,
-    {},
-    [FULL_STOP_ADVICE],
-  );
+export function notUpgradable(subject: string, running?: NodeBuild): CibError {
+  const text = `${subject}, but a running cluster can switch only between ${OLDEST_UPGRADABLE} and later builds`;
+  return new CibError('ENOTSUP', text, {}, [fullStopAdvice(running)]);
+}
 
 export const isExecutable = async ({ runner }: Setup, node: string, path: string): Promise<boolean> =>
   (await runner.run(node, ['test', '-x', path])).status === 0;

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { commonVersion } from '../../os/versions.js';
-import { FULL_STOP_ADVICE, isUpgradable, type NodeBuild, type NodeSurvey, notUpgradable } from './builds.js';
+import { fullStopAdvice, isUpgradable, type NodeBuild, type NodeSurvey, notUpgradable } from './builds.js';
 
 const names = (nodes: readonly NodeSurvey[]): string[] => nodes.map(({ node }) => node);
 const isDown = ({ running, isActive }: NodeSurvey): boolean => running.length === 0 || !isActive;
@@ -9,7 +9,7 @@ const isDown = ({ running, isActive }: NodeSurvey): boolean => running.length ==
 export function checkUpgradable(nodes: readonly NodeSurvey[], target: NodeBuild): void {
   for (const { node, running } of nodes) {
     const old = running.find((build) => !isUpgradable(build));
-    if (old) throw notUpgradable(`${node} runs ${old.id}`);
+    if (old) throw notUpgradable(`${node} runs ${old.id}`, old);
   }
   if (!isUpgradable(target)) throw notUpgradable(`The target is ${target.id}`);
 }
@@ -43,7 +43,7 @@ export function planRestarts(nodes: readonly NodeSurvey[], selected: readonly st
   const builds = [target, ...nodes.flatMap(({ running }) => running)];
   if (commonVersion(builds.map(({ protocol }) => protocol)) === undefined)
     throw new CibError('ENOTSUP', `The running builds have no protocol version in common with ${target.id}`, {}, [
-      FULL_STOP_ADVICE,
+      fullStopAdvice(builds[1]),
     ]);
   const together = outdated.filter(isDown);
   const omitted = names(together.filter((node) => !due.includes(node))).join(', ');
