@@ -15,6 +15,12 @@ quote() {
 
 # shellcheck disable=SC2086 # CONF and VARS are split at white space, and VARS may be empty.
 apply() (
+    # tar shortens such a name, so the node would read a file of its own.
+    for file in $CONF $VARS; do
+        case /$file/ in
+            //* | */../*) echo "$0: $file must be a relative path without .." >&2; exit 64 ;;
+        esac
+    done
     archive=$(mktemp) || exit 1
     trap 'rm "$archive"' EXIT
     tar -czhf "$archive" $CONF $VARS || exit 1

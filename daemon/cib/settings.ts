@@ -37,7 +37,7 @@ export const NAME = 'pacemaker-based';
 /** Command-line options for manual starts. Neither `pacemakerd` nor a lab passes any. */
 const OPTIONS = {
   directory: value('DIR', 'directory of the CIB, its backups and its journal'),
-  'run-directory': value('DIR', 'directory of the socket'),
+  'run-directory': value('DIR', 'directory of the socket; give clients its path in PCMK_cib_socket'),
   foreground: flag('run in the foreground (always the case)'),
   log: value('FILE', 'write the log to FILE instead of standard error'),
   'log-level': value('LEVEL', `${LOG_LEVELS.join(', ')} (default: info)`),

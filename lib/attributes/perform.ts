@@ -165,6 +165,9 @@ function checkOptions<T extends { readonly request: AttributeRequest }>(job: T):
   if (name !== undefined && pattern !== undefined) {
     throw failure('USAGE', 'Error: --name and --pattern cannot be used at the same time');
   }
+  if (pattern !== undefined && !posixPattern(pattern)) {
+    throw failure('USAGE', `Error: invalid regular expression '${pattern}' for --pattern`);
+  }
   return job;
 }
 

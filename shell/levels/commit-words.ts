@@ -118,7 +118,8 @@ export function warnOfLostComment(session: Session, client: CibClient, note?: No
 
 export function reportDeadline(session: Session, { confirmWithin }: CommitWords): void {
   if (confirmWithin === undefined || session.options.rollbackOnFailure) return;
-  const minutes = Number((confirmWithin / MINUTE_MS).toFixed(2));
-  const unit = minutes === 1 ? 'minute' : 'minutes';
-  session.say('info', `will be rolled back in ${minutes} ${unit} unless you \`confirm\``);
+  const isInMinutes = confirmWithin % MINUTE_MS === 0;
+  const count = confirmWithin / (isInMinutes ? MINUTE_MS : 1000);
+  const unit = (isInMinutes ? 'minute' : 'second') + (count === 1 ? '' : 's');
+  session.say('info', `will be rolled back in ${count} ${unit} unless you \`confirm\``);
 }

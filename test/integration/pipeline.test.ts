@@ -47,3 +47,8 @@ t.test('each value of a deploy is one word, even if it is empty', async (t) => {
       '<--keep-operations><conf>',
   });
 });
+
+for (const variables of [{ CONF: join(cwd, 'conf') }, { CONF: 'conf/../conf' }, { VARS: join(cwd, 'site.env') }])
+  t.test(`the node never reads a file of its own for ${Object.keys(variables)}`, async (t) => {
+    t.same(pipeline(['plan'], variables), { status: 64, stdout: '' });
+  });

@@ -73,6 +73,10 @@ t.test('an empty shadow name does not select the live cluster', async (t) => {
   t.throws(() => parseCommandLine(['-c', '--help', 'configure', 'erase']), /Invalid value/);
 });
 
+t.test('an ambiguous abbreviation of an option names the candidates', async (t) => {
+  t.throws(() => parseCommandLine(['--pro', 'x', 'status']), /Ambiguous option --pro \(--pro\w+, --pro\w+\)/);
+});
+
 t.test('Puppet loads one statement at a time, and reads the result as XML', async (t) => {
   const { directory, replay, env } = cluster(t);
   const load = (name: string, statement: string): Call => {

@@ -137,6 +137,8 @@ t.test('usage errors', async (t) => {
     ['-D', 'Error: must specify attribute name or pattern to delete'],
     ['-v 1', 'Error: must specify attribute name or pattern to update'],
     ['-n a -P b', 'Error: --name and --pattern cannot be used at the same time'],
+    ['-l forever -N alpha -P net-( -D', "Error: invalid regular expression 'net-(' for --pattern"],
+    ['-l forever -N alpha -P net-( -v 1', "Error: invalid regular expression 'net-(' for --pattern"],
     ['-L primitive', "Invalid --list-options value 'primitive'. Allowed values: cluster"],
     ['-n x -W soon', "--wait= must be one of 'no', 'local', 'cluster'"],
     [['-p', ''], '-p/--promotion must be called from an OCF resource agent or with a resource ID specified'],

@@ -162,6 +162,7 @@ export function parseArgs<T extends OptionTable>(
 }
 
 function abbreviated(long: ReadonlyMap<string, string>, option: string): string | undefined {
-  const [match, other] = [...long].filter(([name]) => `--${name}`.startsWith(option));
-  return other ? undefined : match?.[1];
+  const matches = [...long.keys()].map((name) => `--${name}`).filter((each) => each.startsWith(option));
+  if (matches.length > 1) throw new UsageError(`Ambiguous option ${option} (${matches.join(', ')})`);
+  return matches[0] && long.get(matches[0].slice(2));
 }

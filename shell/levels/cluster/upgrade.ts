@@ -21,7 +21,7 @@ export const UPGRADE = command({
   name: 'upgrade',
   later: true,
   summary: 'Upgrade the running daemons to the installed build',
-  help: `Restarts the daemons of all nodes, or of the named ones, one node at a time. Resources keep running where they are: the cluster is in maintenance mode during each restart, and leaves it only if that interrupts nothing. It refuses nodes that run a release before ${OLDEST_UPGRADABLE}: stop that cluster, install the package, and start it.
+  help: `Restarts the daemons of all nodes, or of the named ones, one node at a time. Resources keep running where they are: the cluster is in maintenance mode during each restart, and leaves it only if that interrupts nothing. It refuses nodes that run a release before ${OLDEST_UPGRADABLE}: stop that cluster, install the package, and start it. It also refuses to restart a node that hosts the connection to a remote or guest node, and to start while one of those is online that could not talk to the new build.
 
 Install the package first. All nodes must be online and reachable by SSH. After an interruption, run the command again on any node.`,
   examples: ['upgrade', 'upgrade -y alpha', 'upgrade --status', 'upgrade --back'],

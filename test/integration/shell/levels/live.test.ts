@@ -166,7 +166,7 @@ t.test('a cluster has a history', async (t) => {
 
   t.test('a change may want to be confirmed', async (t) => {
     t.ok(await run('configure', 'property batch-limit=7', 'commit confirm 0.5'));
-    t.match(output(), 'rolled back in 0.5 minutes');
+    t.match(output(), 'rolled back in 30 seconds');
     t.ok(await run('property batch-limit=8'));
     t.notOk(await run('commit confirm 1'));
     t.match(output(), 'another change is awaiting confirmation');

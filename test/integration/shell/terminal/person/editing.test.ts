@@ -152,7 +152,7 @@ scene('an unconfirmed commit is rolled back, even after its shell exits', async 
     [`commit confirm 5${ENTER}`, /rolled back in 5 minutes.*configure# $/s],
     [`confirm${ENTER}`, CONFIGURE],
     [`property batch-limit=7${ENTER}`, CONFIGURE],
-    [`commit confirm 0.01${ENTER}`, /rolled back in 0\.01 minutes.*configure# $/s],
+    [`commit confirm 0.01${ENTER}`, /rolled back in 0\.6 seconds.*configure# $/s],
   );
   first.hangUp();
   const second = await person.begin({ env });
