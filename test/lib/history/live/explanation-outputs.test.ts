@@ -91,7 +91,7 @@ t.test('a resource, its group and its dependants quote the failure once', async 
   t.same(await quoted('other', FATAL, log), []);
   t.same(await quoted('db', BASE, log), [], 'not after a cleanup');
   t.same(await quoted('db', FATAL, log, 'alice'), [], 'not for a user who may not read the event log');
-  t.match((await quoted('db', FATAL, []))[0], /^No output of the failed start of db on n1.*release before/);
+  t.match((await quoted('db', FATAL, []))[0], /^No output of the failed start of db on n1.*the node is still starting/);
   t.same(await hints(FATAL, log), ['For the cause, run `crm resource why db`.']);
   t.same(await hints(BASE, log), []);
 });
