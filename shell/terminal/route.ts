@@ -65,9 +65,10 @@ async function routeOfCommand(session: Session, line: string, isResource?: IsRes
   const resourceMatches = matches.filter(({ path }) => path[0] === 'resource');
   const targetsResource =
     matches.length > 1 && resourceMatches.length === 1 && second && (await isResource?.(second.text));
-  // A name that `resource` gained later keeps its meaning for other arguments.
-  const earlier = matches.filter((each) => !(resourceMatches.includes(each) && 'later' in each.entry));
-  const [match, ...otherMatches] = targetsResource || earlier.length === 0 ? resourceMatches : earlier;
+  // For other arguments, a name that `resource` shares with a command of crmsh keeps crmsh's meaning.
+  const ofCrmsh = matches.filter(({ entry }) => !('later' in entry));
+  const candidates = resourceMatches.length > 0 && ofCrmsh.length > 0 ? ofCrmsh : matches;
+  const [match, ...otherMatches] = targetsResource ? resourceMatches : candidates;
   if (!isAbsolute && (!match || otherMatches.length > 0)) return here;
   const omitted = match?.path.slice(0, -1) ?? [];
   const absolute = isAbsolute ? line.slice(second.start) : [...omitted, line].join(' ');

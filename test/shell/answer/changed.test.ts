@@ -65,7 +65,7 @@ t.test('staged edits, shadow copies, dry runs and queries', async (t) => {
     await check(line, true, false);
 });
 
-t.test('a query has no such field, unless a release has had it', async (t) => {
+t.test('a query has no such field, but a plan has', async (t) => {
   const directory = t.testdir(FILES);
   const shell = bench(directory, { options });
   const changed = async (line: string) => (await documentOf(shell, line)).changed;
@@ -75,15 +75,12 @@ t.test('a query has no such field, unless a release has had it', async (t) => {
     'resource failcount vip show alpha',
     'node attribute alpha show a',
     'configure xpath show //op',
-  ])
-    t.equal(await changed(line), undefined, line);
-  for (const line of [
     'configure schema',
     'configure property',
-    `configure apply --plan ${directory}/a.crm`,
     'site ticket show t',
   ])
-    t.equal(await changed(line), false, line);
+    t.equal(await changed(line), undefined, line);
+  t.equal(await changed(`configure apply --plan ${directory}/a.crm`), false);
 });
 
 t.test('a refused edit', async (t) => {

@@ -1,5 +1,4 @@
 import t from 'tap';
-import { basicChecks } from '../../../../lib/health/basic.js';
 import { nodes } from './nodes.js';
 
 t.test('status', async (t) => {
@@ -84,20 +83,13 @@ t.test('health warns of a node that would boot with only Corosync', async (t) =>
     [BOTH, 'AssertPathExists=/a\nConditionHost=', 'AssertPathExists=/b', 'AssertPathExists=/a'],
   ];
   const directory = t.testdir();
-  const { step, node, session } = nodes(directory, { env: { CIB_file: '', METRONOME_DIR: directory } });
+  const { step, node } = nodes(directory, { env: { CIB_file: '', METRONOME_DIR: directory } });
   for (const [enabled, pacemaker, corosync, cause] of CASES) {
     for (const [name, text] of Object.entries({ pacemaker, corosync, 'corosync-qdevice': '' }))
       node('beta').services.set(name, { active: true, enabled: enabled.includes(name), text });
     const warning = /^WARNING beta: .*Corosync without.*/m.exec((await step('cluster health')).said)?.[0];
     t.match(warning ?? 'no warning', cause ?? 'no warning', `${enabled} ${pacemaker}`);
   }
-  const ofOlderRelease = () =>
-    session.withEffect('inspects', () =>
-      basicChecks(session, ['beta'], [{ node: 'beta', basic: { checks: [] }, gaps: [] }], false),
-    );
-  t.match(await ofOlderRelease(), [{ check: 'boot', state: 'warning' }]);
-  node('beta').down = true;
-  t.same(await ofOlderRelease(), [], 'it may answer only through pcsd');
 });
 
 t.test('crash_test needs confirmation and a running cluster', async (t) => {
