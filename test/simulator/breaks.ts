@@ -1273,7 +1273,7 @@ export const BREAKS: readonly Break[] = [
     name: 'CIB: a CIB without resources wins by its epoch',
     story: 'operator',
     file: `${REPLICATION}/choose.js`,
-    from: 'Number(b.provenance?.isEmpty) - Number(a.provenance?.isEmpty) ||',
+    from: 'Number(b.provenance.isEmpty) - Number(a.provenance.isEmpty) ||',
     to: '',
     violation: /changes of an empty CIB do not displace the real one/,
     seed: 169,

@@ -58,7 +58,7 @@ const READ: [line: string, told: RegExp][] = [
   ['configure save .', /\.: Is a directory/],
   ['configure graph dot .', /\.: Is a directory/],
   ["configure filter 'cat unknown.crm' vip", /3:1: .*near <primitve>/],
-  ["configure filter 'cat binary.crm' vip", /1:1: invalid character U\+0000/],
+  ["configure filter 'cat binary.crm' vip", /1: the text is not valid UTF-8/],
 ];
 
 t.test('files that cannot be used', async (t) => {
