@@ -74,6 +74,11 @@ export class Acknowledgements {
     return this.releaseUpTo(sequence).map(({ job }) => doubtfulReplyTo(job));
   }
 
+  /** Part of the stall before a new term has counted against the disks, and the peers learn of that term later. */
+  restartTimeout(): void {
+    if (!this.isOverdue) this.recent.length = 0;
+  }
+
   /** @param appended sequence of the last change */
   tick(appended: number): Effect[] {
     this.recent.push(appended);

@@ -165,6 +165,7 @@ export class Core {
 
   private begin(sequence: number, term: number, effects: Effect[]): void {
     this.appended = sequence;
+    this.acknowledgements.restartTimeout();
     effects.push({ kind: 'begin', sequence, term });
     if (this.journal !== 'interrupted')
       effects.push({ kind: 'append', record: RECORD.term, sequence, payload: termPayload(term) });

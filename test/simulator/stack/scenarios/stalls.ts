@@ -42,6 +42,23 @@ export const STALLS: Readonly<Record<string, Scenario>> = {
       assert(isMade, 'the commit is acknowledged');
     },
   },
+  'the disks get their full time for a commit after a stall': {
+    features: { timings: { ...timings, token: 3000 }, viewLagMs: 5 },
+    async play(run) {
+      const { site, faults } = run;
+      const [, other, victim] = rolesOf(site);
+      let isMade: boolean | undefined;
+      const peers = [other, victim].map(({ id }) => site.machines.get(id)?.processes.get('cib'));
+      for (const peer of peers) peer?.freeze();
+      void site.change(site.dc, metaAttributes('b', { note: 1 })).then((result) => (isMade = result));
+      await run.pass(200);
+      faults.crash(victim.name);
+      // The remaining peer learns of the new membership late, but within the time for storing a change.
+      after(site, /state is now lost/, () => site.timeline.after(3500, () => peers[0]?.thaw()));
+      await run.until('the commit has ended', () => isMade !== undefined);
+      assert(isMade, 'the commit is acknowledged');
+    },
+  },
   "a former DC's record of its peers as lost arrives after the next election": {
     async play(run) {
       const { site } = run;
