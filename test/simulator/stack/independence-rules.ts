@@ -47,11 +47,22 @@ export class IndependenceRules {
       );
   }
 
+  /**
+   * With `critical=false`, `a` does not move for the sake of `b`, which its first failure can ban from that node.
+   * @param base where `a` ran when the service failed
+   */
+  private staysStopped(service: string, base: readonly string[]): boolean {
+    const { critical, 'migration-threshold': threshold } = this.site.configuration.resourceDefaults;
+    const hasStayed = this.placesOf('a').some((node) => base.includes(node));
+    return service === 'b' && critical === 'false' && threshold === 1 && hasStayed;
+  }
+
   /** The service has just crashed or lost its node, and the cluster has no other fault. */
   serviceFailed(service: string): void {
     const { timeline, configuration, longActions } = this.site;
     const failedAt = timeline.now;
     const bound = OUTAGE_DEADLINE_MS + recoveryDelayOf(configuration.timings);
+    const base = this.placesOf('a');
     const check = (): void => {
       const isDown = this.placesOf(service).length === 0;
       if (isDown && timeline.now < failedAt + bound) {
@@ -61,7 +72,8 @@ export class IndependenceRules {
       this.awaited.delete(service);
       const actions = longActions.begun.filter(({ endsAt }) => endsAt > failedAt);
       const names = actions.map(({ task, resource }) => `the ${task} of ${resource}`).join(' or ');
-      if (isDown && !this.isTied(service, actions)) this.fail(`${service} is still down, but is not tied to ${names}`);
+      if (isDown && !this.isTied(service, actions) && !this.staysStopped(service, base))
+        this.fail(`${service} is still down, but is not tied to ${names}`);
     };
     this.awaited.add(service);
     check();

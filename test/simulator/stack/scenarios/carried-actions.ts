@@ -5,7 +5,7 @@ import { CONTAINER, OPERATION_TIMEOUT_MS, REMOTE, service } from '../configurati
 import { PLAIN } from '../features.js';
 import type { Selection } from '../long-actions.js';
 import { failService } from '../long-faults.js';
-import { merge, move, parameter, targetRole } from '../operator.js';
+import { merge, move, parameter, refresh, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
 import { OUTAGE_DEADLINE_MS } from '../timings.js';
 import { apply, beginLongAction, LONG_TIMINGS, logOf, place, rolesOf, type Scenario } from './steps.js';
@@ -149,6 +149,21 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
       faults.crash(REMOTE);
       await run.until('the remote node is fenced', () => site.power.switched.length > 0);
       await run.until('r has recovered', () => site.reality.places('r').length > 0, 15_000);
+    },
+  },
+  'a dependant that is not critical stays stopped at its threshold, also during a slow probe': {
+    features: {
+      timings: LONG_TIMINGS,
+      hasExtra: true,
+      resourceDefaults: { critical: 'false', 'migration-threshold': 1, 'failure-timeout': '0' },
+    },
+    async play(run) {
+      const { site } = run;
+      const home = site.reality.places('a');
+      await beginLongAction(run, { resource: 'x', task: 'probe' }, () => refresh(site, 'x'));
+      failService(run, 'b', false);
+      await run.until('the probe has ended', () => site.longActions.areOver && site.isIdle);
+      assert.deepEqual([site.reality.places('a'), site.reality.places('b')], [home, []]);
     },
   },
   'the slow start of a connection does not revive its old failure': {
