@@ -348,6 +348,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     if (quorate === view.quorate) return;
     this.log('notice', `Quorum ${view.quorate ? 'acquired' : 'lost'}`, { kind: 'quorum', quorate: view.quorate });
     this.quorumChangedAt = this.now;
+    if (view.quorate) this.resources.remotes.forgetFailed();
     this.dc?.quorumChanged(this.now);
     if (view.quorate) return;
     this.standing.enteredMinority();

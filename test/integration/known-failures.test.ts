@@ -21,12 +21,6 @@ const KNOWN_FAILURES: readonly KnownFailure[] = [
     failure: /quorum was lost by epsilon/,
     row: 'a node that you add and start counts for its side at the quorum server',
   },
-  {
-    test: 'simulator/stack',
-    seed: 270104982,
-    failure: /healthy far was fenced/,
-    row: 'the old failure then gets the remote node fenced',
-  },
 ];
 
 const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'limits-reference.md'), 'utf8');

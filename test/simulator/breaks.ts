@@ -155,6 +155,16 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/protocol/inbox.js`,
     from: 'resources.remotes.forgetReplaced(node)',
     to: '',
+    also: [{ file: `${CONTROLLER}/core.js`, from: 'this.resources.remotes.forgetFailed()', to: '' }],
+    violation: /healthy far was fenced/,
+  },
+  {
+    name: 'the failure of a remote connection outlasts a loss of quorum',
+    story: 'stack',
+    scenario: 'a rebooted remote node is not fenced for a failure that its host saw without quorum',
+    file: `${CONTROLLER}/core.js`,
+    from: 'this.resources.remotes.forgetFailed()',
+    to: '',
     violation: /healthy far was fenced/,
   },
   {

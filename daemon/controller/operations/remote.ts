@@ -106,6 +106,11 @@ export class RemoteNodes {
     this.host.local.step({ kind: 'forget', resource: node, key: '' });
   }
 
+  /** Without quorum, this node could not know whether another partition has replaced its failed connections. */
+  forgetFailed(): void {
+    for (const node of [...this.connections.keys()]) this.forgetReplaced(node);
+  }
+
   /** The writes that restore the state and history of the connected nodes. */
   history(): Request[] {
     return [...this.connections].flatMap(([node, connection]) => {

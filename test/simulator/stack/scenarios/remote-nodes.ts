@@ -20,6 +20,17 @@ async function refreshFromOtherHost(run: Run): Promise<void> {
   run.oracle.checkMonitors(since);
 }
 
+/** @returns the host of the connection, once it has lost quorum */
+async function cutOffHost(run: Run): Promise<Member> {
+  const { site, faults } = run;
+  const host = connectionHost(site);
+  let isCutOff = false;
+  after(site, new RegExp(`${host.name} notice: Quorum lost`), () => (isCutOff = true));
+  faults.cutOff([host]);
+  await run.pass(10_000, () => isCutOff);
+  return host;
+}
+
 export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
   'a monitor that another partition has cancelled runs again': {
     features: { remote: 'movable' },
@@ -261,6 +272,38 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       assert.deepEqual([...site.reality.of(REMOTE).keys()], []);
       faults.repair();
       await run.recover();
+    },
+  },
+  'a rebooted remote node is not fenced for a failure that its host saw without quorum': {
+    features: { remote: 'movable', device: { pcmk_delay_base: '20s' }, resourceDefaults: { 'failure-timeout': '0' } },
+    async play(run) {
+      const { site, faults } = run;
+      const first = await cutOffHost(run);
+      faults.crash(REMOTE);
+      site.remote.boot();
+      await run.until('another node has connected', () => ![undefined, first.name].includes(site.remote.host));
+      await run.pass(3000);
+      // No connection works when the first host returns.
+      const second = connectionHost(site);
+      faults.crash(second.name);
+      await run.pass(10_000);
+      const boot = site.bootOf(REMOTE);
+      faults.cutOff([]);
+      await run.recover();
+      assert.equal(site.bootOf(REMOTE), boot, 'the remote node is not fenced');
+    },
+  },
+  'a remote node that has failed while its host had no quorum is fenced if it stays unreachable': {
+    features: { remote: 'pinned', options: { 'no-quorum-policy': 'freeze' } },
+    async play(run) {
+      const { site, faults } = run;
+      faults.rebootsFencedNodes = false;
+      for (const { name } of site.nodelist.slice(1)) faults.crash(name);
+      await run.pass(10_000);
+      faults.crash(REMOTE);
+      assert.match(await logOf(run, 30_000), /Result of monitor operation for far on node1: Error/);
+      for (const node of site.nodelist.slice(1)) site.boot(node);
+      assert.match(await logOf(run, 120_000), /far is fenced[\s\S]*Result of start operation for r on node\d: OK/);
     },
   },
   'a remote node that stays off is fenced once': {
