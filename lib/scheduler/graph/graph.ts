@@ -16,6 +16,7 @@ import { deferStops } from './deferred-stops.js';
 import { belongsInGraph, inputBelongs, mergeInputs } from './inclusion.js';
 import { breakGuestFencingLoops, breakLoops } from './loops.js';
 import { addProbeGuards, probeBeforeFencingTargets } from './probe-guards.js';
+import { passOverLostNodes } from './quorum-stops.js';
 
 /**
  * Collects the actions to execute, each with its inputs. This merges and clears the ordering
@@ -40,6 +41,7 @@ export function makeGraph(cluster: Cluster): Graph {
   deferStops(cluster, graph);
   deferStarts(cluster, graph);
   addProbeGuards(cluster, graph);
+  passOverLostNodes(cluster, graph);
   return graph;
 }
 

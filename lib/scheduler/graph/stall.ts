@@ -23,7 +23,7 @@ export function stallOf({ graph }: Cluster): Stall | undefined {
 export const stalledResources = (cluster: Cluster): ReadonlySet<string> =>
   new Set([...(stallOf(cluster)?.actions ?? [])].flatMap(({ resource }) => resource?.id ?? []));
 
-function findStall({ synapses }: Graph): Stall | undefined {
+export function findStall({ synapses }: Graph): Stall | undefined {
   const waiting = new Map(synapses.map(({ action, inputs }) => [action, inputs.length]));
   const dependants = new Map<number, Action[]>();
   for (const { action, inputs } of synapses) {

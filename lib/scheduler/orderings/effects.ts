@@ -2,6 +2,7 @@ import { currentRole } from '../../../cib/cluster/kinds/status.js';
 import { type Action, ActionFlag, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import type { Update } from '../kinds/kind.js';
+import { interruptionOf, needsLostNode, stopsWithoutQuorum } from './quorum.js';
 
 const { optional, runnable, migratable, pseudo } = ActionFlag;
 
@@ -62,6 +63,8 @@ function requireFirst(first: Action, then: Action, flags: number, filter: number
 function blockAfterUnrunnable(first: Action, then: Action): void {
   const { resource, node, task } = then;
   if (!resource || first.runnable) return;
+  // It still waits for that input, unless `passOverLostNodes` removes it.
+  if (stopsWithoutQuorum(resource.cluster) && interruptionOf(then) && needsLostNode(first)) return;
   if (then.optional) {
     const role = currentRole(resource);
     if (role === Role.stopped && task === 'stop') return;
