@@ -50,6 +50,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private changes = 0;
   /** Ids of the nodes whose manager has left, but may respawn. */
   private departed = new Set<number>();
+  /** Ids of the nodes that had values when they became members, and whose manager has not joined since. */
+  private readonly returned = new Set<number>();
   private members: readonly GroupMember[] = [];
   private present: ReadonlySet<number> = new Set();
   private isQuorate = false;
@@ -116,6 +118,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.groupChanged(event, now);
         break;
       case 'view':
+        this.noteReturns(event.nodes);
         this.present = new Set(event.nodes);
         this.isQuorate = event.quorate;
         this.knowsCib &&= event.quorate;
@@ -136,6 +139,12 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.writer.writeAll(now);
         break;
     }
+  }
+
+  private noteReturns(members: readonly number[]): void {
+    for (const id of members.filter((each) => !this.present.has(each)))
+      if (namesSetOn(this.table, this.nodes.nameOf(id) ?? '').length > 0) this.returned.add(id);
+      else this.returned.delete(id);
   }
 
   private tick(now: number): void {
@@ -176,6 +185,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     const { self, isRespawned } = this.settings;
     const { key, inSync } = this.sync;
     const isFirst = !this.hasSynchronised;
+    // Values that were set while a node was down are as outdated as those from before it left.
+    const returning = this.members.flatMap(({ node }) => (this.returned.has(node) ? node : []));
     this.send({
       kind: 'contribution',
       members: key,
@@ -187,7 +198,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       knowsCib: this.knowsCib,
       changes: this.changes,
       writer: this.writer.key,
-      departed: [...this.departed],
+      departed: [...new Set([...this.departed, ...returning])],
       stale: [...this.writer.stale],
       attributes: [...this.table.values()].map(toSent),
       ...(this.writer.delays.deadline !== undefined && { delays: this.writer.delays.toSent(this.table, now) }),
@@ -232,6 +243,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.quota.reset();
     // A merge counts as a change, because the CIB may have been replaced.
     this.changes = changes + 1;
+    for (const { node } of this.members) this.returned.delete(node);
     this.departed = new Set([...departed].filter((id) => !this.members.some(({ node }) => node === id)));
     this.writer.appoint(this.members.find((member) => memberKey(member) === writer) ?? this.members[0], now);
     const kept = new Set([...departed].map((id) => this.nodes.nameOf(id)));

@@ -14,7 +14,7 @@ export interface Merged {
  * nodes the largest partition wins, and then the one that has seen more changes.
  *
  * A manager that has started with its node has no values. Its peers may have received some since the node joined, such
- * as a shutdown request. Those are kept, unless the peers still hold values from before the node left.
+ * as a shutdown request. Those are kept, unless the peers still hold values from before it joined.
  */
 export function merge(contributions: readonly Contribution[]): Merged {
   const byRank = [...contributions].sort(

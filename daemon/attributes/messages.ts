@@ -81,7 +81,7 @@ const CONTRIBUTION = {
   /** The number of changes that the sender has applied. */
   changes: number(),
   writer: maybe(text()),
-  /** Ids of the nodes whose manager has left but may respawn. */
+  /** Ids of the nodes whose manager has left but may respawn, or whose values date from before they became members. */
   departed: listOf(number()),
   /** Nodes whose attributes must be erased from the CIB. */
   stale: listOf(text()),

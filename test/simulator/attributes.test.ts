@@ -230,3 +230,20 @@ t.test('a value that keeps changing is written, but short outliers never are', a
   }
   t.same([...seen], ['slow[node1]=14']);
 });
+
+t.test('a node that boots loses the values that were set for it while it was down', async (t) => {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + 10; seed++) {
+    const story = new Story(seed);
+    const pass = () => story.timeline.play(5000);
+    for (const { id } of NODES) await story.boot(id);
+    await pass();
+    for (const id of [3, 4]) story.crash(id);
+    await pass();
+    for (const node of ['node3', 'node4']) story.managers.get(2)?.fake.set('state', 'red', node, 0);
+    await pass();
+    await story.boot(3);
+    await pass();
+    const all = [story.status.lines, ...[...story.managers.values()].map(({ fake }) => fake.values(NAMES))];
+    t.same(all, Array(4).fill(['state[node4]=red']), `SEED=${seed}`);
+  }
+});
