@@ -15,6 +15,9 @@ export const IN_FLIGHT = 'in-flight';
 /** Element of the status section, only in the scheduler's input: an action that the DC has sent. */
 export const SENT_ACTION = 'in_flight';
 
+/** Element of the status section, only in the scheduler's input: a former DC's actions leave this node no free slot. */
+export const FULL_NODE = 'full_node';
+
 /** The attributes of a `SENT_ACTION`. Nodes are named. */
 export interface SentAction {
   /** The transition key. */
@@ -54,7 +57,7 @@ export function noteInFlight({ resource, node, xml, task }: HistoryOperation): b
   // The entry of a reload says `monitor` too.
   if (!host || KEEPS_STATE.has(sent?.get('operation') ?? '')) return false;
   const target = task === 'migrate_to' ? findNode(cluster, xml.get('migrate_target')) : undefined;
-  const fillsHost = sent?.has('full') === true;
+  const fillsHost = sent ? sent.has('full') : cluster.cib.child('status')?.child(FULL_NODE, host.name) !== undefined;
   cluster.inFlight.push({ key, resource, task, node, host, target, fillsHost, changesState: true });
   return true;
 }

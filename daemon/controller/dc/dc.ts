@@ -16,6 +16,7 @@ import type { GraphAction, TransitionGraph } from '../transition/graph.js';
 import { readKey, writeKey } from '../transition/key.js';
 import { TransitionLog } from '../transition/log.js';
 import { DeliveredNotifications } from '../transition/notifications.js';
+import { withoutDownNodes } from '../transition/notify-lists.js';
 import { observe } from '../transition/observation.js';
 import { describeOverdue } from '../transition/result.js';
 import { Transitions } from '../transition/transitions.js';
@@ -26,7 +27,7 @@ import { Dispatcher } from './dispatch.js';
 import { FencingRequests } from './fencing.js';
 import { Heartbeat } from './heartbeat.js';
 import type { DcHost } from './host.js';
-import { inFlight } from './in-flight.js';
+import { fullNode, inFlight } from './in-flight.js';
 import { Integration } from './integration.js';
 import { migrationsEnded } from './migration-records.js';
 import { CibObserver, connects } from './observer.js';
@@ -58,6 +59,8 @@ export class Dc {
    */
   private isContested = false;
   private hasOfferedHandover = false;
+  /** The `filledByFormerDc` that the last calculation was told. */
+  private knownFull: readonly string[] = [];
 
   /** @param continuing nodes whose resource history is in the CIB from the previous term */
   constructor(
@@ -150,6 +153,7 @@ export class Dc {
   private handleControllerLoss(node: NodeRecord): void {
     const { log } = this.host;
     this.integration.desync(node.id);
+    if (node.expected === 'down') this.transitions.nodeWentDown(node.name);
     if (node.expected === 'down') log('notice', `do_shutdown of peer ${node.name} is complete`);
     else if (!this.fencing.targets(node.name)) {
       log('warning', `Fencing/shutdown of node ${node.name} was not expected`);
@@ -191,13 +195,14 @@ export class Dc {
   nodeFenced(node: NodeIdentity, action: FencingAction): void {
     this.host.emit({ kind: 'send', message: { kind: 'fenced', term: this.term, action } });
     if (isManual(action)) this.outbox.write(migrationsEnded(node.id), 'optional');
-    this.recordFencing(node.id);
+    this.recordFencing(node);
     if (this.fencing.targets(node.name)) this.recalculate('Node fenced', '', 'recheck');
     else this.abort('External Fencing Operation');
     this.fencing.nodeFenced(node.name);
   }
 
-  private recordFencing(id: string): void {
+  private recordFencing({ id, name }: NodeIdentity): void {
+    this.transitions.nodeWentDown(name);
     this.integration.nodeFenced(id);
     this.transitions.latest?.interlock.release(id);
     // As operations in flight, they would put resources back on the node.
@@ -350,10 +355,22 @@ export class Dc {
 
   private listInFlight(): Request[] {
     const now = this.host.time();
-    const { running } = this.transitions;
-    const isFull = (node: string): boolean => running.loadOn(node).jobs >= this.host.options.limits.perNode(node);
     const actions = this.transitions.takeInFlight();
-    return actions.flatMap(({ action, transition }) => inFlight(action, this.keyOf(action, transition), now, isFull));
+    this.knownFull = this.filledByFormerDc;
+    return [
+      ...actions.flatMap(({ action, transition }) =>
+        inFlight(action, this.keyOf(action, transition), now, this.isFull),
+      ),
+      ...this.knownFull.map(fullNode),
+    ];
+  }
+
+  private readonly isFull = (node: string): boolean =>
+    this.transitions.running.loadOn(node).jobs >= this.host.options.limits.perNode(node);
+
+  /** The nodes that run an action of a former DC, and have no free slot. */
+  private get filledByFormerDc(): string[] {
+    return [...new Set(this.transitions.latest?.graph.inherited.flatMap(({ nodes }) => nodes))].filter(this.isFull);
   }
 
   /**
@@ -381,6 +398,8 @@ export class Dc {
     this.fencing.transitionBegan(graph);
     host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
+    // Only a graph shows those actions. This one may stop a service whose start would then wait for a slot.
+    if (this.filledByFormerDc.some((node) => !this.knownFull.includes(node))) this.abort('Node without a free slot');
   }
 
   private advance(): void {
@@ -411,7 +430,7 @@ export class Dc {
       // A guest node is fenced by the stop of its virtual machine or container, or by the fencing of its host.
       const guest = task === 'stonith' && node ? ledger.markFenced(node.name) : undefined;
       if (guest) {
-        this.recordFencing(guest.id);
+        this.recordFencing(guest);
         this.integration.reconcile();
       }
       this.dispatcher.setMaintenance(action);
@@ -424,7 +443,7 @@ export class Dc {
       this.notifications.began(action);
       const outcome = this.fencing.blocksConnection(action)
         ? 'failed'
-        : this.dispatcher.begin(action, this.keyOf(action, execution.graph.id));
+        : this.dispatcher.begin(withoutDownNodes(action, execution.downNodes), this.keyOf(action, execution.graph.id));
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
       // A remote node may be off. The recoveries that wait for it are then planned again.
       if (connects(action) && outcome === 'sent' && !action.parameters['CRM_meta_container'])

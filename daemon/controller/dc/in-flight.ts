@@ -1,6 +1,6 @@
 /** What the DC adds to the scheduler's input, so that it plans around the actions that have been sent. */
 
-import { SENT_ACTION, type SentAction } from '../../../cib/cluster/history/in-flight.js';
+import { FULL_NODE, SENT_ACTION, type SentAction } from '../../../cib/cluster/history/in-flight.js';
 import { changesRole } from '../../../cib/cluster/model/action.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -16,6 +16,12 @@ export function operationOf({ kind, task, interval, parameters }: GraphAction): 
 /** The task that a post-notification reports; undefined for any other action. */
 export const reportedBy = ({ parameters }: GraphAction): string | undefined =>
   parameters['CRM_meta_notify_type'] === 'post' ? parameters['CRM_meta_notify_operation'] : undefined;
+
+export const fullNode = (name: string): Request => ({
+  operation: 'create',
+  section: 'status',
+  input: new Element(FULL_NODE, { id: name }),
+});
 
 /**
  * @param key the action's transition key

@@ -68,6 +68,8 @@ export class TransitionExecution {
   /** The number of its actions that have ended. */
   ended = 0;
   interlock: Interlock;
+  /** Names of the nodes that were fenced or have shut down since this transition began. */
+  readonly downNodes = new Set<string>();
   private readonly completions = new Set<CompletionAction>();
   private readonly jobs: Job[];
   private readonly byId: Map<number, Job>;
@@ -90,6 +92,7 @@ export class TransitionExecution {
     readonly running = new RunningActions(),
   ) {
     this.interlock = new Interlock(graph.holdings);
+    running.inherit(graph.inherited);
     this.jobs = graph.synapses.map((synapse, index) => {
       return {
         index,

@@ -24,9 +24,17 @@ export interface TransitionGraph {
   readonly recheckBy: number;
   /** The names of the nodes that are still executing an action of a former DC. */
   readonly busyNodes: readonly string[];
+  /** The running actions of former DCs. The end of one aborts the transition. */
+  readonly inherited: readonly InheritedAction[];
   readonly synapses: readonly Synapse[];
   /** The resources that were active when the transition was calculated. Empty unless an action has a limit. */
   readonly holdings: readonly Holding[];
+}
+
+export interface InheritedAction {
+  /** The names of the nodes against whose limits it counts. */
+  readonly nodes: readonly string[];
+  readonly isMigration: boolean;
 }
 
 /** A resource, by its name in the history, that is active on the node with this id. */
@@ -108,10 +116,16 @@ export function readGraph(root: Element): TransitionGraph {
     failedStopOffset: root.get('failed-stop-offset') ?? 'INFINITY',
     recheckBy: int(root.get('recheck-by'), 0),
     busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
+    inherited: root.elements('inherited').map(readInherited),
     synapses: root.elements('synapse').map(readSynapse),
     holdings: root.child('interlock')?.elements('holding').map(readHolding) ?? [],
   };
 }
+
+const readInherited = (element: Element): InheritedAction => ({
+  nodes: element.get('nodes')?.split(' ') ?? [],
+  isMigration: element.get('operation')?.startsWith('migrate_') === true,
+});
 
 const readHolding = (element: Element): Holding => ({
   node: element.get('node') ?? '',

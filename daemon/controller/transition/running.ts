@@ -1,5 +1,5 @@
 import { isRemoteNode } from '../../../lib/clients/executor/executor.js';
-import type { GraphAction } from './graph.js';
+import type { GraphAction, InheritedAction } from './graph.js';
 
 /** An action that has been sent. Times are on the monotonic clock. */
 export interface RunningAction {
@@ -32,10 +32,11 @@ interface Load {
   readonly migrations: number;
 }
 
-/** The running actions of all of a DC's transitions, which share the limits. */
+/** The running actions of all of a DC's transitions, which share the limits with those of former DCs. */
 export class RunningActions {
   private readonly actions = new Set<RunningAction>();
   private readonly loads = new Map<string, Load>();
+  private inherited: readonly InheritedAction[] = [];
 
   get all(): RunningAction[] {
     return [...this.actions];
@@ -45,22 +46,29 @@ export class RunningActions {
   slotsUsed(transition?: number): number {
     const counts = (each: RunningAction): boolean =>
       each.action.kind !== 'fencing' && (transition ?? each.transition) === each.transition;
-    return this.all.filter(counts).length;
+    return this.all.filter(counts).length + (transition === undefined ? this.inherited.length : 0);
+  }
+
+  /** Replaces the actions of former DCs by those that the latest calculation has found running. */
+  inherit(actions: readonly InheritedAction[]): void {
+    for (const action of this.inherited) this.count(action.nodes, action.isMigration, -1);
+    this.inherited = actions;
+    for (const action of actions) this.count(action.nodes, action.isMigration, 1);
   }
 
   add(running: RunningAction): void {
     this.actions.add(running);
-    this.count(running.action, 1);
+    this.count(nodesOf(running.action), isMigration(running.action), 1);
   }
 
   delete(running: RunningAction): void {
-    if (this.actions.delete(running)) this.count(running.action, -1);
+    if (this.actions.delete(running)) this.count(nodesOf(running.action), isMigration(running.action), -1);
   }
 
-  private count(action: GraphAction, by: number): void {
-    for (const node of nodesOf(action)) {
+  private count(nodes: readonly string[], migrates: boolean, by: number): void {
+    for (const node of nodes) {
       const { jobs, migrations } = this.loadOn(node);
-      this.loads.set(node, { jobs: jobs + by, migrations: migrations + (isMigration(action) ? by : 0) });
+      this.loads.set(node, { jobs: jobs + by, migrations: migrations + (migrates ? by : 0) });
     }
   }
 

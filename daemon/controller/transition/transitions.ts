@@ -95,6 +95,11 @@ export class Transitions {
     return this.latest;
   }
 
+  /** The node was fenced, or has shut down. */
+  nodeWentDown(name: string): void {
+    for (const { downNodes } of this.open) downNodes.add(name);
+  }
+
   /** Ends the current transition, which was aborted, although it is not complete. */
   carryOver(execution: TransitionExecution): void {
     invariant(execution.abortReason !== undefined, 'a carried transition begins no further action');

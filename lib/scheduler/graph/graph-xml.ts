@@ -10,6 +10,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';
 import { holdingsXml } from './holdings.js';
+import { inheritedXml } from './inherited.js';
 import { graphKey } from './key.js';
 import { interlockLimits } from './limits.js';
 
@@ -32,6 +33,7 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   const limitOf = interlockLimits(cluster);
   const limits = synapses.map(({ action }) => limitOf(action));
   for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));
+  for (const element of inheritedXml(cluster)) root.append(element);
   if (limits.some((limit) => limit !== undefined))
     root.append(holdingsXml(cluster.cib, (id) => cluster.nodesById.has(id)));
   return root;

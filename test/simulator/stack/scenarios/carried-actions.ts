@@ -5,7 +5,8 @@ import { CONTAINER, OPERATION_TIMEOUT_MS, REMOTE, service } from '../configurati
 import { PLAIN } from '../features.js';
 import type { Selection } from '../long-actions.js';
 import { failService } from '../long-faults.js';
-import { merge, move, parameter, refresh, targetRole } from '../operator.js';
+import { merge, metaAttributes, move, parameter, refresh, standby, targetRole } from '../operator.js';
+import type { Settings } from '../options.js';
 import type { Run } from '../run.js';
 import { OUTAGE_DEADLINE_MS } from '../timings.js';
 import { apply, beginLongAction, LONG_TIMINGS, logOf, place, rolesOf, type Scenario } from './steps.js';
@@ -34,11 +35,97 @@ const losesNodeDuringStartOf = (resource: string, isDcLost = false): Scenario =>
   },
 });
 
+/** The DC is lost during a long action on another node. The action that needs its slot must wait, and then run. */
+const formerDcFills = (options: Settings, selection: Selection & { readonly resource: string }): Scenario => ({
+  features: { ...LONG, hasVm: true, options: { ...PLAIN.options, ...options } },
+  async play(run) {
+    const { site, faults } = run;
+    const [dc, busy, other] = rolesOf(site);
+    for (const id of ['a', 'fence']) await place(run, id, other);
+    await apply(run, metaAttributes('x', { 'allow-migrate': 'true' }));
+    for (const id of ['vm', 'x']) await place(run, id, busy);
+    const moves = selection.task === 'migrate_to';
+    const change = (id: string) => void site.change(site.dc, moves ? move(id, other) : parameter(id, 1));
+    const { endsAt } = await beginLongAction(run, selection, () => change(selection.resource));
+    faults.rebootsFencedNodes = false;
+    faults.crash(dc.name);
+    await run.until('the DC is fenced', () => site.power.switched.length > 0);
+    await run.pass(5000);
+    change('x');
+    const next = /execution of (?:stop|migrate_to) operation for x/;
+    assert.doesNotMatch(await logOf(run, endsAt - site.timeline.now - 1000), next, 'the limit is exceeded');
+    assert.match(await logOf(run, 20_000), next);
+  },
+});
+
 export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
   'a service recovers from the loss of its node during a long start': losesNodeDuringStartOf('a'),
   'a service recovers from the loss of the DC during a long start': losesNodeDuringStartOf('a', true),
   'a service recovers from the loss of its node during the long start of the fence device':
     losesNodeDuringStartOf('fence'),
+  "a former DC's action counts against batch-limit": formerDcFills(
+    { 'batch-limit': 1 },
+    { resource: 'vm', task: 'start' },
+  ),
+  "a former DC's action counts against its node's limit": formerDcFills(
+    { 'node-action-limit': 1 },
+    { resource: 'vm', task: 'start' },
+  ),
+  "a former DC's migration counts against migration-limit": formerDcFills(
+    { 'migration-limit': 1 },
+    { resource: 'vm', task: 'migrate_to' },
+  ),
+  "a service does not stop for a move to a node that a former DC's action fills": {
+    features: { ...LONG, options: { ...PLAIN.options, 'node-action-limit': 1, 'transition-delay': '3s' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, busy, other] = rolesOf(site);
+      for (const id of ['x', 'fence']) await place(run, id, other);
+      await place(run, 'a', busy);
+      const { endsAt } = await restartSlowly(run, { resource: 'a', task: 'start' });
+      void site.change(site.dc, move('x', busy));
+      await run.pass(500);
+      faults.rebootsFencedNodes = false;
+      faults.crash(dc.name);
+      assert.doesNotMatch(
+        await logOf(run, endsAt - site.timeline.now - 1000),
+        /stop operation for x/,
+        'x is interrupted',
+      );
+      await run.until('x has moved', () => site.reality.of(busy.name).has('x'), OUTAGE_DEADLINE_MS);
+    },
+  },
+  'a notification that a slow start delays does not name a fenced node as active': {
+    features: { timings: LONG_TIMINGS, promotionScores: [30, 20, 10], promotableMeta: { notify: 'true' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, victim, busy] = rolesOf(site);
+      await apply(run, standby(busy, true));
+      await beginLongAction(
+        run,
+        { resource: 'db', task: 'start' },
+        () => void site.change(site.dc, standby(busy, false)),
+      );
+      faults.rebootsFencedNodes = false;
+      faults.crash(victim.name);
+      await run.pass(OUTAGE_DEADLINE_MS);
+      const told: Readonly<Record<string, string>>[] = [];
+      site.reality.onEnd((_, { action, parameters }) => {
+        if (action === 'notify' && parameters['CRM_meta_notify_key_operation'] === 'running') told.push(parameters);
+      });
+      await run.until('the start has ended', () => site.longActions.areOver);
+      await run.pass(5000);
+      assert.equal(told.length, 2, 'both remaining instances are notified');
+      for (const parameters of told) {
+        const list = (name: string) => (parameters[`CRM_meta_notify_${name}`] ?? '').split(' ').filter(Boolean);
+        for (const state of ['active', 'promoted', 'unpromoted', 'master', 'slave']) {
+          assert(!list(`${state}_uname`).includes(victim.name), `${victim.name} is ${state}`);
+          assert.equal(list(`${state}_resource`).length, list(`${state}_uname`).length);
+        }
+        assert.deepEqual([list('active_uname').length, list('start_uname')], [1, [busy.name]]);
+      }
+    },
+  },
   'a fencing and its retry need no free slot': {
     features: ONE_SLOT,
     async play(run) {
