@@ -3,6 +3,7 @@ import { describeRefusal, describeWait, type PeerWait, readRefusals, readWaits }
 import { withoutInstance } from './find.js';
 import { holdOf, releaseText } from './held-nodes.js';
 import { awaitedOperations, describeOperation } from './history/in-flight.js';
+import { isProbeEntry, mayBeActive } from './history/operation.js';
 import { currentRole } from './kinds/status.js';
 import { lateMigrations } from './late-migrations.js';
 import type { Cluster } from './model/cluster.js';
@@ -18,6 +19,7 @@ export interface Block {
     | 'fenced-boot'
     | 'held-node'
     | 'migration'
+    | 'may-be-active'
     | 'promotion'
     | 'secret'
     | 'in-flight';
@@ -41,6 +43,7 @@ export const blocksOf = (cluster: Cluster): Block[] => [
   ...fencedBoots(cluster),
   ...heldNodes(cluster),
   ...migrationsFromFencedNodes(cluster),
+  ...uncertainResources(cluster),
   ...blockedPromotions(cluster),
   ...nodesWithoutSecret(cluster),
   ...operationsInFlight(cluster),
@@ -96,17 +99,37 @@ function* migrationsFromFencedNodes(cluster: Cluster): IterableIterator<Block> {
     };
 }
 
-function* blockedPromotions({ resources }: Cluster): IterableIterator<Block> {
+function* uncertainResources({ failedOperations, resourcesById }: Cluster): IterableIterator<Block> {
+  for (const entry of failedOperations.filter(mayBeActive)) {
+    const id = entry.get('rsc-id') ?? '';
+    const resource = resourcesById.get(id)?.unique ? id : withoutInstance(id);
+    const node = entry.get('uname');
+    const cause = isProbeEntry(entry) ? 'its agent cannot probe it' : 'both its stop and its probe have failed';
+    const scope = `--resource ${resource} --node ${node}`;
+    yield {
+      kind: 'may-be-active',
+      resource: withoutInstance(id),
+      text: `${resource} is blocked, and may still run on ${node}: it was started there, and ${cause}`,
+      release: `Repair its software or parameters and run: crm_resource --cleanup ${scope}. Or stop it by hand and run: crm_resource --cleanup --force ${scope}`,
+    };
+  }
+}
+
+function* blockedPromotions({ resources, failedOperations }: Cluster): IterableIterator<Block> {
   const unbundled = resources.map((top) => bundleOf(top)?.child ?? top);
   for (const clone of unbundled.filter(({ promotable }) => promotable))
     for (const instance of clone.children.filter(mayHidePromotion))
       for (const { id, activeNodes } of [...within(instance)].filter(({ mayBePromoted }) => mayBePromoted)) {
         const resource = withoutInstance(id);
         const node = activeNodes[0]?.name;
+        const isUnprobed = failedOperations.some(
+          (entry) => entry.get('rsc-id') === id && isProbeEntry(entry) && mayBeActive(entry),
+        );
+        const cause = isUnprobed ? 'cannot be probed' : 'failed to stop';
         yield {
           kind: 'promotion',
           resource,
-          text: `No other instance of ${resource} is promoted: it failed to stop on ${node}, and may be promoted there`,
+          text: `No other instance of ${resource} is promoted: it ${cause} on ${node}, and may be promoted there`,
           release: `Fence ${node}, or repair the instance and run: crm_resource --cleanup --resource ${resource} --node ${node}`,
         };
       }

@@ -398,7 +398,9 @@ export class ControllerDriver implements DaemonService {
       }
       case 'forget':
         this.background(
-          this.attempt('remove a resource from the executor', () => executor.forget(effect.resource, effect.node)),
+          this.attempt('remove a resource from the executor', () =>
+            executor.forget(effect.resource, effect.node, effect.isStopped),
+          ),
         );
         return;
       case 'describe': {

@@ -12,6 +12,7 @@ import { Heap } from '../../lib/os/heap.js';
 import { invariant } from '../../lib/os/invariant.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import { Rounds } from './rounds.js';
+import { isStarting, StartedResources } from './started.js';
 import { concerns, hasLastingEffect, reportsStopped, type Survivor, Survivors } from './survivors.js';
 
 /** How one run of an agent ended. */
@@ -22,6 +23,7 @@ export interface RunResult {
   readonly exitReason: string;
   readonly output: string;
   readonly diagnostics?: string;
+  readonly mayBeActive?: boolean;
 }
 
 export type CoreEvent =
@@ -43,7 +45,7 @@ export type CoreEvent =
       readonly interval: number;
       readonly request: number;
     }
-  | { readonly kind: 'forget'; readonly resource: string }
+  | { readonly kind: 'forget'; readonly resource: string; readonly isStopped?: boolean | undefined }
   /** A client has disconnected. Its recurring actions pass to the successor, or else are cancelled. */
   | { readonly kind: 'gone'; readonly client: number; readonly successor?: number | undefined }
   /** Times in seconds since 1970-01-01 UTC. */
@@ -63,6 +65,8 @@ export type CoreEffect =
   /** End a run early; it still posts `ended`. */
   | { readonly kind: 'kill'; readonly run: number }
   | { readonly kind: 'kill-survivor'; readonly survivor: Survivor }
+  /** Keep this for the next executor. */
+  | { readonly kind: 'started'; readonly resource: string; readonly isStarted: boolean }
   | ({ readonly kind: 'queued' } & QueuedAction)
   | { readonly kind: 'answer'; readonly request: number; readonly found: boolean }
   /** A failure within `max-fail-ignore`, the `count`-th in a row. */
@@ -144,6 +148,14 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private readonly overlapped = new Set<number>();
   private lastRun = 0;
   private effects: CoreEffect[] = [];
+  private readonly started: StartedResources;
+
+  /** @param started the resources that earlier executors of this boot have left running */
+  constructor(started: Iterable<string> = []) {
+    this.started = new StartedResources(started, (resource, isStarted) =>
+      this.effects.push({ kind: 'started', resource, isStarted }),
+    );
+  }
 
   agentOf(resource: string): AgentReference | undefined {
     const known = this.resources.get(resource);
@@ -214,6 +226,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       case 'survivor-found':
         this.survivors.add(event.survivor, now);
         this.noteInterrupted(event.survivor.action);
+        if (isStarting(event.survivor.action)) this.started.set(event.survivor.action.resource, true);
         return;
       case 'survivor-exited':
         this.survivors.remove(event.survivor);
@@ -244,13 +257,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         this.effects.push({ kind: 'answer', request: event.request, found });
         return;
       }
-      case 'forget': {
-        const resource = this.resources.get(event.resource);
-        if (!resource) return;
-        this.cancelWhere(resource, now, () => true);
-        resource.forgotten = true;
+      case 'forget':
+        if (event.isStopped) this.started.set(event.resource, false);
+        this.forget(event.resource, now);
         return;
-      }
       case 'gone':
         for (const resource of this.resources.values()) {
           if (event.successor !== undefined) {
@@ -276,6 +286,13 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
           if (event.standards.includes(agent.standard) && (event.type ?? agent.type) === agent.type)
             for (const call of scheduled) call.notBefore = now;
     }
+  }
+
+  private forget(id: string, now: number): void {
+    const resource = this.resources.get(id);
+    if (!resource) return;
+    this.cancelWhere(resource, now, () => true);
+    resource.forgotten = true;
   }
 
   private noteInterrupted(action: ResourceAction): void {
@@ -362,7 +379,8 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     if (this.interrupted.get(resource.id) !== call.action && resource.queue.length === 0)
       this.interrupted.delete(resource.id);
     const { startedAt, endedAt } = event;
-    const outcome = this.resultToReport(call, this.survivors.adjustResult(call.action, event.outcome), now);
+    const adjusted = this.started.note(call.action, this.survivors.adjustResult(call.action, event.outcome));
+    const outcome = this.resultToReport(call, adjusted, now);
     if (outcome) {
       if (call.ranAt === 0) call.changedAt = startedAt;
       else if (outcome.exitStatus !== call.exitStatus) call.changedAt = endedAt;

@@ -12,6 +12,7 @@ import { endText, type ProgramEnd } from '../../lib/os/processes/program.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
 import type { ActionJournal } from './journal.js';
+import type { StartedFiles } from './started-files.js';
 import type { Survivor } from './survivors.js';
 
 export interface SurvivingAgent extends Survivor {
@@ -46,6 +47,7 @@ export interface DriverOptions {
   readonly log: Log;
   /** The journal in which `agents` record their actions. */
   readonly journal?: ActionJournal;
+  readonly started?: StartedFiles;
 }
 
 /** A result carries at most this many characters from the end of the agent's output. */
@@ -63,7 +65,7 @@ const seconds = (milliseconds: number) => Math.floor(milliseconds / 1000);
 export class ExecutorDriver implements DaemonService {
   /** Wraps the start of every resource action. */
   track = (_action: ResourceAction, start: () => RunningOperation): RunningOperation => start();
-  private readonly core = new ExecutorCore();
+  private readonly core: ExecutorCore;
   private readonly machine: Running<CoreEvent>;
   private readonly clients = new Map<Caller, number>();
   private readonly listeners = new Map<Caller, number>();
@@ -77,6 +79,7 @@ export class ExecutorDriver implements DaemonService {
   private lastAlert = 0;
 
   constructor(private readonly options: DriverOptions) {
+    this.core = new ExecutorCore(options.started?.open());
     this.machine = runMachine(this.core, options.clock, (effect) => this.perform(effect));
     const { journal } = options;
     if (!journal) return;
@@ -190,7 +193,7 @@ export class ExecutorDriver implements DaemonService {
       case 'cancel':
         return executor.cancel(request.resource, request.action, request.interval);
       case 'forget':
-        return executor.forget(request.resource);
+        return executor.forget(request.resource, undefined, request.isStopped);
       case 'metadata':
         return executor.metadata(request.agent);
       case 'unreported':
@@ -268,6 +271,9 @@ export class ExecutorDriver implements DaemonService {
         return;
       case 'kill-survivor':
         this.killSurvivor(effect.survivor);
+        return;
+      case 'started':
+        this.options.started?.set(effect.resource, effect.isStarted);
         return;
       case 'queued':
         this.broadcast(effect);

@@ -22,6 +22,7 @@ import { FenceDevices } from './fencing.js';
 import { ActionJournal, localJournalHost } from './journal.js';
 import { RemoteService, serveRemote } from './remote.js';
 import { RemoteNodes } from './remote-nodes.js';
+import { StartedFiles } from './started-files.js';
 import { SystemdUnits } from './systemd.js';
 import { disklessSbd } from './watchdog/settings.js';
 
@@ -123,11 +124,13 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     });
     const directory = runDirectories(process.env)[0] as string;
     const env = agentEnvironment(process.env, logFile, name);
-    const journal = new ActionJournal(`${directory}/actions`, localJournalHost(env), log);
+    const host = localJournalHost(env);
+    const journal = new ActionJournal(`${directory}/actions`, host, log);
+    const started = new StartedFiles(`${directory}/started`, host, log);
     const copy = CopyStore.of(env);
     const standIns = copy && new (await import('./stand-ins.js')).StandInAgents(copy, env, { devices, nodes });
     const agents = standIns ?? hostAgents(env, { devices, units, nodes }, journal, log);
-    const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: nodeClock(env), log, journal });
+    const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: nodeClock(env), log, journal, started });
     const close = await open(settings, driver, directory);
     standIns?.watchInjectedFaults(driver);
     return async () => {

@@ -3,6 +3,7 @@ import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import { earliest } from '../../lib/os/machine.js';
 import type { RunResult } from './core.js';
+import { isStarting } from './started.js';
 
 /** An action whose agent may still be running: it has outlived a previous executor, or a SIGKILL from this one. */
 export interface Survivor {
@@ -20,7 +21,6 @@ const EXIT_TIMEOUT_MS = 5000;
  * up on would restart a healthy resource on another node.
  */
 const PROBE_HOLD_MS = 30_000;
-const STARTING_ACTIONS: readonly string[] = ['start', 'migrate_from'];
 const STOPPED: readonly number[] = [Exit.notRunning, Exit.notInstalled, Exit.invalidParameter];
 const ACTIVE: readonly number[] = [Exit.ok, Exit.runningPromoted, Exit.degraded, Exit.degradedPromoted];
 
@@ -52,7 +52,7 @@ export class Survivors {
   }
 
   add(survivor: Survivor, now: number): void {
-    if (STARTING_ACTIONS.includes(survivor.action.action)) this.unconfirmed.add(survivor.action.resource);
+    if (isStarting(survivor.action)) this.unconfirmed.add(survivor.action.resource);
     this.holdsProbesUntil = now + PROBE_HOLD_MS;
     this.awaited.set(survivor, { until: now + survivor.timeLeftMs, mayKill: survivor.isIdentified });
   }
@@ -62,8 +62,8 @@ export class Survivors {
     this.overdue.delete(survivor);
   }
 
-  isUnconfirmed({ action: { action, resource } }: Survivor): boolean {
-    return STARTING_ACTIONS.includes(action) && this.unconfirmed.has(resource);
+  isUnconfirmed({ action }: Survivor): boolean {
+    return isStarting(action) && this.unconfirmed.has(action.resource);
   }
 
   /**

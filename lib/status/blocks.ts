@@ -1,7 +1,7 @@
 import { blockWarnings } from '../../cib/cluster/blocks.js';
 import { IN_FLIGHT } from '../../cib/cluster/history/in-flight.js';
 import { isWithoutSecret } from '../../cib/cluster/history/missing-secret.js';
-import { Execution, MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
+import { Execution, MAY_BE_ACTIVE, MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { type RefusalNotice, readRefusals, readWaits } from '../../cib/document/blocks.js';
 import { FENCED_BOOT, isInFencedBoot } from '../../cib/document/boots.js';
@@ -18,7 +18,7 @@ const FENCED_BOOTS = `/cib/status/${FENCED_BOOT}`;
 const MARKER_PATHS = [
   `${FENCING_RECORDS}[@outcome='held']`,
   `${STATES}/lrm[@${IN_FLIGHT}]`,
-  `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_PROMOTED} or @op-status='${Execution.noSecrets}']`,
+  `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_ACTIVE} or @${MAY_BE_PROMOTED} or @op-status='${Execution.noSecrets}']`,
   `/cib/status/${MIGRATION}[not(@${TRACKED})]`,
   `/cib/status/${OUTDATED_SECRET}`,
 ];
@@ -37,6 +37,7 @@ const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolea
 
 const isMarked = (element: Element): boolean =>
   element.has(IN_FLIGHT) ||
+  element.has(MAY_BE_ACTIVE) ||
   element.has(MAY_BE_PROMOTED) ||
   isWithoutSecret(element) ||
   element.name === OUTDATED_SECRET ||

@@ -4,6 +4,7 @@ import { type Agents, ExecutorDriver } from '../../daemon/executor/driver.js';
 import { FenceDevices } from '../../daemon/executor/fencing.js';
 import { ActionJournal } from '../../daemon/executor/journal.js';
 import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remote-nodes.js';
+import { StartedFiles } from '../../daemon/executor/started-files.js';
 import { SystemdUnits } from '../../daemon/executor/systemd.js';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
 import type { Connection } from '../../lib/clients/connection.js';
@@ -362,11 +363,12 @@ export function executorDriver(
   // A reboot empties the run directory, so the boot needs no name.
   const system = reality.tableOf(node).add(host);
   const journal = new ActionJournal('/run/actions', { system, boot: '', findAgents: () => [] }, log);
+  const started = new StartedFiles('/run/started', { system, boot: '' }, log);
   const units = unitsOf(node, host, reality, (type) => driver.recheck(['systemd'], type));
   const devices = openFencer && new FenceDevices(host.clock, openFencer, () => driver.recheck(['stonith']));
   const builtIn = { nodes, units, devices };
   const agents = new SimulatedAgents(node, host, random, reality, (...run) => world.fault(...run), journal, builtIn);
-  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log, journal });
+  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log, journal, started });
   return driver;
 }
 

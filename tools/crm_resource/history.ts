@@ -6,11 +6,12 @@ import { type ClusterJob, operate, type ResourceJob } from './job.js';
 /** `--cleanup` and `--refresh`. */
 export function cleanup(job: ClusterJob): Promise<undefined> {
   const { request, resource, node, cluster, client, context } = job;
-  const { command, operation, interval, force } = request;
+  const { command, operation, interval, force, strict } = request;
   const wanted = {
     resources: resource && new Map([[request.resource ?? '', resource]]),
     node,
-    force,
+    force: force || strict,
+    confirmsStop: force,
     failures: command === 'refresh' ? undefined : { operation, interval },
   };
   const target = { backend: client.backend, daemons: context, shadow: context.env['CIB_shadow'] };

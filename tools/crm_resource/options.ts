@@ -88,7 +88,8 @@ export const OPTIONS = {
   ),
   cleanup: flag(
     'Clean up a failed resource (default: all): clear its fail count and history. Filter by node with -N, and by ' +
-      'operation with -n and -I. Includes its parent unless --force is given',
+      'operation with -n and -I. Includes its parent unless --force is given, which also confirms that the ' +
+      'resource has stopped where it is blocked because its agent cannot probe it',
     { short: 'C', ...COMMAND },
   ),
   refresh: flag(
@@ -198,6 +199,7 @@ export const OPTIONS = {
   }),
   all: flag('With --list-options, list advanced and deprecated options too (XML output always does)', ADDITIONAL),
   force: flag('Override safety checks', { short: 'f', ...ADDITIONAL }),
+  'pcs-strict': flag('For pcs: leave out the parent as --force does, but confirm no stop', { hidden: true }),
 };
 
 export type Name = keyof typeof OPTIONS;

@@ -36,6 +36,7 @@ export interface Request {
   /** Wait for the cluster after the command. */
   readonly waits: boolean;
   readonly force: boolean;
+  readonly strict: boolean;
   readonly quiet: boolean;
   readonly recursive: boolean;
   readonly promoted: boolean;
@@ -114,6 +115,7 @@ export function requestOf(args: Args<Name>): Request {
     newValue: args.value('parameter-value'),
     waits: waitsAfterChange(args),
     force: args.has('force'),
+    strict: args.has('pcs-strict'),
     quiet: args.has('quiet'),
     recursive: args.has('recursive') || args.has('stack'),
     promoted: args.has('promoted'),

@@ -25,6 +25,8 @@ import {
   type HistoryOperation,
   historyKey,
   intervalOf,
+  MAY_BE_PROMOTED,
+  mayBeActive,
   readOperation,
   roleAfter,
 } from './operation.js';
@@ -41,6 +43,10 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   // A precautionary stop changes no instance.
   if (progress.isConfined && operation.task === 'stop' && operation.execution === Execution.pending) return;
   if (isInFlight) applyInFlight(operation, progress);
+  if (resource.cluster.safeguards && mayBeActive(xml)) {
+    applyUncertainty(operation, progress);
+    return;
+  }
   // An operation can run for longer than `failure-timeout`.
   const expired = !isInFlight && checkExpiry(operation);
   const reported = operation.exit;
@@ -55,6 +61,14 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   const success = { ...operation, exit: operation.expected, execution: Execution.done };
   remapResult(success, progress, false);
   updateState(success, success.exit, progress);
+}
+
+/** A stop would fail and get the node fenced, and a start elsewhere could be a second copy. This never expires. */
+function applyUncertainty(operation: HistoryOperation, progress: HistoryProgress): void {
+  const { resource, xml } = operation;
+  applyFailure(operation, 'block', Role.started, progress);
+  if (resource.role < Role.started) setActive(resource);
+  resource.mayBePromoted = xml.get(MAY_BE_PROMOTED) === 'true';
 }
 
 /** The entry has replaced the result that showed the resource's role, or that ended its last recovery. */

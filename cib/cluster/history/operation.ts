@@ -102,7 +102,7 @@ export function readOperation(resource: Resource, node: Node, xml: Element): His
     task,
     intervalMs,
     probe,
-    masked: probe && isMasked(exit, execution),
+    masked: probe && isMasked(exit, execution) && !(resource.cluster.safeguards && mayBeActive(xml)),
     exitReason: xml.get('exit-reason') ?? '',
     expected: expectedExit(xml),
     exit,
@@ -132,12 +132,19 @@ export const isFailureEntry = ({ id = '' }: Element): boolean => id.endsWith(LAS
 export const resourceOfFailureId = (id: string): string | undefined =>
   id.endsWith(LAST_FAILURE) ? id.slice(0, -LAST_FAILURE.length) : undefined;
 
-const isMasked = (exit: number, execution: number | undefined): boolean =>
+/** Whether a probe with this result usually counts as "not running". */
+export const isMasked = (exit: number, execution: number | undefined): boolean =>
   exit === Exit.notInstalled || exit === Exit.invalidParameter || execution === Execution.notInstalled;
+
+/** Whether the agent is missing, or has rejected its parameters or its host before it did anything. */
+export const isRejection = (exit: number, execution: number): boolean =>
+  isMasked(exit, execution) || exit === Exit.notConfigured;
 
 /** Like `HistoryOperation.masked`, for an entry that has not been validated. */
 export const isMaskedProbe = (xml: Element): boolean =>
-  isProbeEntry(xml) && isMasked(int32(xml.get('rc-code'), 0), int32(xml.get('op-status'), undefined));
+  isProbeEntry(xml) &&
+  isMasked(int32(xml.get('rc-code'), 0), int32(xml.get('op-status'), undefined)) &&
+  !mayBeActive(xml);
 
 /** The exit status that was expected: the third part of the transition key. */
 export function expectedExit(xml: Element): number {
@@ -189,7 +196,7 @@ export const PROBE_RESULTS: ReadonlyMap<number, ProbedState> = new Map([
   [Exit.runningPromoted, 'promoted'],
 ]);
 
-/** Set on a failed stop if the instance may be promoted, because the stop replaces the entries that showed its role. */
+/** Set on a failed stop, or with `MAY_BE_ACTIVE`, if the instance may be promoted: no other entry shows its role. */
 export const MAY_BE_PROMOTED = 'may-be-promoted';
 
 /**
@@ -209,6 +216,15 @@ export function roleAfter(task: string, xml: Element, { safeguards }: Pick<Clust
   if (task === 'promote') return Role.promoted;
   return task === 'demote' ? Role.unpromoted : undefined;
 }
+
+/**
+ * Set on a failed probe or stop if the node has started the resource, and its agent cannot tell whether it still runs.
+ * The resource is then blocked there. The value is the entry's transition key, as for `STAYS_PROMOTED`.
+ */
+export const MAY_BE_ACTIVE = 'may-be-active';
+
+export const mayBeActive = (xml: Element): boolean =>
+  xml.has(MAY_BE_ACTIVE) && xml.get(MAY_BE_ACTIVE) === xml.get('transition-key');
 
 /** The meta attribute of a stop that only follows a probe without the secret, while other nodes run the resource. */
 export const PRECAUTION = 'precautionary_stop';

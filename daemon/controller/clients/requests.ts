@@ -82,7 +82,12 @@ export class ClientRequests {
       }
       case 'forget':
         host.operate(
-          { kind: request.failureOnly ? 'clear-failure' : 'forget', resource: request.resource, key },
+          {
+            kind: request.failureOnly ? 'clear-failure' : 'forget',
+            resource: request.resource,
+            key,
+            ...(request.isStopped && { isStopped: true }),
+          },
           request.remote,
         );
         return;

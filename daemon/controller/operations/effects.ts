@@ -23,7 +23,7 @@ export type OperationEvent =
   /** The executor of a remote node is lost: no more results will come. */
   | { readonly kind: 'disconnected' }
   /** A client requests a reprobe of a resource. The key identifies the answer. */
-  | { readonly kind: 'forget'; readonly resource: string; readonly key: string }
+  | { readonly kind: 'forget'; readonly resource: string; readonly key: string; readonly isStopped?: boolean }
   /** A client cleans up a resource whose state must stay known. */
   | { readonly kind: 'clear-failure'; readonly resource: string; readonly key: string }
   /** The remote daemon in a guest's container or virtual machine has exited without being asked to. */
@@ -61,7 +61,7 @@ export type OperationEffect =
   | ({ readonly kind: 'describe'; readonly agent: AgentReference } & OnNode)
   | { readonly kind: 'execute'; readonly action: ResourceAction }
   | ({ readonly kind: 'cancel'; readonly request: Cancellation } & OnNode)
-  | ({ readonly kind: 'forget'; readonly resource: string } & OnNode)
+  | ({ readonly kind: 'forget'; readonly resource: string; readonly isStopped?: boolean } & OnNode)
   /**
    * Add the entries of an `lrm_resource` to the CIB. With `isUrgent`, they are written without a batching delay. With
    * `isAwaited`, further executor requests are held until the write completes.

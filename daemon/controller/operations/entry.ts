@@ -1,5 +1,5 @@
 import { digestedParameters, digestOf, entryIds } from '../../../cib/cluster/history/entry.js';
-import { Execution, Exit } from '../../../cib/cluster/history/operation.js';
+import { Execution, Exit, MAY_BE_ACTIVE } from '../../../cib/cluster/history/operation.js';
 import { FEATURE_SET } from '../../../cib/document/empty.js';
 import { toXmlText } from '../../../cib/xml/characters.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -68,6 +68,7 @@ export function historyEntries(
   flat.push('last-rc-change', `${lastChangeOf(result)}`);
   flat.push('exec-time', `${Math.round(result.executionTime)}`);
   flat.push('queue-time', `${Math.round(result.queueTime)}`);
+  if (result.mayBeActive) flat.push(MAY_BE_ACTIVE, key);
   for (const name of migration ? ['migrate_source', 'migrate_target'] : []) {
     const value = attributes.get(`CRM_meta_${name}`);
     if (value !== undefined) flat.push(name, value);

@@ -32,6 +32,7 @@ import {
   recordRecurringSuccess,
   recordSuccess,
   resourceElement,
+  trackFailedStart,
   trackRole,
 } from './resource-history.js';
 import type { AgentTraits } from './traits.js';
@@ -136,6 +137,7 @@ export class NodeHistory {
       const hasSucceeded = !hasFailed(result, expected);
       if (hasSucceeded && interval === 0) recordSuccess(history, action, parameters);
       else adoptParameters(history, result);
+      trackFailedStart(history, result, hasSucceeded);
       if (hasSucceeded && interval > 0) recordRecurringSuccess(history, request);
       if (interval > 0) for (const entry of entries) dateAfterEarlierResults(entry, history);
       if (!keepsLock(result)) history.lockedAt &&= 0;
@@ -297,8 +299,11 @@ export class NodeHistory {
     if (entry ? entry.get('transition-key') === userData : this.kind === 'inherited') this.erase(resource, id);
   }
 
-  /** Forget a resource, also in the executor, so that it is probed again. */
-  forget(resource: string, answer: UnrecordedResult): void {
+  /**
+   * Forget a resource, also in the executor, so that it is probed again.
+   * @param isStopped an operator has confirmed that
+   */
+  forget(resource: string, answer: UnrecordedResult, isStopped = false): void {
     const { id, name } = this.node;
     const history = this.resources.get(resource);
     if (history) this.emit({ kind: 'migration-obsolete', resource, target: name });
@@ -308,7 +313,13 @@ export class NodeHistory {
       if (entry.get('interval') !== '0' && !isFailureEntry(entry) && !this.cancelled.has(entry))
         this.forgotten.set(entryId, entry.get('transition-key'));
     this.resources.delete(resource);
-    this.emit({ kind: 'forget', resource, node: this.kind === 'cluster' ? undefined : name });
+    if (isStopped) this.promoted.delete(resource);
+    this.emit({
+      kind: 'forget',
+      resource,
+      node: this.kind === 'cluster' ? undefined : name,
+      ...(isStopped && { isStopped }),
+    });
     this.emit({ kind: 'erase', xpath: historyPath(name, resource), answer });
   }
 }

@@ -13,6 +13,7 @@ import type { GraphAction, GraphNode } from '../transition/graph.js';
 import { NO_TERM, writeKey } from '../transition/key.js';
 import type { Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import type { OperationResult } from './entry.js';
+import { FailedStartStops } from './failed-start-stops.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
 import { NeedlessStops } from './needless-stops.js';
 import { changesState, NodeHistory, type NodeKind } from './node-history.js';
@@ -26,8 +27,17 @@ const FOR_RUNNING_AGENT = new Set(['stop', 'demote', 'notify']);
 /** The transition does not wait for a monitor with a longer `start-delay`. */
 const MAX_AWAITED_DELAY_MS = 5 * 60 * 1000;
 
-const withMeta = (parameters: Readonly<Record<string, string>>, meta: boolean): [string, string][] =>
+type Parameters = ResourceAction['parameters'];
+
+const withMeta = (parameters: Parameters, meta: boolean): [string, string][] =>
   Object.entries(parameters).filter(([name]) => name.startsWith('CRM_meta_') === meta);
+
+/** The meta attributes of a stop, with the instance parameters of a start. */
+const withParametersOf = (start: Parameters, stop: Parameters): Parameters =>
+  Object.fromEntries([...withMeta(stop, true), ...withMeta(start, false)]);
+
+const haveSameValues = (one: Parameters, other: Parameters): boolean =>
+  Object.keys({ ...one, ...other }).every((name) => one[name] === other[name]);
 
 /** Executes actions on one node's resources, and records them in its history. Results come back as events. */
 export class NodeOperations {
@@ -46,6 +56,7 @@ export class NodeOperations {
   /** Actions whose results were lost, by the transition key of the probe that checks on them. */
   private readonly unreported = new Map<string, ResourceAction>();
   private readonly needlessStops = new NeedlessStops();
+  private readonly failedStartStops = new FailedStartStops();
   /** The remote node, as the executor's requests name it. */
   private readonly remoteNode: string | undefined;
   private effects: OperationEffect[] = [];
@@ -93,7 +104,7 @@ export class NodeOperations {
         this.abandon();
         break;
       case 'forget':
-        history.forget(event.resource, { key: event.key, exitStatus: Exit.ok });
+        history.forget(event.resource, { key: event.key, exitStatus: Exit.ok }, event.isStopped);
         break;
       case 'clear-failure':
         history.eraseFailedMonitor(event.resource);
@@ -196,11 +207,21 @@ export class NodeOperations {
       this.record(pending, changesState(request) || action.parameters['CRM_meta_record_pending'] !== 'false');
     }
     if (!isPostponed(request)) this.pending.set(key, request);
-    this.effects.push({ kind: 'execute', action: request });
+    this.effects.push({ kind: 'execute', action: this.firstAttempt(request) });
     if (isPostponed(request)) {
       const exitStatus = action.expected;
       this.effects.push({ kind: 'answer', answer: { key, exitStatus } });
     }
+  }
+
+  /** After a failed start, a stop first gets the parameters of that start. */
+  private firstAttempt(request: ResourceAction): ResourceAction {
+    const failed = request.action === 'stop' && this.history.get(request.resource)?.failedStart;
+    if (!failed) return request;
+    const parameters = withParametersOf(failed, request.parameters);
+    if (haveSameValues(parameters, request.parameters)) return request;
+    this.failedStartStops.begin(request);
+    return { ...request, parameters };
   }
 
   /** Cancel a resource's recurring operations, because the state that they expect is about to change. */
@@ -215,7 +236,6 @@ export class NodeOperations {
     const history = this.history.get(resource);
     const agent = history && FOR_RUNNING_AGENT.has(task) ? history.agent : configured;
     const known = history?.parameters;
-    const startParameters = task === 'stop' && known ? Object.fromEntries(withMeta(known, false)) : undefined;
     const { CRM_meta_op_target_rc: _, ...requested } = parameters;
     const reload =
       task === 'reload' || task === 'reload-agent' ? this.metadata.traitsFor(agent, task)?.reload : undefined;
@@ -228,9 +248,7 @@ export class NodeOperations {
       interval,
       timeout: Math.max(0, action.timeout - startDelay) || interval,
       startDelay,
-      parameters: startParameters
-        ? { ...Object.fromEntries(withMeta(requested, true)), ...startParameters }
-        : requested,
+      parameters: task === 'stop' && known ? withParametersOf(known, requested) : requested,
       userData: key,
     };
   }
@@ -250,7 +268,23 @@ export class NodeOperations {
     this.effects.push({ kind: 'failure-alert', result, node: this.node.name });
   }
 
-  private end(reported: ActionResult): void {
+  private end(result: ActionResult): void {
+    const next = this.failedStartStops.next(result);
+    if ('result' in next) {
+      this.finish(next.result);
+      return;
+    }
+    const { resource, action, userData: key, timeout: waitMs } = next.execute;
+    const text =
+      action === 'stop'
+        ? `Stopping ${resource} on ${this.node.name} with its former parameters: nothing runs with the new ones`
+        : `Probing ${resource} on ${this.node.name}: its stop has failed with the parameters of its failed start`;
+    this.log('notice', text);
+    this.effects.push({ kind: 'answer', answer: { key: '', exitStatus: Exit.ok, queued: { key, waitMs } } });
+    this.effects.push({ kind: 'execute', action: next.execute });
+  }
+
+  private finish(reported: ActionResult): void {
     const { request, exitStatus } = reported;
     const { resource, action, interval, userData } = request;
     // An exit status that reports a resource's state is no execution error.

@@ -18,5 +18,11 @@ function hasFailed(result: ActionResult): boolean {
 /** Treats the failure of a marked action like one without the secret, for which no node is fenced. */
 export function withOutdatedSecret(result: ActionResult): ActionResult {
   if (!isTrue(result.request.parameters[`CRM_meta_${OUTDATED}`]) || !hasFailed(result)) return result;
-  return { ...result, status: 'noSecrets', exitStatus: Exit.error, exitReason: 'Outdated CIB secrets' };
+  return {
+    ...result,
+    status: 'noSecrets',
+    exitStatus: Exit.error,
+    exitReason: 'Outdated CIB secrets',
+    mayBeActive: false,
+  };
 }

@@ -2,11 +2,13 @@
 
 import { keepDigests, leaveDigests } from '../../../cib/cluster/history/kept-digests.js';
 import {
+  Execution,
   Exit,
   effectiveExit,
   failureId,
   isFailureEntry,
   isLastEntry,
+  isRejection,
   lastId,
   MAY_BE_PROMOTED,
   STAYS_PROMOTED,
@@ -23,11 +25,10 @@ import type { OperationResult } from './entry.js';
 export interface ResourceHistory {
   readonly agent: AgentReference;
   readonly entries: Map<string, Element>;
-  /**
-   * A resource is stopped with the parameters that it was started with. Those of a failed start do not count: an agent
-   * may reject them in the stop too, which gets the node fenced.
-   */
+  /** A resource is stopped with the parameters that it was started with. These are the last that have worked. */
   parameters: Readonly<Record<string, string>> | undefined;
+  /** The parameters of a failed start, until the resource is stopped or started. */
+  failedStart?: Readonly<Record<string, string>> | undefined;
   /** The entry that the last promotion has replaced, if their digests differ. */
   beforePromotion?: Element | undefined;
   lastCall: number;
@@ -118,6 +119,14 @@ export function adoptParameters(history: ResourceHistory, { request, status, exi
   if (request.action === 'monitor' && isRunning) history.parameters ??= request.parameters;
 }
 
+/** A start that the agent has rejected has left nothing to stop. */
+export function trackFailedStart(history: ResourceHistory, result: OperationResult, hasSucceeded: boolean): void {
+  const { request, status, exitStatus } = result;
+  const isStart = request.action === 'start' || request.action === 'migrate_from';
+  if (hasSucceeded && (isStart || request.action === 'stop')) history.failedStart = undefined;
+  else if (isStart && !isRejection(exitStatus, Execution[status])) history.failedStart = request.parameters;
+}
+
 const UNPROMOTED_EXITS = new Set<number>([Exit.ok, Exit.notRunning]);
 const PROMOTED_EXITS = new Set<number>([Exit.runningPromoted, Exit.failedPromoted]);
 
@@ -128,7 +137,7 @@ export function findsActive({ request, status, exitStatus }: OperationResult): b
 }
 
 /**
- * Tracks a clone instance's role, and marks a failed stop or a reload if the instance may still be promoted.
+ * Tracks a clone instance's role, and marks a failed stop, a blind probe or a reload if the instance may still be promoted.
  * @param promoted the instances that may be promoted
  * @param hasUnknownPast if true, an instance whose probe fails may be promoted. If false, that holds only if the probe
  *   lacked a secret, since no fencing follows the failed stop.
@@ -136,7 +145,7 @@ export function findsActive({ request, status, exitStatus }: OperationResult): b
 export function trackRole(
   promoted: Set<string>,
   hasUnknownPast: boolean,
-  { request, status, exitStatus }: OperationResult,
+  { request, status, exitStatus, mayBeActive }: OperationResult,
   entries: readonly Element[],
 ): void {
   const { resource, action, interval, parameters } = request;
@@ -146,8 +155,9 @@ export function trackRole(
   const isDoubtful = PROMOTED_EXITS.has(exit) || (interval === 0 && (hasUnknownPast || status === 'noSecrets'));
   if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) promoted.delete(resource);
   else if (action === 'promote' || (action === 'monitor' && isDoubtful)) promoted.add(resource);
-  else if (action === 'stop' && promoted.has(resource)) for (const entry of entries) entry.set(MAY_BE_PROMOTED, 'true');
-  else if (action.startsWith('reload') && promoted.has(resource))
+  if (!promoted.has(resource)) return;
+  if (action === 'stop' || mayBeActive) for (const entry of entries) entry.set(MAY_BE_PROMOTED, 'true');
+  else if (action.startsWith('reload'))
     for (const entry of entries) entry.set(STAYS_PROMOTED, entry.get('transition-key') as string);
 }
 

@@ -43,6 +43,8 @@ const CLEANUP_SCOPE = {
   ...RESOURCE_ROUTE,
   /** Remove only the recorded failure, and keep the rest of the history. */
   failureOnly: maybe(flag()),
+  /** The operator confirms that the resource does not run there, although its agent cannot tell. */
+  isStopped: maybe(flag()),
 };
 export type CleanupScope = ValuesOf<typeof CLEANUP_SCOPE>;
 

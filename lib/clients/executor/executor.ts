@@ -63,6 +63,8 @@ export interface ActionResult {
    * users can read than the detail log.
    */
   readonly diagnostics?: string;
+  /** The node has started the resource, and this failure does not show whether it still runs. */
+  readonly mayBeActive?: boolean;
   /** Seconds since 1970-01-01 UTC: when it ran, and when its result last changed. 0: it never ran. */
   readonly ranAt: number;
   readonly changedAt: number;
@@ -111,8 +113,11 @@ export interface Executor {
    * @returns whether there was such an action
    */
   cancel(resource: string, action: string, interval: number, node?: string): Promise<boolean>;
-  /** Removes a resource and cancels its actions, except a non-recurring one that has begun. */
-  forget(resource: string, node?: string): Promise<void>;
+  /**
+   * Removes a resource and cancels its actions, except a non-recurring one that has begun.
+   * @param isStopped an operator has confirmed that, so the record of its start is dropped too
+   */
+  forget(resource: string, node?: string, isStopped?: boolean): Promise<void>;
   /** The actions whose results were lost with a previous executor or client. */
   unreported(node?: string): Promise<readonly ResourceAction[]>;
   /**

@@ -32,7 +32,7 @@ export type ExecutorRequest =
   | { readonly kind: 'register'; readonly resource: string; readonly agent: AgentReference }
   /** Answered with the agent, or null if the resource is not known. */
   | { readonly kind: 'agent'; readonly resource: string }
-  | ({ readonly kind: 'forget'; readonly resource: string } & OnNode)
+  | ({ readonly kind: 'forget'; readonly resource: string; readonly isStopped?: boolean | undefined } & OnNode)
   | ({ readonly kind: 'unreported' } & OnNode)
   | { readonly kind: 'alert'; readonly alert: AlertRun }
   | ({ readonly kind: 'metadata'; readonly agent: AgentReference } & OnNode);
@@ -81,8 +81,8 @@ export function executorOver(connection: Connection): Executor {
   return {
     execute: (action, options = {}) => send({ kind: 'execute', action, options }),
     cancel: (resource, action, interval, node) => send({ kind: 'cancel', resource, action, interval, node }),
-    async forget(resource, node) {
-      await send({ kind: 'forget', resource, node });
+    async forget(resource, node, isStopped) {
+      await send({ kind: 'forget', resource, node, isStopped });
     },
     unreported: (node) => send({ kind: 'unreported', node }),
     metadata: (agent, node) => send({ kind: 'metadata', agent, node }),

@@ -41,7 +41,12 @@ export async function clean(session: Session, request: CleanupRequest): Promise<
     const node = request.node === undefined ? undefined : nodeNamedIn(state.cluster, request.node);
     const named = ids.map((id) => [id, resourceNamed(state.cluster, id, 'anonymous')] as const);
     const resources = ids.length > 0 ? new Map(named) : undefined;
-    return cleanup(state, { resources, node, force, failures: isRefresh ? undefined : {} }, target, remarks);
+    return cleanup(
+      state,
+      { resources, node, force, confirmsStop: force, failures: isRefresh ? undefined : {} },
+      target,
+      remarks,
+    );
   };
   return inWordsOf(session, 'crm_resource', (remarks) => operate(session, operation, {}, remarks));
 }
@@ -68,7 +73,7 @@ const cleanupCommand = (
 
 export const CLEANUP = cleanupCommand('cleanup', {
   summary: 'Clean up the failures of resources',
-  help: 'Clears the operation history on the nodes where the resource failed, and probes it there again. For a member of a group or clone, it cleans up all members, unless you add `force`. Defaults to all resources.',
+  help: 'Clears the operation history on the nodes where the resource failed, and probes it there again. For a member of a group or clone, it cleans up all members, unless you add `force`. With `force`, you also confirm that a resource has stopped where it is blocked because its agent cannot probe it. Defaults to all resources.',
   examples: ['cleanup', 'cleanup vip', 'cleanup vip alpha'],
   skill: 'administrator',
 });
@@ -76,6 +81,6 @@ export const CLEANUP = cleanupCommand('cleanup', {
 export const REFRESH = cleanupCommand('refresh', {
   aliases: ['reprobe'],
   summary: 'Refresh the state of resources by probing them again',
-  help: 'Clears the operation history, whether or not the resource failed. With `force`, refreshes only the named member of a group or clone.',
+  help: 'Clears the operation history, whether or not the resource failed. With `force`, refreshes only the named member of a group or clone. It is refused on a lost node until that node is fenced.',
   examples: ['refresh', 'refresh vip alpha'],
 });

@@ -241,7 +241,9 @@ t.test('a surviving agent holds all probes, and after its timeout nothing counts
       core.step({ kind: 'execute', call, client: CLIENT, action: request, options: {} }, now);
     const end = (run: number, exitStatus: number) => {
       const outcome = { status: 'done', exitStatus, exitReason: '', output: '' } as const;
-      return core.step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 1 }, 9000);
+      return core
+        .step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 1 }, 9000)
+        .filter(({ kind }) => kind !== 'started');
     };
     core.step({ kind: 'survivor-found', survivor }, 0);
     t.same(
@@ -269,7 +271,7 @@ t.test('after a lost start, a probe fails until the resource has been stopped or
     const run = (name: string, exitStatus: number) => {
       core.step({ kind: 'execute', call: ++call, client: CLIENT, action: action(name), options: {} }, 0);
       const outcome = { status: 'done', exitStatus, exitReason: '', output: '' } as const;
-      const [effect] = core.step({ kind: 'ended', run: call, outcome, startedAt: 1, endedAt: 1 }, 0);
+      const effect = core.step({ kind: 'ended', run: call, outcome, startedAt: 1, endedAt: 1 }, 0).at(-1);
       return effect?.kind === 'report' && effect.result.exitStatus;
     };
     core.step({ kind: 'survivor-found', survivor }, 0);

@@ -25,7 +25,9 @@ for (const [resource, action, exitStatus, isRepeated] of [
     const survivor = { action: actionOf('fs', 'start'), timeLeftMs: 0, isIdentified: true };
     const outcome = { status: 'done', exitStatus, exitReason: '', output: '' } as const;
     const end = (run: number) =>
-      core.step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 2 }, 8000).map(({ kind }) => kind);
+      core
+        .step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 2 }, 8000)
+        .flatMap(({ kind }) => (kind === 'started' ? [] : kind));
     core.step({ kind: 'survivor-found', survivor }, 0);
     core.step({ kind: 'tick' }, 5000);
     core.step({ kind: 'execute', client: 1, call: 1, options: {}, action: actionOf(resource, action) }, 6000);
@@ -50,6 +52,6 @@ for (const [name, event] of [
     core.step(event, 6500);
     core.step({ kind: 'survivor-exited', survivor }, 7000);
     t.same(end(1), [{ kind: 'run', run: 2, call: 1, action }]);
-    t.match(end(2), [{ kind: 'report', result: outcome }]);
+    t.match(end(2).at(-1), { kind: 'report', result: outcome });
     t.same(core.agentOf('fs'), event.kind === 'register' ? event.agent : undefined);
   });

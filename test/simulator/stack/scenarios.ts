@@ -26,6 +26,7 @@ import type { Scenario } from './scenarios/steps.js';
 import { SURVIVORS } from './scenarios/survivors.js';
 import { TIES } from './scenarios/ties.js';
 import { TRIGGERS } from './scenarios/triggers.js';
+import { UNCERTAIN_STOPS } from './scenarios/uncertain-stops.js';
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...REMOTE_NODES,
@@ -43,6 +44,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...LOOP_LIMIT,
   ...OFFLINE_EDITS,
   ...SURVIVORS,
+  ...UNCERTAIN_STOPS,
   ...TRIGGERS,
   ...NOTIFICATIONS,
   ...STALLS,

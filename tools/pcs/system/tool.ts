@@ -26,8 +26,7 @@ export async function runTool(
   removal?: RemovalPolicy,
 ): Promise<ToolRun> {
   context.reports.debug(`Running: ${name} ${args.join(' ')}`);
-  // An external program would not see the copy of a dry run.
-  const program = context.copy ? undefined : setting(context.env, `${name}_exec`);
+  const program = externalProgram(context, name);
   const { isOurTool, runEmbedded } = await import('../../embedded.js');
   if (program !== undefined || !isOurTool(name)) return runExternal(program ?? name, args, context.env);
   return runEmbedded(embedder(context, input, removal), name, args);
@@ -43,6 +42,10 @@ export async function statusSection(context: PcsContext, name: 'nodes' | 'resour
   if (status !== 0 || elements.length === 0) throw new Refused('error running crm_mon, is pacemaker running?');
   return elements.find((element) => element.name === name)?.elements() ?? [];
 }
+
+/** The program that the settings name in place of our tool. It would not see the copy of a dry run. */
+export const externalProgram = (context: PcsContext, name: string): string | undefined =>
+  context.copy ? undefined : setting(context.env, `${name}_exec`);
 
 const embedder = (context: PcsContext, input?: string, removal?: RemovalPolicy): Embedder => ({
   ...context.world,

@@ -1,3 +1,4 @@
+import { mayBeActive } from '../../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
@@ -36,12 +37,13 @@ export class Cleaner {
   ) {}
 
   /** Clean up a primitive on a node. With `failures`, its history is erased only if it has a matching failure. */
-  async cleanResource(resource: Resource, node: Node, failures?: FailureFilter): Promise<void> {
+  async cleanResource(resource: Resource, node: Node, failures?: FailureFilter, confirmsStop = false): Promise<void> {
     await this.clearFailCounts(node.name, historyName(resource), failures);
     const key = `${historyName(resource)} ${node.name}`;
     const hasFailed =
       failures && !this.cleaned.has(key) && failuresOn(this.cluster, node, failures, resource).length > 0;
-    if (!failures || hasFailed) this.eraseHistory(resource, node);
+    if (!failures || hasFailed)
+      this.eraseHistory(resource, node, hasFailed && confirmsStop && isUncertainOn(resource, node));
     this.cleaned.add(key);
     this.done(`Cleaned up ${resource.id} on ${node.name}`);
   }
@@ -96,19 +98,30 @@ export class Cleaner {
     return this.daemons.attributes.clearFailures({ node, resource, operation, interval: intervalOf(interval) });
   }
 
-  private eraseHistory(resource: Resource, node: Node): void {
+  private eraseHistory(resource: Resource, node: Node, isStopped = false): void {
     const { client, controller } = this.daemons;
     const name = historyName(resource);
     const xpath = `//node_state[@uname=${xpathLiteral(node.name)}]//lrm_resource[@id=${xpathLiteral(name)}]`;
     // An offline node has no controller, and its history exists only in the CIB.
     const reply = node.online
-      ? controller.forget(name, { ...routeTo(node), failureOnly: keepsNodeOnline(resource, node) })
+      ? controller.forget(name, {
+          ...routeTo(node),
+          failureOnly: keepsNodeOnline(resource, node),
+          ...(isStopped && { isStopped }),
+        })
       : client.call({ operation: 'delete', xpath }).then(() => undefined);
     // `finish` handles a rejection, after all requests are sent.
     reply.catch(() => undefined);
     this.replies.push(reply);
   }
 }
+
+/** Whether a node awaits its fencing, and cannot be probed. A guest is fenced by the stop of its container. */
+export const isLost = (node: Node): boolean => (node.unclean || node.remoteReset) && !isReachable(node);
+
+const isUncertainOn = (resource: Resource, node: Node): boolean =>
+  resource.cluster.history.get(node.name)?.get(historyName(resource))?.elements('lrm_rsc_op').some(mayBeActive) ===
+  true;
 
 /** In maintenance mode, a remote node stays online although the host of its connection is lost. */
 const isReachable = ({ online, remote }: Node): boolean =>

@@ -8,9 +8,9 @@ import type { CibClient } from '../../../clients/cib/client.js';
 import { withClient } from '../../../clients/with-client.js';
 import type { Daemons } from '../../../command/daemons.js';
 import type { State } from '../../locations/plan.js';
-import type { OperationEdits, Remark } from '../operation.js';
+import { type OperationEdits, OperationFailed, type Remark } from '../operation.js';
 import { checksOf, checksRemark } from './checks.js';
-import { Cleaner, type FailureFilter, type HistoryDaemons, keepsNodeOnline } from './cleaner.js';
+import { Cleaner, type FailureFilter, type HistoryDaemons, isLost, keepsNodeOnline } from './cleaner.js';
 import { routeTo, unreachable } from './route.js';
 import { cleanedStatus } from './status.js';
 
@@ -20,6 +20,8 @@ export interface Cleanup {
   readonly node: Node | undefined;
   /** Only the named resource, instead of its whole service. */
   readonly force: boolean;
+  /** The user has forced the command. A cleanup then confirms that a resource has stopped where its agent cannot tell. */
+  readonly confirmsStop?: boolean;
   /** Undefined for a refresh, which clears the whole history. */
   readonly failures: FailureFilter | undefined;
 }
@@ -34,6 +36,7 @@ interface CleanupTarget {
 export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, remarks: Remark[]): OperationEdits {
   const { resources, node, failures } = wanted;
   const { backend, daemons, shadow } = target;
+  if (!failures && node && isLost(node) && backend !== 'file') throw refusalOn(node);
   // Throws if the remote node has no connection through which to probe it.
   if (!failures && !resources && node && isRemoteNode(node)) routeTo(node);
   const skip = (text: string): number => remarks.push({ code: 'skipped', text });
@@ -61,6 +64,12 @@ export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, re
     send: (client) => withDaemons(client, daemons, (connected) => request(state.cluster, wanted, connected, remarks)),
   };
 }
+
+const refusalOn = ({ name }: Node): OperationFailed =>
+  new OperationFailed(
+    'ENOTCONN',
+    `Cannot refresh resources on ${name}: ${name} is UNCLEAN, and only its history shows what may still run there. Fence it, or power it off and only then run: stonith_admin --confirm ${name}`,
+  );
 
 const rootOf = (resource: Resource, { force }: Cleanup): Resource => (force ? resource : topResource(resource));
 
@@ -99,7 +108,7 @@ async function cleanEach(wanted: Cleanup, remarks: Remark[], cleaner: Cleaner | 
     const targets = cleanupTargets(root, node, force);
     const end = targets.findIndex(([, place]) => !place.probesAllowed);
     for (const [part, place] of end < 0 ? targets : targets.slice(0, end)) {
-      if (cleaner) await cleaner.cleanResource(part, place, failures);
+      if (cleaner) await cleaner.cleanResource(part, place, failures, wanted.confirmsStop);
       else skip(`Dry run: skipping clean-up of ${part.id} on ${place.name} due to CIB_file`);
     }
     const [part, place] = targets[end] ?? [];

@@ -10,7 +10,7 @@ import type { ErasedHistory } from '../../../clients/cib/client.js';
 import { withStatus } from '../../impact/edits.js';
 import type { State } from '../../locations/plan.js';
 import type { OperationEdits } from '../operation.js';
-import { failuresOn, keepsNodeOnline } from './cleaner.js';
+import { failuresOn, isLost, keepsNodeOnline } from './cleaner.js';
 import type { Cleanup } from './cleanup.js';
 import { historyName } from './route.js';
 
@@ -51,7 +51,8 @@ export function cleanedStatus(
     for (const element of [...(status?.child('node_state', each.id)?.walk() ?? [])]) {
       const { name, id = '' } = element;
       const isHistory = name === 'lrm_resource';
-      if (!(isHistory ? isChosen(id) && (failed?.includes(id) ?? true) : isChosenFailure(element))) continue;
+      if (!(isHistory ? isChosen(id) && !isLost(each) && (failed?.includes(id) ?? true) : isChosenFailure(element)))
+        continue;
       if (isHistory && isProbed) reprobe(element);
       else element.remove();
       if (isHistory && isProbed && !kept.includes(id)) erased.push({ node: each.id, resource: id });

@@ -1,0 +1,48 @@
+import { Execution, Exit, effectiveExit, isMasked, isRejection } from '../../cib/cluster/history/operation.js';
+import { isProbe } from '../../cib/cluster/operations/key.js';
+import { isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
+import type { RunResult } from './core.js';
+
+const ACTIVE: readonly number[] = [Exit.ok, Exit.runningPromoted, Exit.failedPromoted];
+
+export const isStarting = ({ action }: ResourceAction): boolean => action === 'start' || action === 'migrate_from';
+
+/** Whether a result shows that the resource may be active, or is stopped; undefined if it shows neither. */
+function showsActive(request: ResourceAction, { status, exitStatus }: RunResult): boolean | undefined {
+  if (isStarting(request)) return isRejection(exitStatus, Execution[status]) ? undefined : true;
+  if (status !== 'done') return undefined;
+  if (request.action === 'stop') return exitStatus === Exit.ok ? false : undefined;
+  if (request.action !== 'monitor') return undefined;
+  if (exitStatus === Exit.notRunning) return false;
+  return ACTIVE.includes(effectiveExit(exitStatus)) ? true : undefined;
+}
+
+/** The resources that this boot of the node has started or found running, and has not seen stopped since. */
+export class StartedResources {
+  private readonly ids: Set<string>;
+
+  constructor(
+    known: Iterable<string>,
+    private readonly onChange: (resource: string, isStarted: boolean) => void,
+  ) {
+    this.ids = new Set(known);
+  }
+
+  set(resource: string, isStarted: boolean): void {
+    if (this.ids.has(resource) === isStarted) return;
+    if (isStarted) this.ids.add(resource);
+    else this.ids.delete(resource);
+    this.onChange(resource, isStarted);
+  }
+
+  /** @returns the result, marked if it is of a probe that must not count as "stopped" */
+  note(request: ResourceAction, outcome: RunResult): RunResult {
+    const { resource, action, interval, agent } = request;
+    // These end with the daemons.
+    if (agent.standard === 'stonith' || isRemoteNode(agent)) return outcome;
+    const isActive = showsActive(request, outcome);
+    if (isActive !== undefined) this.set(resource, isActive);
+    const isBlind = isProbe(action, interval) && isMasked(outcome.exitStatus, Execution[outcome.status]);
+    return isBlind && this.ids.has(resource) ? { ...outcome, mayBeActive: true } : outcome;
+  }
+}

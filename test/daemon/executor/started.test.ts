@@ -1,0 +1,64 @@
+import t from 'tap';
+import type { RunResult } from '../../../daemon/executor/core.js';
+import { StartedResources } from '../../../daemon/executor/started.js';
+import { StartedFiles } from '../../../daemon/executor/started-files.js';
+import { Host } from '../../simulator/host.js';
+import { ProcessTable } from '../../simulator/process-table.js';
+import { Timeline } from '../../simulator/timeline.js';
+
+type Step = readonly [action: string, exitStatus: number, status?: RunResult['status']];
+
+/** @returns whether the last result is marked */
+function isMarked(steps: readonly Step[], standard = 'ocf'): boolean {
+  const started = new StartedResources([], () => {});
+  const agent = { standard, provider: 'test', type: 'db' };
+  const request = { resource: 'db', agent, interval: 0, timeout: 0, startDelay: 0, parameters: {}, userData: '' };
+  const results = steps.map(([action, exitStatus, status = 'done']) =>
+    started.note({ ...request, action }, { status, exitStatus, exitReason: '', output: '' }),
+  );
+  return results.at(-1)?.mayBeActive === true;
+}
+
+const START: Step = ['start', 0];
+const BLIND_PROBES: readonly Step[] = [
+  ['monitor', 5],
+  ['monitor', 2],
+  ['monitor', 5, 'notInstalled'],
+];
+
+const PASTS: readonly (readonly [name: string, mayRun: boolean, ...steps: Step[]])[] = [
+  ['nothing', false],
+  ['a start', true, START],
+  ['a migration', true, ['migrate_from', 0]],
+  ['a failed start', true, ['start', 1]],
+  ['a start that has timed out', true, ['start', 1, 'timeout']],
+  ['a probe that has found it', true, ['monitor', 8]],
+  ['a failed stop', true, START, ['stop', 1]],
+  ['a failed monitor', true, START, ['monitor', 1]],
+  ['a start, and a rejected one', true, START, ['start', 2]],
+  ['a stop', false, START, ['stop', 0]],
+  ['"not running"', false, START, ['monitor', 7]],
+  ['a start with an invalid parameter', false, ['start', 2]],
+  ['a start without its software', false, ['start', 5]],
+  ['a start that is not configured', false, ['start', 6]],
+  ['a start without its agent', false, ['start', 5, 'notInstalled']],
+];
+
+t.test('a probe that the agent rejects is marked only if the resource may still run', async (t) => {
+  for (const [name, mayRun, ...steps] of PASTS)
+    for (const probe of BLIND_PROBES) t.equal(isMarked([...steps, probe]), mayRun, `${probe} after ${name}`);
+  t.notOk(isMarked([START, ['monitor', 1]]), 'any other failure is recovered by a stop');
+  t.notOk(isMarked([START, ['monitor', 5]], 'stonith'), 'a fence device is no service');
+});
+
+t.test('the records last for one boot', async (t) => {
+  const system = new ProcessTable().add(new Host(new Timeline()));
+  const filesOf = (boot: string) => new StartedFiles('/run/started', { system, boot }, (_, text) => t.fail(text));
+  const first = filesOf('one');
+  t.same(first.open(), []);
+  for (const id of ['db:0', '../web', 'ip']) first.set(id, true);
+  first.set('ip', false);
+  t.same(filesOf('one').open(), ['db:0', '../web']);
+  t.same(filesOf('two').open(), []);
+  t.same(system.files.list('/run/started'), []);
+});

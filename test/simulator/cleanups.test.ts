@@ -1,0 +1,55 @@
+/** The real cleanup and refresh on a simulated cluster, where the history is all that stands against a second copy. */
+import t from 'tap';
+import { Exit } from '../../cib/cluster/history/operation.js';
+import { runCrm } from './stack/crm.js';
+import { PLAIN } from './stack/features.js';
+import type { Machine } from './stack/machine.js';
+import { Run } from './stack/run.js';
+import { place, rolesOf } from './stack/scenarios/steps.js';
+
+const home = t.testdir();
+const crm = ({ site }: Run, line: string) => runCrm(site, site.dc as Machine, home, line, {});
+
+t.test('only a forced cleanup confirms that a blocked resource has stopped', { timeout: 0 }, async (t) => {
+  await new Run(1, { ...PLAIN, hasExtra: true }).play(async (run) => {
+    const { site } = run;
+    const [, node] = rolesOf(site);
+    await place(run, 'x', node);
+    site.reality.secretFailure = (name, { resource, action, interval }) =>
+      name === node.name && resource === 'x' && action === 'monitor' && interval === 0
+        ? { status: 'done', exit: Exit.notInstalled }
+        : undefined;
+    const placesAfter = async (line: string): Promise<string[]> => {
+      t.equal((await crm(run, `resource ${line}`)).status.code, 0, line);
+      await run.pass(10_000);
+      return site.reality.places('x');
+    };
+    for (const line of ['refresh x', 'cleanup x', 'cleanup', 'cleanup force', `refresh x ${node.name} force`])
+      t.same(await placesAfter(line), [node.name]);
+    t.match(JSON.stringify(await crm(run, 'resource why x')), `--cleanup --force --resource x --node ${node.name}`);
+    site.reality.set(node.name, 'x', undefined);
+    t.same(await placesAfter('cleanup x'), []);
+    t.equal((await placesAfter(`cleanup x ${node.name} force`)).length, 1, 'it starts on another node');
+  });
+});
+
+t.test('a refresh on a lost node is refused until that node is fenced', { timeout: 0 }, async (t) => {
+  await new Run(1, { ...PLAIN, hasExtra: true }).play(async (run) => {
+    const { site, faults } = run;
+    const [, node] = rolesOf(site);
+    await place(run, 'x', node);
+    site.switchFaults.failing = 1;
+    faults.cutOff([node]);
+    await run.pass(10_000);
+    for (const line of [`refresh x ${node.name}`, `refresh x ${node.name} force`]) {
+      const { status } = await crm(run, `resource ${line}`);
+      t.not(status.code, 0, line);
+      t.match(JSON.stringify(status), `${node.name} is UNCLEAN`);
+    }
+    for (const line of ['refresh', 'refresh x', `cleanup x ${node.name}`, 'cleanup x force'])
+      t.equal((await crm(run, `resource ${line}`)).status.code, 0, line);
+    const cib = site.query(site.dc);
+    await run.pass(1000);
+    t.match(await cib, new RegExp(`operation_key="x_start_0"[^>]* on_node="${node.name}"`));
+  });
+});
