@@ -7,10 +7,12 @@
 import { epoch, recheckBy } from '../../cib/cluster/context.js';
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
 import type { PredictedCib, PredictedCluster, PresentCluster } from '../../cib/cluster/model/tense.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Element } from '../../cib/xml/element.js';
 import { createActions } from './actions/actions.js';
+import { markBegun } from './actions/begun.js';
 import { handleChanges } from './actions/changes.js';
 import { scheduleNodeActions } from './actions/nodes.js';
 import { createRequiredActions } from './actions/required.js';
@@ -22,6 +24,7 @@ import { listChanges } from './graph/changes.js';
 import { passOverFencedRemotes } from './graph/deferred-moves.js';
 import { makeGraph } from './graph/graph.js';
 import { withoutWaiting } from './graph/in-flight.js';
+import { requireOwedRestarts } from './graph/owed-restarts.js';
 import { attachKinds } from './kinds/kinds.js';
 import { applyOrderings } from './orderings/apply.js';
 import { orderParts } from './orderings/order.js';
@@ -38,9 +41,14 @@ export function schedule(cib: Element, run: RunOptions): Cluster {
   return decide(unpack(cib, run));
 }
 
-/** Like `schedule`, for a freshly unpacked cluster. */
-export function decide(cluster: Cluster): Cluster {
+/**
+ * Like `schedule`, for a freshly unpacked cluster.
+ * @param stopping the ids of the resources that must stop instead of migrating
+ * @returns that cluster, or a new one if the calculation had to be repeated
+ */
+export function decide(cluster: Cluster, stopping: readonly string[] = []): Cluster {
   const { run } = cluster;
+  for (const id of stopping) (cluster.resourcesById.get(id) as Resource).migratable = false;
   attachKinds(cluster);
   createRequiredActions(cluster);
   applyNodeHealth(cluster);
@@ -52,15 +60,19 @@ export function decide(cluster: Cluster): Cluster {
   colocateParts(cluster);
   orderParts(cluster);
   handleChanges(cluster);
+  requireOwedRestarts(cluster);
   assignResources(cluster);
   createActions(cluster);
+  markBegun(cluster);
   // Precedes node actions, because a lost connection may require fencing.
   orderRemoteActions(cluster);
   scheduleNodeActions(cluster);
   applyOrderings(cluster);
   awaitOrphans(cluster);
   cluster.changes = listChanges(cluster);
-  cluster.graph = withoutWaiting(cluster, makeGraph(cluster));
+  const { graph, stranded } = withoutWaiting(cluster, makeGraph(cluster));
+  if (stranded.length > 0) return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)]);
+  cluster.graph = graph;
   // Expected results start no transition, so request one.
   if (cluster.graph.synapses.some(({ action }) => needsSequel(action))) recheckBy(cluster, epoch(cluster) + 1);
   return cluster;

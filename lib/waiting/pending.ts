@@ -8,6 +8,7 @@ import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { within, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import { mayFindActive } from '../../cib/cluster/placement/probes.js';
 import { MAX_AWAITED_START_DELAY_MS, publishedActions } from '../../cib/cluster/waits/operations.js';
 import { waitLines, waitSummary } from '../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../cib/cluster/waits/waits.js';
@@ -90,11 +91,14 @@ export function historyOf(cluster: Cluster, id: string): Element[] {
 }
 
 /**
- * The given resources that have a scheduled or running action other than a monitor or the deletion of history.
- * A pending stop replaces the record of the start, so such a resource can look stopped before it is.
+ * The given resources that have a scheduled or running action other than a recurring monitor or the deletion of history.
+ * Such a resource can look stopped, but be active: a probe has no result yet, or a stop has replaced the start's record.
  */
 export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
-  const scheduled = pendingActions(cluster).filter(({ task }) => !['monitor', 'delete'].includes(task));
+  // Pacemaker may never run a probe that this scheduler expects.
+  const scheduled = pendingActions(cluster).filter(
+    (action) => (cluster.safeguards && mayFindActive(action)) || !['monitor', 'delete'].includes(action.task),
+  );
   const running = operationsIn(cluster.cib).filter(
     (entry) => exitOf(entry) === Exit.unknown && entry.get('operation') !== 'monitor',
   );

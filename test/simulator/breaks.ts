@@ -1070,7 +1070,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: "after a DC change, the stop on a migration's source does not restart the target",
     file: 'lib/scheduler/graph/in-flight.js',
-    from: '...flow.preparationsOf(action, urgent)',
+    from: 'hold(preparations, operation);',
     to: '',
     also: [
       { file: 'cib/cluster/history/migration.js', from: "=== 'stop' && hostOfPending(cluster, other)", to: '&& false' },

@@ -13,8 +13,9 @@ const without = (tie: string): Edit => edit(TIES, `    ${tie},\n`, '');
 const whenCarried = (code: string): Edit =>
   edit(TRANSITIONS, 'execution.cancelShutdown();', `execution.cancelShutdown(); ${code}`);
 
-const IGNORES_INPUTS = edit(WAITING, '...following, ', '');
-const IGNORES_PARTNERS = edit(WAITING, 'hold(colocatedOn(resource, action.node), operation);', '');
+const IGNORES_INPUTS = edit(WAITING, "holdAfter(action, 'everywhere', operation);", '');
+const NOT_BEGUN = edit('lib/scheduler/schedule.js', 'markBegun(cluster);', '');
+const IGNORES_PARTNERS = edit(WAITING, 'hold(colocatedOn(action.resource, action.node), operation);', '');
 const WAITS_FOR_ALL = edit(DC, 'this.carryOverIfOutdated();', ';');
 const NO_PENDING_ENTRY = edit(
   'daemon/controller/dc/in-flight.js',
@@ -54,33 +55,19 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     WAITS_FOR_ALL,
   ),
   mutant('the resource itself is not tied', 'a move waits for a long start', TOO_EARLY, without('byResource')),
-  mutant('an order after a promotion is no tie', 'an order waits for a long promotion', TOO_EARLY, without('byOrder')),
+  mutant('an order after a promotion is no tie', 'an order waits for a long promotion', TOO_EARLY, NOT_BEGUN),
   mutant(
     'a colocation with a promotion is no tie',
     'a colocation waits for a long promotion',
     TOO_EARLY,
-    without('byColocation'),
+    IGNORES_PARTNERS,
   ),
-  // A running start is also in the plan, where it waits. So two mechanisms hold what follows it.
-  mutant(
-    'a mandatory order is no tie',
-    'a mandatory order waits for a long start',
-    TOO_EARLY,
-    without('byOrder'),
-    IGNORES_INPUTS,
-  ),
-  mutant(
-    'an optional order is no tie',
-    'an optional order waits for a long start',
-    TOO_EARLY,
-    without('byOrder'),
-    IGNORES_INPUTS,
-  ),
+  mutant('a mandatory order is no tie', 'a mandatory order waits for a long start', TOO_EARLY, IGNORES_INPUTS),
+  mutant('an optional order is no tie', 'an optional order waits for a long start', TOO_EARLY, IGNORES_INPUTS),
   mutant(
     'a serialization is no tie for what follows',
     'a serialized start waits for a long start that it follows',
     TOO_EARLY,
-    without('byOrder'),
     IGNORES_INPUTS,
   ),
   mutant(
@@ -89,19 +76,11 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     TOO_EARLY,
     without('bySerialization'),
   ),
-  mutant(
-    'a colocation is no tie',
-    'a colocated start waits for a long start',
-    TOO_EARLY,
-    without('byColocation'),
-    IGNORES_PARTNERS,
-  ),
+  mutant('a colocation is no tie', 'a colocated start waits for a long start', TOO_EARLY, IGNORES_PARTNERS),
   mutant(
     'a group is no tie',
     'a member of a group waits for the long start of the one before',
     TOO_EARLY,
-    without('byOrder'),
-    without('byColocation'),
     IGNORES_INPUTS,
     IGNORES_PARTNERS,
   ),
@@ -110,7 +89,6 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'an instance beyond clone-max waits for a long stop',
     TOO_EARLY,
     edit('lib/scheduler/graph/deferral.js', 'action.resource === operation.resource', 'false'),
-    without('byOrder'),
     IGNORES_INPUTS,
   ),
   mutant(
@@ -130,7 +108,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'an order ignores post-notifications',
     'an order after a clone waits for a long post-notification',
     TOO_EARLY,
-    without('byClone'),
+    NOT_BEGUN,
   ),
   mutant(
     'a pre-notification is no tie',
@@ -188,24 +166,18 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     TOO_EARLY,
     without('byCarrier'),
   ),
-  mutant(
-    'a probe holds no start',
-    'a start waits for a long probe on another node',
-    TOO_EARLY,
-    edit(TIES, "operation.task === 'probe' && isNamesake", 'false && isNamesake'),
-    IGNORES_INPUTS,
-  ),
+  mutant('a probe holds no start', 'a start waits for a long probe on another node', TOO_EARLY, IGNORES_INPUTS),
   mutant(
     'a resource stops for a start that waits',
     'a healthy resource does not stop for a start that waits',
     TOO_EARLY,
-    edit(WAITING, '...flow.preparationsOf(action, urgent)', ''),
+    edit(WAITING, 'hold(preparations, operation);', ''),
   ),
   mutant(
     'a ban is a reason to stop at once',
     'a ban does not stop a healthy resource whose start waits',
     TOO_EARLY,
-    edit('lib/scheduler/graph/urgency.js', '|| mustStop(action)', '|| hasOwnCause(action)'),
+    edit('lib/scheduler/graph/urgency.js', '&& mustStop(action)', '&& hasOwnCause(action)'),
   ),
   mutant(
     'a full node is no tie',
@@ -217,7 +189,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'a probe holds no stop',
     'a long probe keeps what is colocated with its resource from stopping',
     /is needless/,
-    without('byProbe'),
+    edit('lib/scheduler/graph/deferred-stops.js', '...effectsOf(probe)', ''),
   ),
   mutant(
     'a resource moves without what is colocated with it',
@@ -331,9 +303,15 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     edit(RESULT, 'if (followsRecovery(operation, progress))', 'if (false)'),
   ),
   mutant(
-    'a prerequisite starts ahead of the stop of its dependant',
+    'the restart of a dependant is not recorded',
     "dependants restart after the loss of their prerequisite's node, although one stops slowly",
     /the sequence is/,
-    edit(WAITING, 'hold(causesOfRestart(resource), operation);', ';'),
+    edit(WAITING, 'recordOwedRestarts(waiting.keys());', ';'),
+  ),
+  mutant(
+    'the DC writes no record of a restart',
+    'a database recovers during the long start of its client, which the next DC restarts',
+    /the sequence is/,
+    edit('daemon/controller/dc/dispatch.js', '...recordRestarts(action)', ''),
   ),
 ];

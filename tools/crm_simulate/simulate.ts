@@ -96,7 +96,7 @@ class SimulationRun {
     hooks.input?.(cib);
     let complete = true;
     if (settings.process) {
-      this.calculateTransition(cluster);
+      cluster = this.calculateTransition(cluster);
       if (settings.execute) complete = this.execute(cluster);
     }
     hooks.log(cluster);
@@ -152,9 +152,9 @@ class SimulationRun {
     else events.push(event);
   }
 
-  private calculateTransition(cluster: Cluster): void {
+  private calculateTransition(unpacked: Cluster): Cluster {
     const { settings, parts } = this;
-    decide(cluster);
+    const cluster = decide(unpacked);
     if (settings.scores || settings.utilization) {
       this.separate();
       parts.push({ kind: 'scores', title: scoresTitle(settings), entries: this.visibleScores(cluster.scores) });
@@ -162,6 +162,7 @@ class SimulationRun {
     }
     this.hooks.decided?.(cluster, graphOf(cluster));
     if (!settings.quiet) parts.push({ kind: 'changes', changes: cluster.changes });
+    return cluster;
   }
 
   private visibleScores(entries: readonly ScoreEntry[]): readonly ScoreEntry[] {

@@ -1,4 +1,5 @@
 import type { Element } from '../../xml/element.js';
+import type { OperationInFlight } from './cluster.js';
 import type { Node } from './node.js';
 import type { Resource } from './resource.js';
 import type { Role } from './role.js';
@@ -29,6 +30,8 @@ export const ActionFlag = {
   migrationAbort: 1 << 5,
   /** An active recurring monitor that must be run again. */
   reschedule: 1 << 6,
+  /** Required only because it is running, so it needs no restart. */
+  onlyBegun: 1 << 7,
 } as const;
 
 /** An operation, or a pseudo-action that other actions wait for. */
@@ -55,6 +58,8 @@ export class Action {
   inputsMerged = false;
   /** A probe on a remote node that uses the connection before it moves. */
   precedesConnectionMove = false;
+  /** The operation in flight that it stands for. */
+  begun: OperationInFlight | undefined = undefined;
 
   /** Its `op` element. */
   config: Element | undefined;
@@ -159,6 +164,9 @@ export class Action {
   }
   set migrationAbort(value: boolean) {
     this.set(ActionFlag.migrationAbort, value);
+  }
+  get onlyBegun(): boolean {
+    return (this.flags & ActionFlag.onlyBegun) !== 0;
   }
   get reschedule(): boolean {
     return (this.flags & ActionFlag.reschedule) !== 0;

@@ -69,8 +69,14 @@ export function probePrimitive(primitive: Resource, node: Node): boolean {
       return false;
     }
   }
-  orderProbe(primitive, probeAction(primitive, node), cloneOf(primitive) ?? primitive);
+  scheduleProbe(primitive, node);
   return true;
+}
+
+export function scheduleProbe(primitive: Resource, node: Node): Action {
+  const probe = probeAction(primitive, node);
+  orderProbe(primitive, probe, cloneOf(primitive) ?? primitive);
+  return probe;
 }
 
 function needsProbe(primitive: Resource, node: Node): boolean {

@@ -106,7 +106,7 @@ function changesInSameRole(situation: Situation): ResourceChange[] {
   const migration = firstAction(resource, 'migrate_from', next);
   if (migration?.runnable && current) return makeChange('Migrate', situation, current, next, start);
   if (resource.reload) return makeChange('Reload', situation, current, next, start);
-  if (!start || start.optional) {
+  if (!start || start.optional || (start.onlyBegun && start.runnable)) {
     const isRepromoted = demote && promote && !demote.optional && !promote.optional;
     return isRepromoted ? makeChange('Re-promote', situation, current, next, promote, demote) : [];
   }

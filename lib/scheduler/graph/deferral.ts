@@ -19,7 +19,7 @@ export const activates = ({ task, resource, pseudo }: Action): boolean =>
   (task === 'start' || task === 'promote') && isPrimitive(resource) && !pseudo;
 
 /** The instances of an anonymous clone have other numbers in each transition. */
-export const isNamesake = ({ resource }: OperationInFlight, action: Action): boolean =>
+const isNamesake = ({ resource }: OperationInFlight, action: Action): boolean =>
   resource !== undefined && withoutInstance(action.resource?.id ?? '') === withoutInstance(resource.id);
 
 /** Whether an action would repeat an operation in flight, or act on what that is changing. */
@@ -33,8 +33,9 @@ export const ownerOf = ({ resource }: Action): Resource => outermost(resource as
 export function mayChangePlan({ action, inputs }: Synapse): boolean {
   const { resource, node } = action;
   if (inputs.length > 0 || !resource || !isProbe(action)) return false;
+  if (resource.activeNodes.length === 0 || cloneOf(resource) || resource.multipleActive === 'block') return true;
   // Without its secret, the probe bans the resource from the node.
-  return resource.activeNodes.length === 0 || cloneOf(resource) !== undefined || usesSecret(resource, node);
+  return usesSecret(resource, node);
 }
 
 /** Lets actions wait for others. One pseudo-action between them keeps the number of inputs linear. */

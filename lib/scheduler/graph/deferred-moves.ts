@@ -18,7 +18,7 @@ export function deferMoves(cluster: Cluster, { synapses }: Graph): void {
   const starts = synapses.map(({ action }) => action).filter(connects);
   if (starts.length === 0 || !synapses.some(({ action }) => interrupts(action))) return;
   const flow = new Flow(synapses);
-  const urgent = recoveryActions(cluster, synapses);
+  const urgent = recoveryActions(synapses);
   const needed = withInputs(synapses, starts);
   const behind = new Set(starts);
   const deferred = new Set<Action>();

@@ -1,9 +1,10 @@
 /** Walks in a finished graph. */
 import { type Action, changesRole } from '../../../cib/cluster/model/action.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
-import { bundleOf, isPrimitive } from '../../../cib/cluster/model/relations.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { bundleOf, isClone, isPrimitive, outermost } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { interrupts, withAnnouncement } from './deferral.js';
+import { activates, interrupts, withAnnouncement } from './deferral.js';
 
 export const changesPrimitive = ({ task, resource }: Action): boolean => changesRole(task) && isPrimitive(resource);
 
@@ -11,7 +12,8 @@ export class Flow {
   readonly actions: readonly Action[];
   private readonly inputs: ReadonlyMap<Action, readonly Action[]>;
   private readonly outputs = new Map<Action, Action[]>();
-  private readonly prepared = new Set<Action>();
+  /** What `preparationsOf` has visited, for each node that it was limited to. */
+  private readonly prepared = new Map<Node | undefined, Set<Action>>();
 
   constructor(synapses: readonly Synapse[]) {
     this.actions = synapses.map(({ action }) => action);
@@ -43,11 +45,16 @@ export class Flow {
     // An order follows the beginning of a bundle's promotion, and would restart its dependants in every transition.
     if (change.task === 'promote')
       found.push(...(bundleOf(change.resource as Resource)?.actionsByTask.get('promote') ?? []));
-    const unvisited = [change];
+    // Way has been made for a start that has begun.
+    const unvisited = change.onlyBegun && activates(change) ? [] : [change];
+    // The stops on other nodes have causes of their own, or prepare their own starts.
+    const node = interrupts(change) && isClone(outermost(change.resource as Resource)) ? change.node : undefined;
+    const prepared = this.prepared.get(node) ?? new Set();
+    this.prepared.set(node, prepared);
     for (const action of unvisited)
       for (const input of this.before(action)) {
-        if (this.prepared.has(input)) continue;
-        this.prepared.add(input);
+        if (prepared.has(input) || (node && interrupts(input) && input.node !== node)) continue;
+        prepared.add(input);
         if (input.task === 'cancel' || (interrupts(input) && !urgent.has(input))) found.push(input);
         else if (input.pseudo || input.task === 'notify' || input.task === 'migrate_from') unvisited.push(input);
       }

@@ -8,64 +8,89 @@ import { note } from '../../../cib/cluster/log.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
 import { isPrimitive, outermost } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { mayRunOnGuest } from '../actions/fence-order.js';
 import { activates, interrupts } from './deferral.js';
 import { changesPrimitive, Flow } from './flow.js';
-import { causesOfRestart, colocatedOn, displacedBy, tiedTo } from './ties.js';
-import { boundInterruptions, recoveryActions, shutdownDeadline } from './urgency.js';
+import { forcedActions } from './forced.js';
+import { recordOwedRestarts } from './owed-restarts.js';
+import { isMarker, isWithin, type Reach, reachAfter } from './reach.js';
+import { colocatedOn, tiedTo, type WholeGraph } from './ties.js';
+import { boundInterruptions, necessaryInterruptions, recoveryActions, shutdownDeadline } from './urgency.js';
 
-export function withoutWaiting(cluster: Cluster, graph: Graph): Graph {
+interface Remainder {
+  readonly graph: Graph;
+  /** The resources whose stop must not wait, but would wait for their live migration. The graph is void if there are any. */
+  readonly stranded: readonly Resource[];
+}
+
+export function withoutWaiting(cluster: Cluster, graph: Graph): Remainder {
   const operations = awaitedOperations(cluster);
-  if (operations.length === 0) return graph;
+  if (operations.length === 0) return { graph, stranded: [] };
   for (const operation of operations)
     note(cluster, 'notice', 'withoutWaiting', `Waiting for the ${describeOperation(operation)}, which is in progress`);
-  const waiting = waitingActions(cluster, graph, operations);
+  // What the plan has for a busy resource rests on a state that is about to change, so it makes nothing urgent.
+  const busy = new Set(operations.flatMap(({ resource, changesState }) => (changesState ? [resource] : [])));
+  const others = graph.synapses.filter(({ action }) => !busy.has(action.resource));
+  const flow = new Flow(graph.synapses);
+  const forced = forcedActions(
+    flow,
+    others.map(({ action }) => action),
+  );
+  const waiting = waitingActions({ cluster, flow, urgent: recoveryActions(others, forced), forced }, operations);
+  const stranded = [...new Set([...necessaryInterruptions(others), ...forced])]
+    .filter((action) => action.task === 'migrate_to' && waiting.has(action) && !busy.has(action.resource))
+    .map(({ resource }) => resource as Resource);
   for (const action of waiting.keys()) {
     action.runnable = false;
     action.inGraph = false;
   }
+  recordOwedRestarts(waiting.keys());
   markChanges(cluster, waiting);
   for (const node of cluster.nodes) if (node.shutdown) recheckBy(cluster, shutdownDeadline(cluster, node));
   const synapses = graph.synapses
     .filter(({ action }) => !waiting.has(action))
     .map((synapse, id) => ({ ...synapse, id, inputs: synapse.inputs.filter((input) => !waiting.has(input)) }));
-  return { synapses, waiting };
+  return { graph: { synapses, waiting }, stranded };
 }
 
 /** The actions of a whole graph that wait, each with one operation that it waits for. */
-function waitingActions(
-  cluster: Cluster,
-  { synapses }: Graph,
-  operations: readonly OperationInFlight[],
-): Map<Action, OperationInFlight> {
-  const flow = new Flow(synapses);
-  // What the plan has for a busy resource rests on a state that is about to change, so it makes nothing urgent.
-  const busy = new Set(operations.flatMap(({ resource, changesState }) => (changesState ? [resource] : [])));
-  const urgent = recoveryActions(
-    cluster,
-    synapses.filter(({ action }) => !busy.has(action.resource)),
-  );
+function waitingActions(whole: WholeGraph, operations: readonly OperationInFlight[]): Map<Action, OperationInFlight> {
+  const { flow, urgent, forced } = whole;
   const waiting = new Map<Action, OperationInFlight>();
+  /** The markers that wait on some nodes only. They stay in the graph for the other nodes. */
+  const partly = new Map<Action, ReadonlySet<Node>>();
   const hold = (actions: readonly Action[], operation: OperationInFlight): void => {
     for (const action of actions) if (flow.has(action) && !waiting.has(action)) waiting.set(action, operation);
   };
-  const displaced = operations.some(({ task }) => task === 'probe') ? displacedBy(cluster, synapses) : () => [];
-  const whole = { cluster, actions: flow.actions, urgent, displaced };
+  const holdAfter = (first: Action, where: Reach, operation: OperationInFlight): void => {
+    for (const next of flow.after(first)) {
+      const reach =
+        waiting.has(next) || !needs(next, first, whole) ? undefined : reachAfter(first, where, next, forced);
+      if (!reach) continue;
+      if (reach === 'everywhere' || (!isMarker(next) && isWithin(next, reach))) hold([next], operation);
+      else if (isMarker(next)) {
+        const known = partly.get(next);
+        const nodes = new Set([...(known ?? []), ...reach]);
+        partly.set(next, nodes);
+        if (nodes.size !== known?.size) holdAfter(next, nodes, operation);
+      }
+    }
+  };
+  for (const action of flow.actions) if (action.begun) hold([action], action.begun);
   for (const operation of operations) {
-    const tied = tiedTo(operation, whole);
-    const held = tied.filter((action) => !reportsFencing(action, flow));
+    const held = tiedTo(operation, whole).filter((action) => !reportsFencing(action, flow));
     hold(held, operation);
   }
   for (const [action, operation] of waiting) {
-    const following = flow.after(action).filter((next) => needs(next, action, flow));
-    hold([...following, ...flow.preparationsOf(action, urgent)], operation);
+    holdAfter(action, 'everywhere', operation);
+    const preparations = flow.preparationsOf(action, urgent).filter((each) => !forced.has(each));
+    hold(preparations, operation);
     if (!changesPrimitive(action) || action.pseudo) continue;
-    const resource = action.resource as Resource;
-    hold(colocatedOn(resource, action.node), operation);
+    hold(colocatedOn(action.resource as Resource, action.node), operation);
     if (!interrupts(action)) continue;
-    hold(causesOfRestart(resource), operation);
     const primaries = boundInterruptions(action, 'primary').filter((each) => !urgent.has(each));
     hold(primaries, operation);
   }
@@ -81,9 +106,11 @@ const reportsFencing = (action: Action, flow: Flow): boolean =>
   isFencingMarker(action) || flow.before(action).some(isFencingMarker);
 
 /** Whether an action must wait with one of its inputs. */
-function needs(action: Action, input: Action, flow: Flow): boolean {
+function needs(action: Action, input: Action, { flow, forced }: WholeGraph): boolean {
   const { task, pseudo, node } = input;
-  if (task === 'notify' && pseudo) return isFencingMarker(input) || !reportsFencing(action, flow);
+  // A busy instance misses the notification.
+  if (task === 'notify' && !pseudo) return !forced.has(action);
+  if (task === 'notify') return isFencingMarker(input) || !reportsFencing(action, flow);
   // Every start follows the fencing of a guest, which takes as long as the stop of its container.
   if (task === 'stonith' && pseudo && node && activates(action) && action.node !== node) {
     const resource = action.resource as Resource;

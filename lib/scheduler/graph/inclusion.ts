@@ -9,6 +9,7 @@ const SOURCE = 'should_add_action_to_graph';
 
 /** Whether an action is part of the transition. */
 export function belongsInGraph(cluster: Cluster, action: Action): boolean {
+  if (action.begun) return true;
   const state = action.flags & (runnable | optional | alwaysInGraph);
   if ((state & runnable) === 0 || state === (runnable | optional) || isUnmanagedAction(action)) return false;
   if (action.pseudo || action.task === 'stonith' || action.task === 'do_shutdown') return true;
@@ -46,7 +47,7 @@ export function inputBelongs(cluster: Cluster, action: Action, input: RelatedAct
   const { flags } = input;
   const first = input.action;
   if (flags === OrderingFlag.none) return false;
-  if (!first.runnable) {
+  if (!first.runnable && !first.begun) {
     if ((flags & ~NON_BLOCKING) === 0) return false;
     if (flags & (OrderingFlag.minRunnable | OrderingFlag.unmigratableThenBlocks)) return false;
   }

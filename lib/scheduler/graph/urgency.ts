@@ -32,18 +32,24 @@ export function urgentActions(
 /**
  * The interruptions that must not wait, even if the start that follows does, and the starts of the same resources; with
  * all that they wait for. A standby or a ban is no such cause: the service is better off running until it can move.
+ * @param forced actions that are known to be among them, with all that they need
  */
-export function recoveryActions(cluster: Cluster, synapses: readonly Synapse[]): Set<Action> {
+export function recoveryActions(synapses: readonly Synapse[], forced: ReadonlySet<Action> = new Set()): Set<Action> {
+  const causes = necessaryInterruptions(synapses);
+  const resources = new Set([...causes].map(({ resource }) => resource));
+  const starts = synapses.map(({ action }) => action).filter((each) => activates(each) && resources.has(each.resource));
+  const others = [...causes, ...starts].filter((action) => !forced.has(action));
+  return new Set([...forced, ...withInputs(synapses, others)]);
+}
+
+/** The interruptions that have such a cause, or a mandatory colocation with one that has. */
+export function necessaryInterruptions(synapses: readonly Synapse[]): Set<Action> {
   const actions = synapses.map(({ action }) => action);
-  const causes = new Set(actions.filter((action) => interrupts(action) && (lacksQuorum(cluster) || mustStop(action))));
+  const causes = new Set(actions.filter((action) => interrupts(action) && mustStop(action)));
   const inGraph = new Set(actions);
   for (const cause of causes)
     for (const follower of boundInterruptions(cause, 'dependent')) if (inGraph.has(follower)) causes.add(follower);
-  const resources = new Set([...causes].map(({ resource }) => resource));
-  return withInputs(synapses, [
-    ...causes,
-    ...actions.filter((each) => activates(each) && resources.has(each.resource)),
-  ]);
+  return causes;
 }
 
 /** The interruptions on the same node of the resources that a mandatory colocation binds to this one, on that side. */
@@ -72,13 +78,27 @@ export function withInputs(synapses: readonly Synapse[], actions: readonly Actio
   return found;
 }
 
-function mustStop({ resource, node }: Action): boolean {
+export const isOverdue = (cluster: Cluster, node: Node): boolean =>
+  node.shutdown && epoch(cluster) >= shutdownDeadline(cluster, node);
+
+/** A remote or guest node also shuts down when its connection must stop, but is not fenced for a delay. */
+const hasRequestedShutdown = ({ attributes }: Node): boolean => int(attributes.get('shutdown'), 0) > 0;
+
+/** Whether the delay of an interruption would get a node fenced, or leave a service where it must not run. */
+export function isForced({ resource, node }: Action): boolean {
   if (!resource || !node) return false;
-  if (node.unclean || node.standbyOnFail || node.staysFenced) return true;
-  if (resource.removed || ((resource.failed || resource.activeNodes.length > 1) && !isUnseen(resource))) return true;
-  if (node.shutdown && epoch(resource.cluster) >= shutdownDeadline(resource.cluster, node)) return true;
+  if (lacksQuorum(resource.cluster)) return true;
+  if (node.unclean || node.staysFenced || (isOverdue(resource.cluster, node) && hasRequestedShutdown(node)))
+    return true;
   const tickets = [...withAncestors(resource)].flatMap((each) => each.tickets);
-  if (resource.banned && tickets.some(({ ticket }) => !ticket.granted || ticket.standby)) return true;
+  return resource.banned && tickets.some(({ ticket }) => !ticket.granted || ticket.standby);
+}
+
+function mustStop(action: Action): boolean {
+  const { resource, node } = action;
+  if (!resource || !node) return false;
+  if (isForced(action) || node.standbyOnFail || isOverdue(resource.cluster, node)) return true;
+  if (resource.removed || ((resource.failed || resource.activeNodes.length > 1) && !isUnseen(resource))) return true;
   return resource.meta.get('target-role')?.toLowerCase() === 'stopped';
 }
 

@@ -16,6 +16,7 @@ import { makesLoop } from '../graph/inclusion.js';
 import { orderActions } from './order.js';
 import { orderProbes } from './probes.js';
 import { blockDependents, updateAction } from './update.js';
+import { completionAction } from './whole-resource.js';
 
 /**
  * Turns orderings into relations between actions, and propagates flags to a fixed point.
@@ -61,6 +62,9 @@ function applyOrdering(ordering: Ordering): void {
     for (const first of firstActions(firstResource, ordering)) {
       if (thenResource) orderAfter(first, thenResource, ordering);
       else orderActions(first, thenAction, flags);
+      // With `require-all=false` or `clone-min`, Pacemaker waits only until a group or clone begins to start.
+      if ((flags & OrderingFlag.minRunnable) !== 0 && firstResource.cluster.safeguards && !isPrimitive(firstResource))
+        orderActions(completionAction(first, firstResource), thenAction, OrderingFlag.ordered);
     }
   } else if (thenResource) orderAfter(firstAction, thenResource, ordering);
   else orderActions(firstAction, thenAction, flags);

@@ -4,7 +4,7 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import type { Update } from '../kinds/kind.js';
 import { interruptionOf, needsLostNode, stopsWithoutQuorum } from './quorum.js';
 
-const { optional, runnable, migratable, pseudo } = ActionFlag;
+const { optional, runnable, migratable, pseudo, onlyBegun } = ActionFlag;
 
 /** Whether the first action's flags make the update a no-op, which is the common case. */
 export function isIdle(type: number, flags: number): boolean {
@@ -44,7 +44,8 @@ export function applyEffect(first: Action, then: Action, { flags, filter, type }
       clearBecauseOf(then, migratable, first);
       break;
     case OrderingFlag.firstImpliesThen:
-      if ((filter & optional) === 0 || !then.optional || (flags & optional) !== 0 || first.migratable) break;
+      if ((filter & optional) === 0 || (flags & optional) !== 0 || first.migratable) break;
+      then.clear(onlyBegun);
       clearBecauseOf(then, optional, first);
       break;
     case OrderingFlag.intermediateStop:
@@ -77,12 +78,13 @@ function blockAfterUnrunnable(first: Action, then: Action): void {
 
 /** Makes `first` required if `then` is required, or is an unrunnable start of the same resource. */
 function restart(first: Action, then: Action, filter: number): void {
-  const isRestart = (filter & optional) !== 0 && !then.optional;
+  const isRequired = !then.optional && !(then.onlyBegun && then.task === 'start');
+  const isRestart = (filter & optional) !== 0 && isRequired;
   const isStop =
     (filter & runnable) !== 0 && !then.runnable && then.resource?.managed === true && first.resource === then.resource;
   if (!isRestart && !isStop) return;
   if (first.runnable) clearBecauseOf(first, optional, then);
-  if (!then.optional) clearBecauseOf(first, optional, then);
+  if (isRequired) clearBecauseOf(first, optional, then);
   if (!then.migratable) clearBecauseOf(first, migratable, then);
   if (!first.optional && !first.runnable) clearBecauseOf(then, runnable, first);
 }

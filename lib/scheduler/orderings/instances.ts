@@ -99,7 +99,7 @@ export function updateInstances(first: Action, then: Action, update: Update): nu
 }
 
 /** The dependent clone's `interleave` meta-attribute decides. */
-function interleaves(first: Action, then: Action): boolean {
+export function interleaves(first: Action, then: Action): boolean {
   if (!first.resource || !then.resource || first.resource === then.resource) return false;
   if (!isCollective(first.resource) || !isCollective(then.resource)) return false;
   const isDown = then.key.endsWith('_stop_0') || then.key.endsWith('_demote_0');

@@ -22,6 +22,8 @@ export interface Entry {
   readonly age?: number;
   /** Kept apart as the last failure, as the executor does. */
   readonly lastFailure?: boolean;
+  /** Has the id of the last operation, which the next one replaces. */
+  readonly last?: boolean;
   readonly more?: string;
 }
 
@@ -40,6 +42,9 @@ export interface Small {
   readonly isInFlight?: boolean;
   readonly defaults?: string;
   readonly quorum?: boolean;
+  readonly constraints?: string;
+  /** Further children of the status section. */
+  readonly status?: string;
   readonly more?: string;
 }
 
@@ -58,7 +63,7 @@ function entryXml(resource: string, node: string, entry: Entry): string {
   const done = status ?? (exit === expected || (probe && exit === 0) ? 0 : 4);
   const call = done === -1 ? -1 : calls;
   const key = `${calls}:${calls}:${expected}:11111111-2222-3333-4444-555555555555`;
-  const id = entry.lastFailure ? `${resource}_last_failure_0` : `${resource}_${task}_${interval}`;
+  const id = entry.lastFailure ? `${resource}_last_failure_0` : `${resource}_${entry.last ? 'last' : task}_${interval}`;
   return `<lrm_rsc_op id="${id}" operation="${task}" interval="${interval}" operation_key="${resource}_${task}_${interval}" call-id="${call}" rc-code="${done === -1 ? 193 : exit}" op-status="${done}" on_node="${node}" transition-key="${key}" transition-magic="${done}:${exit};${key}" last-rc-change="${SECONDS - age}" ${more}/>`;
 }
 
@@ -89,8 +94,8 @@ export function cluster(small: Small, run: Partial<RunOptions> = {}): Cluster {
   const text = `<cib validate-with="pacemaker-4.0" have-quorum="${quorum ? 1 : 0}" dc-uuid="1"><configuration>
     <crm_config><cluster_property_set id="o">${options}</cluster_property_set></crm_config>
     <nodes>${nodes.map((name, at) => `<node id="${at + 1}" uname="${name}"/>`).join('')}</nodes>
-    <resources>${resources}</resources><constraints/><rsc_defaults>${defaults}</rsc_defaults>${more}</configuration>
-    <status>${states.join('')}</status></cib>`;
+    <resources>${resources}</resources><constraints>${small.constraints ?? ''}</constraints><rsc_defaults>${defaults}</rsc_defaults>${more}</configuration>
+    <status>${states.join('')}${small.status ?? ''}</status></cib>`;
   return unpack(parseXml(text), { now: NOW, ...run });
 }
 

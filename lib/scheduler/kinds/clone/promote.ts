@@ -193,8 +193,14 @@ function comparePromotion(a: Resource, b: Resource): number {
   if (a.promotionPriority !== b.promotionPriority) return a.promotionPriority > b.promotionPriority ? -1 : 1;
   const byRole = currentRole(b) - currentRole(a);
   if (currentRole(a) === Role.promoted || currentRole(b) === Role.promoted) return byRole;
-  return Number(wasPromoted(b)) - Number(wasPromoted(a)) || byRole;
+  return Number(wasPromoted(b)) - Number(wasPromoted(a)) || byRole || Number(isStarting(a)) - Number(isStarting(b));
 }
+
+/** An instance counts as active during its start, but ranks behind one that can be promoted at once. */
+const isStarting = (instance: Resource): boolean =>
+  instance.cluster.inFlight.some(
+    ({ task, resource }) => task === 'start' && [resource, resource?.parent].includes(instance),
+  );
 
 /** Sets an instance's next role. Returns whether it is Promoted. */
 function setRole(instance: Resource, clone: Clone, promoted: number): boolean {

@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import { note } from '../../../../cib/cluster/log.js';
 import type { Node } from '../../../../cib/cluster/model/node.js';
-import { topResource, within } from '../../../../cib/cluster/model/relations.js';
+import { primitivesIn, topResource, within } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { parseScore } from '../../../../cib/number/score.js';
 import { nodeAttribute } from '../../assignment/attribute.js';
@@ -29,6 +29,12 @@ export function promotionScores(instance: Resource): (node: Node) => PromotionSc
     return { score: scores.reduce((sum, { score }) => sum + score, 0), known: scores.some(({ known }) => known) };
   };
 }
+
+/** Whether an agent has set a score for any instance, on any node. */
+export const hasAgentScore = (clone: Resource): boolean =>
+  primitivesIn([clone]).some((instance) =>
+    clone.cluster.nodes.some((node) => scoreText(instance, node, attributeNames(instance)) !== undefined),
+  );
 
 function ownScore(instance: Resource, node: Node, names: readonly string[]): PromotionScore {
   const text = scoreText(instance, node, names);

@@ -90,8 +90,13 @@ function orderWithGroup(group: Group, member: Resource, isFirst: boolean, promot
 }
 
 function orderUnordered(group: Group, member: Resource, promotable: boolean): void {
-  orderStarts(group, member, UP_IN_GRAPH);
-  if (promotable) orderResourceActions(group, 'promote', member, 'promote', UP_IN_GRAPH);
+  // A running action makes that of the group required, which would restart the other members in every transition.
+  const isBusy = group.cluster.inFlight.some(
+    ({ resource, changesState }) => changesState && resource?.parent === group,
+  );
+  const flags = isBusy ? UP_IN_GRAPH & ~OrderingFlag.firstImpliesThen : UP_IN_GRAPH;
+  orderStarts(group, member, flags);
+  if (promotable) orderResourceActions(group, 'promote', member, 'promote', flags);
 }
 
 function orderNeighbours(previous: Resource, member: Resource, promotable: boolean): void {

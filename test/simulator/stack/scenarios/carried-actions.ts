@@ -311,4 +311,30 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
       assert(/^(?:stop q, start p|start p, stop q), start q, start z$/.test(sequence), `the sequence is: ${sequence}`);
     },
   },
+  'a database recovers during the long start of its client, which the next DC restarts': {
+    features: LONG,
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, other, victim] = rolesOf(site);
+      const pair = ['p', 'q'].map((id) => service(site.configuration, id));
+      await apply(run, merge('resources', `<resources>${pair.join('')}</resources>`));
+      await apply(run, merge('constraints', '<rsc_order id="p-q" first="p" then="q"/>'));
+      const next = `<rsc_location id="p-next" rsc="p" node="${other.name}" score="5000"/>`;
+      for (const request of [move('p', victim), move('q', other), merge('constraints', next)])
+        await apply(run, request);
+      faults.rebootsFencedNodes = false;
+      const { endsAt } = await restartSlowly(run, { resource: 'q', task: 'start' });
+      faults.crash(victim.name);
+      await run.until('p has recovered', () => site.reality.places('p').includes(other.name), OUTAGE_DEADLINE_MS);
+      void site.change(site.dc, move('p', other));
+      site.boot(victim);
+      await run.pass(20_000);
+      faults.crash(dc.name);
+      assert(site.timeline.now < endsAt, 'the start is still running');
+      const log = await logOf(run, endsAt - site.timeline.now + 2 * OUTAGE_DEADLINE_MS);
+      const actions = [...log.matchAll(/execution of (start|stop) operation for ([pq]) /g)];
+      const sequence = actions.map(([, task, id]) => `${task} ${id}`).join(', ');
+      assert(sequence === 'stop q, start q', `the sequence is: ${sequence}`);
+    },
+  },
 };

@@ -1,0 +1,64 @@
+/**
+ * The start of a prerequisite restarts its active dependants, which only the graph records. If such a stop waits, the
+ * start goes ahead, and has the DC record the restart in the status section.
+ */
+import { isLastEntry } from '../../../cib/cluster/history/operation.js';
+import { type Action, ActionFlag, OrderingFlag } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { isPrimitive, withAncestors } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { historyIdOn, operationsOn } from '../../../cib/cluster/placement/instances.js';
+import { ENDS_RESTART, RECORD_RESTARTS, RESTART, type RestartRecord } from '../../../cib/document/restarts.js';
+import { addTo } from '../../../cib/order/lists.js';
+import { resourceAction, stopAction } from '../actions/create.js';
+import { kindOf } from '../kinds/kind.js';
+import { interleaves } from '../orderings/instances.js';
+import { isInside } from '../orderings/order.js';
+import { actionsWithin, activates } from './deferral.js';
+
+function recordOf(resource: Resource, node: Node): RestartRecord | undefined {
+  const operation = operationsOn(resource, node).find(isLastEntry)?.get('transition-key');
+  return operation === undefined ? undefined : { id: `${historyIdOn(resource, node)}-on-${node.name}`, operation };
+}
+
+/** Requires the recorded restarts, as a changed parameter would. */
+export function requireOwedRestarts({ cib, nodes }: Cluster): void {
+  const records = cib.child('status')?.elements(RESTART) ?? [];
+  if (records.length === 0) return;
+  for (const node of nodes)
+    for (const resource of node.running) {
+      const own = resource.removed ? undefined : recordOf(resource, node);
+      if (!own || !records.some((record) => record.id === own.id && record.get('operation') === own.operation))
+        continue;
+      resourceAction(resource, 'start', undefined, false).reason ??= 'restarted prerequisite';
+      stopAction(resource, node, true).setMeta(ENDS_RESTART, own.id);
+    }
+}
+
+/** Runs when the waiting actions have left the graph. */
+export function recordOwedRestarts(waiting: Iterable<Action>): void {
+  const owed = new Map<Action, RestartRecord[]>();
+  for (const { task, resource, node, pseudo, begun } of waiting) {
+    if (task !== 'stop' || pseudo || begun || !node || !isPrimitive(resource)) continue;
+    const record = recordOf(resource, node);
+    if (record) for (const cause of new Set(causesOfRestart(resource))) if (cause.inGraph) addTo(owed, cause, record);
+  }
+  for (const [cause, records] of owed) cause.setMeta(RECORD_RESTARTS, JSON.stringify(records));
+}
+
+/** The starts and promotions that make an active resource restart. */
+function causesOfRestart(resource: Resource): Action[] {
+  const starts = [...withAncestors(resource)].flatMap(({ actionsByTask }) => actionsByTask.get('start') ?? []);
+  return starts.flatMap((start) =>
+    start.before.flatMap(({ action: first, flags }) => {
+      const other = first.resource;
+      if (start.optional || (flags & OrderingFlag.firstImpliesThen) === 0) return [];
+      // The instances of interleaved clones have orderings of their own.
+      if (!other || other === resource || isInside(resource, other) || interleaves(first, start)) return [];
+      const node = kindOf(start.resource as Resource).orderedNode(start);
+      if ((kindOf(other).flagsFor(first, node) & ActionFlag.optional) !== 0) return [];
+      return (first.pseudo ? actionsWithin(other) : [first]).filter(activates);
+    }),
+  );
+}
