@@ -46,13 +46,18 @@ export function probeAll(resources: readonly Resource[], node: Node): boolean {
   return any;
 }
 
-/** Fence devices and connections are not probed on remote nodes, nor a guest's container on guest nodes. */
+/** Fence devices and connections are not probed on remote nodes, nor a virtual machine on guest nodes. */
 export function canProbeOn(resource: Resource, node: Node): boolean {
   const { cluster, fenceDevice, isRemoteConnection } = resource;
   if (!cluster.options.startupProbes) return false;
   if (!isRemote(node)) return true;
-  return !fenceDevice && !(isGuest(node) && guestConnectionOf(resource)) && !isRemoteConnection;
+  const connection = isGuest(node) ? guestConnectionOf(resource) : undefined;
+  return !fenceDevice && !isRemoteConnection && (!connection || mayBeNestedOn(connection, node));
 }
+
+/** A bundle's container can run on a virtual machine's guest node. Pacemaker does not probe it there. */
+const mayBeNestedOn = ({ remoteNestingAllowed, cluster }: Resource, { remote }: Node): boolean =>
+  cluster.safeguards && remoteNestingAllowed && remote?.remoteNestingAllowed === false;
 
 /** Probe a primitive on a node, unless its state there is known or implied. */
 export function probePrimitive(primitive: Resource, node: Node): boolean {
