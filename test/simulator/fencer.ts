@@ -36,6 +36,8 @@ export class FakePower {
   /** Milliseconds between switching and answering, where a scenario sets them. */
   answerDelay: number | undefined;
   maxSwitchingMs = 2000;
+  /** How long an unfencing takes, if it is a long one. */
+  unfencingMs = (_target: string, _timeout: number): number | undefined => undefined;
   onSwitchedOn = (_target: string): void => {};
   /** @returns whether the target loses power */
   switch = (_device: string, action: string, _target: string): boolean => action !== 'on';
@@ -66,7 +68,7 @@ export class FakePower {
         });
       return answer(1, timeout, 'timeout');
     }
-    const delay = random.between(10, this.maxSwitchingMs);
+    const delay = (action === 'on' && this.unfencingMs(target, timeout)) || random.between(10, this.maxSwitchingMs);
     if (random.chance(failing)) return answer(1, delay);
     // The node is off before the device says so.
     host.after(delay, () => {

@@ -12,6 +12,13 @@ export const TICKET = 'site';
 export const OPERATION_TIMEOUT_MS = 40_000;
 export const SBD_WATCHDOG_TIMEOUT_MS = 5000;
 
+/** The service inside the bundle. */
+export const BUNDLED = 'q';
+
+/** The guest nodes of the bundle, with their containers. */
+export const replicasOf = ({ bundle }: Features): { readonly node: string; readonly container: string }[] =>
+  bundle ? [0, 1].map((at) => ({ node: `pod-${at}`, container: `pod-podman-${at}` })) : [];
+
 /** A cluster's configuration, and what must hold for its resources. */
 export interface Configuration extends Features {
   readonly cib: string;
@@ -51,7 +58,10 @@ function singleOperations({ timings }: Features, id: string, settings: Features[
 
 export function service(features: Features, id: string, inside = ''): string {
   const { monitor: recurring, promote = {}, ...once } = features.operations;
-  const isPromotable = id === 'db' || (id === 'u' && features.instances?.['promotable'] === 'true');
+  const isPromotable =
+    id === 'db' ||
+    (id === BUNDLED && features.bundle?.isPromotable) ||
+    (id === 'u' && features.instances?.['promotable'] === 'true');
   const all = [
     monitor(id, 10, recurring),
     ...(isPromotable ? [monitor(id, 9, { ...recurring, ...promote, role: 'Promoted' })] : []),
@@ -66,8 +76,15 @@ function devicesOf(features: Features): string[] {
   const { fencing, levels, device } = features;
   const ids = levels.length > 0 || fencing === 'watchdog' ? levels.flat().filter((id) => id !== 'watchdog') : ['fence'];
   const targets = { pcmk_host_list: [...hostsOf(features), REMOTE].join(' ') };
+  const unfencing = features.hasLongUnfencing && {
+    pcmk_on_timeout: `${(features.timings.longAction ?? 0) + OPERATION_TIMEOUT_MS}ms`,
+  };
   return ids.map((id) => {
-    const parameters = pairs('instance_attributes', `${id}-parameters`, { ...targets, ...(id === 'fence' && device) });
+    const parameters = pairs('instance_attributes', `${id}-parameters`, {
+      ...targets,
+      ...(id === 'fence' && device),
+      ...unfencing,
+    });
     const provides = fencing === 'disk' ? meta(id, { provides: 'unfencing' }) : '';
     const operations = `<operations>${singleOperations(features, id, {}).join('')}</operations>`;
     return `<primitive id="${id}" class="stonith" type="fence_simulated">${parameters}${provides}${operations}</primitive>`;
@@ -86,6 +103,14 @@ const needsTicket = ({ lossPolicy }: Features): boolean => lossPolicy !== undefi
 
 export const CONNECTION = `<primitive id="${REMOTE}" class="ocf" provider="pacemaker" type="remote"><operations>${monitor(REMOTE, 10)}</operations></primitive>`;
 
+function bundleOf(features: Features): string | undefined {
+  const { bundle } = features;
+  if (!bundle) return undefined;
+  const engine = `<podman image="q" replicas="${replicasOf(features).length}" promoted-max="${Number(bundle.isPromotable)}"/>`;
+  const settings = meta('pod', { notify: String(bundle.notifies) });
+  return `<bundle id="pod">${engine}<network control-port="3122"/>${settings}${service(features, BUNDLED)}</bundle>`;
+}
+
 function servicesOf(features: Features): string[] {
   const { isGrouped, clone, promotionScores, promotableMeta, hasVm, remote, guest } = features;
   const one = (id: string, settings?: Settings) => service(features, id, settings && meta(id, settings));
@@ -101,6 +126,7 @@ function servicesOf(features: Features): string[] {
     remote && CONNECTION,
     remote && one('r'),
     guest && one(CONTAINER, { 'remote-node': GUEST, ...guest }) + one('w'),
+    bundleOf(features),
     needsTicket(features) && one('t'),
   ].filter((xml) => typeof xml === 'string');
 }
@@ -131,6 +157,9 @@ function constraintsOf(features: Features): string[] {
     ...instanceConstraints(features),
     ...(remote ? [prefers('r', REMOTE, 1000)] : []),
     ...(remote === 'pinned' ? others.map((node) => prefers(REMOTE, node, '-INFINITY')) : []),
+    ...(features.bundle?.isPromotable
+      ? replicasOf(features).map(({ node }) => prefers('pod', node, 10, 'role="Promoted"'))
+      : []),
     ...(guest ? [prefers('w', GUEST, 1000)] : []),
     ...(lossPolicy ? [`<rsc_ticket id="ticket" ${holder} ticket="${TICKET}" loss-policy="${lossPolicy}"/>`] : []),
     ...(needsTicket(features) ? [REMOTE, GUEST].map((node) => prefers('t', node, '-INFINITY')) : []),
@@ -165,7 +194,7 @@ function cibOf(features: Features): string {
 
 export function configure(features: Features): Configuration {
   const { clone, promotionScores, hasVm, remote, guest, resourceDefaults, operations } = features;
-  const promotable = promotionScores ? ['db'] : [];
+  const databases = promotionScores ? ['db'] : [];
   const exclusive = [
     'a',
     'b',
@@ -182,8 +211,8 @@ export function configure(features: Features): Configuration {
     cib: cibOf(features),
     exclusive: exclusive.filter((id) => typeof id === 'string'),
     dependencies: [['a', 'b']],
-    cloned: [...(clone ? ['c'] : []), ...promotable],
-    promotable,
+    cloned: [...(clone ? ['c'] : []), ...databases],
+    promotable: [...databases, ...(features.bundle?.isPromotable ? [BUNDLED] : [])],
     needsCleanup: resourceDefaults['failure-timeout'] === '0' || persists,
   };
 }

@@ -54,6 +54,10 @@ export interface Features {
   readonly remote: 'movable' | 'pinned' | undefined;
   /** Meta attributes of `box`, if there is that guest node's virtual machine. `w` prefers the guest node. */
   readonly guest: Settings | undefined;
+  /** The bundle `pod` runs `q` in two containers. Only `slow-shapes.ts` draws it. */
+  readonly bundle?: { readonly isPromotable: boolean; readonly notifies: boolean };
+  /** An unfencing can last as long as any other action. Only `slow-shapes.ts` draws that. */
+  readonly hasLongUnfencing?: boolean;
   /** There is a ticket with this loss policy. With `demote` the promotion of `db` needs it, otherwise `t`. */
   readonly lossPolicy: 'stop' | 'fence' | 'freeze' | 'demote' | undefined;
   /** Agents outlive their executor. */

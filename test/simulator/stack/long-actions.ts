@@ -9,7 +9,7 @@ export interface LongAction {
   readonly node: string;
   /** Without an instance number. */
   readonly resource: string;
-  /** The action's name, or `probe`. */
+  /** The action's name, `probe` or `unfencing`. */
   readonly task: string;
   readonly endsAt: number;
 }
@@ -41,11 +41,19 @@ export class LongActions {
 
   /** @returns milliseconds, if this action is to last minutes */
   durationOf(node: string, request: ResourceAction): number | undefined {
+    if (request.interval > 0) return undefined;
+    const task = request.action === 'monitor' ? 'probe' : request.action;
+    return this.begin({ node, resource: request.resource.replace(/:\d+$/, ''), task }, request.timeout);
+  }
+
+  durationOfUnfencing(node: string, timeout: number): number | undefined {
+    return this.begin({ node, resource: 'fence', task: 'unfencing' }, timeout);
+  }
+
+  private begin({ node, resource, task }: Required<Selection>, timeout: number): number | undefined {
     const { site } = this;
     const { longAction = Infinity } = site.configuration.timings;
-    if (request.interval > 0 || request.timeout <= longAction) return undefined;
-    const resource = request.resource.replace(/:\d+$/, '');
-    const task = request.action === 'monitor' ? 'probe' : request.action;
+    if (timeout <= longAction) return undefined;
     const awaited = this.awaited.find(({ selection }) => {
       const wanted = { node, resource, task, ...selection };
       return wanted.node === node && wanted.resource === resource && wanted.task === task;

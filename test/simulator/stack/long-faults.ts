@@ -1,5 +1,5 @@
 /** Faults around actions that last minutes. */
-import { CONTAINER } from './configuration.js';
+import { BUNDLED, CONTAINER } from './configuration.js';
 import { type LongAction, PENDING_DELAY_MS, type Selection } from './long-actions.js';
 import { move, parameter, refresh } from './operator.js';
 import type { Run } from './run.js';
@@ -10,19 +10,25 @@ const BEGIN_TIMEOUT_MS = 20_000;
 
 /** The actions that an operator can cause in this cluster, by task. */
 function causableActions({ configuration }: Site): Record<string, readonly string[]> {
-  const { exclusive, cloned, promotable, promotableMeta, hasVm, hasExtra, instances, cib } = configuration;
-  const services = [...exclusive, ...cloned, ...(hasExtra ? ['x'] : []), ...(instances ? ['u'] : [])];
+  const { exclusive, cloned, promotable, promotableMeta, hasVm, hasExtra, instances, cib, bundle } = configuration;
+  // The bundle's service is drawn about as often as all others together.
+  const bundled = bundle ? exclusive.map(() => BUNDLED) : [];
+  const services = [...exclusive, ...cloned, ...(hasExtra ? ['x'] : []), ...(instances ? ['u'] : []), ...bundled];
   const devices = cib.includes('<primitive id="fence"') ? ['fence'] : [];
   const migrating = hasVm ? ['vm'] : [];
   return {
     start: [...services, ...devices, ...devices],
     stop: services,
-    probe: [...exclusive, ...cloned],
+    probe: [...exclusive, ...cloned, ...bundled],
     promote: promotable,
     demote: promotable,
-    notify: promotableMeta['notify'] === 'true' ? promotable : [],
+    notify: [
+      ...(promotableMeta['notify'] === 'true' ? promotable.filter((id) => id !== BUNDLED) : []),
+      ...(bundle?.notifies ? [BUNDLED] : []),
+    ],
     migrate_to: migrating,
     migrate_from: migrating,
+    ...(configuration.hasLongUnfencing && { unfencing: devices }),
   };
 }
 
@@ -76,10 +82,9 @@ export function failService({ site, oracle, faults }: Run, service: string, lose
 }
 
 /** The loss of a remote or guest node, or of its host, has a longer bound. */
-function isPlainNode({ remotes, reality }: Site, node: string): boolean {
-  return (
-    !reality.of(node).has(CONTAINER) && [...remotes.values()].every(({ name, host }) => ![name, host].includes(node))
-  );
+function isPlainNode({ remotes, guests, reality }: Site, node: string): boolean {
+  const hasGuest = guests.some(({ container }) => reality.of(node).has(container));
+  return !hasGuest && [...remotes.values()].every(({ name, host }) => ![name, host].includes(node));
 }
 
 /** On a settled cluster, a service fails during a long action. */

@@ -5,7 +5,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import { meta, pairs } from '../../harness/cib.js';
-import { CONTAINER, service, TICKET } from './configuration.js';
+import { service, TICKET } from './configuration.js';
 import type { Features } from './features.js';
 import type { Settings } from './options.js';
 import type { Site } from './site.js';
@@ -92,7 +92,7 @@ export async function cleanUp(site: Site): Promise<void> {
  * @param keepsNodeOnline as `crm_resource` does, erase only the failures of a working connection or guest
  */
 export function refresh(site: Site, resource: string, only?: Member, keepsNodeOnline = false): void {
-  const served = resource === CONTAINER ? site.guest : site.remotes.get(resource);
+  const served = site.guests.find(({ container }) => container === resource)?.host ?? site.remotes.get(resource);
   for (const { node, controller, processes } of site.machines.values()) {
     const failureOnly = keepsNodeOnline && served?.isConnectedTo(node.name) === true;
     if (only && node !== only) continue;

@@ -6,7 +6,7 @@ import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import { NO_DISK } from '../agents.js';
 import { AlertRules } from './alert-rules.js';
-import { REMOTE } from './configuration.js';
+import { BUNDLED, REMOTE, replicasOf } from './configuration.js';
 import { FencingRules } from './fencing-rules.js';
 import { overlookedWork } from './idle.js';
 import { IndependenceRules } from './independence-rules.js';
@@ -187,7 +187,10 @@ export class Oracle {
 
   private checkResources(): void {
     const { reality, configuration } = this.site;
-    for (const resource of configuration.exclusive) {
+    for (const resource of [
+      ...configuration.exclusive,
+      ...replicasOf(configuration).map(({ container }) => container),
+    ]) {
       const places = this.places(resource);
       if (places.length > 1) this.fail(`${resource} runs on ${places.join(' and ')}`);
     }
@@ -210,6 +213,7 @@ export class Oracle {
       dependencies.every(([first, then]) => this.places(first)[0] === this.places(then)[0]) &&
       cloned.every((resource) => nodes.every(({ name }) => this.places(resource).includes(name))) &&
       promotable.every((resource) => this.ticket.isExpected(resource, this.promoted(resource).length)) &&
+      this.places(BUNDLED).length >= Math.min(replicasOf(this.site.configuration).length, nodes.length) &&
       this.isBestPromoted &&
       this.instances.areAsConfigured(nodes.length)
     );

@@ -5,6 +5,7 @@ import { PLAIN } from './features.js';
 import { Run } from './run.js';
 import { AVAILABILITY } from './scenarios/availability.js';
 import { BUILT_IN } from './scenarios/built-in.js';
+import { BUNDLES } from './scenarios/bundles.js';
 import { CARRIED_ACTIONS } from './scenarios/carried-actions.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
@@ -40,6 +41,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...RESPAWN,
   ...LAUNCHER,
   ...BUILT_IN,
+  ...BUNDLES,
   ...START_STATE,
   ...LOOP_LIMIT,
   ...OFFLINE_EDITS,

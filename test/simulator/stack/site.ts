@@ -10,10 +10,11 @@ import { FakePower } from '../fencer.js';
 import { FakeMembership } from '../membership.js';
 import type { Random } from '../random.js';
 import { Timeline } from '../timeline.js';
-import { CONTAINER, type Configuration, configure, GUEST, REMOTE } from './configuration.js';
+import { type Configuration, configure, REMOTE } from './configuration.js';
 import { DampenedAttribute } from './dampening.js';
 import { DiskFaults } from './disk-faults.js';
 import type { Features } from './features.js';
+import { type Guest, guestsOf } from './guests.js';
 import { LongActions } from './long-actions.js';
 import { Machine } from './machine.js';
 import type { NodeSettings } from './node-settings.js';
@@ -23,7 +24,6 @@ import { RemoteHost } from './remote.js';
 import { AgentScores } from './scores.js';
 import { SLOW_RESOURCE, stallOf } from './timings.js';
 
-const GUEST_BOOT_MS = 3000;
 /** Not the pid of a daemon. */
 const OBSERVER_PID = 2_000_000;
 /** Until Corosync has the quorum device's new vote. */
@@ -42,10 +42,10 @@ export class Site {
   readonly reality = new Reality();
   readonly outlets = new Outlets();
   readonly remote = new RemoteHost(REMOTE, this, () => !this.outlets.isDark(REMOTE));
-  readonly guest = new RemoteHost(GUEST, this, () => this.reality.places(CONTAINER).length > 0);
-  readonly remotes: ReadonlyMap<string, RemoteHost> = new Map(
-    [this.remote, this.guest].map((host) => [host.name, host]),
-  );
+  readonly guests: readonly Guest[];
+  /** The guest node of the virtual machine. */
+  readonly guest: RemoteHost;
+  readonly remotes: ReadonlyMap<string, RemoteHost>;
   readonly qdevice: Qdevice | undefined;
   readonly dampened = new DampenedAttribute(this);
   readonly longActions = new LongActions(this);
@@ -81,8 +81,6 @@ export class Site {
   /** A fencer reports a result. */
   onFencingResult = (_action: FencingAction): void => {};
   onLogged = (_line: string): void => {};
-  private isContainerRunning = false;
-  private cancelGuestBoot = (): void => {};
   private readonly boots = new Map<string, number>();
   /** Hosts that have power, with or without a cluster running. */
   readonly powered = new Set<string>();
@@ -98,6 +96,9 @@ export class Site {
     features: Features,
   ) {
     this.configuration = configure(features);
+    this.guests = guestsOf(this, features);
+    this.guest = (this.guests[0] as Guest).host;
+    this.remotes = new Map([this.remote, ...this.guests.map(({ host }) => host)].map((host) => [host.name, host]));
     this.hosts = Array.from({ length: this.configuration.nodes + 1 }, (_, at) => ({
       id: at + 1,
       name: `node${at + 1}`,
@@ -115,8 +116,9 @@ export class Site {
     });
     this.power = new FakePower(this.random, this.switchFaults, (name) => this.onFenced(name));
     this.power.maxSwitchingMs = features.fenceAgentMs.switching;
+    this.power.unfencingMs = (target, timeout) => this.longActions.durationOfUnfencing(target, timeout);
     this.power.switch = (device, action, target) => this.outlets.switch(device, action, target);
-    this.reality.onChange(() => this.followContainer());
+    this.reality.onChange(() => this.followContainers());
     // `requires=unfencing` is the default of all but fence devices, and is never drawn.
     this.reality.needsDisk = (id) => id !== 'fence' && (id !== 'c' || features.clone?.['requires'] === undefined);
     this.reality.agentsSurvive = features.agentsSurvive;
@@ -135,15 +137,8 @@ export class Site {
       : undefined;
   }
 
-  /** The guest node runs as long as its virtual machine. */
-  private followContainer(): void {
-    const isRunning = this.reality.places(CONTAINER).length > 0;
-    if (isRunning === this.isContainerRunning) return;
-    this.isContainerRunning = isRunning;
-    this.cancelGuestBoot();
-    if (isRunning)
-      this.cancelGuestBoot = this.timeline.after(this.random.between(0, GUEST_BOOT_MS), () => this.guest.boot());
-    else this.guest.powerOff();
+  private followContainers(): void {
+    for (const guest of this.guests) guest.followContainer();
   }
 
   /** Whether the quorate partition learns what a node does. Of two nodes, each is a quorate partition. */
@@ -311,7 +306,7 @@ export class Site {
     this.held.delete(name);
     this.remotes.get(name)?.powerOff();
     this.reality.powerOff(name);
-    this.followContainer();
+    this.followContainers();
     for (const machine of this.machines.values()) if (machine.node.name === name) this.halt(machine);
   }
 
