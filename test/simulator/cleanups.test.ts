@@ -3,6 +3,7 @@ import t from 'tap';
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { runCrm } from './stack/crm.js';
 import { PLAIN } from './stack/features.js';
+import { failService } from './stack/long-faults.js';
 import type { Machine } from './stack/machine.js';
 import { Run } from './stack/run.js';
 import { place, rolesOf } from './stack/scenarios/steps.js';
@@ -51,5 +52,25 @@ t.test('a refresh on a lost node is refused until that node is fenced', { timeou
     const cib = site.query(site.dc);
     await run.pass(1000);
     t.match(await cib, new RegExp(`operation_key="x_start_0"[^>]* on_node="${node.name}"`));
+  });
+});
+
+t.test('a cleanup keeps the history of a lost node, also of what has failed there', { timeout: 0 }, async (t) => {
+  await new Run(1, { ...PLAIN, hasExtra: true, resourceDefaults: { 'failure-timeout': '0' } }).play(async (run) => {
+    const { site, faults } = run;
+    const [, node] = rolesOf(site);
+    await place(run, 'x', node);
+    failService(run, 'x', false);
+    await run.pass(30_000);
+    t.same(site.reality.places('x'), [node.name], 'it has recovered in place');
+    site.switchFaults.failing = 1;
+    faults.cutOff([node]);
+    await run.pass(10_000);
+    for (const line of ['cleanup', `cleanup x ${node.name}`, `cleanup x ${node.name} force`]) {
+      t.equal((await crm(run, `resource ${line}`)).status.code, 0, line);
+      const cib = site.query(site.dc);
+      await run.pass(1000);
+      t.ok(new RegExp(`operation_key="x_start_0"[^>]* on_node="${node.name}"`).test((await cib) ?? ''), 'it is kept');
+    }
   });
 });
