@@ -303,6 +303,18 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     edit(RESULT, 'if (followsRecovery(operation, progress))', 'if (false)'),
   ),
   mutant(
+    "a former DC's actions are outside the limits",
+    "a former DC's action counts against its node's limit",
+    /the limit is exceeded/,
+    edit(EXECUTION, 'running.inherit(graph.inherited);', ''),
+  ),
+  mutant(
+    'a delayed notification keeps its lists',
+    'a notification that a slow start delays does not name a fenced node as active',
+    /node\d is active/,
+    edit(TRANSITIONS, 'downNodes.add(name);', ';'),
+  ),
+  mutant(
     'the restart of a dependant is not recorded',
     "dependants restart after the loss of their prerequisite's node, although one stops slowly",
     /the sequence is/,
