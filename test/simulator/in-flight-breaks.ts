@@ -315,6 +315,12 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     edit(TRANSITIONS, 'downNodes.add(name);', ';'),
   ),
   mutant(
+    "a container's probe does not hold the fencing of its guest",
+    "a guest does not count as fenced during its container's probe",
+    /w runs on/,
+    edit('lib/scheduler/graph/probe-guards.js', 'container?.activeNodes.length === 0', 'false'),
+  ),
+  mutant(
     'the restart of a dependant is not recorded',
     "dependants restart after the loss of their prerequisite's node, although one stops slowly",
     /the sequence is/,

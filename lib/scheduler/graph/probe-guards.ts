@@ -1,11 +1,13 @@
 /**
  * A shutdown waits for the probes on its node, because they may find resources that must stop. A promotion waits for
- * the probes of all instances, which may find a primary. Pacemaker has neither ordering.
+ * the probes of all instances, which may find a primary. A guest whose container counts as stopped is fenced without a
+ * stop, so that waits for the container's probes. Pacemaker has none of these orderings.
  */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isRecurring } from '../orderings/remote.js';
 import { addInputs } from './inputs.js';
 
@@ -13,11 +15,13 @@ type Inputs = ReadonlyMap<Action, readonly Action[]>;
 
 export const isProbe = (action: Action): boolean => action.task === 'monitor' && !isRecurring(action);
 const nodeScope = ({ node }: Action): string => `node ${node?.id}`;
-const resourceScope = ({ resource }: Action): string => `resource ${withoutInstance(resource?.id ?? '')}`;
+const resourceScope = (resource: Resource | undefined): string => `resource ${withoutInstance(resource?.id ?? '')}`;
 
 function guardedScope(action: Action): string | undefined {
   if (action.task === 'do_shutdown') return nodeScope(action);
-  return action.task === 'promote' && !action.pseudo ? resourceScope(action) : undefined;
+  const container = action.task === 'stonith' && action.pseudo ? action.node?.remote?.container : undefined;
+  if (container?.activeNodes.length === 0) return resourceScope(container);
+  return action.task === 'promote' && !action.pseudo ? resourceScope(action.resource) : undefined;
 }
 
 export function addProbeGuards(cluster: Cluster, { synapses }: Graph): void {
@@ -56,7 +60,7 @@ function probesByScope(actions: readonly Action[]): ReadonlyMap<string | undefin
   const probes = new Map<string, Action[]>();
   for (const action of actions) {
     if (!isProbe(action)) continue;
-    for (const scope of [nodeScope(action), resourceScope(action)]) {
+    for (const scope of [nodeScope(action), resourceScope(action.resource)]) {
       const scopeProbes = probes.get(scope);
       if (scopeProbes) scopeProbes.push(action);
       else probes.set(scope, [action]);

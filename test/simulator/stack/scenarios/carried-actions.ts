@@ -253,6 +253,17 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
       assert.deepEqual([site.reality.places('a'), site.reality.places('b')], [home, []]);
     },
   },
+  "a guest does not count as fenced during its container's probe": {
+    features: { ...LONG, guest: {} },
+    async play(run) {
+      const { site } = run;
+      const [, other] = rolesOf(site);
+      await beginLongAction(run, { resource: CONTAINER, task: 'probe' }, () => refresh(site, CONTAINER));
+      void site.change(site.dc, move('w', other));
+      await run.until('the probe has ended', () => site.longActions.areOver && site.isIdle);
+      assert.deepEqual(site.reality.places('w'), [other.name]);
+    },
+  },
   'the slow start of a connection does not revive its old failure': {
     features: { remote: 'movable', resourceDefaults: { 'failure-timeout': '0' } },
     async play(run) {
