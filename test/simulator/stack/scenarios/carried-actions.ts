@@ -254,12 +254,14 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
     },
   },
   "a guest does not count as fenced during its container's probe": {
-    features: { ...LONG, guest: {} },
+    // Otherwise the fencing follows the stop of the connection, which waits for the probe.
+    features: { ...LONG, guest: { 'allow-migrate': 'true', 'remote-allow-migrate': 'true' } },
     async play(run) {
       const { site } = run;
-      const [, other] = rolesOf(site);
-      await beginLongAction(run, { resource: CONTAINER, task: 'probe' }, () => refresh(site, CONTAINER));
-      void site.change(site.dc, move('w', other));
+      const [, host, other] = rolesOf(site);
+      await place(run, CONTAINER, host);
+      await beginLongAction(run, { resource: CONTAINER, task: 'probe' }, () => refresh(site, CONTAINER, host));
+      for (const id of [CONTAINER, 'w']) void site.change(site.dc, move(id, other));
       await run.until('the probe has ended', () => site.longActions.areOver && site.isIdle);
       assert.deepEqual(site.reality.places('w'), [other.name]);
     },
