@@ -77,7 +77,7 @@ t.test('a malformed request is rejected', async (t) => {
     new RequestReader(parse, { user: 'joe', client: 'x' }).read('{"operation":"query","origin":{"user":"root"}}\n')
       .origin?.user === 'root',
   );
-  for (const body of ['', '7']) t.throws(() => readHello(body), { code: 'EPROTO' }, body);
+  for (const body of ['', '7', '[]', '{"program":1}']) t.throws(() => readHello(body), { code: 'EPROTO' }, body);
   t.throws(() => readRange('[]'), { code: 'EPROTO' });
 });
 
