@@ -5,6 +5,7 @@ import { PLAIN } from './features.js';
 import { Run } from './run.js';
 import { AVAILABILITY } from './scenarios/availability.js';
 import { BUILT_IN } from './scenarios/built-in.js';
+import { BUNDLES } from './scenarios/bundles.js';
 import { CARRIED_ACTIONS } from './scenarios/carried-actions.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
@@ -26,6 +27,7 @@ import type { Scenario } from './scenarios/steps.js';
 import { SURVIVORS } from './scenarios/survivors.js';
 import { TIES } from './scenarios/ties.js';
 import { TRIGGERS } from './scenarios/triggers.js';
+import { UNCERTAIN_STOPS } from './scenarios/uncertain-stops.js';
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...REMOTE_NODES,
@@ -39,10 +41,12 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...RESPAWN,
   ...LAUNCHER,
   ...BUILT_IN,
+  ...BUNDLES,
   ...START_STATE,
   ...LOOP_LIMIT,
   ...OFFLINE_EDITS,
   ...SURVIVORS,
+  ...UNCERTAIN_STOPS,
   ...TRIGGERS,
   ...NOTIFICATIONS,
   ...STALLS,
