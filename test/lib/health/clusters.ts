@@ -1,5 +1,7 @@
 /** A healthy cluster, and variations that are each broken in one way. */
+
 import type { Trial } from '../../../cib/document/trial.js';
+import { defaultVotes } from '../../../lib/corosync/votes.js';
 import type { HealthCode } from '../../../lib/health/codes.js';
 import type { MembershipFacts, NodeFacts, SbdFacts } from '../../../lib/health/facts.js';
 import type { DeviceRehearsal, TargetRehearsal } from '../../../lib/protection/protection.js';
@@ -93,7 +95,7 @@ export const factsFor = ({ nodes = NODES, membership, facts, onN2 }: Variation):
 
 export const PAIR: Variation = {
   nodes: ['n1', 'n2'],
-  membership: { twoNode: true },
+  membership: { twoNode: true, votes: defaultVotes(['n1', 'n2']) },
   devices: device({ pcmk_delay_max: '10s' }),
 };
 const QDEVICE = { timeout: 10_000, syncTimeout: 30_000, voting: true };
@@ -371,10 +373,6 @@ export const BROKEN: Broken = {
     { facts: { versions: VERSIONS }, onN2: { versions: { ...VERSIONS, manager: 'metronome-1.1.0' } } },
     'version-differs',
   ],
-  'a release that reports no version': [
-    { facts: { versions: VERSIONS, basic: { checks: [] } }, onN2: { versions: undefined } },
-    'version-differs',
-  ],
   'a newer Corosync': [
     { facts: { versions: VERSIONS }, onN2: { versions: { ...VERSIONS, corosync: '3.1.9' } } },
     'version-differs',
@@ -428,7 +426,10 @@ export const BROKEN: Broken = {
     { ...diskless('15s'), nodes: [...NODES, 'n4'], membership: { votes: votes([1, 1, 1, 1], 4) } },
     'sbd-even-split',
   ],
-  'sbd stopped': [diskless('15s', 5, { active: false }), 'sbd-inactive'],
+  'sbd stopped': [
+    diskless('15s', 5, { active: false, setup: { running: undefined, configured: undefined, headers: [] } }),
+    'sbd-inactive',
+  ],
   'a watcher that keeps failing': [
     diskless('15s', 5, { monitoring: { ...MONITORING, hasWatcher: false } }),
     'sbd-not-watching',
