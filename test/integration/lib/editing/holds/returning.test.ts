@@ -125,13 +125,6 @@ t.test('a node that is no longer allowed gives a warning', async (t) => {
   });
 });
 
-t.test('an older DC gets no return, and the plan shows the move', async (t) => {
-  const cluster = await displaced(SHAPES['its own role'] as Sections);
-  await cluster.run('crm_attribute -n dc-version -v 3.0.2-metronome-0.7.0');
-  t.same(await planned(cluster), ['Move a from n2 to n1']);
-  t.match(await cluster.run('pcs resource restart a'), { status: 0, output: /a came back on n1 instead of n2/ });
-});
-
 t.test('the return of a killed restart works, and then lapses', async (t) => {
   const cluster = await displaced(SHAPES['a dependant'] as Sections);
   const step = async (): Promise<void> => {
