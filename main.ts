@@ -4,7 +4,7 @@ import { basename } from 'node:path';
  * A multi-call executable: the invoked name selects the command, as in busybox. `metronome NAME ARG…` does the same
  * under any name.
  */
-import { onUnstoredChange } from './lib/clients/cib/unstored.js';
+import { hasUncertainChange, onUnstoredChange } from './lib/clients/cib/unstored.js';
 import { allowPacemaker } from './lib/clients/pacemaker/fallback.js';
 import { writeAll } from './lib/os/stdio.js';
 
@@ -89,6 +89,8 @@ async function main(): Promise<number> {
     isUnstored = true;
   });
   const status = await runCommand(name, args);
+  // crm's status 1 says that nothing has changed.
+  if (name === 'crm' && (status === 1 ? hasUncertainChange : status === 0 && isUnstored)) return 3;
   // Report success to agents even if the change is not on disk: the attribute has taken effect, and an error would fail
   // the agent's action.
   const isCalledByAgent = ATTRIBUTE_TOOLS.has(name) && process.env['OCF_RESOURCE_INSTANCE'] !== undefined;

@@ -60,7 +60,7 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
     tasks: {
       Everyday: 'new use list plan commit log undo',
       'Shadow copies': 'status diff rebase reset delete export import',
-      'Past changes': 'show restore confirm redo dismiss',
+      'Past changes': 'show restore confirm redo dismiss accept',
     },
     legacy: 'cibstatus',
   },

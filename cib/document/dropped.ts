@@ -16,6 +16,8 @@ export interface DroppedChange {
   readonly user: string;
   /** The command name, without arguments. */
   readonly command: string;
+  /** The ids of the first objects that it changed. */
+  readonly objects?: string;
   /** Present if the node has kept its whole configuration, because its journal does not have each dropped change. */
   readonly scope?: 'configuration';
 }
@@ -45,6 +47,7 @@ export function unresolvedChanges(notices: readonly Element[]): DroppedChange[] 
         node: text('node'),
         user: text('user'),
         command: text('command'),
+        ...(text('objects') && { objects: text('objects') }),
         ...(text('scope') === 'configuration' && { scope: 'configuration' as const }),
       };
     });
@@ -53,10 +56,10 @@ export function unresolvedChanges(notices: readonly Element[]): DroppedChange[] 
 export const resolveRequest = (ids: readonly string[], resolved: 'redone' | 'restored' | 'dismissed'): Request =>
   updateNotices(ids.map((id) => new Element(DROPPED_CHANGE, { id, resolved })));
 
-export const droppedText = ({ revision, command, user, node, time, scope }: DroppedChange): string =>
+export const droppedText = ({ revision, command, objects, user, node, time, scope }: DroppedChange): string =>
   scope
     ? `${nameOf({ revision, node, scope })}: the configuration of ${node} (replaced ${time})`
-    : `${revision}: ${command} (${user} on ${node}, ${time})`;
+    : `${revision}: ${command}${objects ? ` [${objects}]` : ''} (${user} on ${node}, ${time})`;
 
 /** The subcommand of `crm cib` that brings it back. */
 export const remedyOf = ({ scope }: DroppedChange): string => (scope ? 'restore' : 'redo');

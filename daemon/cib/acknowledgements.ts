@@ -7,11 +7,14 @@ export const STORE_TIMEOUT_TICKS = 5;
 
 type Success = Extract<Performed, { kind: 'ok' }>;
 
-/** A reply that is withheld until the changes up to `sequence` are committed. */
-interface HeldReply {
-  readonly sequence: number;
+export interface Reply {
   readonly job: Job;
   readonly result: Success;
+}
+
+/** A reply that is withheld until the changes up to `sequence` are committed. */
+interface HeldReply extends Reply {
+  readonly sequence: number;
 }
 
 export const replyTo = ({ client, id }: Job, { version, output }: Success): Effect => ({
@@ -67,6 +70,13 @@ export class Acknowledgements {
 
   commit(sequence: number): Effect[] {
     return this.releaseUpTo(sequence).map(({ job, result }) => replyTo(job, result));
+  }
+
+  /** Hands over the replies that must wait for more than the disks. */
+  take(isTaken: (reply: Reply) => boolean): Reply[] {
+    const taken = this.held.filter(isTaken);
+    this.held = this.held.filter((held) => !taken.includes(held));
+    return taken;
   }
 
   /** The cluster has split, and another partition may undo these changes. */

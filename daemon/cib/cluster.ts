@@ -24,6 +24,7 @@ import {
   type Peers,
   TICK_MS,
 } from './ordering.js';
+import type { FencingState } from './replication/custody.js';
 import type { ReplicationEffect, ReplicationEvent } from './replication/events.js';
 import type { Presence, ReplicaDocument } from './replication/message.js';
 import { Replication } from './replication/replication.js';
@@ -42,26 +43,32 @@ export const clusterOrdering =
     onJoinFailed: () => void,
     agreed: (agreement: Agreement) => void = () => {},
   ): OpenOrdering =>
-  (sequence, term, emit) =>
-    new ClusterOrdering(membership, { node: membership.self.id, pid }, log, onJoinFailed, agreed, sequence, term, emit);
+  (sequence, term, emit, custodians) => {
+    const self = { node: membership.self.id, pid };
+    const replication = new Replication<Update>(self, sequence, term, custodians);
+    return new ClusterOrdering(membership, self, log, onJoinFailed, agreed, replication, emit);
+  };
 
 /**
  * Orders changes for a daemon without a cluster layer. It stays in the term that it has stored: its directory may be a
- * stopped node's, whose changes would outrank the cluster's if they had a later term.
+ * stopped node's, whose changes would outrank the cluster's if they had a later term. For the same reason, it leaves the
+ * custodians alone.
  */
 export const aloneOrdering =
   (self: Member, pid: number, log: Log): OpenOrdering =>
   (sequence, term, emit) =>
-    clusterOrdering(aloneMembership(self, pid), pid, log, () => {})(sequence, term - 1, emit);
+    clusterOrdering(aloneMembership(self, pid), pid, log, () => {})(sequence, term - 1, (ordered) => {
+      if (ordered.kind !== 'entry' || ordered.entry.kind !== 'custodians') emit(ordered);
+    });
 
 type PerformEffect = Extract<ReplicationEffect<Update>, { kind: 'perform' }>;
 
 /** The driver of the `Replication` state machine. */
 class ClusterOrdering implements Ordering {
-  private readonly replication: Replication<Update>;
   /** Changes from local clients that await delivery, by update number. */
   private readonly localJobs = new Map<number, Job>();
   private members: readonly GroupMember[] = [];
+  private configured: readonly Member[] = [];
   private lastNumber = 0;
   private shouldRetryNodeCount = false;
   private ticks = 0;
@@ -74,11 +81,9 @@ class ClusterOrdering implements Ordering {
     private readonly log: Log,
     private readonly onJoinFailed: () => void,
     private readonly agreed: (agreement: Agreement) => void,
-    sequence: number,
-    term: number,
+    private readonly replication: Replication<Update>,
     private readonly emit: (ordered: Ordered) => void,
   ) {
-    this.replication = new Replication<Update>(self, sequence, term);
     const onView = (view: MembershipView) => {
       this.step({ kind: 'presence', ...presenceOf(view) });
       void this.countNodes();
@@ -123,6 +128,14 @@ class ClusterOrdering implements Ordering {
     this.delivery.advance(++this.ticks * TICK_MS);
     if (this.delivery.needsEcho(this.replication.isWaiting)) this.group.echo();
     if (!this.isStalled) this.step({ kind: 'tick' });
+  }
+
+  noteFencing(state: FencingState): void {
+    this.step({ kind: 'fencing', state });
+  }
+
+  overrule(): void {
+    this.step({ kind: 'overrule' });
   }
 
   leave(): void {
@@ -177,7 +190,9 @@ class ClusterOrdering implements Ordering {
       this.log('warning', `Could not read the node list (will retry): ${error.message}`);
       this.shouldRetryNodeCount = true;
     });
-    if (nodes) this.step({ kind: 'configured', nodes: nodes.length });
+    if (!nodes) return;
+    this.configured = nodes;
+    this.step({ kind: 'configured', nodes: nodes.map(({ id }) => id) });
   }
 
   private step(event: ReplicationEvent<Update>): void {
@@ -204,6 +219,14 @@ class ClusterOrdering implements Ordering {
         if (job) this.emit({ kind: 'uncertain', job });
         return;
       }
+      case 'contested': {
+        const absent = effect.absent.map((node) => this.configured.find(({ id }) => id === node)?.name ?? `${node}`);
+        const until = effect.isFenceable ? 'is fenced' : 'returns';
+        this.log('notice', `Changes of the configuration are provisional until ${absent.join(', ')} ${until}`);
+        this.emit({ ...effect, absent });
+        return;
+      }
+      case 'established':
       case 'committed':
       case 'doubtful':
         this.emit(effect);

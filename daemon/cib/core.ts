@@ -1,11 +1,13 @@
 import { isChange } from '../../cib/operations/table.js';
 import { CibError } from '../../cib/result/error.js';
 import { invariant } from '../../lib/os/invariant.js';
+import type { Custodians } from '../../lib/store/custodians.js';
 import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import { RECORD, termPayload } from '../../lib/store/record.js';
 import { Acknowledgements, doubtfulReplyTo, replyTo, unstoredReplyTo } from './acknowledgements.js';
+import { awaitsFinality, Contest } from './contest.js';
 import { type CommittedUpdate, type Effect, type Event, fail, log, type Performed, type Settings } from './effects.js';
-import { type Entry, type Job, NO_CLIENT } from './ordering.js';
+import { type Contested, type Entry, type Job, NO_CLIENT } from './ordering.js';
 import { TrialSlot } from './trial-slot.js';
 
 type Result = Exclude<Performed, { kind: 'early' }>;
@@ -36,6 +38,10 @@ export class Core {
   private readonly acknowledgements: Acknowledgements;
   /** The sequence number of the last change that must be stored before it is acknowledged. */
   private lastHeld = 0;
+  /** The sequence number of the last change of the configuration. */
+  private lastConfigured = 0;
+  private contest: Contest | undefined;
+  private custodians: Custodians | undefined;
   /** Why the journal is not complete. */
   private failure: string | undefined;
   /**
@@ -75,6 +81,13 @@ export class Core {
         break;
       case 'doubtful':
         this.doubt(event.sequence, effects);
+        break;
+      case 'contested':
+        this.object(event, effects);
+        break;
+      case 'established':
+        this.contest?.established();
+        if (this.contest) effects.push({ kind: 'bump' });
         break;
       case 'uncertain':
         fail(
@@ -118,7 +131,8 @@ export class Core {
   }
 
   get idle(): boolean {
-    return !this.performing && this.next === this.queue.length && this.acknowledgements.isEmpty && !this.checkpointing;
+    const isAnswered = this.acknowledgements.isEmpty && !this.contest?.withholds;
+    return !this.performing && this.next === this.queue.length && isAnswered && !this.checkpointing;
   }
 
   get trial(): PendingConfirmation | undefined {
@@ -150,6 +164,11 @@ export class Core {
         this.slot.clear(effects);
         continue;
       }
+      if (entry.kind === 'custodians') {
+        this.custodians = entry.custodians;
+        if (this.journal !== 'interrupted') effects.push(entry);
+        continue;
+      }
       if (entry.kind === 'request' && this.slot.answer(entry, effects)) continue;
       if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
@@ -159,6 +178,7 @@ export class Core {
   }
 
   private install({ document, sequence, term }: Extract<Entry, { kind: 'install' }>, effects: Effect[]): void {
+    effects.push(...(this.contest?.lose() ?? []));
     this.begin(sequence - 1, term, effects);
     this.slot.install(document.pending, sequence, effects);
   }
@@ -204,15 +224,37 @@ export class Core {
     const { isDoubtful = false, isProvisional = false } = entry.kind === 'request' ? entry : {};
     const change = result.kind === 'ok' ? result.change : undefined;
     if (change?.configuration || change?.changesTickets) this.lastHeld = this.appended;
+    if (change?.configuration) this.noteConfigured(entry, effects);
+    const { contest } = this;
     if (job.client !== NO_CLIENT) {
       if (result.kind === 'error') fail(job, result.error, effects);
       else if (!requiresDurability(job, change)) effects.push(replyTo(job, result));
       else if (isDoubtful) effects.push(doubtfulReplyTo(job));
-      else if (isProvisional && change?.configuration) effects.push(unstoredReplyTo(job, result));
+      else if (contest?.hasChanges && awaitsFinality({ job, result }))
+        effects.push(...contest.withhold([{ job, result }]));
+      else if (isProvisional && !contest && change?.configuration) effects.push(unstoredReplyTo(job, result));
       else effects.push(...this.acknowledgements.hold(this.lastHeld, job, result));
     }
     if (change && this.subscribers.size > 0)
       effects.push({ kind: 'notify', clients: [...this.subscribers], change, job });
+  }
+
+  private object(cause: Contested, effects: Effect[]): void {
+    this.contest?.object(cause);
+    this.contest ??= new Contest(cause);
+    if (this.acknowledgements.isCommitted(this.lastConfigured)) return;
+    this.contest.hasChanges = true;
+    effects.push(...this.contest.withhold(this.acknowledgements.take(awaitsFinality)));
+  }
+
+  private noteConfigured(entry: Performing, effects: Effect[]): void {
+    const { contest, appended } = this;
+    this.lastConfigured = appended;
+    if (!contest) return;
+    contest.hasChanges = true;
+    if (entry.kind !== 'request' || !entry.established || !contest.isEndedBy(appended)) return;
+    this.contest = undefined;
+    for (const { job, result } of contest.release()) effects.push(...this.acknowledgements.hold(appended, job, result));
   }
 
   /**
@@ -226,7 +268,7 @@ export class Core {
     if (this.performing) this.performing = mark(this.performing);
     this.queue = this.queue.slice(this.next).map(mark);
     this.next = 0;
-    effects.push(...this.acknowledgements.doubt(sequence));
+    effects.push(...this.acknowledgements.doubt(sequence), ...(this.contest?.lose() ?? []));
   }
 
   private handleJournalFailure({ message }: CibError, effects: Effect[]): void {
@@ -243,6 +285,7 @@ export class Core {
     this.journal = 'resumed';
     // Rewrite the stored unconfirmed change, which may have been confirmed during the interruption.
     effects.push({ kind: 'pending', pending: this.trial });
+    if (this.custodians) effects.push({ kind: 'custodians', custodians: this.custodians });
     this.checkpoint(effects);
   }
 
@@ -266,7 +309,7 @@ export class Core {
   private tick({ now, isStalled }: Extract<Event, { kind: 'tick' }>, effects: Effect[]): void {
     if (this.isUnwritable) effects.push({ kind: 'probe', after: this.appended });
     this.resumeJournal(effects);
-    if (!isStalled) effects.push(...this.acknowledgements.tick(this.appended));
+    if (!isStalled) effects.push(...this.acknowledgements.tick(this.appended), ...(this.contest?.tick() ?? []));
     if (!this.performing && this.isCheckpointDue(now)) this.checkpoint(effects);
   }
 

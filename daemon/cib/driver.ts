@@ -11,6 +11,7 @@ import { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { HistoryRange, Interest, JournalEntry } from '../../lib/clients/cib/client.js';
 import { encodeFrame, FRAME } from '../../lib/ipc/frame.js';
+import { readCustodians, writeCustodians } from '../../lib/store/custodians.js';
 import { verbOf } from '../../lib/store/entry.js';
 import { type PendingConfirmation, readPending, writePending } from '../../lib/store/pending-confirmation.js';
 import { recover } from '../../lib/store/recovery.js';
@@ -18,6 +19,7 @@ import { Core } from './core.js';
 import { LiveDocument } from './document.js';
 import { Losses } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
+import { fencingStateOf } from './fencing-state.js';
 import { Interests } from './interests.js';
 import { LateEdit, loadEditMerge } from './late-edit.js';
 import { MAX_NOTICES, NoticeFile, type NoticeKind } from './notice-file.js';
@@ -102,6 +104,7 @@ export class Driver {
     const { root, sequence, digest, terms } = recovered;
     if (terms.isNewerEdit) await loadEditMerge();
     const pending = await readPending(files, directory, sequence);
+    const custodians = await readCustodians(files, directory, terms.term);
     const document = new LiveDocument(new Cib(root), terms, log);
     const driver = new Driver(host, document, sequence, pending);
     driver.rejected = recovered.rejected;
@@ -110,7 +113,8 @@ export class Driver {
     const step = (event: Event): void => driver.step(event);
     const options = { ...host, historyBytes: settings.historyBytes };
     driver.writer = new Writer(options, sequence, digest, step, () => driver.checkIdle());
-    driver.ordering = host.openOrdering(sequence, terms.term, step);
+    driver.ordering = host.openOrdering(sequence, terms.term, step, custodians);
+    driver.noteFencing();
     step({ kind: 'started' });
     return driver;
   }
@@ -131,7 +135,9 @@ export class Driver {
   /** Changes are ordered across the cluster. Queries are answered locally. */
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.host.now() };
-    const { operation } = request;
+    const { operation, options, origin } = request;
+    if (options?.overrulesAbsent && !options.dryRun && this.isUnrestricted(origin?.user ?? ''))
+      this.ordering.overrule();
     if (this.core.isSlotReserved(job)) {
       this.client(client)?.failed(id, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
       this.flush();
@@ -185,8 +191,14 @@ export class Driver {
     else this.doPeriodicWork();
   }
 
+  private noteFencing(): void {
+    const { document, host } = this;
+    this.ordering.noteFencing(fencingStateOf(document.element, document.options(host.now())));
+  }
+
   private doPeriodicWork(): void {
     this.writer.flush();
+    this.noteFencing();
     this.ordering.tick();
     const { leads, peers, isStalled } = this.ordering;
     for (const job of this.postponed.splice(0)) this.ordering.submit(job);
@@ -332,6 +344,12 @@ export class Driver {
       case 'pending':
         this.writer.append({ pending: effect.pending });
         return;
+      case 'custodians':
+        this.writer.append({ run: () => writeCustodians(this.host.files, this.host.directory, effect.custodians) });
+        return;
+      case 'bump':
+        this.submit(NO_CLIENT, 0, { operation: 'bump', origin: ORIGIN });
+        return;
       case 'rollback-failed':
         this.failedRollbacks.add([effect.failure]);
         this.publishNotices(this.failedRollbacks);
@@ -358,6 +376,7 @@ export class Driver {
     const report = (result: Performed) => {
       if (result.kind === 'ok' && result.change?.configuration) this.writer.markEnd();
       this.step({ kind: 'performed', result, now: this.host.now() });
+      if (result.kind === 'ok' && result.change?.payload.includes('crm_config')) this.noteFencing();
     };
     switch (entry.kind) {
       case 'describe':
@@ -373,6 +392,7 @@ export class Driver {
         const edit = notice === undefined ? undefined : LateEdit.of(this.document, entry.document, notice);
         this.examineLosses();
         report(this.document.install(entry, entry.term, this.host.now()));
+        this.noteFencing();
         if (edit) this.submitEdit(edit);
         return;
       }

@@ -3,6 +3,7 @@ import { DROPPED_CHANGE, type DroppedChange, droppedChangeId, nameOf } from '../
 import { hasResources } from '../../cib/document/empty.js';
 import { noticeTime } from '../../cib/document/notices.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
+import { changedIds } from '../../cib/patch/changed-ids.js';
 import { versionOf } from '../../cib/patch/patchset.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
@@ -118,8 +119,22 @@ const changeOf = (entry: JournalEntry): DroppedChange => ({
   node: entry.node ?? '',
   user: entry.user,
   command: verbOf(entry.command) || entry.client,
-  ...(entry.configuration !== undefined && { scope: 'configuration' }),
+  ...(entry.configuration === undefined ? objectsOf(entry) : { scope: 'configuration' }),
 });
+
+const MAX_LISTED_OBJECTS = 5;
+
+/** Notices are reconciled every second. */
+const idsOfEntries = new WeakMap<JournalEntry, readonly string[]>();
+
+function objectsOf(entry: JournalEntry): Pick<DroppedChange, 'objects'> {
+  const ids = idsOfEntries.get(entry) ?? changedIds(entry.patch) ?? [];
+  idsOfEntries.set(entry, ids);
+  if (ids.length === 0) return {};
+  return {
+    objects: [...ids.slice(0, MAX_LISTED_OBJECTS), ...(ids.length > MAX_LISTED_OBJECTS ? ['...'] : [])].join(' '),
+  };
+}
 
 function droppedMessage(entry: JournalEntry): string {
   const { revision, command, user, node, scope } = changeOf(entry);

@@ -2,6 +2,7 @@ import type { FailedRollback } from '../../cib/document/trial.js';
 import type { Version } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
+import type { Custodians } from '../../lib/store/custodians.js';
 import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import type { Entry, Job, Ordered } from './ordering.js';
 
@@ -55,7 +56,7 @@ export type Effect =
   /** Entries run one at a time. A request or an installation ends with a `performed` event. */
   | {
       readonly kind: 'perform';
-      readonly entry: Exclude<Entry, { kind: 'begin' | 'confirmed' }>;
+      readonly entry: Exclude<Entry, { kind: 'begin' | 'confirmed' | 'custodians' }>;
       /** The unconfirmed change at this position in the message order. */
       readonly pending?: PendingConfirmation;
     }
@@ -86,6 +87,9 @@ export type Effect =
   | { readonly kind: 'checkpoint'; readonly sequence: number }
   /** Store the unconfirmed change, or delete the stored one if undefined. */
   | { readonly kind: 'pending'; readonly pending: PendingConfirmation | undefined }
+  | { readonly kind: 'custodians'; readonly custodians: Custodians }
+  /** Submit a change that gives the CIB the rank of the present term. */
+  | { readonly kind: 'bump' }
   /** Store and announce the failure until an operator dismisses it. */
   | { readonly kind: 'rollback-failed'; readonly failure: FailedRollback }
   /** Find out whether the journal can be written again, from `after` on. */

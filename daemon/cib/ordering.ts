@@ -1,4 +1,6 @@
 import type { Request, Version } from '../../cib/operations/request.js';
+import type { Custodians } from '../../lib/store/custodians.js';
+import type { FencingState, Objection } from './replication/custody.js';
 import type { Received } from './replication/events.js';
 import type { Provenance, ReplicaDocument } from './replication/message.js';
 
@@ -45,13 +47,26 @@ export type Entry =
   | ({ readonly kind: 'install'; readonly sequence: number; readonly term: number } & Received)
   /** A member of the round has seen the pending trial confirmed. */
   | { readonly kind: 'confirmed' }
+  /** Store the custodians, before any later entry. */
+  | { readonly kind: 'custodians'; readonly custodians: Custodians }
   /** Report the document's current version and digest. */
   | { readonly kind: 'describe' }
   /** Serialise the current document for peers. */
   | { readonly kind: 'capture'; readonly sequence: number };
 
+/** The partition has quorum, but a merge could undo its changes: those up to `sequence`, and all provisional ones. */
+export interface Contested extends Omit<Objection, 'absent'> {
+  readonly kind: 'contested';
+  readonly sequence: number;
+  /** The names of the nodes whose CIB could win. */
+  readonly absent: readonly string[];
+}
+
 /** An event from the ordering. */
 export type Ordered =
+  | Contested
+  /** The next change of the configuration is final. */
+  | { readonly kind: 'established' }
   | { readonly kind: 'entry'; readonly entry: Entry }
   /** The changes up to `sequence` survive the loss of any minority of nodes. */
   | { readonly kind: 'committed'; readonly sequence: number }
@@ -92,6 +107,9 @@ export interface Ordering {
   stored(sequence: number): void;
   described(state: DocumentState): void;
   captured(sequence: number, document: ReplicaDocument): void;
+  noteFencing(state: FencingState): void;
+  /** Establish the term although absent nodes may have later changes. */
+  overrule(): void;
   /** A second has passed. */
   tick(): void;
   /** This daemon is about to stop. */
@@ -109,4 +127,9 @@ export interface Ordering {
 }
 
 /** Creates an ordering that continues from this sequence number and term. */
-export type OpenOrdering = (sequence: number, term: number, emit: (ordered: Ordered) => void) => Ordering;
+export type OpenOrdering = (
+  sequence: number,
+  term: number,
+  emit: (ordered: Ordered) => void,
+  custodians?: Custodians,
+) => Ordering;

@@ -67,7 +67,7 @@ export const schemaSetBy = ({ patch }: JournalEntry): string | undefined =>
 
 /** Only known options are skipped: the word after an unknown one may be a secret value. */
 const CRM_OPTIONS =
-  /(?<=^crm)(?: (?:-[FwndR]+|--(?:force|wait|no|debug)|(?:-[cDo] ?|--(?:cib|display|opt)[ =])[\w.=-]+)(?= ))+/;
+  /(?<=^crm)(?: (?:-[FwndR]+|--(?:force|wait|no|debug|follow|queue|no-interrupt|rollback-on-failure)|(?:-[cDo] ?|--(?:cib|display|opt|soak|if-plan)[ =])[\w.=-]+)(?= ))+/;
 
 /** The start of a command line, such as `crm configure load`. Logs omit the rest, which may hold secrets. */
 export const verbOf = (command = ''): string =>

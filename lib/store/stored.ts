@@ -15,7 +15,9 @@ const READ_ATTEMPTS = 5;
 
 /** Whether a file depends on `cib.xml`, and so must be deleted when that is replaced or removed. */
 export const dependsOnCibFile = (name: string): boolean =>
-  /^(?:base-|journal-|synced-|dropped-(?:changes|configurations)$|failed-rollbacks$|unconfirmed$)/.test(name);
+  /^(?:base-|journal-|synced-|dropped-(?:changes|configurations)$|failed-rollbacks$|custodians$|unconfirmed$)/.test(
+    name,
+  );
 
 /**
  * Call after replacing `cib.xml`. Otherwise the old signature would make it look damaged, and the old journal would be

@@ -1,4 +1,5 @@
 import { CONSENT_BREAKS } from './consent-breaks.js';
+import { CUSTODY_BREAKS } from './custody-breaks.js';
 import { IN_FLIGHT_BREAKS } from './in-flight-breaks.js';
 import { SECRET_BREAKS } from './secret-breaks.js';
 import { SERVICE_BREAKS } from './service-breaks.js';
@@ -18,6 +19,7 @@ export interface Break extends Edit {
     | 'engine'
     | 'cib'
     | 'consent'
+    | 'custody'
     | 'deploy'
     | 'operator'
     | 'replication'
@@ -1366,6 +1368,7 @@ export const BREAKS: readonly Break[] = [
     seed: 208,
   },
   ...CONSENT_BREAKS,
+  ...CUSTODY_BREAKS,
   ...SERVICE_BREAKS,
   {
     name: 'a stall counts against the time that the disks have for a commit',

@@ -10,6 +10,7 @@ type Checks = typeof import('../daemon/membership/checks.js');
 type Exhaustive = typeof import('../daemon/cib/replication/exhaustive.js');
 type Operators = typeof import('./cib-operator-story.js');
 type Deploys = typeof import('./stack/deploy-verdicts.js');
+type Custodies = typeof import('./custody-story.js');
 type Cibs = typeof import('./cib-story.js');
 
 /**
@@ -65,6 +66,10 @@ async function playerOf({ story, scenario }: Break, query: string): Promise<(see
   if (story === 'operator') {
     const { OperatorStory }: Operators = await import(`./cib-operator-story.js${query}`);
     return (seed) => new OperatorStory(seed).play();
+  }
+  if (story === 'custody') {
+    const { CustodyStory }: Custodies = await import(`./custody-story.js${query}`);
+    return (seed) => new CustodyStory(seed).play();
   }
   if (story === 'cib') {
     const { CibStory }: Cibs = await import(`./cib-story.js${query}`);

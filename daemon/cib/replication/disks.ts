@@ -33,11 +33,14 @@ export class RequiredDisks {
   /**
    * Drop the state of members that have left. Stop waiting for a member that stopped cleanly while it held the
    * cluster's CIB, because it has no changes that the remaining members lack.
+   * @returns the nodes of those members
    */
-  regroup(members: readonly MemberKey[], formerHolders: readonly MemberKey[]): void {
-    for (const key of formerHolders) if (this.leaving.has(key)) this.attendance.stopAwaiting(Number.parseInt(key, 10));
+  regroup(members: readonly MemberKey[], formerHolders: readonly MemberKey[]): number[] {
+    const stopped = formerHolders.filter((key) => this.leaving.has(key)).map((key) => Number.parseInt(key, 10));
+    for (const node of stopped) this.attendance.stopAwaiting(node);
     for (const key of this.leaving) if (!members.includes(key)) this.leaving.delete(key);
     for (const key of this.stored.keys()) if (!members.includes(key)) this.stored.delete(key);
+    return stopped;
   }
 
   /** Called when a round has chosen a CIB. No disk is known to have stored that CIB yet. */

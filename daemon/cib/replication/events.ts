@@ -1,4 +1,6 @@
 import type { GroupMember, MemberKey } from '../../../lib/clients/membership/membership.js';
+import type { Custodians } from '../../../lib/store/custodians.js';
+import type { FencingState, Objection } from './custody.js';
 import type { Presence, ReplicaDocument, ReplicaMessage, ReplicaState } from './message.js';
 import type { Conditions } from './term.js';
 
@@ -18,7 +20,7 @@ export interface Received {
 }
 
 /** The part of a replica's report that comes from its CIB. */
-export type Description = Omit<ReplicaState, 'companions' | 'establishedTerm' | 'hadQuorum' | 'term'>;
+export type Description = Omit<ReplicaState, 'companions' | 'custodians' | 'establishedTerm' | 'hadQuorum' | 'term'>;
 
 export type ReplicationEvent<Update> =
   /** A local client requests a change. */
@@ -42,8 +44,11 @@ export type ReplicationEvent<Update> =
   | { readonly kind: 'tick' }
   /** This daemon is about to stop. */
   | { readonly kind: 'leave' }
-  /** The number of configured nodes. */
-  | { readonly kind: 'configured'; readonly nodes: number };
+  | { readonly kind: 'fencing'; readonly state: FencingState }
+  /** An operator wants the term established, whatever absent nodes may hold. */
+  | { readonly kind: 'overrule' }
+  /** The ids of the configured nodes. */
+  | { readonly kind: 'configured'; readonly nodes: readonly number[] };
 
 /** Effects run in order. Each `perform`, `describe`, `capture` or `install` must finish before the next starts. */
 export type ReplicationEffect<Update> =
@@ -62,6 +67,12 @@ export type ReplicationEffect<Update> =
   | ({ readonly kind: 'install'; readonly sequence: number; readonly term: number } & Received)
   /** Record the start of a term in the journal. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
+  /** Store them before the journal's next entry. */
+  | { readonly kind: 'custodians'; readonly custodians: Custodians }
+  /** Whatever `committed` says, a merge may undo changes of the configuration until a final one after `sequence`. */
+  | ({ readonly kind: 'contested'; readonly sequence: number } & Objection)
+  /** The term has been established. */
+  | { readonly kind: 'established' }
   /** Other replicas may have performed this local change. Its result will not be known here. */
   | { readonly kind: 'uncertain'; readonly update: Update }
   /** The required disks have stored all changes up to `sequence`. */

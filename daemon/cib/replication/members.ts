@@ -13,6 +13,10 @@ export class Members {
     return this.all.map(memberKey).join(' ');
   }
 
+  get activeNodes(): number[] {
+    return this.active.map((key) => Number.parseInt(key, 10));
+  }
+
   change(members: readonly GroupMember[], joined: readonly GroupMember[]): void {
     this.all = [...members].sort((a, b) => a.node - b.node || a.pid - b.pid);
     this.silence.regroup(members, joined);

@@ -13,6 +13,7 @@ import {
   type ValuesOf,
   type VariantsOf,
 } from '../../../lib/shape/shape.js';
+import { CUSTODIANS } from '../../../lib/store/custodians.js';
 import type { Lineage } from '../../../lib/store/entry.js';
 import type { PendingConfirmation } from '../../../lib/store/pending-confirmation.js';
 
@@ -72,6 +73,7 @@ const REPLICA_STATE = object({
   hasTickets: flag(),
   /** The number of members that last shared this CIB; 0 after a start. */
   companions: number(),
+  custodians: maybe(CUSTODIANS),
 });
 export type ReplicaState = ValueOf<typeof REPLICA_STATE>;
 

@@ -1,6 +1,8 @@
 import { type GroupMember, type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 import { invariant } from '../../../lib/os/invariant.js';
+import type { Custodians } from '../../../lib/store/custodians.js';
 import { Audit, type Digest } from './audit.js';
+import { Custody } from './custody.js';
 import { RequiredDisks } from './disks.js';
 import type { Change, Description, ReplicationEffect, ReplicationEvent } from './events.js';
 import { Members } from './members.js';
@@ -28,6 +30,11 @@ export class Replication<Update> {
   private readonly merges = new Merges();
   private readonly audit = new Audit();
   private readonly unverified = new UnverifiedChanges();
+  private readonly custody: Custody;
+  /** What the last round's members knew. It applies once this replica holds their CIB. */
+  private reportedCustodians: (Custodians | undefined)[] = [];
+  private storedCustodians: string | undefined;
+  private isEstablished = false;
   /** The sequence number up to which this node's journal is on disk. */
   private stored = 0;
   /** Quorum and membership as the local cluster layer reports them. The leader broadcasts its view. */
@@ -56,7 +63,10 @@ export class Replication<Update> {
     private readonly self: GroupMember,
     private sequence: number,
     term: number,
+    custodians?: Custodians,
   ) {
+    this.custody = new Custody(self.node, custodians);
+    this.storedCustodians = JSON.stringify(custodians);
     this.round = new Round(memberKey(self));
     this.term = new Term(term, sequence);
   }
@@ -68,6 +78,7 @@ export class Replication<Update> {
       this.establishedTerm = this.term.number;
       this.quorateMembers = this.members.active.length;
     }
+    this.noteEstablishment();
     invariant(!this.isExcluded || this.round.state.name === 'comparing', 'an excluded replica waits for a round');
     invariant(this.round.winner || this.term.state.name === 'unannounced', 'no term is in force during a round');
     return this.effects;
@@ -101,6 +112,28 @@ export class Replication<Update> {
     return this.members.silence.excludes(this.self);
   }
 
+  private noteEstablishment(): void {
+    const wasEstablished = this.isEstablished;
+    this.isEstablished = this.isSynchronised && this.term.conditions.established;
+    if (wasEstablished || !this.isEstablished) return;
+    this.custody.established(this.term.number, this.members.activeNodes);
+    this.storeCustodians();
+    this.effects.push({ kind: 'established' });
+  }
+
+  private storeCustodians(): void {
+    const { custodians } = this.custody;
+    const text = JSON.stringify(custodians);
+    if (custodians && text !== this.storedCustodians) this.effects.push({ kind: 'custodians', custodians });
+    this.storedCustodians = text;
+  }
+
+  private noteAttempt(): void {
+    if (this.isSynchronised) this.custody.adopt(this.reportedCustodians.splice(0));
+    this.custody.attempt(this.members.activeNodes);
+    this.storeCustodians();
+  }
+
   private send(message: ReplicaMessage<Update>): void {
     this.effects.push({ kind: 'send', message });
   }
@@ -122,7 +155,17 @@ export class Replication<Update> {
         this.tick();
         return;
       case 'leave':
+        this.custody.leave(this.members.all.length > 1);
+        this.storeCustodians();
         this.send({ kind: 'leaving' });
+        return;
+      case 'fencing':
+        this.custody.noteFencing(event.state);
+        this.commit();
+        return;
+      case 'overrule':
+        if (!this.isEstablished) this.custody.overrule();
+        this.commit();
         return;
       case 'received':
         this.receive(event);
@@ -138,7 +181,8 @@ export class Replication<Update> {
         this.reportStored();
         return;
       case 'configured':
-        this.disks.configuredNodes = event.nodes;
+        this.disks.configuredNodes = event.nodes.length;
+        this.custody.configured = event.nodes;
         this.commit();
     }
   }
@@ -291,7 +335,8 @@ export class Replication<Update> {
     const { round } = this;
     const { active } = this.members;
     if (this.isExcluded) return;
-    this.disks.regroup(active, round.regroup(active, joined));
+    const stopped = this.disks.regroup(active, round.regroup(active, joined));
+    if (this.isSynchronised) for (const node of stopped) this.custody.peerLeft(node);
     if (joined > 0) this.beginRound();
     else if (round.state.name === 'comparing') this.finishRound();
     else if (round.winner?.holders.size === active.length) this.beginTerm(this.term.number + 1, this.sequence + 1);
@@ -315,7 +360,9 @@ export class Replication<Update> {
     const purpose = this.descriptions.shift();
     const { round, term, establishedTerm } = this;
     const hadQuorum = this.quorateMembers > 0;
-    const state = { ...description, companions: round.companions, term: term.number, establishedTerm, hadQuorum };
+    const { companions } = round;
+    const { custodians } = this.custody;
+    const state = { ...description, companions, term: term.number, establishedTerm, hadQuorum, custodians };
     if (typeof purpose === 'number') this.send({ kind: 'digest', sequence: purpose, digest: description.digest });
     else this.send({ kind: 'state', state });
   }
@@ -329,6 +376,7 @@ export class Replication<Update> {
     const self = memberKey(this.self);
     this.merges.finishRound();
     this.disks.reset();
+    this.reportedCustodians = result.reports.map(({ custodians }) => custodians);
     this.beginTerm(result.lastTerm + 1, sequence);
     if (!this.isSynchronised) this.reportDoubtful();
     if (result.isConfirmed && (this.isSynchronised || sender === self)) this.effects.push({ kind: 'confirmed' });
@@ -343,6 +391,7 @@ export class Replication<Update> {
     const backlog = this.round.install();
     this.sequence = sequence;
     this.effects.push({ kind: 'install', ...received, sequence, term: this.term.number });
+    this.noteAttempt();
     this.send({ kind: 'installed', sequence });
     for (const change of backlog) this.perform(change);
     this.submit();
@@ -351,6 +400,7 @@ export class Replication<Update> {
   private beginTerm(number: number, sequence: number): void {
     this.term = new Term(number, sequence);
     this.announceQuorum();
+    this.noteAttempt();
     // An unsynchronised replica writes the term to its journal later, when it installs the CIB.
     if (!this.isSynchronised) return;
     this.sequence = sequence;
@@ -406,13 +456,26 @@ export class Replication<Update> {
   /** Commit the changes that the required disks have stored. The term is established once its first entry is stored. */
   private commit(): void {
     if (!this.isSynchronised || this.term.state.name === 'unannounced') return;
+    const isContested = this.object();
     const sequence = this.unverified.limit(this.disks.storedBy(this.members.active));
     if (sequence > this.answered) {
       this.answered = sequence;
       this.effects.push({ kind: 'committed', sequence });
     }
-    const report = this.awaitsDaemons ? undefined : this.term.stored(sequence);
+    const report = this.awaitsDaemons || isContested ? undefined : this.term.stored(sequence);
     if (report) this.send(report);
+  }
+
+  /** Lets changes proceed as provisional ones while another partition could hold or acknowledge later ones. */
+  private object(): boolean {
+    const { term } = this;
+    if (!term.hasQuorum || term.conditions.established || this.awaitsDaemons) return false;
+    const objection = this.custody.objection(this.members.activeNodes);
+    if (objection && term.object(objection)) {
+      this.effects.push({ kind: 'contested', sequence: this.sequence, ...objection });
+      this.send(term.report('unstored'));
+    }
+    return objection !== undefined;
   }
 
   /** The changes that are performed but not committed may be undone by another partition. */

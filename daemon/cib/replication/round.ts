@@ -22,6 +22,7 @@ interface Choice {
   readonly lastTerm: number;
   /** The winning CIB has missed the confirmation of its trial. */
   readonly isConfirmed: boolean;
+  readonly reports: readonly ReplicaState[];
 }
 
 export type RoundState<Update> =
@@ -98,7 +99,8 @@ export class Round<Update> {
       ? { name: 'synchronised', winner }
       : { name: 'receiving', winner, backlog: [] };
     this.countCompanions();
-    return { winner, lastTerm: Math.max(...all.map(({ term }) => term)), isConfirmed: isTrialOver(chosen, all) };
+    const lastTerm = Math.max(...all.map(({ term }) => term));
+    return { winner, lastTerm, isConfirmed: isTrialOver(chosen, all), reports: all };
   }
 
   /** The members whose CIB this replica waits for. */

@@ -1,4 +1,5 @@
 import { STORE_TIMEOUT_TICKS } from '../acknowledgements.js';
+import type { Objection } from './custody.js';
 import type { TermReport } from './message.js';
 
 /**
@@ -10,7 +11,7 @@ export type TermState =
   | { readonly name: 'inquorate' }
   /** The partition has quorum. It has waited `ticks` seconds for the required disks to store the term. */
   | { readonly name: 'storing'; readonly ticks: number }
-  /** The disks have timed out, so changes of the configuration are provisional. */
+  /** The disks have timed out, or a member objects (`custody.ts`), so changes of the configuration are provisional. */
   | { readonly name: 'unstored' }
   /** The required disks have stored the term, so changes of the configuration are final. */
   | { readonly name: 'established' };
@@ -38,6 +39,8 @@ export class Term {
   private announcements = 0;
   /** The last announcement after which this replica has reported the term as established. */
   private reported = 0;
+  /** This replica's latest objection, with the number of the announcement that it follows. */
+  private objection = '';
 
   /** @param firstSequence the sequence number of the term's first journal entry */
   constructor(
@@ -83,6 +86,13 @@ export class Term {
     if (!this.hasQuorum || sequence < this.firstSequence || this.reported === this.announcements) return undefined;
     this.reported = this.announcements;
     return this.report('established');
+  }
+
+  /** @returns whether the objection is new since the last announcement */
+  object(objection: Objection): boolean {
+    const previous = this.objection;
+    this.objection = JSON.stringify([this.announcements, objection]);
+    return this.objection !== previous;
   }
 
   report(kind: TermReport['kind']): TermReport {

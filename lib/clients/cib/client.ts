@@ -117,6 +117,10 @@ export interface ClientEnvironment extends LocationEnvironment {
   readonly CIB_shadow?: string | undefined;
   readonly CIB_shadow_dir?: string | undefined;
   readonly CIB_user?: string | undefined;
+  /** Set in DRBD's handlers. */
+  readonly DRBD_RESOURCE?: string | undefined;
+  /** Set in resource agents. */
+  readonly OCF_RESOURCE_INSTANCE?: string | undefined;
   readonly HOME?: string | undefined;
   readonly SUDO_USER?: string | undefined;
 }

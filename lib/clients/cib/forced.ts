@@ -33,6 +33,19 @@ export function forced<Client extends CibClient>(client: Client): Client {
   );
 }
 
+/** Wraps a client so that its changes need neither quorum nor the fencing of a lost node. */
+export const urgent = <Client extends CibClient>(client: Client): Client =>
+  liveSource(client)
+    ? withCall(client, (request) =>
+        forced(client).call({ ...request, options: { ...request.options, acceptsProvisional: true } }),
+      )
+    : client;
+
+/** Makes the partition's changes final, although absent nodes may hold later ones, which are then dropped. */
+export async function overruleAbsent(client: CibClient): Promise<void> {
+  await forced(client).call({ operation: 'bump', options: { overrulesAbsent: true } });
+}
+
 /** Wraps a client so that its changes are checked, but not made. */
 export const dryRunning = <Client extends CibClient>(client: Client): Client =>
   withCall(client, (request) =>

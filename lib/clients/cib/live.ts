@@ -48,7 +48,7 @@ export async function openLive(env: ClientEnvironment, program: string, about: A
 
 async function openOurs(env: ClientEnvironment, program: string, about: About): Promise<LiveClient> {
   const { stream, path } = await connectToDaemon(socketPaths('cib', env));
-  const client = new Connection(stream, path);
+  const client = new Connection(stream, path, (env.OCF_RESOURCE_INSTANCE ?? env.DRBD_RESOURCE) !== undefined);
   client.sendHello(env, program, about);
   return client;
 }
@@ -93,6 +93,8 @@ class Connection implements LiveClient {
   constructor(
     private readonly stream: Stream,
     readonly location: string,
+    /** A recovery may be waiting for this client, so it must not wait for a fencing. */
+    private readonly isAgent: boolean,
   ) {
     const reader = new FrameReader(MAX_FRAME_BYTES, (kind, id, body) => this.receive(kind, id, body));
     const receive = (chunk: Buffer) => {
@@ -121,14 +123,14 @@ class Connection implements LiveClient {
   }
 
   async call(request: Request): Promise<Reply> {
-    return this.exchange(FRAME.request, writeRequest(request)).then(async ({ body, chunks }) => {
+    return this.ask(request).then(async ({ body, chunks }) => {
       const version = getVersion(body);
       return chunks.length === 0 ? { version } : { version, output: await parse(textOf(chunks)) };
     }, continueIfUnstored);
   }
 
   async queryText(request: Request): Promise<string> {
-    const reply = await this.exchange(FRAME.request, writeRequest(request)).catch(continueIfUnstored);
+    const reply = await this.ask(request).catch(continueIfUnstored);
     return 'chunks' in reply ? textOf(reply.chunks) : '';
   }
 
@@ -156,6 +158,11 @@ class Connection implements LiveClient {
     this.closed = true;
     if (this.isHung) this.stream.destroy();
     else this.stream.end();
+  }
+
+  private ask(request: Request): Promise<RawReply> {
+    const options = this.isAgent ? { ...request.options, acceptsProvisional: true } : request.options;
+    return this.exchange(FRAME.request, writeRequest(options ? { ...request, options } : request));
   }
 
   private exchange(kind: FrameKind, body: string): Promise<RawReply> {

@@ -46,6 +46,8 @@ const OPERATIONS: ReadonlySet<string> = new Set<Operation>([
 const OPTIONS: readonly (keyof CallOptions)[] = [
   ...(['multiple', 'canCreate', 'noChildren', 'addressOnly', 'dryRun', 'scoreUpdate', 'noModificationTime'] as const),
   'withoutQuorum',
+  'acceptsProvisional',
+  'overrulesAbsent',
 ];
 
 /** A request's header as it is sent: JSON, then a newline and the input as XML. */

@@ -1,4 +1,4 @@
-/** The errors for a change that is in effect, but that too few nodes have written to disk. */
+/** The errors for a change that is in effect, but that a restart or a merge may undo. */
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Reply } from './client.js';
@@ -9,8 +9,17 @@ const UNSTORED_MESSAGE =
 const MAY_ROLL_BACK_MESSAGE = 'the change was applied but may be rolled back: too few nodes have stored it';
 const VERSION_DETAIL = /^CIB version (\d+)\.(\d+)\.(\d+)$/;
 
-export const unstoredError = ({ adminEpoch, epoch, numUpdates }: Version): CibError =>
-  new CibError('cib_save', UNSTORED_MESSAGE, {}, [`CIB version ${adminEpoch}.${epoch}.${numUpdates}`]);
+export const unstoredError = ({ adminEpoch, epoch, numUpdates }: Version, message = UNSTORED_MESSAGE): CibError =>
+  new CibError('cib_save', message, {}, [`CIB version ${adminEpoch}.${epoch}.${numUpdates}`]);
+
+/** The partition has quorum, but the CIB of the `absent` nodes could win a merge. */
+export function contestedError(version: Version, absent: readonly string[], isFenceable: boolean): CibError {
+  const nodes = absent.join(', ') || 'an absent node';
+  const advice = isFenceable
+    ? `until ${nodes} is fenced; run 'crm status' to see what delays that`
+    : `until ${nodes} returns, which may have later changes; to give those up, run 'crm cib accept'`;
+  return unstoredError(version, `the change is in effect, but it is provisional and may be lost ${advice}`);
+}
 
 /** The quorum was lost before a majority had stored the change. */
 export const doubtfulError = (): CibError => new CibError('no_quorum', MAY_ROLL_BACK_MESSAGE);
@@ -22,6 +31,9 @@ export const doubtfulError = (): CibError => new CibError('no_quorum', MAY_ROLL_
 export const mayBeInEffect = (error: unknown): boolean =>
   error instanceof CibError &&
   (['cib_save', 'ECOMM', 'ENOTCONN'].includes(error.code) || error.message === MAY_ROLL_BACK_MESSAGE);
+
+/** Whether a write of this process has failed although it may be in effect. */
+export let hasUncertainChange = false;
 
 let listener: ((message: string) => void) | undefined;
 
@@ -36,6 +48,7 @@ export function onUnstoredChange(report: (message: string) => void): void {
 /** Treats an unstored change as a success if `onUnstoredChange` was called. Rethrows in all other cases. */
 export function continueIfUnstored(error: unknown): Reply {
   const match = error instanceof CibError && error.code === 'cib_save' && VERSION_DETAIL.exec(error.details[0] ?? '');
+  hasUncertainChange ||= error instanceof CibError && error.code !== 'ENOTCONN' && mayBeInEffect(error);
   if (!match || !listener) throw error;
   listener(error.message);
   return { version: { adminEpoch: Number(match[1]), epoch: Number(match[2]), numUpdates: Number(match[3]) } };

@@ -6,7 +6,7 @@ import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withCleanupGrace } from '../../clients/abort.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { forced } from '../../clients/cib/forced.js';
+import { urgent } from '../../clients/cib/forced.js';
 import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
 import { confirmTrial, pendingTrial } from '../../clients/cib/trial.js';
 import { beforeSignal } from '../../os/before-signal.js';
@@ -209,7 +209,7 @@ export class Hold {
 
   /** @returns whether there was anything to write */
   private async rewrite(edit: (cib: Element, keepsSets: boolean) => Element): Promise<boolean> {
-    const client = forced(this.client);
+    const client = urgent(this.client);
     const write = (keepsSets: boolean): Promise<Version | undefined> =>
       retrying(
         () => readCurrent(client),

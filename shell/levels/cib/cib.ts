@@ -5,7 +5,7 @@ import { COMMIT, REBASE } from './commit.js';
 import { EXPORT, IMPORT } from './files.js';
 import { LOG } from './log.js';
 import { PLAN } from './plan.js';
-import { DISMISS, REDO } from './redo.js';
+import { ACCEPT, DISMISS, REDO } from './redo.js';
 import { RESTORE } from './restore.js';
 import { DELETE, NEW, RESET, USE } from './shadows.js';
 import { DIFF, SHOW } from './show.js';
@@ -34,6 +34,7 @@ export const CIB = level({
     SHOW,
     REDO,
     DISMISS,
+    ACCEPT,
     UNDO,
     RESTORE,
     CIBSTATUS_LEVEL,

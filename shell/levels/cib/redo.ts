@@ -1,5 +1,6 @@
+import { overruleAbsent } from '../../../lib/clients/cib/forced.js';
 import { historyCommit } from '../../change/review.js';
-import { sequence, word } from '../../grammar/argument.js';
+import { nothing, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
@@ -39,5 +40,19 @@ export const DISMISS = command({
       ...(dropped > 0 || failed === 0 ? [`${dropped} dropped ${dropped === 1 ? 'change' : 'changes'} dismissed`] : []),
       ...(failed > 0 ? [`${failed} failed ${failed === 1 ? 'rollback' : 'rollbacks'} dismissed`] : []),
     );
+  },
+});
+
+export const ACCEPT = command({
+  name: 'accept',
+  later: true,
+  summary: 'Make this configuration final without the absent nodes',
+  help: 'While nodes are absent that may have later changes of the configuration, every change is provisional. This command gives those changes up: if the nodes return, `status` lists them as dropped. Use it only if you cannot start these nodes, and know that they are off.',
+  examples: ['accept'],
+  effect: 'acknowledges',
+  grammar: nothing,
+  async run(_, session) {
+    await overruleAbsent(await journalOf(session));
+    return {};
   },
 });

@@ -1,5 +1,5 @@
 import { clusterOptions } from '../../../cib/view/view.js';
-import { forced } from '../../../lib/clients/cib/forced.js';
+import { forced, overruleAbsent } from '../../../lib/clients/cib/forced.js';
 import { ConfigurationEditor, changeCib } from '../../../lib/editing/workspace.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
@@ -41,6 +41,7 @@ export async function unblock(context: PcsContext): Promise<void> {
   const cancelled = await runTool(context, 'corosync-cmapctl', ['-s', 'quorum.cancel_wait_for_all', 'u8', '1']);
   if (cancelled.status !== 0) throw new Refused('unable to cancel waiting for nodes');
   reports.info('Quorum unblocked');
+  await overruleAbsent(await context.cib());
   await triggerTransition(context);
   reports.info('Waiting for nodes canceled');
 }

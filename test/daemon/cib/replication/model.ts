@@ -42,7 +42,7 @@ class Replica {
     private readonly acknowledge: (change: string) => void,
   ) {
     this.core = new Replication(member, memory.sequence, memory.term);
-    this.step({ kind: 'configured', nodes: 3 });
+    this.step({ kind: 'configured', nodes: [1, 2, 3] });
   }
 
   get isHung(): boolean {

@@ -76,7 +76,7 @@ class Replica {
     this.sequence = disk.sequence;
     this.term = disk.term;
     this.core = new Replication({ node: membership.self.id, pid }, disk.sequence, disk.term);
-    this.step({ kind: 'configured', nodes });
+    this.step({ kind: 'configured', nodes: Array.from({ length: nodes }, (_, index) => index + 1) });
     const look = ({ quorate, members }: MembershipView) =>
       this.step({ kind: 'presence', quorate, nodes: members.map(({ id }) => id) });
     membership.onView(look);

@@ -103,7 +103,7 @@ export const SETUP: readonly (readonly [example: RegExp, ...steps: Step[]])[] = 
   [/^history wdiff/, program('wdiff')],
   [/ nano$/, program('nano')],
 
-  [/^cib (log|show|undo|dismiss|diff 0|restore 0)|^configure blame|commit.* confirm/, cibDaemon],
+  [/^cib (log|show|undo|dismiss|accept|diff 0|restore 0)|^configure blame|commit.* confirm/, cibDaemon],
   [/^cib (use|export|status|rebase|commit|plan|diff$)|shadow:test/, 'cib new test', 'configure property batch-limit=9'],
   [/^cib (show|diff live|restore) test/, 'cib new test', 'cib use live'],
   [/^cib commit trial/, 'cib new trial', 'configure property batch-limit=8'],

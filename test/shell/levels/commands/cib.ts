@@ -49,6 +49,7 @@ export const CIB_ROWS: LevelRows = {
     confirm: [
       { run: 'cib confirm', fails: true, prints: 'ERROR: cib.confirm: this command needs a running cluster\n' },
     ],
+    accept: [{ run: 'cib accept', fails: true, prints: /requires a running cluster/ }],
     dismiss: [{ run: 'cib dismiss all', fails: true, prints: /the change history requires a running cluster/ }],
     diff: [
       {

@@ -21,7 +21,7 @@ class OnlyReplica {
   private sequence = STATE.sequence;
 
   constructor() {
-    this.step({ kind: 'configured', nodes: 3 });
+    this.step({ kind: 'configured', nodes: [1, 2, 3] });
     this.step({ kind: 'presence', quorate: false, nodes: [2] });
     this.step({ kind: 'changed', members: [SELF], joined: [SELF] });
   }

@@ -1,0 +1,85 @@
+import type { Request } from '../../cib/operations/request.js';
+import { contestedError } from '../../lib/clients/cib/unstored.js';
+import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
+import { doubtfulReplyTo, type Reply, STORE_TIMEOUT_TICKS } from './acknowledgements.js';
+import type { Effect } from './effects.js';
+import type { Contested } from './ordering.js';
+
+/** Covers the delays of a fencing race, an election and a slow device. */
+const FENCING_TIMEOUT_TICKS = 90;
+
+/** Whether a reply waits until the configuration is final. Nothing that the cluster's recovery needs does. */
+export function awaitsFinality({ job: { request }, result: { change } }: Reply): boolean {
+  const client = request.origin?.client ?? '';
+  if (request.options?.acceptsProvisional || client === ROLLBACK || client.startsWith('pacemaker-')) return false;
+  // A write without effect may repeat a provisional change.
+  return change ? change.configuration : !isForStatus(request);
+}
+
+const isForStatus = ({ section, xpath = '', requests }: Request): boolean =>
+  requests?.every(isForStatus) ?? (section === 'status' || xpath.startsWith('/cib/status'));
+
+/**
+ * The period from a partition's first objection to its term (`replication/custody.ts`) until its next final change.
+ * Meanwhile another CIB could win a merge, so users' changes take effect, but their replies are withheld.
+ */
+export class Contest {
+  private readonly withheld: Reply[] = [];
+  /** For how many more ticks replies wait. */
+  private patience: number;
+  /** Whether the configuration has a change that this contest puts at risk. */
+  hasChanges = false;
+
+  constructor(private cause: Contested) {
+    this.patience = cause.awaitsFencing ? FENCING_TIMEOUT_TICKS : STORE_TIMEOUT_TICKS;
+  }
+
+  /** Whether a change in an established term, with this sequence number, ends the contest. */
+  isEndedBy(sequence: number): boolean {
+    return sequence > this.cause.sequence;
+  }
+
+  object(cause: Contested): void {
+    if (!cause.awaitsFencing) this.patience = Math.min(this.patience, STORE_TIMEOUT_TICKS);
+    else if (!this.cause.awaitsFencing) this.patience = FENCING_TIMEOUT_TICKS;
+    this.cause = cause;
+  }
+
+  /** The final change that ends the contest is under way. */
+  established(): void {
+    this.patience = Math.max(this.patience, STORE_TIMEOUT_TICKS);
+  }
+
+  withhold(replies: readonly Reply[]): Effect[] {
+    this.withheld.push(...replies);
+    return this.expire();
+  }
+
+  tick(): Effect[] {
+    this.patience--;
+    return this.expire();
+  }
+
+  get withholds(): boolean {
+    return this.withheld.length > 0;
+  }
+
+  /** Another CIB has won, the quorum is lost, or the daemon stops. */
+  lose(): Effect[] {
+    return this.release().map(({ job }) => doubtfulReplyTo(job));
+  }
+
+  release(): Reply[] {
+    return this.withheld.splice(0);
+  }
+
+  private expire(): Effect[] {
+    if (this.patience > 0) return [];
+    return this.release().map(({ job: { client, id }, result }) => ({
+      kind: 'fail',
+      client,
+      id,
+      error: contestedError(result.version, this.cause.absent, this.cause.isFenceable),
+    }));
+  }
+}

@@ -1,0 +1,139 @@
+import type { Custodians } from '../../../lib/store/custodians.js';
+
+/** What the CIB says about fencing. */
+export interface FencingState {
+  readonly isEnabled: boolean;
+  /** The cluster fences a lost node by itself. It does not in maintenance mode. */
+  readonly isAutomatic: boolean;
+  /** The nodes that the DC has recorded as fenced or shut down. */
+  readonly down: readonly number[];
+}
+
+/** Why a partition with quorum must not establish its term. */
+export interface Objection {
+  /** These nodes may have acknowledged changes that the partition lacks, or may still do so. */
+  readonly absent: readonly number[];
+  /** Their fencing would end the objection. Otherwise only their return does. */
+  readonly isFenceable: boolean;
+  /** The cluster is about to fence them. */
+  readonly awaitsFencing: boolean;
+}
+
+type Nodes = readonly number[];
+
+const without = (nodes: Nodes, others: Nodes): number[] => nodes.filter((node) => !others.includes(node));
+const within = (nodes: Nodes, others: Nodes): number[] => nodes.filter((node) => others.includes(node));
+const isSameSet = (a: Nodes, b: Nodes): boolean => a.length === b.length && without(a, b).length === 0;
+const distinct = (sets: readonly Nodes[]): Nodes[] =>
+  sets.filter((set, at) => sets.findIndex((other) => isSameSet(set, other)) === at);
+
+/**
+ * Decides whether a partition may succeed the last established term: it needs more than half of that term's members,
+ * or half of them and the fencing of the others. docs/design/replication.md has the argument.
+ */
+export class Custody {
+  /** Undefined until the cluster layer has listed them. */
+  configured: Nodes | undefined;
+  private fencing: FencingState = { isEnabled: true, isAutomatic: true, down: [] };
+  /** The nodes that have been recorded as down since before the last established term, which proves no fencing. */
+  private longDown: Nodes = [];
+  /** The last term that this process has seen established. While it runs, nobody has fenced this node since. */
+  private witnessed: number | undefined;
+  private isOverruled = false;
+  /** This daemon is stopping, so it can no longer become the last custodian. */
+  private hasLeft = false;
+
+  /** @param custodians replaced at each change, never modified */
+  constructor(
+    private readonly self: number,
+    public custodians: Custodians | undefined,
+  ) {}
+
+  noteFencing(fencing: FencingState): void {
+    this.fencing = fencing;
+    this.longDown = within(this.longDown, fencing.down);
+  }
+
+  /** An operator accepts the loss of what the absent nodes may have. This lasts until a term is established. */
+  overrule(): void {
+    this.isOverruled = true;
+  }
+
+  objection(present: Nodes): Objection | undefined {
+    if (!this.fencing.isEnabled || this.isOverruled) return undefined;
+    const { custodians, configured } = this;
+    if (!custodians && !configured) return { absent: [], isFenceable: false, awaitsFencing: false };
+    const sets = custodians ? [custodians.nodes, ...custodians.attempts] : [configured ?? []];
+    const objections = sets.flatMap((set) => this.objectionOf(within(set, configured ?? set), present) ?? []);
+    if (objections.length === 0) return undefined;
+    return {
+      absent: [...new Set(objections.flatMap(({ absent }) => absent))],
+      isFenceable: objections.every(({ isFenceable }) => isFenceable),
+      awaitsFencing: objections.every(({ awaitsFencing }) => awaitsFencing),
+    };
+  }
+
+  private objectionOf(set: Nodes, present: Nodes): Objection | undefined {
+    const absent = without(set, present);
+    if (absent.length === 0 || 2 * absent.length < set.length) return undefined;
+    const isWitness = this.witnessed !== undefined && this.witnessed === this.custodians?.term;
+    if (2 * absent.length > set.length || !isWitness || !set.includes(this.self))
+      return { absent, isFenceable: false, awaitsFencing: false };
+    const unfenced = without(absent, without(this.fencing.down, this.longDown));
+    if (unfenced.length === 0) return undefined;
+    const isFenceable = within(unfenced, this.longDown).length === 0;
+    return { absent: unfenced, isFenceable, awaitsFencing: isFenceable && this.fencing.isAutomatic };
+  }
+
+  /** A term begins. Peers can establish it as soon as this node has stored it. */
+  attempt(present: Nodes): void {
+    const { custodians } = this;
+    if (!custodians) return;
+    const { nodes, attempts } = custodians;
+    const isHopeless = 2 * within(nodes, present).length < nodes.length;
+    if (isHopeless || [nodes, ...attempts].some((set) => isSameSet(set, present))) return;
+    this.custodians = { ...custodians, attempts: [...attempts, present] };
+  }
+
+  /** Learn what the members of a round know. */
+  adopt(reported: readonly (Custodians | undefined)[]): void {
+    const known = [this.custodians, ...reported].filter((each) => each !== undefined);
+    if (known.length === 0) return;
+    const term = Math.max(...known.map((each) => each.term));
+    const latest = known.filter((each) => each.term === term);
+    this.custodians = {
+      term,
+      nodes: latest.map(({ nodes }) => nodes).reduce(within),
+      attempts: distinct(latest.flatMap(({ attempts }) => attempts)),
+    };
+  }
+
+  established(term: number, present: Nodes): void {
+    if (this.witnessed === term) return;
+    this.witnessed = term;
+    this.isOverruled = false;
+    this.longDown = this.fencing.down;
+    this.custodians = { term, nodes: present, attempts: [] };
+    if (this.hasLeft && present.length > 1) this.remove(this.self);
+  }
+
+  /** A peer has stopped cleanly, while it and this node held the same CIB. */
+  peerLeft(node: number): void {
+    if (!this.hasLeft) this.remove(node);
+  }
+
+  /** This daemon stops. If peers go on, they will remove it from their custodians. */
+  leave(hasPeers: boolean): void {
+    this.hasLeft = true;
+    if (hasPeers) this.remove(this.self);
+  }
+
+  private remove(node: number): void {
+    if (!this.custodians) return;
+    const { term, nodes, attempts } = this.custodians;
+    const rest = (set: Nodes): Nodes => without(set, [node]);
+    // Its peers may not have received the CIB yet, so the last custodian remains one.
+    const keepsOwn = node === this.self && rest(nodes).length === 0;
+    this.custodians = { term, nodes: keepsOwn ? nodes : rest(nodes), attempts: distinct(attempts.map(rest)) };
+  }
+}

@@ -1,0 +1,33 @@
+/** The file that says which nodes may hold the latest acknowledged change. See docs/design/replication.md. */
+import { type Files, replaceFile } from '../os/fs/files.js';
+import { fits } from '../shape/check.js';
+import { listOf, number, object, type ValueOf } from '../shape/shape.js';
+
+export const CUSTODIANS = object({
+  /** The latest term that this node knows to have been established. */
+  term: number(),
+  /** The ids of that term's members, without those that have stopped cleanly since. */
+  nodes: listOf(number()),
+  /** The members of each later term, which may have been established without this node's knowledge. */
+  attempts: listOf(listOf(number())),
+});
+export type Custodians = ValueOf<typeof CUSTODIANS>;
+
+const FILE = 'custodians';
+
+export async function writeCustodians(files: Files, directory: string, custodians: Custodians): Promise<void> {
+  await replaceFile(files, `${directory}/${FILE}`, [Buffer.from(`${JSON.stringify(custodians)}\n`)]);
+  await files.syncDirectory(directory);
+}
+
+/** @param term the journal's latest; a file of a later one describes a CIB that has been replaced */
+export async function readCustodians(files: Files, directory: string, term: number): Promise<Custodians | undefined> {
+  if (!(await files.list(directory)).includes(FILE)) return undefined;
+  const text = (await files.read(`${directory}/${FILE}`)).toString();
+  try {
+    const stored: unknown = JSON.parse(text);
+    return fits(stored, CUSTODIANS) && stored.term <= term ? stored : undefined;
+  } catch {
+    return undefined;
+  }
+}
