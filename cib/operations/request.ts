@@ -91,7 +91,7 @@ export interface CallOptions {
   readonly withoutQuorum?: boolean;
   /** Reply without waiting for the fencing that makes the change final. */
   readonly acceptsProvisional?: boolean;
-  /** Make this partition's changes final, although absent nodes may hold later ones. */
+  /** bump: instead, make this partition's changes final, although absent nodes may hold later ones. */
   readonly overrulesAbsent?: boolean;
   /** Leave `cib-last-written` and `update-*` as they are. */
   readonly noModificationTime?: boolean;

@@ -134,6 +134,10 @@ class ClusterOrdering implements Ordering {
     this.step({ kind: 'fencing', state });
   }
 
+  get hasObjection(): boolean {
+    return this.replication.hasObjection;
+  }
+
   overrule(): void {
     this.step({ kind: 'overrule' });
   }

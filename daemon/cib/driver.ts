@@ -135,18 +135,36 @@ export class Driver {
   /** Changes are ordered across the cluster. Queries are answered locally. */
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.host.now() };
-    const { operation, options, origin } = request;
-    if (options?.overrulesAbsent && !options.dryRun && this.isUnrestricted(origin?.user ?? ''))
-      this.ordering.overrule();
+    const { operation } = request;
     if (this.core.isSlotReserved(job)) {
       this.client(client)?.failed(id, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
       this.flush();
     } else if (operation === 'follow') this.nameOwner(client, id);
+    else if (request.options?.overrulesAbsent) this.overrule(job);
     else if (endsTrial(operation) && this.document.ignoresQuorum(job.now)) {
       this.ordering.submit({ ...job, request: { ...request, options: { withoutQuorum: true } } });
     } else if (isFinalWrite(request)) this.ordering.submit({ ...job, request: asRollbackOf(this.core.trial, request) });
     else if (isChange(operation) || endsTrial(operation)) this.ordering.submit(job);
     else this.step({ kind: 'entry', entry: { kind: 'request', job, quorate: true, established: true } });
+  }
+
+  /** The absent nodes may have reached a later term, so only a higher `admin_epoch` is sure to outrank their CIB. */
+  private overrule(job: Job): void {
+    const { origin } = job.request;
+    const input = new Element('cib', { admin_epoch: String(this.version.adminEpoch + 1) });
+    const raise: Request = {
+      operation: 'modify',
+      input,
+      options: { acceptsProvisional: true },
+      ...(origin && { origin }),
+    };
+    if (!this.isUnrestricted(origin?.user ?? '')) {
+      this.client(job.client)?.failed(job.id, new CibError('EACCES'));
+      this.flush();
+    } else if (this.ordering.hasObjection) {
+      this.ordering.submit({ ...job, request: raise });
+      this.ordering.overrule();
+    } else this.submit(job.client, job.id, { operation: 'noop' });
   }
 
   private nameOwner(client: number, id: number): void {

@@ -108,6 +108,8 @@ export interface Ordering {
   described(state: DocumentState): void;
   captured(sequence: number, document: ReplicaDocument): void;
   noteFencing(state: FencingState): void;
+  /** Absent nodes keep this partition from establishing a term, or would if it had quorum. */
+  readonly hasObjection: boolean;
   /** Establish the term although absent nodes may have later changes. */
   overrule(): void;
   /** A second has passed. */

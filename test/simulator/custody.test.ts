@@ -106,6 +106,8 @@ t.test('the node that stopped last can go on alone, and the other only by force'
   });
   t.match(await nodes.answer(2, { operation: 'bump', options: { overrulesAbsent: true } }), SUCCESS);
   t.match(await nodes.answer(2, setting('d')), SUCCESS);
+  await nodes.gather();
+  for (const text of await nodes.texts()) t.match(text, 'set-d"', 'the accepted configuration wins');
 });
 
 t.test('a majority does not outvote the node that ran after it had stopped', async (t) => {

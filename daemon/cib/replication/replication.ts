@@ -89,6 +89,10 @@ export class Replication<Update> {
     return this.round.state.name === 'synchronised';
   }
 
+  get hasObjection(): boolean {
+    return this.isSynchronised && this.custody.objection(this.members.activeNodes) !== undefined;
+  }
+
   get leads(): boolean {
     return this.members.active[0] === memberKey(this.self);
   }
@@ -164,7 +168,7 @@ export class Replication<Update> {
         this.commit();
         return;
       case 'overrule':
-        if (!this.isEstablished) this.custody.overrule();
+        this.custody.overrule();
         this.commit();
         return;
       case 'received':
