@@ -10,7 +10,7 @@ import { cibFileOf, copyOf, editByHand, editWithTool, restoreFile, WINNING_EDITS
 import { Host } from './host.js';
 import { FakeMembership } from './membership.js';
 import { Random } from './random.js';
-import { type SimulatedCib, startCib } from './replicated-cib.js';
+import { type Answer, type SimulatedCib, startCib } from './replicated-cib.js';
 import { Timeline } from './timeline.js';
 
 const IDS = [1, 2, 3];
@@ -40,8 +40,10 @@ interface Episode {
   readonly before: readonly string[];
   /** The object that an edit adds. */
   readonly edit: string;
-  /** The objects that were acknowledged afterwards, while the nodes started. */
+  /** The objects that were added afterwards, while the nodes started. */
   readonly later: string[];
+  /** Those of them that were answered as provisional, because the missing node may have run last. */
+  readonly provisional: string[];
   /** A node that the operator left alone has accepted one of those. */
   isLaterOnRealCib: boolean;
   /** A node has kept running, so the status must survive. */
@@ -155,36 +157,41 @@ export class OperatorStory {
 
   /** @returns undefined if the request fails */
   private async ask(id: number, request: Request): Promise<string | undefined> {
-    let text: string | undefined;
-    let isAnswered = false;
-    const origin = { user: 'root', client: 'test', node: `node${id}` };
-    const { cib } = this.running.get(id)!;
-    void cib.ask({ ...request, origin }).then((answer) => {
-      isAnswered = true;
-      if (!(answer instanceof Error)) text = answer.text;
-    });
-    await this.timeline.play(SETTLE_MS, () => isAnswered);
-    return text;
+    const answer = await this.answer(id, request);
+    return answer instanceof Error ? undefined : answer?.text;
   }
 
-  private async add(id: number, kind: 'resource' | 'setting'): Promise<string> {
+  private async answer(id: number, request: Request): Promise<Answer | undefined> {
+    let answer: Answer | undefined;
+    const origin = { user: 'root', client: 'test', node: `node${id}` };
+    const { cib } = this.running.get(id)!;
+    void cib.ask({ ...request, origin }).then((given) => {
+      answer = given;
+    });
+    await this.timeline.play(SETTLE_MS, () => answer !== undefined);
+    return answer;
+  }
+
+  /** @param provisional collects the changes that are not acknowledged, where that is allowed */
+  private async add(id: number, kind: 'resource' | 'setting', provisional?: string[]): Promise<string> {
     const object = `${kind}-${++this.objects}`;
     const [section, name] = kind === 'resource' ? ['resources', 'primitive'] : ['crm_config', 'cluster_property_set'];
     const body = kind === 'resource' ? ' class="ocf" provider="test" type="Dummy"' : '';
     this.note(`add ${object} on node${id}`);
-    const answer = await this.ask(id, {
+    const answer = await this.answer(id, {
       operation: 'create',
       section,
       input: parseXml(`<${name} id="${object}"${body}/>`),
     });
-    assert.notEqual(answer, undefined, 'a majority accepts changes');
+    if (provisional && answer instanceof Error && /provisional/.test(answer.message)) provisional.push(object);
+    else assert.ok(answer && !(answer instanceof Error), 'a majority accepts changes');
     return object;
   }
 
-  private async addSome(most: number, kind: 'resource' | 'setting'): Promise<string[]> {
+  private async addSome(most: number, kind: 'resource' | 'setting', provisional?: string[]): Promise<string[]> {
     const added: string[] = [];
     for (let left = Math.ceil(this.random.between(0, most)); left > 0; left--)
-      added.push(await this.add(this.random.pick([...this.running.keys()]), kind));
+      added.push(await this.add(this.random.pick([...this.running.keys()]), kind, provisional));
     return added;
   }
 
@@ -227,6 +234,7 @@ export class OperatorStory {
       before,
       edit,
       later: [],
+      provisional: [],
       isLaterOnRealCib: false,
       keepsRunning: this.running.size > 0,
       isEarly: this.running.size === 0,
@@ -267,7 +275,8 @@ export class OperatorStory {
         (this.running.size === 1 && isCurrentEdit(id));
       if (this.running.size === 2 && random.chance(0.5)) {
         episode.isLaterOnRealCib = [...this.running.keys()].some((each) => !episode.touched.includes(each));
-        episode.later.push(...(await this.addSome(8, random.pick(['resource', 'setting']))));
+        await this.record(id, 'down');
+        episode.later.push(...(await this.addSome(8, random.pick(['resource', 'setting']), episode.provisional)));
       }
       // Every change of the membership raises the term.
       const crashes = random.pick([0, 0, 1, 4]);
@@ -275,6 +284,13 @@ export class OperatorStory {
       episode.hasJoined ||= isCurrentEdit(id) && crashes === 0 && this.running.size > 0;
       await this.start(id);
     }
+    for (const id of IDS) await this.record(id, 'member');
+  }
+
+  /** What a DC writes when it has fenced a node, and when that has joined. */
+  private async record(id: number, expected: 'down' | 'member'): Promise<void> {
+    const input = parseXml(`<status><node_state id="${id}" expected="${expected}"/></status>`);
+    await this.ask([...this.running.keys()][0]!, { operation: 'modify', section: 'status', input });
   }
 
   /** The objects that the status announces as dropped, and that some node can give back. */
@@ -311,8 +327,8 @@ function judge(episode: Episode, active: string[], recoverable: string[], notice
   const survives = isHarmless || current.some((id) => !touched.includes(id));
   const lost = missingFrom(active, before);
 
-  if (isHarmless)
-    assert.deepEqual(missingFrom(active, [...before, ...later]), [], 'an edit loses no acknowledged change');
+  const acknowledged = missingFrom(episode.provisional, [...before, ...later]);
+  if (isHarmless) assert.deepEqual(missingFrom(active, acknowledged), [], 'an edit loses no acknowledged change');
   const mustApply = isEarly || (action === 'edit with a tool' && hasJoined);
   if (isEdit && mustApply && later.length === 0 && touched.some((id) => current.includes(id)))
     assert.ok(active.includes(edit), 'an edit of the latest configuration takes effect');

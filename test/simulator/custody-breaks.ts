@@ -14,8 +14,13 @@ const losing = (name: string, from: string, to: string, file = CUSTODY): Break =
 export const CUSTODY_BREAKS: readonly Break[] = [
   { ...losing('any partition with quorum is final', '!this.fencing.isEnabled ||', 'true ||'), isQuick: true },
   losing('half of the nodes need no fencing', '2 * absent.length < set.length', '2 * absent.length <= set.length'),
-  losing('a restarted node goes on after a fencing', '|| !isWitness ||', '||'),
-  losing('a minority goes on after a fencing', '2 * absent.length > set.length ||', ''),
+  losing('a restarted node goes on after a fencing', '!this.isWitness ||', ''),
+  losing('a minority goes on after a fencing', '2 * absent.length > set.length', 'false'),
   losing('an old record counts as a fencing', 'this.longDown = this.fencing.down;', ''),
-  losing('a change in flight is acknowledged', 'this.acknowledgements.take(awaitsFinality)', '[]', 'daemon/cib/core.js'),
+  losing(
+    'a change in flight is acknowledged',
+    'this.acknowledgements.take(awaitsFinality)',
+    '[]',
+    'daemon/cib/core.js',
+  ),
 ];

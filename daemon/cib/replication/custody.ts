@@ -19,6 +19,12 @@ export interface Objection {
   readonly awaitsFencing: boolean;
 }
 
+/** A member's part in a round. */
+export interface CustodyReport {
+  readonly custodians?: Custodians | undefined;
+  readonly isWitness?: boolean | undefined;
+}
+
 type Nodes = readonly number[];
 
 const without = (nodes: Nodes, others: Nodes): number[] => nodes.filter((node) => !others.includes(node));
@@ -39,6 +45,8 @@ export class Custody {
   private longDown: Nodes = [];
   /** The last term that this process has seen established. While it runs, nobody has fenced this node since. */
   private witnessed: number | undefined;
+  /** A member of the last round can do what this one cannot: establish the term after a fencing. */
+  private knowsWitness = false;
   private isOverruled = false;
   /** This daemon is stopping, so it can no longer become the last custodian. */
   private hasLeft = false;
@@ -48,6 +56,10 @@ export class Custody {
     private readonly self: number,
     public custodians: Custodians | undefined,
   ) {}
+
+  get isWitness(): boolean {
+    return this.witnessed !== undefined && this.witnessed === this.custodians?.term;
+  }
 
   noteFencing(fencing: FencingState): void {
     this.fencing = fencing;
@@ -76,13 +88,14 @@ export class Custody {
   private objectionOf(set: Nodes, present: Nodes): Objection | undefined {
     const absent = without(set, present);
     if (absent.length === 0 || 2 * absent.length < set.length) return undefined;
-    const isWitness = this.witnessed !== undefined && this.witnessed === this.custodians?.term;
-    if (2 * absent.length > set.length || !isWitness || !set.includes(this.self))
-      return { absent, isFenceable: false, awaitsFencing: false };
+    const { isAutomatic } = this.fencing;
+    if (2 * absent.length > set.length) return { absent, isFenceable: false, awaitsFencing: false };
+    if (!this.isWitness || !set.includes(this.self))
+      return { absent, isFenceable: this.knowsWitness, awaitsFencing: this.knowsWitness && isAutomatic };
     const unfenced = without(absent, without(this.fencing.down, this.longDown));
     if (unfenced.length === 0) return undefined;
     const isFenceable = within(unfenced, this.longDown).length === 0;
-    return { absent: unfenced, isFenceable, awaitsFencing: isFenceable && this.fencing.isAutomatic };
+    return { absent: unfenced, isFenceable, awaitsFencing: isFenceable && isAutomatic };
   }
 
   /** A term begins. Peers can establish it as soon as this node has stored it. */
@@ -96,10 +109,11 @@ export class Custody {
   }
 
   /** Learn what the members of a round know. */
-  adopt(reported: readonly (Custodians | undefined)[]): void {
-    const known = [this.custodians, ...reported].filter((each) => each !== undefined);
-    if (known.length === 0) return;
+  adopt(reports: readonly CustodyReport[]): void {
+    const known = [this, ...reports].flatMap(({ custodians }) => custodians ?? []);
+    if (known.length === 0 || reports.length === 0) return;
     const term = Math.max(...known.map((each) => each.term));
+    this.knowsWitness = reports.some(({ custodians, isWitness }) => isWitness && custodians?.term === term);
     const latest = known.filter((each) => each.term === term);
     this.custodians = {
       term,

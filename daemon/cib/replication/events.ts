@@ -20,7 +20,10 @@ export interface Received {
 }
 
 /** The part of a replica's report that comes from its CIB. */
-export type Description = Omit<ReplicaState, 'companions' | 'custodians' | 'establishedTerm' | 'hadQuorum' | 'term'>;
+export type Description = Omit<
+  ReplicaState,
+  'companions' | 'custodians' | 'establishedTerm' | 'hadQuorum' | 'isWitness' | 'term'
+>;
 
 export type ReplicationEvent<Update> =
   /** A local client requests a change. */

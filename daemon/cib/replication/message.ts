@@ -74,6 +74,8 @@ const REPLICA_STATE = object({
   /** The number of members that last shared this CIB; 0 after a start. */
   companions: number(),
   custodians: maybe(CUSTODIANS),
+  /** It has run ever since the custodians' term. */
+  isWitness: maybe(flag()),
 });
 export type ReplicaState = ValueOf<typeof REPLICA_STATE>;
 

@@ -2,7 +2,7 @@ import { type GroupMember, type MemberKey, memberKey } from '../../../lib/client
 import { invariant } from '../../../lib/os/invariant.js';
 import type { Custodians } from '../../../lib/store/custodians.js';
 import { Audit, type Digest } from './audit.js';
-import { Custody } from './custody.js';
+import { Custody, type CustodyReport } from './custody.js';
 import { RequiredDisks } from './disks.js';
 import type { Change, Description, ReplicationEffect, ReplicationEvent } from './events.js';
 import { Members } from './members.js';
@@ -32,7 +32,7 @@ export class Replication<Update> {
   private readonly unverified = new UnverifiedChanges();
   private readonly custody: Custody;
   /** What the last round's members knew. It applies once this replica holds their CIB. */
-  private reportedCustodians: (Custodians | undefined)[] = [];
+  private reports: CustodyReport[] = [];
   private storedCustodians: string | undefined;
   private isEstablished = false;
   /** The sequence number up to which this node's journal is on disk. */
@@ -133,7 +133,7 @@ export class Replication<Update> {
   }
 
   private noteAttempt(): void {
-    if (this.isSynchronised) this.custody.adopt(this.reportedCustodians.splice(0));
+    if (this.isSynchronised) this.custody.adopt(this.reports.splice(0));
     this.custody.attempt(this.members.activeNodes);
     this.storeCustodians();
   }
@@ -365,8 +365,8 @@ export class Replication<Update> {
     const { round, term, establishedTerm } = this;
     const hadQuorum = this.quorateMembers > 0;
     const { companions } = round;
-    const { custodians } = this.custody;
-    const state = { ...description, companions, term: term.number, establishedTerm, hadQuorum, custodians };
+    const { custodians, isWitness } = this.custody;
+    const state = { ...description, companions, term: term.number, establishedTerm, hadQuorum, custodians, isWitness };
     if (typeof purpose === 'number') this.send({ kind: 'digest', sequence: purpose, digest: description.digest });
     else this.send({ kind: 'state', state });
   }
@@ -380,7 +380,7 @@ export class Replication<Update> {
     const self = memberKey(this.self);
     this.merges.finishRound();
     this.disks.reset();
-    this.reportedCustodians = result.reports.map(({ custodians }) => custodians);
+    this.reports = [...result.reports];
     this.beginTerm(result.lastTerm + 1, sequence);
     if (!this.isSynchronised) this.reportDoubtful();
     if (result.isConfirmed && (this.isSynchronised || sender === self)) this.effects.push({ kind: 'confirmed' });
