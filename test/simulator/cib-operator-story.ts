@@ -285,6 +285,7 @@ export class OperatorStory {
       await this.start(id);
     }
     for (const id of IDS) await this.record(id, 'member');
+    await this.timeline.play(SETTLE_MS);
   }
 
   /** What a DC writes when it has fenced a node, and when that has joined. */
