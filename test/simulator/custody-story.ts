@@ -30,7 +30,7 @@ interface Machine {
   readonly engine: Host;
   daemon: Host;
   cib?: SimulatedCib | undefined;
-  close?: () => void;
+  close?: (() => void) | undefined;
 }
 
 /** CIB managers whose partitions can have quorum without a majority of the disks. */
