@@ -8,6 +8,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { actionsWithin, activates, interrupts, overlaps, ownerOf } from './deferral.js';
 import { changesPrimitive, type Flow } from './flow.js';
 import { routerOf } from './graph-xml.js';
+import { isMarker } from './reach.js';
 import { isOverdue } from './urgency.js';
 
 export interface WholeGraph {
@@ -46,6 +47,13 @@ const byClone: Tie = ({ resource, task, changesState }, { forced }) => {
   const isOfInstance = (action: Action): boolean =>
     changesPrimitive(action) || (action.task === 'notify' && !action.pseudo);
   return actionsWithin(clone).filter((action) => isOfInstance(action) && !forced.has(action));
+};
+
+/** The pseudo-actions of an unmanaged group or clone are not in the graph, so no waiting spreads through them. */
+const byUnmanaged: Tie = ({ resource, task, changesState }, { flow }) => {
+  if (!resource || !(changesState || task === 'notify')) return [];
+  const omitted = actionsWithin(outermost(resource)).filter((action) => isMarker(action) && !flow.has(action));
+  return omitted.flatMap((marker) => flow.after(marker));
 };
 
 /** A migrating resource counts only for one of its nodes. */
@@ -113,6 +121,7 @@ const TIES: readonly Tie[] = [
   byResource,
   bySerialization,
   byClone,
+  byUnmanaged,
   byProbe,
   byCapacity,
   byShutdown,

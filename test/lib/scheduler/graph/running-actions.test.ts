@@ -116,6 +116,20 @@ t.test('a running start restarts nothing', async (t) => {
   t.same(begins(clones, states), [], 'a clone without interleave');
 });
 
+t.test('the dependants of a group or clone in maintenance mode wait for its running action', async (t) => {
+  const settings = { maintenance: 'true' };
+  for (const [id, base] of [
+    ['g', group('g', ['a'], settings)],
+    ['a-c', clone('a', settings)],
+    ['a-c', clone('a', { ...settings, notify: 'true' })],
+  ] as const) {
+    const resources = base + dummy('b');
+    t.same(begins({ resources, constraints: order(id, 'b') }, { 'a n1': 'starting' }), [], `a start after ${id}`);
+    const stopping = { 'a n1': 'stopping', 'b n2': 'failed' };
+    t.same(begins({ resources, constraints: order('b', id) }, stopping), [], `a stop after ${id}`);
+  }
+});
+
 const STORAGE = {
   resources: clone('dlm', { interleave: 'true' }) + clone('fs', { interleave: 'true' }),
   constraints: order('dlm-c', 'fs-c') + colocation('fs-c', 'dlm-c'),
