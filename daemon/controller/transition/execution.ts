@@ -68,7 +68,7 @@ export class TransitionExecution {
   /** The number of its actions that have ended. */
   ended = 0;
   interlock: Interlock;
-  /** Names of the nodes that were fenced or have shut down since this transition began. */
+  /** Names of the nodes that were fenced or have shut down since this transition began, unless it fences them. */
   readonly downNodes = new Set<string>();
   private readonly completions = new Set<CompletionAction>();
   private readonly jobs: Job[];

@@ -95,9 +95,11 @@ export class Transitions {
     return this.latest;
   }
 
-  /** The node was fenced, or has shut down. */
+  /** The node was fenced, or has shut down. A transition that fences it has planned for that, and may restart it. */
   nodeWentDown(name: string): void {
-    for (const { downNodes } of this.open) downNodes.add(name);
+    for (const { graph, downNodes } of this.open)
+      if (!graph.synapses.some(({ action }) => action.task === 'stonith' && action.node?.name === name))
+        downNodes.add(name);
   }
 
   /** Ends the current transition, which was aborted, although it is not complete. */
