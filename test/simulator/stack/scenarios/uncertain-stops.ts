@@ -36,12 +36,16 @@ async function placeAwayFromDc(run: Run): Promise<Member> {
   return home;
 }
 
-async function expectBlock(run: Run, home: string, id = 'x'): Promise<void> {
-  const { site } = run;
-  assert.doesNotMatch(await logOf(run, OBSERVATION_MS), /(?:start|stop|promote) operation|is fenced/);
+async function statusOf(run: Run): Promise<string> {
   let status = '';
-  void readStatus(site).then((text) => (status = text));
+  void readStatus(run.site).then((text) => (status = text));
   await run.pass(1000);
+  return status;
+}
+
+async function expectBlock(run: Run, home: string, id = 'x'): Promise<void> {
+  assert.doesNotMatch(await logOf(run, OBSERVATION_MS), /(?:start|stop|promote) operation|is fenced/);
+  const status = await statusOf(run);
   assert(status.includes(`crm_resource --cleanup --force --resource ${id} --node ${home}`), status);
 }
 
@@ -157,6 +161,7 @@ export const UNCERTAIN_STOPS: Readonly<Record<string, Scenario>> = {
       const home = await failAfterChange(run, { stop: Exit.error, monitor: Exit.error });
       assert.doesNotMatch(await logOf(run, OBSERVATION_MS), /Requesting fencing/);
       assert.deepEqual(run.site.reality.places('x'), [home]);
+      assert.match(await statusOf(run), new RegExp(`A cleanup before that repair .* can get ${home} fenced`));
     },
   },
   'a node is fenced if it cannot stop what the new parameters have started': {
