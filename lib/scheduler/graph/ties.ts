@@ -3,12 +3,12 @@ import { isFencing } from '../../../cib/cluster/history/in-flight.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, outermost, withAncestors } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isCollective, outermost, withAncestors } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { actionsWithin, activates, interrupts, overlaps, ownerOf } from './deferral.js';
 import { changesPrimitive, type Flow } from './flow.js';
 import { routerOf } from './graph-xml.js';
-import { isMarker } from './reach.js';
+import { isMarker, needsOwnInstance } from './reach.js';
 import { isOverdue } from './urgency.js';
 
 export interface WholeGraph {
@@ -54,6 +54,27 @@ const byUnmanaged: Tie = ({ resource, task, changesState }, { flow }) => {
   if (!resource || !(changesState || task === 'notify')) return [];
   const omitted = actionsWithin(outermost(resource)).filter((action) => isMarker(action) && !flow.has(action));
   return omitted.flatMap((marker) => flow.after(marker));
+};
+
+const END_MARKERS: Readonly<Record<string, string>> = { start: 'running', promote: 'promoted' };
+
+/**
+ * A running start restarts the dependent clones without `interleave` in every transition, through pseudo-actions alone.
+ * So they wait even if no instance links them to it, as when an interleaved clone in between does not run on its node.
+ */
+const byRestart: Tie = ({ resource, task }, { flow }) => {
+  const base = resource && outermost(resource);
+  if (!base || !isCollective(base)) return [];
+  const passed = new Set(base.actionsByTask.get(END_MARKERS[task] ?? ''));
+  const restarted: Action[] = [];
+  for (const marker of passed)
+    for (const next of flow.after(marker).filter(isMarker)) {
+      const [own, other] = [ownerOf(marker), ownerOf(next)];
+      if (other === own ? next.task === 'promote' : !isCollective(other)) continue;
+      if (other === own || needsOwnInstance(other, own)) passed.add(next);
+      else restarted.push(next);
+    }
+  return restarted;
 };
 
 /** A migrating resource counts only for one of its nodes. */
@@ -122,6 +143,7 @@ const TIES: readonly Tie[] = [
   bySerialization,
   byClone,
   byUnmanaged,
+  byRestart,
   byProbe,
   byCapacity,
   byShutdown,

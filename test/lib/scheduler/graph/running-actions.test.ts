@@ -114,6 +114,19 @@ t.test('a running start restarts nothing', async (t) => {
   const clones = { resources: clone('a') + clone('b'), constraints: order('a-c', 'b-c') + colocation('b-c', 'a-c') };
   const states = { ...everywhere('a'), 'a n3': 'starting', 'b n1': 'started', 'b n2': 'started' };
   t.same(begins(clones, states), [], 'a clone without interleave');
+  const notOnN3 = (id: string): string => prefer(id, 'n3', '-INFINITY');
+  const chain = {
+    resources: clone('a') + clone('m', { interleave: 'true' }) + clone('b'),
+    constraints: order('a-c', 'm-c') + order('m-c', 'b-c') + notOnN3('m-c') + notOnN3('b-c'),
+  };
+  t.same(begins(chain, { ...states, 'm n1': 'started', 'm n2': 'started' }), [], 'nor one behind an interleaved clone');
+  const maintained = {
+    resources: clone('a', {}, group('g', ['a', 'z'])) + clone('b'),
+    constraints: order('a-c', 'b-c'),
+    transient: { n3: { maintenance: 'true' } },
+  };
+  const members = { ...states, 'z n1': 'started', 'z n2': 'started' };
+  t.same(begins(maintained, members), [], 'nor if the node is in maintenance mode');
 });
 
 t.test('the dependants of a group or clone in maintenance mode wait for its running action', async (t) => {
