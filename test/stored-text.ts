@@ -100,7 +100,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
   [
     'reads pairs that only the cluster or that code writes',
     'cib/options/remote-watchdog.ts',
-    'lib/hosts/steps/race.ts',
+    'lib/hosts/steps/stored-delays.ts',
     'lib/patching/record.ts',
     'lib/prediction/engine/world.ts',
     'lib/simulation/simulated-cluster.ts',

@@ -237,6 +237,16 @@ export const CLUSTER_OPTIONS: OptionList = {
       short: 'Period within which fencings count towards fencing-loop-limit',
     },
     {
+      name: 'fencing-race-delay',
+      type: 'duration',
+      default: '15s',
+      short: 'Head start of the surviving node when two nodes fence each other',
+      long:
+        'With two_node, the node with the higher id waits this long before it fences its lost peer. The other does ' +
+        'not wait, or twice as long if only its peer runs services. Set it above the time that a device needs to cut ' +
+        'the power. It does not apply if it is 0, or if a fence device has a delay of its own.',
+    },
+    {
       name: 'concurrent-fencing',
       type: 'boolean',
       default: 'true',

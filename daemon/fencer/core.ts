@@ -1,5 +1,6 @@
+import { raceDelay } from '../../lib/fencing/race.js';
 import { toSeconds } from '../../cib/cluster/interval.js';
-import { type FencingAction, type FencingEvent, HUMAN, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
+import { type FencingAction, type FencingEvent, type FencingRequest, HUMAN, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import { includesName } from '../../lib/fencing/device.js';
@@ -11,7 +12,7 @@ import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import { CAPABILITY_MARKS } from '../../lib/os/previous-release.js';
 import { Delegate } from './delegate.js';
 import { Delivery, HEARTBEAT_INTERVAL_MS } from './delivery.js';
-import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
+import type { FencerEffect, FencerEvent, FencerSettings, Voters } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
@@ -19,6 +20,13 @@ import { type FencingResult, OwnedOperation } from './operation.js';
 import { Peers } from './peers.js';
 import { Readiness } from './readiness.js';
 import { endEvent, endText } from './texts.js';
+
+/** A local client that waits for the result of an operation. */
+interface Client {
+  readonly ticket: number;
+  readonly request?: FencingRequest;
+  readonly voters?: Voters | undefined;
+}
 
 /**
  * The fencer's state machine. Every node keeps the pending and finished operations. Each operation has one owner,
@@ -28,14 +36,14 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   readonly local: LocalDevices;
   readonly topology = new Topology();
   readonly history = new FencingHistory();
-  /** From the CIB: which nodes self-fence, and their permanent attributes. */
-  configuration: Pick<Configuration, 'watchdog' | 'hasAttribute'> = { watchdog: undefined, hasAttribute: () => false };
+  /** From the CIB: which nodes self-fence, their permanent attributes, and the delays of a race. */
+  configuration: Pick<Configuration, 'watchdog' | 'hasAttribute' | 'race'> = { watchdog: undefined, hasAttribute: () => false };
   private readonly peers: Peers;
   private readonly readiness: Readiness;
   private readonly delegate: Delegate;
   private readonly delivery = new Delivery();
   private readonly owned = new Map<string, OwnedOperation>();
-  private readonly clients = new Map<string, { readonly ticket: number; readonly hadQuorum?: boolean | undefined }>();
+  private readonly clients = new Map<string, Client>();
   /** Clients that wait for the list of pending actions. */
   private readonly pendingTickets: number[] = [];
   /** The time of the current step, for searches that began in an earlier one. */
@@ -210,7 +218,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.topology.configure(configuration.levels);
   }
 
-  private requestFencing({ ticket, client, id, request }: FencerEvent & { kind: 'fence' }): void {
+  private requestFencing({ ticket, client, id, request, voters }: FencerEvent & { kind: 'fence' }): void {
     const {
       target,
       action,
@@ -239,7 +247,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       timeout: toSeconds(timeout),
       delay: delay < 0 ? -1 : toSeconds(delay),
     };
-    this.clients.set(id, { ticket, hadQuorum: request.hadQuorum });
+    this.clients.set(id, { ticket, request, voters });
     this.send({ kind: 'operate', operation, owner: this.ownerFor(target) });
   }
 
@@ -295,6 +303,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       boot: this.settings.boot,
       serial,
       switching,
+      decidesRaces: true,
       ...CAPABILITY_MARKS.fencerHistory,
     });
   }
@@ -419,11 +428,21 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
       device: (device) => this.local.describe(device, action, target),
       watchdog: () => this.watchdogTimeoutOf(target),
+      raceDelay: () => this.raceDelayOf(operation),
     });
-    own.hasLostQuorum = this.clients.get(id)?.hadQuorum === true && !this.isQuorate;
+    own.hasLostQuorum = this.clients.get(id)?.request?.hadQuorum === true && !this.isQuorate;
     this.owned.set(id, own);
     own.begin(now);
     this.readiness.whenCurrent(() => this.owned.has(id) && own.makePlan(this.now));
+  }
+
+  /** A target that is still a member does not fence back. */
+  private raceDelayOf({ id, target, action }: Operation): number {
+    const { race } = this.configuration;
+    const { request, voters } = this.clients.get(id) ?? {};
+    if (!race || !voters || action === 'on' || this.peers.isPresent(target)) return 0;
+    const targetServesAlone = request?.servesAlone === true;
+    return raceDelay(race, { ...voters, target, targetServesAlone, targetWaits: this.peers.decidesRaces(target) });
   }
 
   private watchdogTimeoutOf(target: string): number | undefined {

@@ -13,7 +13,7 @@ import { type Running, runMachine } from '../../lib/os/machine.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { checkRequest } from '../../lib/shape/request.js';
 import { FencerCore } from './core.js';
-import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
+import type { FencerEffect, FencerEvent, FencerSettings, Voters } from './events.js';
 import { FENCER_PROTOCOL } from './messages.js';
 
 /** The fencer's I/O. */
@@ -45,6 +45,7 @@ export class FencerDriver implements DaemonService {
   private readonly names = new Map<number, string>();
   private readonly runs = new Map<number, AbortController>();
   private nextTicket = 1;
+  private voters: Voters | undefined;
   private readonly group = new MessageGroup(FENCER_PROTOCOL);
 
   private constructor(private readonly host: FencerHost) {
@@ -58,6 +59,7 @@ export class FencerDriver implements DaemonService {
     const driver = new FencerDriver(host);
     const { membership } = host;
     for (const { id, name } of await membership.nodes()) driver.names.set(id, name);
+    await driver.readVoters();
     const deliverQuorum = ({ quorate }: MembershipView) => driver.running.post({ kind: 'quorum', quorate });
     membership.onView(deliverQuorum);
     deliverQuorum(membership.view);
@@ -143,6 +145,19 @@ export class FencerDriver implements DaemonService {
     return id === undefined ? run : { ...run, parameters: { nodeid: String(id), ...run.parameters } };
   }
 
+  /** A reload changes them without an event, so each request reads them. A failure must not prevent the fencing. */
+  private async readVoters(): Promise<Voters | undefined> {
+    const { membership, log } = this.host;
+    try {
+      const [nodes, twoNode] = await Promise.all([membership.nodes(), membership.value('quorum.two_node')]);
+      this.voters = { pair: nodes.toSorted((a, b) => a.id - b.id).map(({ name }) => name), hasTwoNode: twoNode === '1' };
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      log('warning', `Could not read the node list: ${error.message}`);
+    }
+    return this.voters;
+  }
+
   request(body: unknown, caller: Caller): unknown {
     const request = checkRequest(body, FENCER_REQUEST);
     if (!caller.privileged && PRIVILEGED_REQUESTS.has(request.kind)) {
@@ -176,7 +191,9 @@ export class FencerDriver implements DaemonService {
       });
     switch (request.kind) {
       case 'fence':
-        return awaitReply((ticket) => ({ ...request, kind: 'fence', ticket, client, id: this.host.uuid() }));
+        return this.readVoters().then((voters) =>
+          awaitReply((ticket) => ({ ...request, kind: 'fence', ticket, client, id: this.host.uuid(), voters })),
+        );
       case 'confirm':
         return awaitReply((ticket) => ({ ...request, kind: 'confirm', ticket, client, id: this.host.uuid() }));
       case 'run':

@@ -1,3 +1,4 @@
+import type { RaceView } from '../../lib/fencing/race.js';
 import type {
   DeviceResult,
   FencingDevice,
@@ -12,6 +13,9 @@ import type { CancelRun, Panic } from './local.js';
 import type { Message } from './messages.js';
 import type { Describe } from './metadata.js';
 
+/** What corosync.conf says at the time of a request. */
+export type Voters = Pick<RaceView, 'pair' | 'hasTwoNode'>;
+
 /** The inputs of the fencer's state machine. */
 export type FencerEvent =
   /** A client's request; the reply carries its ticket. */
@@ -23,6 +27,7 @@ export type FencerEvent =
       /** Unique in the cluster. */
       readonly id: string;
       readonly request: FencingRequest;
+      readonly voters?: Voters | undefined;
     }
   | {
       readonly kind: 'confirm';

@@ -55,6 +55,8 @@ export interface OperationHost {
   device(id: string): CapableDevice | undefined;
   /** Milliseconds within which the target self-fences; undefined if it has no watchdog. */
   watchdog(): number | undefined;
+  /** Seconds to wait because the target may be fencing this node. */
+  raceDelay(): number;
 }
 
 /** Timeouts get a margin of 20 % for the network and the peer. */
@@ -246,6 +248,7 @@ export class OwnedOperation {
     let answer = preferred ?? (this.plan.hasLevels ? undefined : this.choosePeer());
     // No device has acted yet, so the result will also apply to a boot that the target announced after the request.
     if (this.state === 'query' && this.boot === UNSEEN_BOOT) this.boot = this.host.targetBoot() ?? UNSEEN_BOOT;
+    if (this.state === 'query') this.delayForRace();
     if (this.totalDeadline === undefined) {
       const total = withMargin(this.totalTimeout(answer));
       this.totalDeadline = now + total * 1000;
@@ -255,6 +258,16 @@ export class OwnedOperation {
     if (this.plan.device !== undefined) answer = this.choosePeer();
     if (answer) this.sendOrder(answer, this.plan.hasLevels ? this.plan.device : undefined, now);
     else this.handleNoPeer(now);
+  }
+
+  /** Decided as late as possible: a target that was a member at the time of the request may have been lost since. */
+  private delayForRace(): void {
+    const { target, delay: requested } = this.operation;
+    const seconds = requested < 0 || this.delay > requested ? 0 : this.host.raceDelay();
+    if (seconds === 0) return;
+    this.log('notice', `Delaying the fencing of ${target} by ${seconds}s, so that only one of the two nodes is fenced`);
+    this.delay += seconds;
+    if (this.totalDeadline !== undefined) this.totalDeadline += withMargin(seconds) * 1000;
   }
 
   /** Whether a device skips the `on` of a remapped reboot. */

@@ -1,3 +1,4 @@
+import { type RaceSettings, raceSettings } from './race.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, isClone, isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
@@ -27,6 +28,7 @@ export interface Configuration {
   readonly nodes?: readonly string[];
   /** Nodes that self-fence within `timeout` milliseconds. */
   readonly watchdog: { readonly timeout: number; readonly nodes: readonly string[] } | undefined;
+  readonly race?: RaceSettings;
   /** Whether a node has this permanent attribute. */
   hasAttribute(node: string, name: string, value: string): boolean;
 }
@@ -44,8 +46,9 @@ export const FENCING: Interest = {
   parts: ['nodes', 'resources', 'constraints', 'fencing-topology', 'tags', 'rsc_defaults'].map(
     (section) => `configuration/${section}`,
   ),
-  // These affect where devices may be used, and watchdog fencing.
+  // These affect where devices may be used, watchdog fencing and the race of two nodes.
   options: [
+    ...['fencing-race-delay', 'priority-fencing-delay', 'no-quorum-policy'],
     ...['fencing-watchdog-timeout', 'stonith-watchdog-timeout', 'symmetric-cluster', 'node-health-strategy'],
     ...['base', 'green', 'yellow', 'red'].map((name) => `node-health-${name}`),
   ],
@@ -77,6 +80,7 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
     levels: levelsIn(cib),
     nodes: cluster.nodes.map(({ name }) => name),
     watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
+    race: raceSettings(cluster),
     hasAttribute: attributeTest(configuration?.child('nodes')?.clone()),
   };
 }

@@ -1,4 +1,5 @@
 /** The durations in the real cluster, from which downtime is predicted. */
+import { predictedRaceDelay } from '../fencing/race.js';
 import type { FencingTime, Timing } from '../prediction/downtime.js';
 import { canFence, fencingPlan, total } from '../protection/fencing-plan.js';
 import { FENCE_ACTION } from './facts.js';
@@ -6,7 +7,8 @@ import type { Survey } from './survey.js';
 
 export const timingOf = (survey: Survey): Timing => ({
   detectionMs: survey.membership?.detection,
-  fencing: (target, delayMs) => fencingTime(survey, target, delayMs),
+  fencing: (target, delayMs, lost) =>
+    fencingTime(survey, target, delayMs + (lost ? 1000 * predictedRaceDelay(survey.cluster, survey.votes, lost) : 0)),
   operationMs: (resource, action) => survey.durations.latest(resource, action),
 });
 

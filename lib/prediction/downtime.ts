@@ -1,5 +1,6 @@
 /** Predicts how long resources are down after a node fails, from the critical path of the recovery transition. */
 
+import type { Node } from '../../cib/cluster/model/node.js';
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
 import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
@@ -19,8 +20,11 @@ export interface FencingTime {
 /** Durations in the real cluster; undefined where there is no record. */
 export interface Timing {
   readonly detectionMs: number | undefined;
-  /** Undefined if the target cannot be fenced. */
-  fencing(target: string, requestedDelayMs: number): FencingTime | undefined;
+  /**
+   * Undefined if the target cannot be fenced.
+   * @param lost the target, if it is no longer a member
+   */
+  fencing(target: string, requestedDelayMs: number, lost?: Node): FencingTime | undefined;
   operationMs(resource: string, action: string): number | undefined;
 }
 
@@ -155,7 +159,8 @@ function criticalPaths(
 function durationOf({ pseudo, task, node, resource, meta }: Action, timing: Timing): CriticalPath | undefined {
   if (pseudo) return INSTANT;
   if (task === 'stonith' && node && meta.get('stonith_action') !== 'on') {
-    const time = timing.fencing(node.name, 1000 * Number(meta.get('priority-fencing-delay') ?? 0));
+    const requestedMs = 1000 * Number(meta.get('priority-fencing-delay') ?? 0);
+    const time = timing.fencing(node.name, requestedMs, node.online ? undefined : node);
     return time && { ms: time.ms, fencingMs: time.ms, unrecorded: time.isKnown ? [] : ['fencing'] };
   }
   if (!resource) return INSTANT;

@@ -55,6 +55,7 @@ export class FencingRequests {
       delay: Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0,
       boot: this.host.ledger.servingBoot(record),
       hadQuorum: this.host.isQuorate(),
+      ...(action.servesAlone && { servesAlone: true }),
     };
     this.attempts.set(++this.lastId, { action, request, isSent: false });
     if (this.isInProgress(request))

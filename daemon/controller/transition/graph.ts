@@ -98,6 +98,8 @@ export interface GraphAction {
   readonly limit?: number | undefined;
   /** Why the node is fenced. The scheduler gives it only for `fencing-loop-limit`. */
   readonly reason?: string | undefined;
+  /** No other node than the one to be fenced runs services. */
+  readonly servesAlone?: boolean | undefined;
 }
 
 const KINDS = { rsc_op: 'resource', crm_event: 'cluster', pseudo_event: 'pseudo' } as const;
@@ -193,6 +195,7 @@ function readAction(element: Element): GraphAction {
     lockedAt: int(element.get('shutdown-lock'), 0),
     inCib: element.get('mode') === 'cib',
     limit: int(element.get('interlock-limit'), undefined),
+    ...(element.has('serves-alone') && { servesAlone: true }),
     ...(element.has('reason') && { reason: element.get('reason') }),
   };
 }

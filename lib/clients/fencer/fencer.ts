@@ -36,6 +36,8 @@ export const FENCING_REQUEST = object({
   boot: maybe(NAME),
   /** The client assumes quorum. The request fails if the fencer knows that quorum is lost. */
   hadQuorum: maybe(flag()),
+  /** Only the target ran services, so it should win a race of two nodes. */
+  servesAlone: maybe(flag()),
 });
 export type FencingRequest = ValueOf<typeof FENCING_REQUEST>;
 

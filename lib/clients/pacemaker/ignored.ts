@@ -32,6 +32,7 @@ const OWN_OPTIONS: ReadonlySet<string | undefined> = new Set([
   'start-interlock',
   'fencing-loop-limit',
   'fencing-loop-period',
+  'fencing-race-delay',
 ]);
 
 export interface IgnoredSetting {

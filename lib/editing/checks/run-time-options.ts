@@ -16,6 +16,7 @@ const RUN_TIME_OPTIONS: ReadonlySet<string | undefined> = new Set([
   'fencing-loop-limit',
   'fencing-loop-period',
   'fencing-max-attempts',
+  'fencing-race-delay',
   'fencing-reaction',
   'fencing-timeout',
   'join-finalization-timeout',

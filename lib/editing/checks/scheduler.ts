@@ -1,3 +1,5 @@
+import { hasMetronomeDc } from '../../../cib/document/release.js';
+import { FENCING_CHOICES } from '../../../cib/options/fencing-advice.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { LogEntry, SchedulerFinding } from '../../../cib/cluster/model/finding.js';
 import { outermost, withinAll } from '../../../cib/cluster/model/relations.js';
@@ -95,7 +97,11 @@ export async function schedulerFindings(cib: Element, now: number): Promise<Chec
   const resources = cib.child('configuration')?.child('resources');
   const found = (await clusterFindings(cib, now)).map((each) => ({ ...each, serious: each.level === 'error' }));
   // A cluster without resources needs no fencing yet, so its options may be set in any order.
-  return (resources?.elements().length ?? 0) > 0 ? found : found.filter(({ code }) => code !== 'fence-device-missing');
+  const needsFencing = (resources?.elements().length ?? 0) > 0;
+  return found.flatMap((each) => {
+    if (each.code !== 'fence-device-missing') return each;
+    return needsFencing ? { ...each, ...(hasMetronomeDc(cib) && { hint: FENCING_CHOICES }) } : [];
+  });
 }
 
 const UNCHECKED: CheckFinding = {

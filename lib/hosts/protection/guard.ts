@@ -4,9 +4,8 @@ import { CibError } from '../../../cib/result/error.js';
 import type { ProtectionFinding } from '../../protection/findings.js';
 import { judge } from '../../protection/judge.js';
 import type { HostEngine } from '../hosts.js';
-import { updateRaceDelays } from '../steps/race.js';
 import { divergenceOf, listOf } from './divergence.js';
-import { editsCib, type SetupChange, type Tolerated } from './effects.js';
+import type { SetupChange, Tolerated } from './effects.js';
 import { type ClusterSetup, protectionOf } from './setup.js';
 
 /** `sbd-inactive` and `sbd-disabled` share a key: they are the same fault on a running and a stopped node. */
@@ -45,14 +44,6 @@ export function findingLines(findings: readonly ProtectionFinding[]): string[] {
   });
 }
 
-const isRace = ({ code }: ProtectionFinding): boolean => code === 'fencing-race';
-
-/** Whether the default delays would prevent the fencing race. If not, the operator's own settings cause it. */
-async function delaysWouldHelp(present: ClusterSetup, effects: readonly SetupChange[], now: number): Promise<boolean> {
-  const addDelays: SetupChange = (setup) => editsCib((cib) => updateRaceDelays(cib, setup.configuration, now))(setup);
-  return !(await newFindings(present, [...effects, addDelays], now)).some(isRace);
-}
-
 /**
  * @param tolerated errors that are only warnings for this operation
  * @throws CibError `EBUSY` for a new error, unless the operation is forced
@@ -65,17 +56,13 @@ export async function guardProtection(
 ): Promise<void> {
   const now = context.now().getTime();
   const findings = await newFindings(present, effects, now);
-  const lacksDelays = findings.some(isRace) && (await delaysWouldHelp(present, effects, now));
-  const errors = findings.filter(
-    (each) => (each.state === 'error' || (lacksDelays && isRace(each))) && !tolerated.includes(each.code),
-  );
+  const errors = findings.filter(({ state, code }) => state === 'error' && !tolerated.includes(code));
   const { hazards, skipped } = divergenceOf(present, effects, now);
   const refused = tolerated.includes('divergence') ? [] : hazards;
   if (errors.length + refused.length > 0 && !isForced)
     throw new CibError('EBUSY', 'This change would leave the cluster unsafe:', {}, [
       ...findingLines(errors),
       ...refused.map(({ problem }) => problem),
-      ...errors.filter(isRace).map(({ fix }) => `First set a fencing delay, on a remaining node that runs: ${fix}`),
       ...new Set(refused.map(({ remedy }) => remedy)),
       'Nothing was changed. To accept this, put --force before the command',
     ]);

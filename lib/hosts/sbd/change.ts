@@ -17,7 +17,6 @@ import { changesSbd, editsCib } from '../protection/effects.js';
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
 import { applyEdit, type CibEdit, editCib } from '../steps/cib.js';
-import { updateRaceDelays } from '../steps/race.js';
 import type { Fanout } from '../steps/stack.js';
 import { updateSbdFencing } from './cib.js';
 import {
@@ -227,7 +226,6 @@ async function cibSteps(engine: HostEngine, plans: readonly NodePlan[], change: 
   const nodes = plans.map(({ node }) => node);
   const { cib: current, isLive, source } = await currentCib(engine, nodes);
   const cib = current?.clone();
-  const configuration = change.fences === undefined ? undefined : await hosts.readConfiguration(source as string);
   const kept = change.service === 'disable' ? [] : plans;
   const waits = kept.flatMap(({ before }) => before.headers.map(({ msgwait }) => msgwait));
   const fit = {
@@ -240,10 +238,7 @@ async function cibSteps(engine: HostEngine, plans: readonly NodePlan[], change: 
   };
   const stepsFor = (reports: readonly SbdReport[]): Step[] => {
     const former = reports.flatMap(({ running, configured }) => [running ?? [], configured ?? []].flat());
-    const edit: CibEdit = (each) => {
-      updateSbdFencing(each, change, { ...fit, former });
-      if (configuration) updateRaceDelays(each, configuration, fit.now);
-    };
+    const edit: CibEdit = (each) => updateSbdFencing(each, change, { ...fit, former });
     if (cib ? !applyEdit(cib, edit) : !change.setsWait) return [];
     const title = 'Updating SBD fencing in the CIB';
     return [{ name: 'sbd', title, isIrreversible: true, run: () => editCib(engine, edit), effect: editsCib(edit) }];

@@ -70,8 +70,8 @@ export const isInAnyFile = async (
   test: (root: Section) => boolean,
 ): Promise<boolean> => [...(await filesOf(engine, nodes)).keys()].some((text) => test(parseLeniently(text)));
 
-/** For an operation that reloads a file which the operator has edited. Fence devices and delays may follow later. */
-export const RELOADING_EDIT = { origin: 'unedited', tolerated: [...UNFENCED, 'fencing-race'] } as const;
+/** For an operation that reloads a file which the operator has edited. Fence devices may follow later. */
+export const RELOADING_EDIT = { origin: 'unedited', tolerated: UNFENCED } as const;
 /** A copy changes no running votes, and is the remedy for files that differ. */
 export const COPYING_EDIT = { origin: 'unedited', tolerated: [...RELOADING_EDIT.tolerated, 'divergence'] } as const;
 

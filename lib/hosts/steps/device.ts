@@ -14,7 +14,7 @@ import { lossByChange, refuseLoss, refuseLossInRollback, viewOf, viewsOf } from 
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib } from '../running.js';
 import { configurationStep, lossByLoading } from './configuration.js';
-import { withRaceDelays } from './race.js';
+import { storedDelaySteps } from './stored-delays.js';
 
 export interface DeviceChange {
   readonly nodes: readonly string[];
@@ -50,15 +50,16 @@ export async function deviceSteps(given: HostEngine, change: DeviceChange): Prom
   const stop = stopDeviceStep(engine, nodes);
   const propagate = configurationStep(engine, nodes, configuration);
   if (!hasDevice(root))
-    return withRaceDelays(engine, configuration, [bootStep(engine, nodes, 'disable'), stop, propagate]);
+    return [bootStep(engine, nodes, 'disable'), stop, propagate];
   const enable = change.keepsBootState ? [] : [bootStep(engine, nodes, 'enable')];
-  return withRaceDelays(engine, configuration, [
+  return [
     stop,
     ...preparation,
     ...enable,
     propagate,
     startDeviceStep(engine, nodes, isSingle),
-  ]);
+    ...storedDelaySteps(engine, configuration),
+  ];
 }
 
 const lossByStoppingDevice = async (engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> =>

@@ -14,7 +14,7 @@ import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../qu
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib, liveNode, nodesRunning } from '../running.js';
 import { configurationStep } from './configuration.js';
-import { withRaceDelays } from './race.js';
+import { storedDelaySteps } from './stored-delays.js';
 import { leaveSteps } from './stack.js';
 
 export interface NodeRemoval {
@@ -72,7 +72,8 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
     ...(remaining.length > 0 ? [configurationStep(engine, remaining, removal.configuration)] : []),
   ];
   return [
-    ...withRaceDelays(engine, removal.configuration, votes),
+    ...votes,
+    ...storedDelaySteps(engine, removal.configuration),
     ...leaving.filter((node) => node !== context.host).map(destroy),
     ...removal.leaving.map(forget),
     ...leaving.filter((node) => node === context.host).map(destroy),

@@ -117,7 +117,7 @@ function withoutWaits({ cib: original, cluster, hasDisklessSbd }: CopyPlan, mayR
     'node-action-limit': '64',
     // A stand-in fails the same way each time.
     'fencing-max-attempts': '2',
-    ...(!mayRace && { 'priority-fencing-delay': '0s' }),
+    ...(!mayRace && { 'priority-fencing-delay': '0s', 'fencing-race-delay': '0s' }),
     ...(hasDisklessSbd && { 'fencing-watchdog-timeout': '5s', 'stonith-watchdog-timeout': '5s' }),
   });
   return cib;

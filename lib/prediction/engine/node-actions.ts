@@ -1,4 +1,5 @@
 /** Simulates the fencing, unfencing and shutdown of nodes. */
+import { predictedRaceDelay } from '../../fencing/race.js';
 import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -88,7 +89,10 @@ function changeNode(
     );
   if (answer?.effect !== 'nothing') {
     if (task === 'stonith' && countsAsFenced(node)) world.fenced.add(node.name);
-    if (answer) played.fencings.push({ target: node.name, ...answer.delay });
+    if (answer) {
+      const race = node.online ? 0 : predictedRaceDelay(played.cluster, world.facts.quorum.votes, node);
+      played.fencings.push({ target: node.name, min: answer.delay.min + race, max: answer.delay.max + race });
+    }
     world.endStrays(node);
   } else if (!world.facts.off.has(node.name)) recordStrays(world, played.cluster, node);
   if (task === 'do_shutdown' && node.kind === 'cluster') world.shutDown(node);

@@ -1,4 +1,5 @@
 /** Checks that every node can be fenced by the surviving nodes. */
+import { predictedRaceDelay } from '../../fencing/race.js';
 import { canFence, type FencingPlan, heuristicLevels, total, whyImpossible } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
 import { crm, fencingProperty, setParameter, setProperty } from '../fixes.js';
@@ -48,8 +49,12 @@ function* checkRace({ cluster, votes }: Protection, all: readonly FencingPlan[])
   const fixedDelays = new Set(plans.map((plan) => total(plan, (each) => each.delay.base + each.agentDelay)));
   const isRandom = plans.some((plan) => total(plan, ({ delay }) => delay.max - delay.base) > 0);
   const hasPriority = cluster.options.priorityFencingDelayMs > 0 && first.priority !== second.priority;
-  if (fixedDelays.size > 1 || isRandom || hasPriority) return;
+  const isDecided = predictedRaceDelay(cluster, votes, first) > 0;
+  if (fixedDelays.size > 1 || isRandom || hasPriority || isDecided) return;
   const text = `after a split ${first.name} and ${second.name} would fence each other at the same time`;
-  const fix = setParameter(step.device.id, 'pcmk_delay_max', `${step.delay.base + RACE_DELAY_SECONDS}s`);
+  const fix =
+    Number.parseFloat(cluster.options.text.get('fencing-race-delay') ?? '') === 0
+      ? setProperty('fencing-race-delay', `${RACE_DELAY_SECONDS}s`)
+      : setParameter(step.device.id, 'pcmk_delay_max', `${step.delay.base + RACE_DELAY_SECONDS}s`);
   yield finding('fencing-race', text, { fix });
 }

@@ -1,3 +1,4 @@
+import { servesAlone } from '../../../cib/cluster/serving.js';
 import { hasLoopLimit } from '../../../cib/cluster/held-nodes.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
@@ -44,6 +45,7 @@ function synapseXml(cluster: Cluster, { id, priority, action, inputs }: Synapse,
   const xml = actionXml(cluster, action);
   if (limit !== undefined) xml.set('interlock-limit', String(limit));
   if (action.task === 'stonith' && action.reason && hasLoopLimit(cluster)) xml.set('reason', action.reason);
+  if (action.task === 'stonith' && cluster.safeguards && action.node && servesAlone(action.node)) xml.set('serves-alone', 'true');
   element.append(new Element('action_set', {}, [xml]));
   const triggers = inputs.map((input) => new Element('trigger', {}, [eventXml(input)]));
   element.append(new Element('inputs', {}, triggers));

@@ -1,3 +1,5 @@
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { FENCING_CHOICES, WITHOUT_FENCING } from '../../../cib/options/fencing-advice.js';
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { NEW_CLUSTER_OPTIONS } from '../../../cib/document/empty.js';
@@ -5,7 +7,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { NODE_PATHS } from '../../clients/node/access.js';
 import { backUp, eraseCib } from '../../clients/node/wipe.js';
 import { setAt, valuesAt, writeDocument } from '../../corosync/document.js';
-import { defaultsOf, OP_DEFAULTS, primitive, properties, RSC_DEFAULTS } from '../../editing/objects.js';
+import { type DraftObject, defaultsOf, OP_DEFAULTS, primitive, properties, RSC_DEFAULTS } from '../../editing/objects.js';
 import { newConfiguration, transportWarning } from '../../hosts/corosync/create.js';
 import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
 import { reportStep, runOperation, runSteps, type Step } from '../../hosts/driver.js';
@@ -41,6 +43,8 @@ export interface InitRequest {
   readonly adminAddress: string | undefined;
   readonly sbd: SbdOptions | undefined;
   readonly device: DeviceRequest | undefined;
+  /** False with `--no-fencing`. */
+  readonly hasFencing: boolean;
 }
 
 export const INIT_STAGES = [
@@ -100,6 +104,8 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
   // Each join takes the lock itself.
   const joins = [...joining.map((address) => joinStep(setup, request, address)), finishStep(setup, 'init')];
   await runOperation(setup, { name: 'init', nodes: [], plan: () => joins });
+  if (!request.hasFencing) setup.warn(`Fencing is disabled: ${WITHOUT_FENCING}`);
+  else if (!sbd) setup.note(`Fencing is enabled, so resources are refused until the cluster can fence. Next, ${FENCING_CHOICES}`);
 }
 
 /** A resumed run must not make the cluster rely on an sbd that the first run has not set up. */
@@ -139,6 +145,8 @@ async function checkOptions(
   if (new Set(interfaces).size < interfaces.length) {
     throw new CibError('EINVAL', 'Duplicated input for -i/--interface option');
   }
+  if (adminAddress !== undefined && !(await mayRunResources(setup, request, stage)))
+    throw new CibError('EINVAL', `The address of -A/--admin-ip cannot start without fencing: add -s, -S or --no-fencing, or run the stage 'admin' once the cluster has a fence device`);
   if (adminAddress !== undefined && !isResumed) await checkFreeAddress(setup, adminAddress);
   else if (stage === 'admin') throw new CibError('EINVAL', 'the address is missing: specify --admin-ip');
   if (device) await checkDevice(setup, device);
@@ -146,6 +154,12 @@ async function checkOptions(
   else if (stage === 'sbd') {
     throw new CibError('EINVAL', 'Stage sbd should specify sbd device by -s or diskless sbd by -S option');
   }
+}
+
+async function mayRunResources(setup: Setup, request: InitRequest, stage: InitStage | undefined): Promise<boolean> {
+  if (stage !== 'admin') return stage !== undefined || request.sbd !== undefined || !request.hasFencing;
+  const { options, haveFencing } = unpack(await requireCib(setup), { now: setup.context.now().getTime() });
+  return haveFencing || !options.fencingEnabled;
 }
 
 const NO_CSYNC2 = 'Files are copied to the other nodes over ssh: csync2 is not needed';
@@ -206,19 +220,19 @@ function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: 
   return steps.map((step) => ({ ...step, isDone: () => isClusterActive(setup) }));
 }
 
-function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] {
+function clusterSteps(setup: Setup, { sbd, adminAddress, hasFencing }: InitRequest): Step[] {
   const { context } = setup;
   const steps = firstStartSteps(setup);
   steps.push({
     name: 'cluster',
     title: 'Loading initial cluster configuration',
     effect: 'none',
-    // Loading it again would turn off fencing that was configured since.
+    // Loading it again would revert the settings that were changed since.
     async isDone() {
       const configuration = (await requireCib(setup)).child('configuration');
       return ['op_defaults', 'resources'].some((name) => configuration?.child(name)?.elements().length);
     },
-    run: async () => configure(context, INITIAL_CONFIGURATION),
+    run: async () => configure(context, initialConfiguration(hasFencing)),
   });
   if (sbd)
     steps.push({
@@ -233,9 +247,8 @@ function clusterSteps(setup: Setup, { sbd, adminAddress }: InitRequest): Step[] 
   return [...steps, { name: 'admin', title, effect: 'none', run: async () => configure(context, [address]) }];
 }
 
-/** The initial configuration. Fencing is disabled until a fence device exists. */
-const INITIAL_CONFIGURATION = [
-  properties({ 'stonith-enabled': 'false', ...NEW_CLUSTER_OPTIONS }),
+const initialConfiguration = (hasFencing: boolean): DraftObject[] => [
+  properties({ 'stonith-enabled': String(hasFencing), ...NEW_CLUSTER_OPTIONS }),
   defaultsOf(OP_DEFAULTS, { timeout: '600', 'record-pending': 'true' }),
   defaultsOf(RSC_DEFAULTS, { 'migration-threshold': '3', 'resource-stickiness': '1' }),
 ];

@@ -19,7 +19,7 @@ import { runToolOrThrow, type Setup } from '../../hosts/setup.js';
 import { accessTo } from '../../hosts/ssh-access.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
 import { joinSteps } from '../../hosts/steps/join.js';
-import { withRaceDelays } from '../../hosts/steps/race.js';
+import { storedDelaySteps } from '../../hosts/steps/stored-delays.js';
 import { HostError } from '../../os/processes/host-error.js';
 import { isActive } from '../../os/processes/services.js';
 import { firstStartSteps, requireCib } from './cluster.js';
@@ -171,7 +171,7 @@ async function planJoin(setup: Setup, { seed, interfaces }: JoinOptions): Promis
     ...steps,
     ...firstStartSteps(setup, () => missingPeers(setup, seed)),
     ...(awaitsDevice ? [deviceVote] : []),
-    ...withRaceDelays(setup, writeDocument(root), [], true),
+    ...storedDelaySteps(setup, writeDocument(root)),
     ...(others.length === 1 ? [quorumPolicyStep(setup)] : []),
     finishStep(setup, 'join'),
   ];

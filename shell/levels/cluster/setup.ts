@@ -71,6 +71,7 @@ const INIT = {
     summary: 'shared device for disk-based SBD; up to 3',
   },
   watchdog: { flags: ['-w', '--watchdog'], value: 'DEV', summary: 'watchdog device (/dev/watchdog)' },
+  noFencing: { flags: ['--no-fencing'], summary: 'disable fencing; resources can then run twice' },
   qnetd: {
     flags: ['--qnetd-hostname'],
     value: 'HOST',
@@ -132,6 +133,7 @@ const splitValues = (values: readonly string[]): string[] =>
 function initOptions(options: InitOptions, stage: InitStage | undefined): InitRequest {
   const devices = splitValues(options.sbdDevices);
   if (devices.length > 0 && options.diskless) throw invalid("Can't use -s and -S options together");
+  if (options.noFencing && (devices.length > 0 || options.diskless)) throw invalid("Can't use --no-fencing together with -s or -S");
   const storage = options.ocfs2.length > 0 || options.gfs2.length > 0;
   if (!storage && (options.lvm || options.mountPoint !== undefined)) {
     throw invalid(`${options.lvm ? '-C' : '-m'} is valid only together with -o or -g option`);
@@ -152,6 +154,7 @@ function initOptions(options: InitOptions, stage: InitStage | undefined): InitRe
         ? { devices, diskless: options.diskless, watchdog: options.watchdog }
         : undefined,
     device: parseDeviceRequest(options, stage),
+    hasFencing: !options.noFencing,
   };
 }
 
@@ -197,7 +200,7 @@ async function finishSetup(session: Session, isDryRun: boolean): Promise<Command
 export const INIT_COMMAND = command({
   name: 'init',
   summary: 'Initialize a new cluster on this node',
-  help: `Configures Corosync, generates keys, starts the cluster on this node and joins any additional nodes. The stages are ${INIT_STAGES.join(', ')}; specify a stage to run only that one.`,
+  help: `Configures Corosync, generates keys, starts the cluster on this node and joins any additional nodes. Fencing is enabled, so resources are refused until the cluster has a fence device or SBD. The stages are ${INIT_STAGES.join(', ')}; specify a stage to run only that one.`,
   examples: [
     'init -y',
     'init -y -n web -i eth1',

@@ -1,3 +1,4 @@
+import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { isLasting, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
@@ -58,7 +59,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   const client = await session.cib().catch(() => undefined);
   if (client) await warnOfHeuristics(session, client);
   if (client?.backend !== 'live') return;
-  const [dropped, trial, failures, blocks, storage, unwatched, waits] = await Promise.all([
+  const [dropped, trial, failures, blocks, storage, unwatched, waits, basics] = await Promise.all([
     droppedChanges(client),
     pendingTrial(client),
     failedRollbacks(client),
@@ -66,6 +67,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
     findReadable(client, `/cib/status/${STORAGE_FAILURE}`).then(readStorageFailures),
     findReadable(client, UNWATCHED_PATH),
     isText || session.answer ? queryWaits(client, session.now().getTime()) : [],
+    isText ? findReadable(client, '/cib/configuration/crm_config | /cib/configuration/nodes') : [],
   ]);
   const now = session.now().getTime();
   const { answer } = session;
@@ -83,6 +85,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   }
   const cib = unwatched.length > 0 ? (await client.call({ operation: 'query' })).output : undefined;
   const text = [
+    ...disabledFencingWarnings(new Element('configuration', {}, basics.map((section) => section.clone()))),
     ...storageWarnings(storage),
     ...droppedWarnings(dropped),
     ...trialWarnings(trial, failures, now),

@@ -11,7 +11,7 @@ import { lossByStopping } from '../../../lib/hosts/quorum.js';
 import { newNodeSbdSteps } from '../../../lib/hosts/sbd/nodes.js';
 import { isHalfApplied } from '../../../lib/hosts/steps/configuration.js';
 import { joinSteps, type NodeJoin } from '../../../lib/hosts/steps/join.js';
-import { withRaceDelays } from '../../../lib/hosts/steps/race.js';
+import { storedDelaySteps } from '../../../lib/hosts/steps/stored-delays.js';
 import { removalSteps } from '../../../lib/hosts/steps/removal.js';
 import { startStep } from '../../../lib/hosts/steps/stack.js';
 import { reasonOn } from '../../../lib/os/processes/host-error.js';
@@ -137,7 +137,8 @@ async function joinNode(context: PcsContext, root: Section, name: string, words:
         progress,
       });
       return [
-        ...withRaceDelays(engine, layout(root), steps),
+        ...steps,
+        ...storedDelaySteps(engine, layout(root)),
         ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable', 'none')] : []),
         ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
       ];

@@ -20,8 +20,6 @@ export interface ChangeRequirements {
   readonly stopped?: boolean;
   /** corosync-qdevice must reread the configuration. */
   readonly device?: boolean;
-  /** The change affects which nodes have quorum. */
-  readonly quorum?: boolean;
   /**
    * Steps to run before the file is distributed.
    * @param nodes its recipients
@@ -88,13 +86,12 @@ export async function readyNodes(context: PcsContext, root: Section, stopped = f
 async function update(
   context: PcsContext,
   root: Section,
-  { stopped, device, quorum, prepare }: ChangeRequirements,
+  { stopped, device, prepare }: ChangeRequirements,
 ): Promise<void> {
   const nodes = await readyNodes(context, root, stopped);
   const configuration = layout(root);
   // Tolerate fencing gaps, because a rename updates corosync.conf before it updates the fence devices.
-  const tolerated = quorum ? UNFENCED : [...UNFENCED, 'fencing-race' as const];
-  await changeHosts(context, 'reconfiguration', { nodes, tolerated }, async (engine) => {
+  await changeHosts(context, 'reconfiguration', { nodes, tolerated: UNFENCED }, async (engine) => {
     if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
     if (!stopped) await checkVotes(engine, nodes, configuration);
     return [...((await prepare?.(engine, nodes)) ?? []), configurationStep(engine, nodes, configuration, !stopped)];

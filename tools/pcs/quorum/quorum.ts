@@ -51,7 +51,7 @@ export async function updateOptions(words: readonly string[], context: PcsContex
   if (options.get('last_man_standing') === '1' && votersIn(root).some(({ votes }) => votes !== 1))
     context.reports.forceableError("Quorum option 'last_man_standing' requires that each node has exactly one vote");
   if (!context.has('corosync_conf')) checkQuorumSection(root);
-  await saveCorosync(context, root, { stopped: true, quorum: true });
+  await saveCorosync(context, root, { stopped: true });
 }
 
 /**

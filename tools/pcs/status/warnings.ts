@@ -1,3 +1,4 @@
+import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
@@ -12,6 +13,7 @@ import { listed } from '../output/text.js';
 
 /** The warnings of `pcs status`. */
 export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => [
+  ...disabledFencingWarnings(cib),
   ...fencingWarnings(cib),
   ...unwatchedWarnings(cib, now.getTime()),
   ...movedWarnings(cib, now),
