@@ -94,6 +94,6 @@ export function checkedDaemons(daemons: Daemons, check: () => void): Daemons {
   return {
     attributes: async () => checked(await daemons.attributes()),
     controller: async () => checked(await daemons.controller()),
-    fencer: async (tag) => checked(await daemons.fencer(tag)),
+    fencer: async (tag, isForced) => checked(await daemons.fencer(tag, isForced)),
   };
 }

@@ -1,7 +1,9 @@
 import { parseScore } from '../number/score.js';
 import { isTrue } from '../options/boolean.js';
+import { resourceView } from '../view/view.js';
 import type { Element } from '../xml/element.js';
 import { pairsOf } from './context.js';
+import { lacksTarget } from './fence-targets.js';
 import { isRemoteConnection } from './implicit.js';
 import { intervalMs } from './interval.js';
 import type { Build } from './kinds/kind.js';
@@ -119,7 +121,7 @@ function readMeta(resource: Resource): void {
   resource.stickiness = score(resource, 'resource-stickiness', 0, 'unpack_stickiness');
   resource.migrationThreshold = score(resource, 'migration-threshold', 1_000_000, 'unpack_migration_threshold');
   if (xml.get('class')?.toLowerCase() === 'stonith') {
-    cluster.haveFencing = true;
+    cluster.haveFencing ||= !cluster.safeguards || !lacksTarget(cluster.cib, resourceView(xml, cluster.cib));
     resource.fenceDevice = true;
   }
   resource.requires = unpackRequires(resource, meta.get('requires'));

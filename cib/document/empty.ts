@@ -1,4 +1,3 @@
-import { BOOTSTRAP_SET_ID } from '../options/read.js';
 import { LATEST_SCHEMA } from '../schema/versions.js';
 import { Element } from '../xml/element.js';
 
@@ -21,20 +20,15 @@ export function emptyCib(schema: string = LATEST_SCHEMA, epoch = 0): Element {
   );
 }
 
-/** The options that crm and pcs give a new cluster. They are not defaults, because an upgrade must not change those. */
-export const NEW_CLUSTER_OPTIONS = { 'fencing-loop-limit': '2' } as const;
-
-/** The CIB that a node of a new cluster starts with. Like an empty one, it yields to any other. */
+/**
+ * The CIB that a node of a cluster from pcs starts with. Like an empty one, it yields to any other. Its stickiness, with
+ * the ids that RHEL gives it, keeps a returning node from restarting healthy services.
+ */
 export function newClusterCib(): Element {
-  const id = BOOTSTRAP_SET_ID;
-  const pairs = Object.entries(NEW_CLUSTER_OPTIONS).map(
-    ([name, value]) => new Element('nvpair', { id: `${id}-${name}`, name, value }),
-  );
+  const pair = new Element('nvpair', { id: 'build-resource-stickiness', name: 'resource-stickiness', value: '1' });
+  const set = new Element('meta_attributes', { id: 'build-resource-defaults' }, [pair]);
   const cib = emptyCib();
-  cib
-    .child('configuration')
-    ?.child('crm_config')
-    ?.append(new Element('cluster_property_set', { id }, pairs));
+  cib.child('configuration')?.append(new Element('rsc_defaults', {}, [set]));
   return cib;
 }
 

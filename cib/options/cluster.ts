@@ -226,7 +226,7 @@ export const CLUSTER_OPTIONS: OptionList = {
     {
       name: 'fencing-loop-limit',
       type: 'nonnegative_integer',
-      default: '0',
+      default: '2',
       short: 'Number of fencings within fencing-loop-period after which a node stays out (0 for no limit)',
       long: 'The node then joins only if an operator starts it, or if quorum needs it. Fencing that an operator or a drill causes does not count.',
     },

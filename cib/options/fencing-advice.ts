@@ -7,7 +7,8 @@ import { booleanValue } from './boolean.js';
 export const FENCING_CHOICES =
   'add a fence device with `crm configure primitive ID stonith:AGENT ...`, or SBD with `crm cluster init sbd`; a test cluster can opt out with `crm configure property stonith-enabled=false`';
 
-export const WITHOUT_FENCING = 'after a network split, or while a node hangs, resources can run twice and corrupt their data';
+export const WITHOUT_FENCING =
+  'after a network split, or while a node hangs, resources can run twice and corrupt their data';
 
 /** A single node has no peer that could start its resources again. */
 export function disabledFencingWarnings(cib: Element): string[] {

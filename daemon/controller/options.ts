@@ -148,7 +148,7 @@ export class ControllerOptions {
 
   get loopLimit(): LoopLimit {
     return {
-      count: Math.max(0, int(this.get('fencing-loop-limit'), 0)),
+      count: Math.max(0, int(this.get('fencing-loop-limit'), 2)),
       periodSeconds: this.duration('fencing-loop-period', 30 * 60_000) / 1000,
     };
   }

@@ -1,10 +1,16 @@
-import { raceDelay } from '../../lib/fencing/race.js';
 import { toSeconds } from '../../cib/cluster/interval.js';
-import { type FencingAction, type FencingEvent, type FencingRequest, HUMAN, UNSEEN_BOOT } from '../../lib/clients/fencer/fencer.js';
+import {
+  type FencingAction,
+  type FencingEvent,
+  type FencingRequest,
+  HUMAN,
+  UNSEEN_BOOT,
+} from '../../lib/clients/fencer/fencer.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import { includesName } from '../../lib/fencing/device.js';
-import { Topology, targetText } from '../../lib/fencing/topology.js';
+import { raceDelay } from '../../lib/fencing/race.js';
+import { isAssigned, Topology, targetText } from '../../lib/fencing/topology.js';
 import { invariant } from '../../lib/os/invariant.js';
 import type { ClusterEvent } from '../../lib/os/logging/events.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
@@ -37,7 +43,10 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   readonly topology = new Topology();
   readonly history = new FencingHistory();
   /** From the CIB: which nodes self-fence, their permanent attributes, and the delays of a race. */
-  configuration: Pick<Configuration, 'watchdog' | 'hasAttribute' | 'race'> = { watchdog: undefined, hasAttribute: () => false };
+  configuration: Pick<Configuration, 'watchdog' | 'hasAttribute' | 'race' | 'banned'> = {
+    watchdog: undefined,
+    hasAttribute: () => false,
+  };
   private readonly peers: Peers;
   private readonly readiness: Readiness;
   private readonly delegate: Delegate;
@@ -60,6 +69,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       log: this.log,
       random: settings.random,
     });
+    this.local.isAssigned = (device, target) =>
+      isAssigned(
+        this.configuration.banned,
+        this.topology.levelsOf(target, this.configuration.hasAttribute),
+        device,
+        target,
+      );
     this.readiness = new Readiness(!settings.followsCib);
     this.delegate = new Delegate(this.local, this.readiness, {
       node: settings.node,

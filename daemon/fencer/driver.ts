@@ -150,7 +150,10 @@ export class FencerDriver implements DaemonService {
     const { membership, log } = this.host;
     try {
       const [nodes, twoNode] = await Promise.all([membership.nodes(), membership.value('quorum.two_node')]);
-      this.voters = { pair: nodes.toSorted((a, b) => a.id - b.id).map(({ name }) => name), hasTwoNode: twoNode === '1' };
+      this.voters = {
+        pair: nodes.toSorted((a, b) => a.id - b.id).map(({ name }) => name),
+        hasTwoNode: twoNode === '1',
+      };
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       log('warning', `Could not read the node list: ${error.message}`);

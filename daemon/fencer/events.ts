@@ -1,4 +1,3 @@
-import type { RaceView } from '../../lib/fencing/race.js';
 import type {
   DeviceResult,
   FencingDevice,
@@ -8,6 +7,7 @@ import type {
 } from '../../lib/clients/fencer/fencer.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import type { AgentRun, AgentTraits } from '../../lib/fencing/device.js';
+import type { RaceView } from '../../lib/fencing/race.js';
 import type { LogEffect } from '../../lib/os/logging/log.js';
 import type { CancelRun, Panic } from './local.js';
 import type { Message } from './messages.js';

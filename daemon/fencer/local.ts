@@ -104,6 +104,8 @@ export class LocalDevices {
   readonly agents = new AgentCatalog((effect) => this.output.effect(effect));
   /** The names of the cluster's nodes. */
   nodes: readonly string[] = [];
+  /** Whether a level or a ban gives a device this target. */
+  isAssigned: (device: string, target: string) => boolean = () => false;
   /** The peers have yet to be notified of a change of `switching`. */
   needsAnnouncement = false;
   private commands: Command[] = [];

@@ -7,6 +7,7 @@ import {
   lacksHostArgument,
   listsStatically,
   matchedTargets,
+  mayHitAnother,
   supports,
 } from '../../lib/fencing/device.js';
 import { isEligible, type LocalDevices, type LocalOutput } from './local.js';
@@ -55,6 +56,10 @@ export function findDevices(
   const check = (device: Device, now: number): void => {
     if (confusesTarget(device, target, local.nodes)) {
       record(device.id, false, 'pcmk_host_map gives the port of that name to another node');
+      return;
+    }
+    if (mayHitAnother(device, target, local.isAssigned(device.id, target))) {
+      record(device.id, false, 'It cannot select a target, and no host list, map or level gives it this one');
       return;
     }
     const eligibility = checkEligibility(device, node, query, now);

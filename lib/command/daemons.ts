@@ -9,16 +9,22 @@ import { withClient } from '../clients/with-client.js';
 export interface Daemons {
   attributes(): Promise<Attributes>;
   controller(): Promise<ControllerClient>;
-  /** @param tag follows the program's name in the log and the fencing history */
-  fencer(tag?: string): Promise<Fencer>;
+  /**
+   * @param tag follows the program's name in the log and the fencing history
+   * @param isForced lifts the refusals of `guardedFencer`
+   */
+  fencer(tag?: string, isForced?: boolean): Promise<Fencer>;
 }
 
 /** Client modules are loaded lazily. */
 export const localDaemons = (env: ClientEnvironment, program: string): Daemons => ({
   attributes: async () => (await import('../clients/attributes/live.js')).connectAttributes(env, program),
   controller: async () => (await import('../clients/controller/controller.js')).connectController(env, program),
-  fencer: async (tag) =>
-    (await import('../clients/fencer/live.js')).connectFencer(env, tag ? `${program}.${tag}` : program),
+  async fencer(tag, isForced) {
+    const { connectFencer } = await import('../clients/fencer/live.js');
+    const fencer = await connectFencer(env, tag ? `${program}.${tag}` : program);
+    return isForced ? fencer : (await import('./fencer-guard.js')).guardedFencer(fencer, env, program);
+  },
 });
 
 /** The local node's name, which corosync.conf may set apart from the host name. Undefined without a controller. */

@@ -1,4 +1,4 @@
-import { type RaceSettings, raceSettings } from './race.js';
+import { targetByBan } from '../../cib/cluster/fence-targets.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, isClone, isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
@@ -12,12 +12,13 @@ import {
   WATCHDOG_ID,
   watchdogNodes,
 } from '../../cib/options/watchdog.js';
-import { settingsOf } from '../../cib/view/view.js';
+import { configuredPrimitives, settingsOf } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { Interest } from '../clients/cib/client.js';
 import type { FencingDevice, FencingLevel, LevelTarget } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { schedule } from '../scheduler/schedule.js';
+import { type RaceSettings, raceSettings } from './race.js';
 
 /** The fencing configuration in the CIB, as it applies to one node. */
 export interface Configuration {
@@ -29,6 +30,8 @@ export interface Configuration {
   /** Nodes that self-fence within `timeout` milliseconds. */
   readonly watchdog: { readonly timeout: number; readonly nodes: readonly string[] } | undefined;
   readonly race?: RaceSettings;
+  /** By device, the node that its ban makes its target. */
+  readonly banned?: ReadonlyMap<string, string>;
   /** Whether a node has this permanent attribute. */
   hasAttribute(node: string, name: string, value: string): boolean;
 }
@@ -81,9 +84,18 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
     nodes: cluster.nodes.map(({ name }) => name),
     watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
     race: raceSettings(cluster),
+    banned: targetsByBan(cib),
     hasAttribute: attributeTest(configuration?.child('nodes')?.clone()),
   };
 }
+
+const targetsByBan = (cib: Element): Map<string, string> =>
+  new Map(
+    configuredPrimitives(cib).flatMap((device) => {
+      const target = device.isFenceDevice ? targetByBan(cib, device) : undefined;
+      return target === undefined ? [] : [[device.id, target] as const];
+    }),
+  );
 
 /** @returns the name as the CIB spells it */
 function ensureNode(nodes: Element | undefined, name: string): string {

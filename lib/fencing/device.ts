@@ -1,3 +1,4 @@
+import { assumedTraits, fixedPort, hasHostList, selectsTarget } from '../../cib/cluster/fence-targets.js';
 import { toSeconds } from '../../cib/cluster/interval.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { tryInterval } from '../../cib/time/interval.js';
@@ -21,6 +22,8 @@ export interface AgentTraits {
   readonly takesNodeId?: boolean;
   /** The default of the parameter `method`. With `cycle`, a reboot is not an `off` and an `on`. */
   readonly method?: string | undefined;
+  /** The agent has `port_as_ip`. */
+  readonly isAddressed?: boolean;
 }
 
 /** An agent whose metadata has not been read. */
@@ -29,7 +32,7 @@ export const UNKNOWN_AGENT: AgentTraits = { actions: [], unfences: false, onTarg
 export function traitsOf(metadata: Element): AgentTraits {
   const actions = [...(metadata.child('actions')?.elements('action') ?? [])];
   const parameters = metadata.child('parameters')?.elements('parameter') ?? [];
-  const [plug, port, nodeId, method] = ['plug', 'port', 'nodeid', 'method'].map((name) =>
+  const [plug, port, nodeId, method, portAsIp] = ['plug', 'port', 'nodeid', 'method', 'port_as_ip'].map((name) =>
     parameters.find((parameter) => parameter.get('name') === name),
   );
   const areSynonyms = plug && port && (plug.get('obsoletes') === 'port' || isTrue(port.get('deprecated')));
@@ -43,6 +46,7 @@ export function traitsOf(metadata: Element): AgentTraits {
     targetParameter: plug && !areSynonyms ? 'plug' : 'port',
     targetSynonym: areSynonyms ? 'plug' : undefined,
     takesNodeId: nodeId !== undefined,
+    isAddressed: portAsIp !== undefined,
     ...(method && { method: method.child('content')?.get('default') }),
   };
 }
@@ -144,6 +148,18 @@ export const confusesTarget = ({ aliases }: Device, target: string, nodes: reado
   !aliases.has(target.toLowerCase()) &&
   includesName(nodes, target) &&
   [...aliases].some(([node, port]) => isSameName(port, target) && includesName(nodes, node));
+
+/**
+ * Whether the device cannot select its target, and nothing says that its machine is this node.
+ * @param isAssigned a level of the target has the device, or a ban implies the target
+ */
+export function mayHitAnother(device: Device, target: string, isAssigned: boolean): boolean {
+  const { agent, parameters, traits } = device;
+  if (selectsTarget(agent, parameters, traits.isAddressed ?? assumedTraits(agent).isAddressed)) return false;
+  if (hasHostList(parameters)) return !listsStatically(device, target);
+  const port = fixedPort(parameters);
+  return !isAssigned && !(port === undefined ? hostCheck(device) === 'dynamic-list' : isSameName(port, target));
+}
 
 /**
  * Parses a duration.

@@ -47,7 +47,9 @@ export function raceSettings({ cib, options }: Cluster): RaceSettings {
   const wanted = toSeconds(tryInterval(options.text.get('fencing-race-delay') ?? '') ?? 0);
   const priority = toSeconds(options.priorityFencingDelayMs);
   const delayed = configuredPrimitives(cib)
-    .filter((each) => each.isFenceDevice && hasDelay(each) && each.meta.usual('target-role')?.toLowerCase() !== 'stopped')
+    .filter(
+      (each) => each.isFenceDevice && hasDelay(each) && each.meta.usual('target-role')?.toLowerCase() !== 'stopped',
+    )
     .map(({ id, agent, parameters }) =>
       makeDevice({ id, agent: agent?.type ?? '', parameters: Object.fromEntries(parameters.values()) }, UNKNOWN_AGENT),
     );

@@ -72,3 +72,17 @@ export class Topology {
     return used.length === 0 ? undefined : new Map(used);
   }
 }
+
+/**
+ * Whether a level or a ban gives a device this target.
+ * @param banned by device, the node that its ban makes its target
+ * @param levels those of the target
+ */
+export const isAssigned = (
+  banned: ReadonlyMap<string, string> | undefined,
+  levels: Levels | undefined,
+  device: string,
+  target: string,
+): boolean =>
+  [...(levels?.values() ?? [])].some((ids) => ids.includes(device)) ||
+  banned?.get(device)?.toLowerCase() === target.toLowerCase();

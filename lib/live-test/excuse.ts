@@ -11,7 +11,7 @@ import { currentState } from '../waiting/waiting.js';
 export async function excuseDrill(client: CibClient, now: Date): Promise<void> {
   if (client.backend !== 'live') return;
   const { cib, cluster } = await currentState(client, now);
-  if (!hasLoopLimit(cluster)) return;
+  if (!cluster.safeguards || !hasLoopLimit(cluster)) return;
   const requests = (cib.child('status')?.elements('node_state') ?? []).flatMap((state) => {
     const boot = state.get(BOOT);
     const isOnline = cluster.nodes.some(({ id, online }) => online && id === state.id);

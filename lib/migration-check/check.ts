@@ -10,8 +10,9 @@ import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
+import type { AgentCatalog } from '../agents/catalog.js';
 import type { InstalledScheduler } from '../clients/cib/capabilities.js';
-import { configurationFindings, type MigrationFinding, unchecked } from './findings.js';
+import { configurationFindings, fenceTargetFindings, type MigrationFinding, unchecked } from './findings.js';
 import { type Disagreement, type Replay, replay } from './replay.js';
 import type { SavedInput, Source } from './sources.js';
 
@@ -32,6 +33,7 @@ export interface MigrationCheck {
 export interface CheckRequest {
   readonly source: Source;
   readonly installed: { readonly version: string; readonly scheduler: InstalledScheduler } | undefined;
+  readonly agents?: AgentCatalog;
   /** Replay only this many saved inputs, the newest. */
   readonly limit: number;
   readonly now: number;
@@ -72,6 +74,7 @@ export async function checkMigration(request: CheckRequest): Promise<MigrationCh
   const cluster = dcVersionOf(source.cib);
   const findings = [
     ...configurationFindings(source.cib),
+    ...(await fenceTargetFindings(source.cib, request.agents)),
     ...interruptions(current),
     ...(current.kind === 'rejected' ? [] : await changedSettings(source.cib, now)),
     ...source.findings,

@@ -1,13 +1,17 @@
 /** Finds unsupported features in a configuration, or on a host. */
 
+import { missingTargetFix, missingTargetText } from '../../cib/cluster/fence-targets.js';
 import { CibError } from '../../cib/result/error.js';
 import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
 import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
+import type { AgentCatalog } from '../agents/catalog.js';
+import { untargetedDevices } from '../fencing/untargeted.js';
 import type { Runner } from '../hosts/runner.js';
 
 export const FINDING_CODES = [
   'class',
+  'fence-target',
   'bundle',
   'remote-node',
   'remote-cib',
@@ -47,6 +51,16 @@ export function configurationFindings(cib: Element): MigrationFinding[] {
     ),
   ];
 }
+
+export const fenceTargetFindings = async (
+  cib: Element,
+  agents: AgentCatalog | undefined,
+): Promise<MigrationFinding[]> =>
+  (await untargetedDevices(cib, agents)).map(({ id }) => ({
+    level: 'error',
+    code: 'fence-target',
+    text: `${missingTargetText(id)}. Run: ${missingTargetFix(id)}`,
+  }));
 
 function primitiveFindings(primitive: Element, unsupported: Unsupported): MigrationFinding[] {
   const { id } = primitive;

@@ -1,8 +1,8 @@
 /** Predicts how long resources are down after a node fails, from the critical path of the recovery transition. */
 
-import type { Node } from '../../cib/cluster/model/node.js';
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
+import type { Node } from '../../cib/cluster/model/node.js';
 import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';

@@ -10,6 +10,7 @@ export const PROTECTION_CODES = {
   'priority-delay-short': ['timeouts', 'warning'],
   'fencing-disabled': ['fencing', 'error'],
   'fencing-impossible': ['fencing', 'error'],
+  'fencing-target-missing': ['fencing', 'error'],
   'fencing-heuristics-alone': ['fencing', 'error'],
   'fencing-race': ['fencing', 'warning'],
   'sbd-inactive': ['fencing', 'error'],

@@ -86,7 +86,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
         const nodeName = isId ? await nameOfNodeId(args.value('last') ?? '', context) : undefined;
         let fencer: Fencer;
         try {
-          fencer = await context.fencer(args.value('tag'));
+          fencer = await context.fencer(args.value('tag'), args.has('force'));
         } catch (error) {
           if (!(error instanceof CibError)) throw error;
           return unreachable(name, args);

@@ -51,6 +51,7 @@ export const CODES = {
     'warning',
     'A fence device that only tests a condition shares no level with one that fences.',
   ],
+  'fence-target-missing': ['warning', 'A fence device cannot select its target, and the configuration gives it none.'],
   'fence-devices-disabled': ['warning', 'Every fence device is disabled, so a lost node blocks recovery.'],
   'watchdog-unsafe': ['error', 'The watchdog timeout would shut nodes down, or leave them without fencing.'],
   'level-device-invalid': ['warning', 'A fencing level names a resource that is not a fence device.'],

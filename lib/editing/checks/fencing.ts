@@ -1,7 +1,10 @@
+import { missingTargetFix, missingTargetText } from '../../../cib/cluster/fence-targets.js';
 import { booleanValue, isTrue } from '../../../cib/options/boolean.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { clusterOptions, configuredPrimitives, type ResourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import type { AgentCatalog } from '../../agents/catalog.js';
+import { untargetedDevices } from '../../fencing/untargeted.js';
 import { type CheckFinding, finding } from './finding.js';
 
 /** Agents that cannot fence a node on their own. */
@@ -42,4 +45,30 @@ export function disabledFencing(cib: Element): CheckFinding[] {
   const resources = devices.map(({ id }) => id);
   const text = `every fence device is disabled (${firstOf(resources, MAX_LISTED)}), so the cluster cannot fence a lost node or recover its resources`;
   return [{ ...finding('fence-devices-disabled', text), resources, word: 'target-role' }];
+}
+
+/**
+ * A device without a target is stored, because its level may follow. It counts as no device.
+ */
+export async function missingTargets(cib: Element, agents: AgentCatalog | undefined): Promise<CheckFinding[]> {
+  const devices = await untargetedDevices(cib, agents);
+  const found = devices.map(
+    ({ id }): CheckFinding => ({
+      ...finding('fence-target-missing', missingTargetText(id)),
+      object: id,
+      hint: `add it to a fencing level, or run: ${missingTargetFix(id)}`,
+    }),
+  );
+  const primitives = configuredPrimitives(cib);
+  const options = clusterOptions(cib);
+  const canFence =
+    isTrue(options.usual('have-watchdog')) ||
+    primitives.filter(({ isFenceDevice }) => isFenceDevice).length > devices.length;
+  const needsFencing = booleanValue(options.usual('fencing-enabled')) !== false && primitives.length > devices.length;
+  if (found.length === 0 || canFence || !needsFencing) return found;
+  const text = 'fencing is enabled, but no fence device has a target';
+  return [
+    ...found,
+    { ...finding('fence-device-missing', text), serious: true, hint: `run: ${missingTargetFix(devices[0]?.id ?? '')}` },
+  ];
 }

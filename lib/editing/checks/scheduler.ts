@@ -1,15 +1,16 @@
-import { hasMetronomeDc } from '../../../cib/document/release.js';
-import { FENCING_CHOICES } from '../../../cib/options/fencing-advice.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { LogEntry, SchedulerFinding } from '../../../cib/cluster/model/finding.js';
 import { outermost, withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { hasMetronomeDc } from '../../../cib/document/release.js';
+import { FENCING_CHOICES } from '../../../cib/options/fencing-advice.js';
 import { ownId } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { SchemaFinding } from '../../../cib/schema/finding.js';
 import { LATEST_SCHEMA } from '../../../cib/schema/versions.js';
 import { remarkText } from '../../../cib/upgrade/report.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
+import { configuredPrimitives } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { enclosingObject } from '../objects/configured.js';
 import { type CheckFinding, finding } from './finding.js';
@@ -97,10 +98,12 @@ export async function schedulerFindings(cib: Element, now: number): Promise<Chec
   const resources = cib.child('configuration')?.child('resources');
   const found = (await clusterFindings(cib, now)).map((each) => ({ ...each, serious: each.level === 'error' }));
   // A cluster without resources needs no fencing yet, so its options may be set in any order.
-  const needsFencing = (resources?.elements().length ?? 0) > 0;
+  // Devices without a target have a check of their own.
+  const needsFencing = () =>
+    (resources?.elements().length ?? 0) > 0 && !configuredPrimitives(cib).some(({ isFenceDevice }) => isFenceDevice);
   return found.flatMap((each) => {
     if (each.code !== 'fence-device-missing') return each;
-    return needsFencing ? { ...each, ...(hasMetronomeDc(cib) && { hint: FENCING_CHOICES }) } : [];
+    return needsFencing() ? { ...each, ...(hasMetronomeDc(cib) && { hint: FENCING_CHOICES }) } : [];
   });
 }
 

@@ -9,7 +9,7 @@ import { checkDurations, checkNames } from './attributes.js';
 import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
 import { identityFindings } from './cluster-identity.js';
 import { checkFailIgnore } from './fail-ignore.js';
-import { disabledFencing } from './fencing.js';
+import { disabledFencing, missingTargets } from './fencing.js';
 import { type CheckFinding, finding } from './finding.js';
 import { healthFindings } from './health.js';
 import { heuristicsFindings } from './heuristics.js';
@@ -122,6 +122,10 @@ export const CHECKS: readonly Check[] = [
   { run: ({ workspace }) => overriddenRules(workspace.cib), when: ranksSets, existing: 'omit' },
   { run: ({ workspace, now }) => healthFindings(workspace.cib, now.getTime()), existing: 'omit' },
   { run: ({ workspace }) => disabledFencing(workspace.cib), existing: 'omit' },
+  {
+    run: (scope) => missingTargets(scope.workspace.cib, needsAgents(scope) ? scope.settings.agents : undefined),
+    existing: 'omit',
+  },
   {
     run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),
   },

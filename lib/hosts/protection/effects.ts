@@ -17,8 +17,6 @@ export type Tolerated = ProtectionCode | 'divergence';
 
 /** Only warnings when a node is added, because its fence device is usually configured afterwards. */
 export const UNFENCED: readonly ProtectionCode[] = ['fencing-impossible', 'fencing-heuristics-alone'];
-/** Nodes join one at a time, so every larger cluster temporarily has two nodes. */
-export const TOLERATED_DURING_BOOTSTRAP: readonly ProtectionCode[] = [...UNFENCED, 'sbd-two-node'];
 
 const NO_SBD: NodeSbd = { configured: undefined, running: undefined, headers: [] };
 

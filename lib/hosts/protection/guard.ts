@@ -44,6 +44,8 @@ export function findingLines(findings: readonly ProtectionFinding[]): string[] {
   });
 }
 
+const MORE_NODES = "To grow to three nodes, join the second with 'crm cluster join --more-nodes'";
+
 /**
  * @param tolerated errors that are only warnings for this operation
  * @throws CibError `EBUSY` for a new error, unless the operation is forced
@@ -63,6 +65,7 @@ export async function guardProtection(
     throw new CibError('EBUSY', 'This change would leave the cluster unsafe:', {}, [
       ...findingLines(errors),
       ...refused.map(({ problem }) => problem),
+      ...(errors.some(({ code }) => code === 'sbd-two-node') ? [MORE_NODES] : []),
       ...new Set(refused.map(({ remedy }) => remedy)),
       'Nothing was changed. To accept this, put --force before the command',
     ]);

@@ -222,9 +222,9 @@ function diskSteps(
 
 /** @returns the steps before the settings change, and those after the restart */
 async function cibSteps(engine: HostEngine, plans: readonly NodePlan[], change: SbdChange): Promise<[Step[], Step[]]> {
-  const { hosts, context } = engine;
+  const { context } = engine;
   const nodes = plans.map(({ node }) => node);
-  const { cib: current, isLive, source } = await currentCib(engine, nodes);
+  const { cib: current, isLive } = await currentCib(engine, nodes);
   const cib = current?.clone();
   const kept = change.service === 'disable' ? [] : plans;
   const waits = kept.flatMap(({ before }) => before.headers.map(({ msgwait }) => msgwait));

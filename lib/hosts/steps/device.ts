@@ -49,8 +49,7 @@ export async function deviceSteps(given: HostEngine, change: DeviceChange): Prom
   }
   const stop = stopDeviceStep(engine, nodes);
   const propagate = configurationStep(engine, nodes, configuration);
-  if (!hasDevice(root))
-    return [bootStep(engine, nodes, 'disable'), stop, propagate];
+  if (!hasDevice(root)) return [bootStep(engine, nodes, 'disable'), stop, propagate];
   const enable = change.keepsBootState ? [] : [bootStep(engine, nodes, 'enable')];
   return [
     stop,

@@ -14,8 +14,8 @@ import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../qu
 import { refuseUnlessForced } from '../refusal.js';
 import { currentCib, liveNode, nodesRunning } from '../running.js';
 import { configurationStep } from './configuration.js';
-import { storedDelaySteps } from './stored-delays.js';
 import { leaveSteps } from './stack.js';
+import { storedDelaySteps } from './stored-delays.js';
 
 export interface NodeRemoval {
   readonly leaving: readonly string[];

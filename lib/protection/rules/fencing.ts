@@ -1,4 +1,6 @@
 /** Checks that every node can be fenced by the surviving nodes. */
+import { lacksTarget, missingTargetText } from '../../../cib/cluster/fence-targets.js';
+import { configuredPrimitives } from '../../../cib/view/view.js';
 import { predictedRaceDelay } from '../../fencing/race.js';
 import { canFence, type FencingPlan, heuristicLevels, total, whyImpossible } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
@@ -15,6 +17,13 @@ export function* checkFencing(protection: Protection, plans: readonly FencingPla
     const text = 'fencing is disabled: a hung or partitioned node can leave resources active twice';
     yield finding('fencing-disabled', text, { fix: setProperty(fencingProperty(cluster, 'enabled'), 'true') });
   }
+  for (const { id } of configuredPrimitives(cluster.cib).filter(
+    (each) => each.isFenceDevice && lacksTarget(cluster.cib, each),
+  ))
+    yield finding('fencing-target-missing', `${missingTargetText(id)}: set its pcmk_host_list`, {
+      resource: id,
+      inspect: crm('configure', 'show', id),
+    });
   for (const plan of plans) {
     yield* checkHeuristics(plan);
     if (canFence(plan) || [...fencers.keys()].every((node) => node === plan.target)) continue;

@@ -1,4 +1,3 @@
-import { servesAlone } from '../../../cib/cluster/serving.js';
 import { hasLoopLimit } from '../../../cib/cluster/held-nodes.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
@@ -7,6 +6,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { servesAlone } from '../../../cib/cluster/serving.js';
 import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';
@@ -44,8 +44,10 @@ function synapseXml(cluster: Cluster, { id, priority, action, inputs }: Synapse,
   const element = new Element('synapse', { id: String(id), ...(priority > 0 && { priority: String(priority) }) });
   const xml = actionXml(cluster, action);
   if (limit !== undefined) xml.set('interlock-limit', String(limit));
-  if (action.task === 'stonith' && action.reason && hasLoopLimit(cluster)) xml.set('reason', action.reason);
-  if (action.task === 'stonith' && cluster.safeguards && action.node && servesAlone(action.node)) xml.set('serves-alone', 'true');
+  if (action.task === 'stonith' && action.reason && cluster.safeguards && hasLoopLimit(cluster))
+    xml.set('reason', action.reason);
+  if (action.task === 'stonith' && cluster.safeguards && action.node && servesAlone(action.node))
+    xml.set('serves-alone', 'true');
   element.append(new Element('action_set', {}, [xml]));
   const triggers = inputs.map((input) => new Element('trigger', {}, [eventXml(input)]));
   element.append(new Element('inputs', {}, triggers));

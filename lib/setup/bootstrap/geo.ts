@@ -12,8 +12,9 @@ import { hasProgram, runOrThrow, type Setup } from '../../hosts/setup.js';
 import { HostError } from '../../os/processes/host-error.js';
 import { isActive } from '../../os/processes/services.js';
 import { configure } from '../configure.js';
-import { localCib } from './cluster.js';
+import { localCib, requireCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
+import { releaseSeconds } from './ticket-release.js';
 
 /** Sets up booth for a geo cluster, whose tickets decide which site runs a resource. */
 
@@ -59,7 +60,7 @@ function checkName({ context }: Setup, clusters: Geo['clusters']): void {
   throw new CibError('EINVAL', `Local cluster name is ${name}, expected ${[...clusters.keys()].join('|')}`);
 }
 
-function boothConf({ clusters, arbitrator, tickets }: Geo): string {
+function boothConf({ clusters, arbitrator, tickets }: Geo, acquireAfter: number): string {
   const lines = [
     '# The same on every site and on the arbitrator.',
     'transport="UDP"',
@@ -67,7 +68,7 @@ function boothConf({ clusters, arbitrator, tickets }: Geo): string {
     ...(arbitrator === undefined ? [] : [`arbitrator="${arbitrator}"`]),
     ...[...clusters.values()].map((address) => `site="${address}"`),
     `authfile="${KEY}"`,
-    ...tickets.flatMap((ticket) => [`ticket="${ticket}"`, 'expire="600"']),
+    ...tickets.flatMap((ticket) => [`ticket="${ticket}"`, 'expire="600"', `acquire-after="${acquireAfter}"`]),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }
@@ -79,9 +80,14 @@ export function initGeo(setup: Setup, geo: Geo): Promise<void> {
     for (const path of [CONFIG, KEY])
       if ((await runner.read(undefined, path)) && !(await confirm(`This will overwrite ${path} - continue?`)))
         return undefined;
+    const acquireAfter = releaseSeconds(await requireCib(setup), geo.tickets, setup.context.now().getTime());
+    if (geo.tickets.length > 0)
+      setup.note(
+        `Another site takes an expired ticket after ${acquireAfter}s (acquire-after): raise that if resources get longer stop timeouts`,
+      );
     return new Map([
       [KEY, randomBytes(64)],
-      [CONFIG, Buffer.from(boothConf(geo))],
+      [CONFIG, Buffer.from(boothConf(geo, acquireAfter))],
     ]);
   });
 }

@@ -1,20 +1,26 @@
-import { unpack } from '../../../cib/cluster/unpack.js';
-import { FENCING_CHOICES, WITHOUT_FENCING } from '../../../cib/options/fencing-advice.js';
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { NEW_CLUSTER_OPTIONS } from '../../../cib/document/empty.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { FENCING_CHOICES, WITHOUT_FENCING } from '../../../cib/options/fencing-advice.js';
 import { CibError } from '../../../cib/result/error.js';
 import { NODE_PATHS } from '../../clients/node/access.js';
 import { backUp, eraseCib } from '../../clients/node/wipe.js';
 import { setAt, valuesAt, writeDocument } from '../../corosync/document.js';
-import { type DraftObject, defaultsOf, OP_DEFAULTS, primitive, properties, RSC_DEFAULTS } from '../../editing/objects.js';
+import {
+  type DraftObject,
+  defaultsOf,
+  OP_DEFAULTS,
+  primitive,
+  properties,
+  RSC_DEFAULTS,
+} from '../../editing/objects.js';
 import { newConfiguration, transportWarning } from '../../hosts/corosync/create.js';
 import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
 import { reportStep, runOperation, runSteps, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesInConfiguration } from '../../hosts/members.js';
-import { TOLERATED_DURING_BOOTSTRAP, writesConfiguration } from '../../hosts/protection/effects.js';
+import { UNFENCED, writesConfiguration } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress, type Runner } from '../../hosts/runner.js';
 import { runOrThrow, type Setup } from '../../hosts/setup.js';
@@ -98,14 +104,18 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
     const qdeviceSteps = device ? await addDeviceSteps(setup, device, text, joining.length, isActive) : [];
     return [saveHostStep(setup, 'init'), ...steps, ...qdeviceSteps];
   };
-  const fresh = !isActive && stage !== 'sbd' && { origin: 'empty' as const, tolerated: TOLERATED_DURING_BOOTSTRAP };
+  const fresh = !isActive && stage !== 'sbd' && { origin: 'empty' as const, tolerated: UNFENCED };
   await runOperation(setup, { name: 'init', nodes: stage === 'ssh' ? [] : members, plan, ...fresh });
   if (stage !== undefined) return;
   // Each join takes the lock itself.
-  const joins = [...joining.map((address) => joinStep(setup, request, address)), finishStep(setup, 'init')];
+  const joins = [
+    ...joining.map((address, at) => joinStep(setup, request, address, at < joining.length - 1)),
+    finishStep(setup, 'init'),
+  ];
   await runOperation(setup, { name: 'init', nodes: [], plan: () => joins });
   if (!request.hasFencing) setup.warn(`Fencing is disabled: ${WITHOUT_FENCING}`);
-  else if (!sbd) setup.note(`Fencing is enabled, so resources are refused until the cluster can fence. Next, ${FENCING_CHOICES}`);
+  else if (!sbd)
+    setup.note(`Fencing is enabled, so resources are refused until the cluster can fence. Next, ${FENCING_CHOICES}`);
 }
 
 /** A resumed run must not make the cluster rely on an sbd that the first run has not set up. */
@@ -146,9 +156,18 @@ async function checkOptions(
     throw new CibError('EINVAL', 'Duplicated input for -i/--interface option');
   }
   if (adminAddress !== undefined && !(await mayRunResources(setup, request, stage)))
-    throw new CibError('EINVAL', `The address of -A/--admin-ip cannot start without fencing: add -s, -S or --no-fencing, or run the stage 'admin' once the cluster has a fence device`);
+    throw new CibError(
+      'EINVAL',
+      `The address of -A/--admin-ip cannot start without fencing: add -s, -S or --no-fencing, or run the stage 'admin' once the cluster has a fence device`,
+    );
   if (adminAddress !== undefined && !isResumed) await checkFreeAddress(setup, adminAddress);
   else if (stage === 'admin') throw new CibError('EINVAL', 'the address is missing: specify --admin-ip');
+  const others = nodes.filter((address) => parseAddress(address).host !== setup.context.host);
+  if (sbd?.diskless && others.length === 1 && !device && !setup.isForced)
+    throw new CibError(
+      'EINVAL',
+      'With diskless SBD on two nodes, the loss or stop of either resets the other: add --qnetd-hostname or a third node, or use a disk (-s)',
+    );
   if (device) await checkDevice(setup, device);
   if (sbd) await checkSbd(setup, sbd);
   else if (stage === 'sbd') {
@@ -248,7 +267,7 @@ function clusterSteps(setup: Setup, { sbd, adminAddress, hasFencing }: InitReque
 }
 
 const initialConfiguration = (hasFencing: boolean): DraftObject[] => [
-  properties({ 'stonith-enabled': String(hasFencing), ...NEW_CLUSTER_OPTIONS }),
+  properties({ 'stonith-enabled': String(hasFencing) }),
   defaultsOf(OP_DEFAULTS, { timeout: '600', 'record-pending': 'true' }),
   defaultsOf(RSC_DEFAULTS, { 'migration-threshold': '3', 'resource-stickiness': '1' }),
 ];
@@ -275,7 +294,7 @@ async function corosyncText(setup: Setup, { name, transport, interfaces, second,
   return writeDocument(root);
 }
 
-function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): Step {
+function joinStep(setup: Setup, { interfaces, sbd }: InitRequest, address: string, hasNext: boolean): Step {
   const { context } = setup;
   const { host } = parseAddress(address);
   return {
@@ -293,6 +312,7 @@ function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): S
       const seed = user === 'root' ? context.host : `${user}@${context.host}`;
       // The other node has no terminal for prompts.
       const line = ['crm', 'cluster', 'join', '-y', '-c', seed, ...interfaces.flatMap((name) => ['-i', name])];
+      if (hasNext && sbd?.diskless) line.push('--more-nodes');
       setup.note(`Running command on ${host}: ${shellLine(line)}`);
       const forwardsAgent = setup.usesAgent && (await findKey(setup, host)) === undefined;
       const runner = await context.runner({ forwardsAgent });

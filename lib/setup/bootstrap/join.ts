@@ -11,7 +11,7 @@ import { runOperation, type Step } from '../../hosts/driver.js';
 import { onEach } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesIn } from '../../hosts/members.js';
-import { TOLERATED_DURING_BOOTSTRAP } from '../../hosts/protection/effects.js';
+import { UNFENCED } from '../../hosts/protection/effects.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress } from '../../hosts/runner.js';
 import { newNodeSbdSteps } from '../../hosts/sbd/nodes.js';
@@ -33,6 +33,8 @@ export interface JoinOptions {
   /** A node of the cluster, as `[user@]host`. */
   readonly seed: string;
   readonly interfaces: readonly string[];
+  /** Nodes join one at a time, so a larger cluster has two nodes until the next one joins. */
+  readonly expectsMore: boolean;
 }
 
 export const JOIN_STAGES = ['ssh', 'firewalld', 'csync2', 'ssh_merge', 'cluster'] as const;
@@ -70,7 +72,7 @@ export async function join(setup: Setup, options: JoinOptions, stage: JoinStage 
   await runOperation(setup, {
     name: 'join',
     nodes: otherMembers(setup, await configurationOn(setup, seed)),
-    tolerated: TOLERATED_DURING_BOOTSTRAP,
+    tolerated: options.expectsMore ? [...UNFENCED, 'sbd-two-node'] : UNFENCED,
     lockTimeoutSeconds: setup.lockTimeoutSeconds,
     async plan(lock) {
       // Another node may have joined while this one waited for the lock

@@ -1,7 +1,9 @@
 /** The check that `crm cluster migrate` runs first, or alone with --check. */
+
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { agentCatalog } from '../../../lib/agents/catalog.js';
 import { type Commands, installedPacemaker } from '../../../lib/clients/pacemaker/commands.js';
 import { pacemakerScheduler } from '../../../lib/clients/pacemaker/scheduler.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
@@ -83,7 +85,14 @@ async function check(
     }
   };
   try {
-    return await checkMigration({ source, installed, limit, now: session.now().getTime(), progress });
+    return await checkMigration({
+      source,
+      installed,
+      agents: agentCatalog(session.env),
+      limit,
+      now: session.now().getTime(),
+      progress,
+    });
   } finally {
     console.progress?.('');
   }

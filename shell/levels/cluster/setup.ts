@@ -133,7 +133,8 @@ const splitValues = (values: readonly string[]): string[] =>
 function initOptions(options: InitOptions, stage: InitStage | undefined): InitRequest {
   const devices = splitValues(options.sbdDevices);
   if (devices.length > 0 && options.diskless) throw invalid("Can't use -s and -S options together");
-  if (options.noFencing && (devices.length > 0 || options.diskless)) throw invalid("Can't use --no-fencing together with -s or -S");
+  if (options.noFencing && (devices.length > 0 || options.diskless))
+    throw invalid("Can't use --no-fencing together with -s or -S");
   const storage = options.ocfs2.length > 0 || options.gfs2.length > 0;
   if (!storage && (options.lvm || options.mountPoint !== undefined)) {
     throw invalid(`${options.lvm ? '-C' : '-m'} is valid only together with -o or -g option`);
@@ -229,6 +230,7 @@ const JOIN = {
   dryRun: DRY_RUN,
   seed: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'an existing cluster node, as [USER@]HOST' },
   interfaces: INTERFACE,
+  expectsMore: { flags: ['--more-nodes'], summary: 'a third node will join next, so accept diskless SBD on two nodes' },
   watchdog: {
     flags: ['-w', '--watchdog'],
     value: 'DEV',
@@ -248,10 +250,14 @@ export const JOIN_COMMAND = command({
   usageExitStatus: 2,
   skill: 'administrator',
   async run({ options, stage }, session): Promise<CommandResult<never>> {
-    const { seed, interfaces } = options;
+    const { seed, interfaces, expectsMore } = options;
     if (!seed?.trim()) throw invalid('No existing IP/hostname specified (use -c option)');
     if (parseAddress(seed).host === session.host) throw invalid('this node cannot join itself');
-    await join(await setupFor(session, { ...options, sharesConnection: true }), { seed, interfaces }, stage);
+    await join(
+      await setupFor(session, { ...options, sharesConnection: true }),
+      { seed, interfaces, expectsMore },
+      stage,
+    );
     return finishSetup(session, options.dryRun);
   },
 });

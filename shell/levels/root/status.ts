@@ -1,9 +1,9 @@
-import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { isLasting, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
 import { readStorageFailures, STORAGE_FAILURE, storageWarnings } from '../../../cib/document/storage.js';
 import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/trial.js';
+import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { UNWATCHED_PATH, unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { secondsLeft } from '../../../cib/time/left.js';
@@ -85,7 +85,13 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   }
   const cib = unwatched.length > 0 ? (await client.call({ operation: 'query' })).output : undefined;
   const text = [
-    ...disabledFencingWarnings(new Element('configuration', {}, basics.map((section) => section.clone()))),
+    ...disabledFencingWarnings(
+      new Element(
+        'configuration',
+        {},
+        basics.map((section) => section.clone()),
+      ),
+    ),
     ...storageWarnings(storage),
     ...droppedWarnings(dropped),
     ...trialWarnings(trial, failures, now),

@@ -6,14 +6,14 @@ import { removeNodes as removeSections } from '../../../lib/hosts/corosync/nodes
 import { updateVotes } from '../../../lib/hosts/corosync/voters.js';
 import { ifReachable } from '../../../lib/hosts/fanout.js';
 import { namesIn } from '../../../lib/hosts/members.js';
-import { TOLERATED_DURING_BOOTSTRAP } from '../../../lib/hosts/protection/effects.js';
+import { UNFENCED } from '../../../lib/hosts/protection/effects.js';
 import { lossByStopping } from '../../../lib/hosts/quorum.js';
 import { newNodeSbdSteps } from '../../../lib/hosts/sbd/nodes.js';
 import { isHalfApplied } from '../../../lib/hosts/steps/configuration.js';
 import { joinSteps, type NodeJoin } from '../../../lib/hosts/steps/join.js';
-import { storedDelaySteps } from '../../../lib/hosts/steps/stored-delays.js';
 import { removalSteps } from '../../../lib/hosts/steps/removal.js';
 import { startStep } from '../../../lib/hosts/steps/stack.js';
+import { storedDelaySteps } from '../../../lib/hosts/steps/stored-delays.js';
 import { reasonOn } from '../../../lib/os/processes/host-error.js';
 import { accessTo } from '../../../lib/pcsd/host.js';
 import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
@@ -113,37 +113,32 @@ async function progressOf({ hosts, pcs }: PcsdEngine, root: Section, name: strin
 async function joinNode(context: PcsContext, root: Section, name: string, words: readonly string[]): Promise<void> {
   const devices = newNodeDevices(context, name, words.filter(isSbdWord));
   const members = (await readyNodes(context, root)).filter((each) => each !== name);
-  await changeHosts(
-    context,
-    'join',
-    { nodes: [...members, name], tolerated: TOLERATED_DURING_BOOTSTRAP },
-    async (engine) => {
-      await breakTies(engine, root, members);
-      const progress = await progressOf(engine, root, name);
-      // A stopped host that got this exact file from an interrupted run is in no other cluster.
-      const hasFile = (await engine.hosts.readConfiguration(name)) === layout(root);
-      if (progress === 'none' && (!hasFile || (await engine.hosts.state(name, 'corosync')).running))
-        await checkHosts(context, [name]);
-      const steps = await joinSteps(engine, {
-        node: name,
-        members,
-        configuration: layout(root),
-        source: accessTo(await localHost(context)),
-        placeOf: (path) => localPath(context, path),
-        sbd:
-          progress === 'none' || !(await engine.hosts.state(name, 'sbd')).enabled
-            ? await newNodeSbdSteps(engine, members, name, devices)
-            : [],
-        progress,
-      });
-      return [
-        ...steps,
-        ...storedDelaySteps(engine, layout(root)),
-        ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable', 'none')] : []),
-        ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
-      ];
-    },
-  );
+  await changeHosts(context, 'join', { nodes: [...members, name], tolerated: UNFENCED }, async (engine) => {
+    await breakTies(engine, root, members);
+    const progress = await progressOf(engine, root, name);
+    // A stopped host that got this exact file from an interrupted run is in no other cluster.
+    const hasFile = (await engine.hosts.readConfiguration(name)) === layout(root);
+    if (progress === 'none' && (!hasFile || (await engine.hosts.state(name, 'corosync')).running))
+      await checkHosts(context, [name]);
+    const steps = await joinSteps(engine, {
+      node: name,
+      members,
+      configuration: layout(root),
+      source: accessTo(await localHost(context)),
+      placeOf: (path) => localPath(context, path),
+      sbd:
+        progress === 'none' || !(await engine.hosts.state(name, 'sbd')).enabled
+          ? await newNodeSbdSteps(engine, members, name, devices)
+          : [],
+      progress,
+    });
+    return [
+      ...steps,
+      ...storedDelaySteps(engine, layout(root)),
+      ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable', 'none')] : []),
+      ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
+    ];
+  });
   if (context.has('start')) await waitUntilStarted(context, { nodes: [name] });
 }
 

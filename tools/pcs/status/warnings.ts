@@ -1,7 +1,7 @@
-import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
+import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';

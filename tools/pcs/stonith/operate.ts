@@ -34,16 +34,19 @@ export const describe: PcsCommand = {
  * @throws Refused on failure
  */
 async function stonithAdmin(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
-  const { status, output, errorOutput } = await runTool(context, 'stonith_admin', args);
+  const { status, output, errorOutput } = await runTool(context, 'stonith_admin', [
+    ...args,
+    ...(context.has('force') ? ['--force'] : []),
+  ]);
   if (status !== 0) throw new Refused(`${problem}${joinOutputs(errorOutput, output)}`);
   return output.trim();
 }
 
 export const fence: PcsCommand = {
   actsLive: true,
-  syntax: '<node> [--off]',
-  help: 'Fence a node: reboot it, or power it off with --off.',
-  options: ['off'],
+  syntax: '<node> [--off] [--force]',
+  help: 'Fence a node: reboot it, or power it off with --off. While CIB_shadow is set, this needs --force.',
+  options: ['off', 'force'],
   async run([node, ...more], context) {
     if (node === undefined || more.length > 0) throw new Refused('must specify one (and only one) node to fence');
     await stonithAdmin(context, [context.has('off') ? '-F' : '-B', node], `unable to fence '${node}'\n`);
@@ -54,7 +57,7 @@ export const fence: PcsCommand = {
 export const confirm: PcsCommand = {
   actsLive: true,
   syntax: '<node> --yes',
-  help: 'Manually confirm that a node is fenced. Make sure that it is powered off, or data can be lost.',
+  help: 'Manually confirm that a node is fenced. Make sure that it is powered off, or data can be lost. A node that is online needs --force.',
   options: ['yes', 'force'],
   async run([node, ...more], context): Promise<PcsResult> {
     if (node === undefined || more.length > 0) {

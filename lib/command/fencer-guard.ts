@@ -1,0 +1,44 @@
+/** The requests to the fencer that need force, whichever command makes them. */
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import type { ClientEnvironment } from '../clients/cib/client.js';
+import { queryCib } from '../clients/cib/find.js';
+import type { Fencer } from '../clients/fencer/fencer.js';
+import { withClient } from '../clients/with-client.js';
+
+const USE_FORCE = 'nothing was changed (use --force to override)';
+
+/** A confirmation must work without the CIB, so a node whose state cannot be read does not count. */
+async function isHealthyMember(env: ClientEnvironment, program: string, target: string): Promise<boolean> {
+  const { openLive } = await import('../clients/cib/live.js');
+  const { unpack } = await import('../../cib/cluster/unpack.js');
+  const cib = await withClient(openLive(env, program, { command: program }), queryCib).catch(ignoreCibError);
+  const nodes = cib ? unpack(cib, { now: Date.now(), noCounts: true }).nodes : [];
+  return nodes.some(({ name, online, unclean }) => name.toLowerCase() === target.toLowerCase() && online && !unclean);
+}
+
+/** Its `fence` and `confirm` throw CibError `EPERM` for a request that is probably a mistake. */
+export function guardedFencer(fencer: Fencer, env: ClientEnvironment, program: string): Fencer {
+  const refuseShadow = (target: string): void => {
+    if (!env.CIB_shadow) return;
+    throw new CibError(
+      'EPERM',
+      `shadow copy ${env.CIB_shadow} is in use, but this would act on the live node ${target}; ${USE_FORCE}`,
+    );
+  };
+  return {
+    ...fencer,
+    async fence(request) {
+      refuseShadow(request.target);
+      return fencer.fence(request);
+    },
+    async confirm(target) {
+      refuseShadow(target);
+      if (await isHealthyMember(env, program, target))
+        throw new CibError(
+          'EPERM',
+          `cannot confirm that ${target} is down: it is online, so its resources would run twice; ${USE_FORCE}`,
+        );
+      return fencer.confirm(target);
+    },
+  };
+}
