@@ -48,7 +48,7 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
   cluster: {
     examples: ['health', 'start --all', 'stop node2'],
     tasks: {
-      Everyday: 'status health start stop restart',
+      Everyday: 'status health start stop restart unblock',
       'Set up': 'init join remove rename enable disable wait_for_startup',
       'Upgrade and test': 'patch upgrade downgrade migrate crash_test',
       'Work on several nodes': 'run copy diff',

@@ -1,4 +1,5 @@
 /** Waits for a node to be fenced, to be unfenced or to join. */
+import { unblockRemedy } from './alone.js';
 import type { DelayNotice } from '../../document/blocks.js';
 import { int } from '../../number/int.js';
 import { formatInterval } from '../../time/interval.js';
@@ -25,7 +26,7 @@ export function* nodeWaits(cluster: Cluster, delays: readonly DelayNotice[], pro
     const unfencing = notice('unfencing');
     // The DC keeps its count of failures after the need for fencing has passed.
     const isFenced = fencing !== undefined && (fencing.failures === 0 || node.pending);
-    if (isFenced || (node.unclean && cluster.options.fencingEnabled)) yield fencingWait(cluster, node, fencing);
+    if (isFenced || (node.unclean && cluster.options.fencingEnabled)) yield fencingWait(cluster, node, fencing, program);
     else if (unfencing && node.online && cluster.enableUnfencing) yield unfencingWait(cluster, node, unfencing);
     else if (node.pending && node.kind === 'cluster') yield joinWait(cluster, node, program);
   }
@@ -34,7 +35,7 @@ export function* nodeWaits(cluster: Cluster, delays: readonly DelayNotice[], pro
 /** The DC reports a request only after a few seconds, and Pacemaker's never does. */
 const UNREPORTED = 'The DC has not reported a fencing request.';
 
-function fencingWait(cluster: Cluster, node: Node, notice: DelayNotice | undefined): Wait {
+function fencingWait(cluster: Cluster, node: Node, notice: DelayNotice | undefined, program: string): Wait {
   const { name } = node;
   const { haveFencing, quorate, options, run } = cluster;
   const lacksQuorum = !quorate && options.noQuorumPolicy !== 'ignore' && !node.online;
@@ -44,13 +45,14 @@ function fencingWait(cluster: Cluster, node: Node, notice: DelayNotice | undefin
     : lacksQuorum
       ? [`quorum to fence ${name}`, 'Fencing needs quorum.', 'Restore quorum']
       : [`${name}, which needs fencing`, notice ? attemptsText(cluster, notice) : UNREPORTED, history];
+  const confirm = `power ${name} off and only then run: stonith_admin --confirm ${name}`;
   return {
     kind: 'fencing',
     subject: notice ? `fencing of ${name}` : missing,
     node: name,
     ...timing(run.now, notice?.since),
     detail: `${node.pending ? 'It cannot join' : 'Its resources are not recovered'} until it is fenced. ${state}`,
-    remedy: `${step}, or power ${name} off and only then run: stonith_admin --confirm ${name}`,
+    remedy: `${step}, or ${(lacksQuorum && node.kind === 'cluster' && unblockRemedy(cluster, program)) || confirm}`,
   };
 }
 

@@ -1,4 +1,5 @@
 /** What the cluster is waiting for. */
+import { unblockRemedy } from './alone.js';
 import { type DelayNotice, readWaits } from '../../document/blocks.js';
 import { tryInterval } from '../../time/interval.js';
 import { peerBlock } from '../blocks.js';
@@ -49,14 +50,17 @@ const ELECTION: Wait = {
   remedy: 'If this lasts, check the membership with `corosync-quorumtool -s`, and read pacemaker.log.',
 };
 
-function* quorumWaits({ quorate, options, nodes }: Cluster, program: string): IterableIterator<Wait> {
+function* quorumWaits(cluster: Cluster, program: string): IterableIterator<Wait> {
+  const { quorate, options, nodes } = cluster;
   if (quorate || options.noQuorumPolicy === 'ignore') return;
   const missing = nodes.filter(({ kind, online }) => kind === 'cluster' && !online).map(({ name }) => name);
+  const unblock = unblockRemedy(cluster, program);
+  const start = `${startText(missing, program)}${unblock ? `. Or ${unblock}` : ''}`;
   yield {
     kind: 'quorum',
     subject: 'quorum',
     detail: `Resources that need quorum cannot start (no-quorum-policy=${options.noQuorumPolicy}). There is no timeout.`,
-    remedy: missing.length > 0 ? startText(missing, program) : 'Check the votes: corosync-quorumtool -s',
+    remedy: missing.length > 0 ? start : 'Check the votes: corosync-quorumtool -s',
   };
 }
 

@@ -1,3 +1,4 @@
+import { recordDoubleRun } from './double-runs.js';
 import type { Request } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type FencingAction, isManual } from '../../../lib/clients/fencer/fencer.js';
@@ -396,6 +397,7 @@ export class Dc {
     this.rechecks.cancel('time');
     if (graph.recheckBy > 0) this.rechecks.plan('time', host.now + Math.max(1, graph.recheckBy - host.time()) * 1000);
     this.fencing.transitionBegan(graph);
+    for (const run of graph.doubleRuns) this.outbox.write(recordDoubleRun(run, host.time()), 'optional');
     host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
     // Only a graph shows those actions. This one may stop a service whose start would then wait for a slot.

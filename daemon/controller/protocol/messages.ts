@@ -41,6 +41,7 @@ const ACTION = {
   inCib: flag(),
   limit: maybe(number()),
   reason: maybe(text()),
+  servesAlone: maybe(flag()),
 } satisfies MembersFor<Omit<GraphAction, 'kind'>>;
 const GRAPH_ACTION = describing<GraphAction>(
   variants({ resource: ACTION, cluster: ACTION, fencing: ACTION, pseudo: ACTION }),

@@ -1,3 +1,4 @@
+import { DOUBLE_RUN, type DoubleRun, readDoubleRun } from '../../../cib/document/double-runs.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
@@ -26,6 +27,7 @@ export interface TransitionGraph {
   readonly busyNodes: readonly string[];
   /** The running actions of former DCs. The end of one aborts the transition. */
   readonly inherited: readonly InheritedAction[];
+  readonly doubleRuns: readonly DoubleRun[];
   readonly synapses: readonly Synapse[];
   /** The resources that were active when the transition was calculated. Empty unless an action has a limit. */
   readonly holdings: readonly Holding[];
@@ -119,6 +121,7 @@ export function readGraph(root: Element): TransitionGraph {
     recheckBy: int(root.get('recheck-by'), 0),
     busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
     inherited: root.elements('inherited').map(readInherited),
+    doubleRuns: root.elements(DOUBLE_RUN).map(readDoubleRun),
     synapses: root.elements('synapse').map(readSynapse),
     holdings: root.child('interlock')?.elements('holding').map(readHolding) ?? [],
   };

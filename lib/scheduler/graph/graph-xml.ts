@@ -1,3 +1,5 @@
+import { doubleRunsOf } from '../../../cib/cluster/double-runs.js';
+import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
 import { hasLoopLimit } from '../../../cib/cluster/held-nodes.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
@@ -35,6 +37,7 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   const limits = synapses.map(({ action }) => limitOf(action));
   for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));
   for (const element of inheritedXml(cluster)) root.append(element);
+  for (const run of cluster.safeguards ? doubleRunsOf(cluster) : []) root.append(new Element(DOUBLE_RUN, { ...run }));
   if (limits.some((limit) => limit !== undefined))
     root.append(holdingsXml(cluster.cib, (id) => cluster.nodesById.has(id)));
   return root;

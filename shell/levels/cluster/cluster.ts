@@ -1,3 +1,4 @@
+import { UNBLOCK } from './unblock.js';
 import { level } from '../define.js';
 import { CRASH_TEST } from './crash_test.js';
 import { DOWNGRADE } from './downgrade.js';
@@ -28,6 +29,7 @@ export const CLUSTER = level({
     STATUS,
     HEALTH,
     WAIT_FOR_STARTUP,
+    UNBLOCK,
     RUN,
     COPY,
     DIFF,

@@ -1,3 +1,4 @@
+import { DOUBLE_RUNS, doubleRunWarnings } from '../../../cib/document/double-runs.js';
 import { isLasting, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
@@ -59,7 +60,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   const client = await session.cib().catch(() => undefined);
   if (client) await warnOfHeuristics(session, client);
   if (client?.backend !== 'live') return;
-  const [dropped, trial, failures, blocks, storage, unwatched, waits, basics] = await Promise.all([
+  const [dropped, trial, failures, blocks, storage, unwatched, waits, basics, doubleRuns] = await Promise.all([
     droppedChanges(client),
     pendingTrial(client),
     failedRollbacks(client),
@@ -68,6 +69,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
     findReadable(client, UNWATCHED_PATH),
     isText || session.answer ? queryWaits(client, session.now().getTime()) : [],
     isText ? findReadable(client, '/cib/configuration/crm_config | /cib/configuration/nodes') : [],
+    findReadable(client, DOUBLE_RUNS),
   ]);
   const now = session.now().getTime();
   const { answer } = session;
@@ -92,6 +94,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
         basics.map((section) => section.clone()),
       ),
     ),
+    ...doubleRunWarnings(doubleRuns),
     ...storageWarnings(storage),
     ...droppedWarnings(dropped),
     ...trialWarnings(trial, failures, now),

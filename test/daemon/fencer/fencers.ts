@@ -29,6 +29,7 @@ export interface Setup {
   /** The devices of each level of n3. */
   readonly levels?: readonly string[];
   readonly watchdog?: string;
+  readonly options?: Pairs;
   readonly defaults?: Pairs;
   /** XML. */
   readonly resources?: string;
@@ -56,7 +57,7 @@ function cibOf({ devices = {}, levels = [], watchdog = '0', ...more }: Setup): s
     (ids, at) => `<fencing-level id="l${at}" target="n3" index="${at + 1}" devices="${ids}"/>`,
   );
   return `<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-    <crm_config>${set('cluster_property_set', 'o', { 'stonith-watchdog-timeout': watchdog })}</crm_config>
+    <crm_config>${set('cluster_property_set', 'o', { 'stonith-watchdog-timeout': watchdog, ...more.options })}</crm_config>
     <nodes>${more.nodes ?? nodes.join('')}</nodes><resources>${primitives.join('')}${more.resources ?? ''}</resources>
     <constraints>${more.constraints ?? ''}</constraints>
     <rsc_defaults>${set('meta_attributes', 'd', more.defaults)}</rsc_defaults>
@@ -74,6 +75,10 @@ export class Fencers {
   readonly logged: ClusterEvent[] = [];
   readonly drivers = new Map<number, FencerDriver>();
   describe = async (_agent: string): Promise<AgentTraits | undefined> => TRAITS;
+  /** With `two_node`, the node list has only n1 and n2. */
+  hasTwoNode = false;
+  /** Changes a message that a node sends. */
+  rewrite = (_id: number, message: Buffer): Buffer => message;
   /** Milliseconds that a message takes. */
   latency = 1;
   private readonly listeners = new Map<number, GroupListener>();
@@ -188,12 +193,13 @@ export class Fencers {
     return {
       ...alone,
       onView: (listener) => void this.viewListeners.push((quorate) => listener({ ...alone.view, quorate })),
-      nodes: async () => MEMBERS,
+      nodes: async () => (this.hasTwoNode ? MEMBERS.slice(0, 2) : MEMBERS),
+      value: async (key) => (key === 'quorum.two_node' && this.hasTwoNode ? '1' : undefined),
       join: async (group, listener) => {
         if (group === PRESENCE_GROUP) return { send() {}, backlog: 0, leave() {} };
         this.listeners.set(id, listener);
         this.regroup([id], []);
-        const send = (message: Buffer) => this.broadcast((each) => each.received(message, { node: id, pid: 1 }));
+        const send = (message: Buffer) => this.broadcast((each) => each.received(this.rewrite(id, message), { node: id, pid: 1 }));
         return { send, backlog: 0, leave() {} };
       },
     };

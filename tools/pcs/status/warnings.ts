@@ -1,3 +1,4 @@
+import { DOUBLE_RUN, doubleRunWarnings } from '../../../cib/document/double-runs.js';
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
@@ -14,6 +15,7 @@ import { listed } from '../output/text.js';
 /** The warnings of `pcs status`. */
 export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => [
   ...disabledFencingWarnings(cib),
+  ...doubleRunWarnings(cib.child('status')?.elements(DOUBLE_RUN) ?? []),
   ...fencingWarnings(cib),
   ...unwatchedWarnings(cib, now.getTime()),
   ...movedWarnings(cib, now),

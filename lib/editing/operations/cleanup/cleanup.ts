@@ -1,4 +1,6 @@
 /** A cleanup or refresh, for crm and crm_resource. */
+import { DOUBLE_RUN, DOUBLE_RUNS, readDoubleRun } from '../../../../cib/document/double-runs.js';
+import { xpathLiteral } from '../../../../cib/xpath/literal.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../../cib/cluster/model/node.js';
 import { isRemoteNode, topResource, within } from '../../../../cib/cluster/model/relations.js';
@@ -61,8 +63,21 @@ export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, re
   if (backend !== 'live') return edits;
   return {
     ...edits,
-    send: (client) => withDaemons(client, daemons, (connected) => request(state.cluster, wanted, connected, remarks)),
+    async send(client) {
+      await withDaemons(client, daemons, (connected) => request(state.cluster, wanted, connected, remarks));
+      await dismissDoubleRuns(client, state.cluster, roots, node);
+    },
   };
+}
+
+/** @param roots undefined for all resources, including deleted ones */
+async function dismissDoubleRuns(client: CibClient, { cib }: Cluster, roots: readonly Resource[] | undefined, node: Node | undefined): Promise<void> {
+  for (const { resource, nodes } of cib.child('status')?.elements(DOUBLE_RUN).map(readDoubleRun) ?? []) {
+    const isNamed = roots?.some((root) => [...within(root)].some(({ xml }) => xml.id === resource)) ?? true;
+    if (!isNamed || (node && !nodes.split(' ').includes(node.name))) continue;
+    const xpath = `${DOUBLE_RUNS}[@id=${xpathLiteral(resource)}]`;
+    await client.call({ operation: 'delete', xpath, options: { multiple: true } });
+  }
 }
 
 const refusalOn = ({ name }: Node): OperationFailed =>

@@ -2,9 +2,11 @@
  * Traces an outage back to its first cause. Replays of the scheduler find the differences between its inputs that led
  * to an action, and the logs give the origin of each. If that is another cluster action, it is traced in turn.
  */
+import { doubleRunsOf } from '../../../../cib/cluster/double-runs.js';
+import { doubleRunText } from '../../../../cib/document/double-runs.js';
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
-import { withinAll } from '../../../../cib/cluster/model/relations.js';
+import { within, withinAll } from '../../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../../cib/cluster/nodes.js';
 import { HIDDEN } from '../../../../cib/options/secrets.js';
 import { schedule } from '../../../scheduler/schedule.js';
@@ -153,10 +155,21 @@ export class Causes {
     return extendByFault(trace, `${node} was fenced`);
   }
 
-  private traceScheduled(operation: Operation): Promise<Trace> | Trace {
+  private async traceScheduled(operation: Operation): Promise<Trace> {
     const transition = this.context.transitions.of(operation);
-    if (transition) return this.traceDecision({ ...operation, node: operation.target }, transition);
-    return unknown(operationStart(operation), `No log has the transition that ordered the ${operationText(operation)}`);
+    if (!transition)
+      return unknown(operationStart(operation), `No log has the transition that ordered the ${operationText(operation)}`);
+    const trace = await this.traceDecision({ ...operation, node: operation.target }, transition);
+    return trace.hasFault ? trace : ((await this.traceDoubleRun(operation, transition)) ?? trace);
+  }
+
+  /** A join only reveals that a resource has run on both sides of a split. Its whole service is then recovered. */
+  private async traceDoubleRun({ resource }: Operation, transition: Transition): Promise<Trace | undefined> {
+    const cluster = (await this.context.replays.decisionOf(transition))?.cluster;
+    const service = cluster?.resources.find((top) => [...within(top)].some(({ xml }) => xml.id === withoutInstance(resource)));
+    const ids = service ? [...within(service)].map(({ xml }) => xml.id) : [];
+    const run = cluster && doubleRunsOf(cluster).find((each) => ids.includes(each.resource));
+    return run && { ...origin('failure', transition.at, doubleRunText(run), { resource: run.resource }), hasFault: true };
   }
 
   private async traceDecision(planned: Planned, transition: Transition): Promise<Trace> {

@@ -128,7 +128,7 @@ t.test('the corosync.conf of a new cluster brings a CIB, but replaces none', asy
   await send('stage_files', { ...conf, new_cluster: true });
   t.notOk(host.files.has(path));
   await send('take_files', { ...conf, new_cluster: true });
-  t.match(host.files.get(path), / epoch="0".*name="fencing-loop-limit" value="2"/);
+  t.match(host.files.get(path), / epoch="0".*name="resource-stickiness" value="1"/);
   host.files.set(path, 'kept');
   await send('put_file', { ...conf, new_cluster: true });
   t.equal(host.files.get(path), 'kept');

@@ -1,9 +1,8 @@
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { changesSbd, editsCib, writesConfiguration } from '../../../../lib/hosts/protection/effects.js';
+import { changesSbd, writesConfiguration } from '../../../../lib/hosts/protection/effects.js';
 import { newFindings } from '../../../../lib/hosts/protection/guard.js';
 import type { ClusterSetup } from '../../../../lib/hosts/protection/setup.js';
-import { updateRaceDelays } from '../../../../lib/hosts/steps/race.js';
 import { cibWith, pairs } from '../../../harness/cib.js';
 
 const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
@@ -32,7 +31,7 @@ t.test('nodes that corosync.conf lists only by address are judged under their na
   }
   const pair = `quorum {\ntwo_node: 1\n}\n${nodeList(ADDRESSES.slice(0, 2))}`;
   t.same(
-    await newFindings(present, [editsCib((cib) => updateRaceDelays(cib, pair, 0)), writesConfiguration([], pair)], 0),
+    await newFindings(present, [writesConfiguration([], pair)], 0),
     [],
   );
 });

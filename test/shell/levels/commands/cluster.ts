@@ -14,6 +14,7 @@ export const CLUSTER_ROWS: LevelRows = {
     status: [{ run: 'cluster status', prints: /^Name: None\n\nServices:\ncorosync +unknown\n/ }],
     health: [{ run: 'cluster health', fails: true, prints: /./ }],
     wait_for_startup: [{ run: 'cluster wait_for_startup 1', fails: true, prints: /./ }],
+    unblock: [{ run: 'cluster unblock', fails: true, prints: /./ }],
     run: [{ run: 'cluster run true', fails: true, prints: /./ }],
     copy: [{ run: 'cluster copy /no/such/file', fails: true, prints: /./ }],
     diff: [{ run: 'cluster diff /no/such/file', fails: true, prints: /./ }],

@@ -1,0 +1,66 @@
+/** Ends the wait of `wait_for_all`, for crm and pcs. */
+import { CibError } from '../../cib/result/error.js';
+
+interface ToolResult {
+  readonly status: number;
+  readonly output: string;
+  readonly errorOutput: string;
+}
+
+export interface Unblocking {
+  run(program: 'corosync-cmapctl' | 'corosync-quorumtool' | 'stonith_admin', args: string[]): Promise<ToolResult>;
+  /** The node list of corosync.conf. */
+  members(): readonly { readonly id?: string | undefined; readonly name?: string | undefined }[];
+  /** Throws unless the operator has checked that these nodes are powered off. */
+  confirm(missing: readonly string[]): void | Promise<void>;
+  note(text: string): void;
+  /** The command that lowers the expected votes. */
+  readonly votesCommand: string;
+}
+
+const refusal = (text: string): CibError => new CibError('EPERM', text);
+
+/**
+ * Confirms the missing nodes as fenced, and gives quorum to the others.
+ * @throws CibError
+ */
+export async function unblockQuorum(unblocking: Unblocking): Promise<void> {
+  const { run, note } = unblocking;
+  await requireWaiting(unblocking);
+  const missing = await missingNodes(unblocking);
+  if (missing.length === 0) throw refusal('no unjoined nodes found');
+  await unblocking.confirm(missing);
+  for (const name of missing) {
+    const { status, errorOutput } = await run('stonith_admin', ['-C', name]);
+    if (status !== 0) throw refusal(`unable to confirm fencing of node '${name}'\n${errorOutput}`);
+    note(`Node: ${name} confirmed fenced`);
+  }
+  const cancelled = await run('corosync-cmapctl', ['-s', 'quorum.cancel_wait_for_all', 'u8', '1']);
+  if (cancelled.status !== 0) throw refusal('unable to cancel waiting for nodes');
+  note('Quorum unblocked');
+}
+
+async function requireWaiting({ run, votesCommand }: Unblocking): Promise<void> {
+  const { status, output, errorOutput } = await run('corosync-cmapctl', ['-g', 'runtime.votequorum.wait_for_all_status']);
+  const isUnknown = status === 1 && `${output}${errorOutput}`.includes('CS_ERR_NOT_EXIST');
+  if (isUnknown || (status === 0 && output.split('=').at(-1)?.trim() !== '1')) {
+    const advice = /^Quorate: +No/m.test((await run('corosync-quorumtool', ['-s'])).output)
+      ? `\nIf the missing nodes are powered off, lower the expected votes with '${votesCommand}'`
+      : '';
+    throw refusal(`cluster is not waiting for nodes to establish quorum${advice}`);
+  }
+  if (status !== 0) throw refusal('unable to check quorum status');
+}
+
+/** Nodes that are configured, and have not joined. */
+async function missingNodes({ run, members: read }: Unblocking): Promise<string[]> {
+  const { output } = await run('corosync-cmapctl', []);
+  const joined = new Set([...output.matchAll(/^runtime\.members\.(\d+)\.status .*= joined$/gm)].map(([, id]) => id));
+  // Without these checks, a running node would be confirmed as fenced too.
+  if (joined.size === 0) throw refusal('unable to check quorum status');
+  const members = read();
+  const unlisted = [...joined].find((id) => !members.some((member) => member.id === id));
+  if (unlisted !== undefined)
+    throw refusal(`unable to identify the missing nodes: member '${unlisted}' has no nodeid in corosync.conf`);
+  return members.flatMap(({ name, id }) => (name === undefined || joined.has(id) ? [] : name));
+}
