@@ -1,4 +1,5 @@
 /** The requests to the fencer that need force, whichever command makes them. */
+import { systemClock } from '../os/time/clock.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { ClientEnvironment } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
@@ -12,7 +13,7 @@ async function isHealthyMember(env: ClientEnvironment, program: string, target: 
   const { openLive } = await import('../clients/cib/live.js');
   const { unpack } = await import('../../cib/cluster/unpack.js');
   const cib = await withClient(openLive(env, program, { command: program }), queryCib).catch(ignoreCibError);
-  const nodes = cib ? unpack(cib, { now: Date.now(), noCounts: true }).nodes : [];
+  const nodes = cib ? unpack(cib, { now: systemClock.now(), noCounts: true }).nodes : [];
   return nodes.some(({ name, online, unclean }) => name.toLowerCase() === target.toLowerCase() && online && !unclean);
 }
 

@@ -31,12 +31,12 @@ type Way = Readonly<Record<'clusters' | 'booth' | 'grant' | 'standBy' | 'activat
 const WAYS: Readonly<Record<string, Way>> = {
   crm: {
     clusters: [
-      ['alice', 'crm cluster init -y --name paris -i eth0'],
-      ['bob', 'crm cluster init -y --name berlin -i eth0'],
+      ['alice', 'crm cluster init -y --no-fencing --name paris -i eth0'],
+      ['bob', 'crm cluster init -y --no-fencing --name berlin -i eth0'],
     ],
     booth: [
       ['alice', `crm cluster geo-init -y ${CLUSTERS} --tickets ticketA --arbitrator ${HOSTS.arbitrator}`],
-      ['alice', `sed -i /expire/d /etc/booth/booth.conf && printf '%s\\n' ${OPTIONS} >> /etc/booth/booth.conf`],
+      ['alice', `sed -i '/expire\\|acquire-after/d' /etc/booth/booth.conf && printf '%s\\n' ${OPTIONS} >> /etc/booth/booth.conf`],
       ['bob', `crm cluster geo-join -y --cluster-node alice ${CLUSTERS}`],
       ['arbitrator', 'crm cluster geo-init-arbitrator -y --cluster-node alice'],
       ...onEach(

@@ -56,7 +56,6 @@ if (inNamespace(['corosync', 'fence_ipmilan', 'ipmitool', 'ipmi_sim', 'sshd']))
         'node1',
         `crm configure primitive power stonith:fence_ipmilan params ${parameters} lanplus=1 pcmk_host_list=node2 pcmk_reboot_action=off`,
       ],
-      ['node1', 'crm configure property stonith-enabled=true'],
       ['node1', 'crm configure primitive web ocf:pacemaker:Dummy'],
       ['node1', 'crm configure location there web 100: node2'],
     ] as const)

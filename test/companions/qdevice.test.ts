@@ -13,7 +13,7 @@ type Way = Readonly<Record<'cluster' | 'add' | 'toLms' | 'addNode' | 'removeNode
 const WAYS: Readonly<Record<string, Way>> = {
   crm: {
     cluster: [
-      ['node1', 'crm cluster init -y --name site -i eth0'],
+      ['node1', 'crm cluster init -y --no-fencing --name site -i eth0'],
       ['node2', 'crm cluster join -y -c node1 -i eth0'],
     ],
     add: [['node1', 'crm cluster init qdevice -y --qnetd-hostname=qnetd']],

@@ -17,8 +17,7 @@ if (inNamespace(['corosync', 'sbd', 'fence_sbd', 'losetup', 'sshd']))
       ['node1', 'service sbd start'],
       ['node2', 'crm cluster join -y -c node1 -i eth0'],
       ['node2', 'service sbd start'],
-      ['node1', 'crm resource param stonith-sbd set pcmk_delay_base 0'],
-      ['node1', 'crm configure property priority-fencing-delay=0'],
+      ['node1', 'crm configure property fencing-race-delay=0'],
       ['node1', 'crm configure primitive web ocf:pacemaker:Dummy'],
       ['node1', 'crm configure location there web 100: node2'],
     ] as const)

@@ -47,7 +47,8 @@ export class WatchedSite extends Site {
    */
   async setUpByCrm(t: Test, sbd: string): Promise<void> {
     this.must(t, 'node1', `crm cluster init -y --name site -i eth0 ${sbd} -w /dev/null`);
-    for (const node of ['node2', 'node3']) this.must(t, node, 'crm cluster join -y -c node1 -i eth0');
+    this.must(t, 'node2', 'crm cluster join -y -c node1 -i eth0 --more-nodes');
+    this.must(t, 'node3', 'crm cluster join -y -c node1 -i eth0');
     this.must(
       t,
       'node1',

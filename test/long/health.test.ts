@@ -26,6 +26,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.each((host) => hosts.write(host, UNIT, SERVICE));
     await hosts.run('node1', 'crm configure primitive shop systemd:shop op start timeout=100s op stop timeout=100s');
     await hosts.run('node1', 'crm configure location home shop 100: node1');
+    await hosts.run('node1', 'crm configure property fencing-race-delay=0');
     await expectAndFix(t, hosts, 'fencing-race');
     t.comment(await hosts.run('node1', 'crm cluster health'));
   },

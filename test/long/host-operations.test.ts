@@ -42,7 +42,7 @@ const STAGES: Record<string, Stage> = {
   async 'Ctrl-C rolls a join back, and a killed join is finished by the next'(t, hosts) {
     await installPackage(hosts);
     await shareSshKey(hosts);
-    await hosts.run('node1', 'crm cluster init -y -N node2');
+    await hosts.run('node1', 'crm cluster init -y --no-fencing -N node2');
     const starting = 'grep -q "Starting pacemaker" /run/output';
     t.match(await hosts.run('node3', interrupting(JOIN, starting, 'INT')), 'were rolled back');
     t.match(await votesOf(hosts), TWO_NODES);

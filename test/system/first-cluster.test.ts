@@ -91,7 +91,6 @@ const STAGES: Record<string, Stage> = {
   async 'the VIP answers elsewhere after a crash'(t, hosts) {
     // These hosts have a power switch instead of the page's BMCs
     await hosts.run('node1', 'crm configure primitive power stonith:fence_power op monitor interval=60s');
-    await followManual(hosts, PAGE, 'Configure fencing');
     await followManual(hosts, PAGE, 'Add a service');
     const [{ script: curl }] = blocksOf(PAGE, 'Test a failover');
     const server = (await hosts.until('node1', curl)).trim();
@@ -136,7 +135,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.run('node1', 'crm cluster stop --all');
     t.notMatch(await followManual(hosts, PAGE, 'Create the cluster with pcs'), 'schema validation');
     await waitForNodes(hosts);
-    t.equal(await hosts.run('node2', 'crm_attribute --query --quiet --name fencing-loop-limit'), '2\n');
+    t.match(await hosts.run('node2', 'pcs resource defaults'), 'resource-stickiness=1');
     await hosts.run('node2', 'rm /var/lib/pcsd/pcsd.crt; systemctl restart pcsd');
     const login = 'pcs host auth node2 -u hacluster -p CHANGE-ME';
     for (const line of ['pcs cluster enable node2', login])

@@ -21,7 +21,7 @@ const STAGES: Record<string, Stage> = {
       const onOldCpu = `sed s/sse4_2// /proc/cpuinfo > cpu; unshare -m sh -c 'mount --bind cpu /proc/cpuinfo; ${INSTALL_RPM}'`;
       t.match(await hosts.attempt('node2', onOldCpu), { status: 1, output: /needs an x86-64-v2 CPU/ });
     }
-    await run(`${INSTALL_RPM}; crm cluster init -y`);
+    await run(`${INSTALL_RPM}; crm cluster init -y --no-fencing`);
     const launcher = 'cat /proc/$(systemctl show --value -p MainPID pacemaker)/comm';
     t.equal(
       await run(`readlink -f /usr/sbin/pacemakerd; ${launcher}`),
@@ -62,7 +62,7 @@ const STAGES: Record<string, Stage> = {
     await run(
       'tar -xf /run/release.tar -C /run; sh /run/metronome-0*/install.sh; rm -r /run/release.tar /run/metronome-0*',
     );
-    await run('systemctl stop corosync; crm cluster init -y');
+    await run('systemctl stop corosync; crm cluster init -y --no-fencing');
     await run('crm -w configure primitive one ocf:heartbeat:Dummy; ./metronome-*/install.sh');
     const pid = (await run('pgrep -x pacemaker-attrd')).trim();
     await run(`kill -KILL ${pid}`);

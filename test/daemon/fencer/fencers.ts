@@ -45,7 +45,7 @@ const set = (tag: string, id: string, pairs: Pairs = {}): string => {
   return `<${tag} id="${id}-set">${inner.join('')}</${tag}>`;
 };
 
-function cibOf({ devices = {}, levels = [], watchdog = '0', ...more }: Setup): string {
+export function cibOf({ devices = {}, levels = [], watchdog = '0', ...more }: Setup): string {
   const nodes = MEMBERS.map(
     ({ id, name }) => `<node id="${id}" uname="${name}">${set('instance_attributes', name, { rack: `${id}` })}</node>`,
   );

@@ -70,5 +70,6 @@ export async function formCluster(hosts: DebianHosts, nodes = hosts.names): Prom
   await hosts.run(first, 'crm cluster init -y');
   for (const node of others) await hosts.run(node, `crm cluster join -y -c ${first}`);
   await waitForNodes(hosts, nodes);
-  await hosts.run(first, 'crm -w configure primitive power stonith:fence_power');
+  await hosts.run(first, 'crm configure primitive power stonith:fence_power');
+  await hosts.run(first, 'crm -w configure property stonith-enabled=true');
 }

@@ -47,15 +47,15 @@ t.test('a lab of two nodes', async (t) => {
   writeFileSync(join(env.METRONOME_LAB, 'fence', 'fence_logged'), fenceAgent(directory), { mode: 0o755 });
   await run(`crm corosync set totem.token 10000; crm corosync reload
     crm configure primitive power stonith:fence_logged pcmk_status_retries=1
-    crm configure property stonith-enabled=true
+    crm configure property stonith-enabled=true fencing-race-delay=0
     crm configure primitive web ocf:metronome:Dummy
     crm configure location home web 100: node1; crm_resource --wait`);
 
-  t.match(await sh('crm cluster health'), { status: 0, output: /\[fencing-race\]\n +fix: crm resource param power/ });
+  t.match(await sh('crm cluster health'), { status: 0, output: /\[fencing-race\]\n +fix: crm configure property fencing-race-delay=15s/ });
   t.equal((await sh('crm cluster health --strict')).status, 1);
   await breakAndFix(': no fencing delay yet', 'fencing-race');
   t.match(await run('crm cluster health --drill'), 'node2: web passes validate-all [drill-passed]');
-  t.match(await run('crm audit nodes full'), /web is down for at least [\d.]+s \(detection 9s, fencing 7.5s/);
+  t.match(await run('crm audit nodes full'), /web is down for at least [\d.]+s \(detection 9s, fencing 15s/);
   await breakAndFix(
     'crm_attribute -N node2 -l reboot -n "fail-count-web#start_0" -v INFINITY',
     'fail-count',

@@ -148,9 +148,10 @@ t.test('pcs turns on the tie breaker in a stopped cluster, and keeps it on', asy
   }
 });
 
-t.test('a diskless cluster grows through two nodes, with a warning', async (t) => {
+t.test('a diskless cluster has two nodes only on its way to three', async (t) => {
   const { run } = siteOf({ members: ['beta'], hasSbd: true });
-  t.match(await run(JOIN), { ok: true, said: /WARNING.*sbd-two-node/ });
+  t.match(await run(JOIN), { ok: false, said: /sbd-two-node.*--more-nodes/s });
+  t.match(await run(`${JOIN} --more-nodes`), { ok: true, said: /WARNING.*sbd-two-node/ });
   t.match(await run('crm corosync reload'), { ok: true }, 'an error that is not new blocks nothing');
   t.match(await run('crm cluster remove -y beta'), { ok: false, said: /would make diskless SBD reset host/ });
   t.match(await run(ADD), { ok: true, said: /^(?!.*Warning)/s });

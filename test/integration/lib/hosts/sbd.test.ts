@@ -1,4 +1,5 @@
 /** SBD changes by both clients. After every request, a model of sbd checks that confirmed fencing resets its target. */
+import { STORED_DELAYS } from '../../../lib/hosts/stored-delays.js';
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -233,24 +234,31 @@ t.test('crash dumps keep self-fencing on, and outlast the quorum device', async 
   t.match(await cluster.attempt('sbd configure watchdog-timeout=35'), { ok: false, said: /21s with -Z/ });
 });
 
-for (const [layout, line, winner] of [
-  [{ members: NAMES }, 'cluster remove -y gamma', 'host'],
-  [{ members: NAMES }, 'pcs cluster node remove host', 'beta'],
-  [{ members: ['beta'] }, 'cluster join -y -c beta', 'beta'],
-  [{ members: PAIR, hasDevice: true }, 'cluster remove -y --qdevice', 'host'],
-  [{ members: PAIR, hasDevice: true }, 'pcs quorum device remove', 'host'],
+for (const [layout, line] of [
+  [{ members: NAMES }, 'cluster remove -y gamma'],
+  [{ members: NAMES }, 'pcs cluster node remove host'],
+  [{ members: ['beta'] }, 'cluster join -y -c beta'],
+  [{ members: PAIR, hasDevice: true }, 'cluster remove -y --qdevice'],
+  [{ members: PAIR, hasDevice: true }, 'pcs quorum device remove'],
 ] as const)
-  t.test(`${line} leaves a pair with a winner, until it gets a third vote`, async (t) => {
+  t.test(`${line} leaves a pair, and stores no delay`, async (t) => {
     const cluster = new SbdCluster(['/dev/a'], 5, layout);
-    await cluster.run(line);
-    t.same([cluster.value('pcmk_delay_base'), cluster.value('priority-fencing-delay')], [`${winner}:15s`, '30s']);
-    if (winner !== 'host') return;
-    await cluster.run(
-      line.startsWith('pcs')
-        ? 'pcs quorum device add model net host=gamma algorithm=ffsplit'
-        : 'cluster init -y qdevice --qnetd-hostname arbiter',
-    );
+    t.notMatch(await cluster.run(line), /fencing-race/);
     t.notMatch(cluster.site.shell.saved(), /delay|priority/);
+  });
+
+for (const line of [
+  'pcs quorum device add model net host=gamma algorithm=ffsplit',
+  'cluster init -y qdevice --qnetd-hostname arbiter',
+  `${ADD_NODE} device=/dev/a`,
+])
+  t.test(`${line} removes the delays that 0.8.0 has stored`, async (t) => {
+    const cluster = new SbdCluster(['/dev/a'], 5, { members: PAIR });
+    const { file, saved } = cluster.site.shell;
+    writeFileSync(file, saved().replace('</primitive>', `${STORED_DELAYS}$&`));
+    t.match(saved(), /pcmk_delay_base/);
+    await cluster.run(line);
+    t.notMatch(saved(), /delay|priority/);
   });
 
 t.test('a node that joins during the replacement of a disk has a slot on the old one', async () => {

@@ -9,8 +9,10 @@ const written = (conf: string, path: string): string[] => valuesAt(parseDocument
 t.test('init makes a cluster', async (t) => {
   const directory = t.testdir();
   const { step, conf, node, saved } = nodes(directory, { conf: '', program: willing });
-  const { ok, said, log } = await step('cluster init -y -n web -N beta -i eth0 -i eth1 -A 10.0.0.99');
+  const { ok, said, log } = await step('cluster init -y -n web -N beta -i eth0 -i eth1 -A 10.0.0.99 --no-fencing');
   t.ok(ok, said);
+  t.match(said, /WARNING: Fencing is disabled/);
+  t.match(saved(), /name="stonith-enabled" value="false"/);
   t.match(said, /SSH key for root does not exist, hence generate it now/);
   t.match(said, /INFO: Done\n$/);
   t.same(written(conf, 'totem.cluster_name'), ['web']);
@@ -33,7 +35,8 @@ t.test('init makes a cluster', async (t) => {
 
 t.test('defaults: one link, on the interface of the default route', async (t) => {
   const { step, conf, saved } = nodes(t.testdir(), { conf: '', program: willing });
-  t.ok((await step('cluster init -y')).ok);
+  t.match(await step('cluster init -y'), { ok: true, said: /Fencing is enabled.*fence device.*SBD.*opt out/ });
+  t.match(saved(), /name="stonith-enabled" value="true"/);
   t.same(written(conf, 'totem.cluster_name'), ['hacluster']);
   t.same(written(conf, 'nodelist.node.ring0_addr'), ['10.0.0.1']);
   t.same(written(conf, 'nodelist.node.ring1_addr'), []);
@@ -159,7 +162,10 @@ t.test('options are validated before any change', async (t) => {
     ['cluster init -y -N beta ssh', /Can't use -N\/--nodes option and stage\(ssh\) together/],
     ['cluster init -y -s /dev/a -S', /Can't use -s and -S options together/],
     ['cluster init -y -s /a -s /b -s /c -s /d', /Maximum number of SBD device is 3/],
-    ['cluster init -y -A nowhere', /invalid address nowhere/],
+    ['cluster init -y --no-fencing -A nowhere', /invalid address nowhere/],
+    ['cluster init -y -A 10.0.0.99', /cannot start without fencing/],
+    ['cluster init -y --no-fencing -S', /Can't use --no-fencing together/],
+    ['cluster init -y -S -N beta', /diskless SBD on two nodes/],
     ['cluster init -y --qdevice-port 1', /--qnetd-hostname is required/],
     ['cluster init -y --qdevice-port many --qnetd-hostname x', /--qdevice-port must be a number/],
     ['cluster init -y --qnetd-hostname x --qdevice-port 80', /invalid qdevice port range/],
@@ -325,7 +331,7 @@ t.test('geo clusters', async (t) => {
   t.ok(ok, said);
   const conf = String(first.node('beta').files.get('/etc/booth/booth.conf'));
   t.match(conf, 'arbitrator="10.9.0.3"\nsite="10.9.0.1"\nsite="10.9.0.2"\n');
-  t.match(conf, 'ticket="ticketB"\nexpire="600"\n');
+  t.match(conf, 'ticket="ticketB"\nexpire="600"\nacquire-after="80"\n');
   t.equal(first.node('gamma').files.get('/etc/booth/authkey')?.length, 64);
   t.match(first.saved(), /<group id="g-booth">/);
   t.match(first.saved(), /attribute="#cluster-name"/);

@@ -28,7 +28,6 @@ export interface Model {
 type Side = readonly ModelNode[];
 
 export const TIE = 'a tie of weighted votes resets every node';
-const RACE = 'both nodes fence at once';
 export const NO_HEADER = 'has a disk without a header';
 const DEVICE_SYNC_SECONDS = 30;
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
@@ -148,9 +147,8 @@ function* splitFaults({ cib }: Model, favoured: Side, other: Side): Generator<st
   const waits = secondsIn(cib, 'stonith-watchdog-timeout') > 0;
   // Only a pair may settle a split by a race, and only if fencing acts on its target.
   const races = favoured.length + other.length === 2 && !waits;
-  const hasWinner = favoured.concat(other).some(({ name }) => valueIn(cib, 'pcmk_delay_base').startsWith(`${name}:`));
-  if (sides.every(({ isActive }) => isActive) && !(races && hasWinner))
-    yield `${split}: ${races ? RACE : 'both sides stay active'}`;
+  // The fencer decides that race.
+  if (sides.every(({ isActive }) => isActive) && !races) yield `${split}: both sides stay active`;
   if (sides.every(({ startsAlone }) => startsAlone) && !races) yield `${split}: both sides start`;
   if (other.length > 1 || sides.some(({ survives }) => survives)) return;
   const { own, expected, device } = votequorum(other[0] as ModelNode);

@@ -94,24 +94,13 @@ for (const [name, removed, degrade] of [
     ({ site }) => site.shell.runner.run('host', ['systemctl', 'stop', 'pacemaker.service']),
   ],
 ] satisfies [string, string, (cluster: Cluster) => unknown][])
-  t.test(`${name} needs --force to leave a pair without fencing delays`, async (t) => {
+  t.test(`${name} leaves a pair that needs no fencing delays`, async (t) => {
     const cluster = clusterWith(['/dev/a']);
     await degrade(cluster);
-    const line = `cluster node remove ${removed}`;
-    const before = cluster.site.fingerprint();
-    t.notOk(await cluster.run(`pcs ${line}`));
-    t.match(cluster.transcript.join('\n'), /fencing-race/);
-    t.ok(cluster.site.fingerprint() === before, 'nothing has changed');
-    t.match(await cluster.site.pcs(`${line} --force`), { code: 0, stderr: /fencing-race/ });
+    await cluster.run(`pcs cluster node remove ${removed}`);
+    t.notMatch(cluster.transcript.join('\n'), /fencing-race/);
+    t.notMatch(cluster.site.shell.saved(), /delay/);
   });
-
-t.test('a stopped cluster with a fencing delay shrinks to a pair', async (t) => {
-  const cluster = clusterWith(['/dev/a']);
-  await run(cluster, 'crm resource param fence_sbd set pcmk_delay_base host:15s');
-  await cluster.run('pcs cluster stop --all');
-  t.ok(await cluster.run('pcs cluster node remove gamma'));
-  await run(cluster, 'pcs cluster start --all');
-});
 
 t.test('repeating a failed SBD change keeps a change that was made since', async (t) => {
   const cluster = clusterWith(['/dev/a']);
@@ -140,16 +129,14 @@ t.test('a quorum device is not added past a node with an unknown watchdog timeou
   t.match(await run(cluster, add), /Cannot check that SBD_WATCHDOG_TIMEOUT on gamma/);
 });
 
-t.test('turning off the tie breaker of a pair needs a fencing delay', async (t) => {
+t.test('turning off the tie breaker of a pair needs no fencing delay', async (t) => {
   const cluster = clusterWith(['/dev/a']);
   const update = 'pcs quorum update auto_tie_breaker';
-  for (const line of ['pcs cluster stop --all', `${update}=1`, 'pcs cluster node remove gamma'])
+  for (const line of ['pcs cluster stop --all', `${update}=1`, 'pcs cluster node remove gamma', `${update}=0`])
     t.ok(await cluster.run(line), line);
-  t.notOk(await cluster.run(`${update}=0`));
-  t.match(cluster.transcript.at(-1), /fencing-race/);
 });
 
-t.test('a fence device with a template gets the disks and the delays', async (t) => {
+t.test('a fence device with a template gets the disks', async (t) => {
   const cluster = clusterWith(['/dev/a']);
   const { file, saved } = cluster.site.shell;
   const templated = '<template id="base" $1/><primitive id="fence_sbd" template="base">';
@@ -203,7 +190,6 @@ t.test('a reload does not give quorum to one half while the other is unknown', a
 
 t.test('a reload does not give quorum to a minority that has deleted a node of the majority', async (t) => {
   const cluster = clusterWith(['/dev/a']);
-  await run(cluster, 'crm resource param fence_sbd set pcmk_delay_base host:15s');
   cluster.fail('split', 'beta', 'gamma');
   await cluster.run('crm corosync del-node gamma');
   t.notOk(await cluster.run('crm corosync reload'));

@@ -1,0 +1,63 @@
+/** Which nodes a device fences if it cannot select its target. The fencer, health and the scheduler must agree. */
+import t from 'tap';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { readConfiguration } from '../../../lib/fencing/configuration.js';
+import { fencingPlan } from '../../../lib/protection/fencing-plan.js';
+import { cibOf, Fencers, type Setup, TRAITS } from './fencers.js';
+
+const TWO = '<node id="1" uname="n1"/><node id="2" uname="n2"/>';
+const ban = (node: string, id = `no-${node}`): string =>
+  `<rsc_location id="${id}" rsc="ipmilan" node="${node}" score="-INFINITY"/>`;
+const RULE = `<rsc_location id="l" rsc="ipmilan"><rule id="r" score="-INFINITY">
+  <expression id="e" attribute="#uname" operation="eq" value="n2"/></rule></rsc_location>`;
+const bmc = (parameters = {}): Setup => ({ devices: { ipmilan: parameters } });
+
+/** The targets among n2 and n3 that n1 can fence. */
+const CASES: Readonly<Record<string, readonly [Setup, string]>> = {
+  'a BMC alone': [bmc(), ''],
+  'without a host check': [bmc({ pcmk_host_check: 'none' }), ''],
+  'a host list': [bmc({ pcmk_host_list: 'n2' }), 'n2'],
+  'a host list that the check ignores': [bmc({ pcmk_host_list: 'n2', pcmk_host_check: 'status' }), 'n2'],
+  'a host map': [bmc({ pcmk_host_map: 'n3:1' }), 'n3'],
+  'a level': [{ ...bmc(), levels: ['ipmilan'] }, 'n3'],
+  port_as_ip: [bmc({ port_as_ip: '1' }), 'n2 n3'],
+  'the target as the address': [bmc({ pcmk_host_argument: 'ip' }), 'n2 n3'],
+  'a ban, with two nodes': [{ ...bmc(), nodes: TWO, constraints: ban('n2') }, 'n2'],
+  'a ban by a rule': [{ ...bmc(), nodes: TWO, constraints: RULE }, 'n2'],
+  'a ban, with three nodes': [{ ...bmc(), constraints: ban('n2') }, ''],
+  'the ban of a move': [{ ...bmc(), nodes: TWO, constraints: ban('n2', 'cli-ban-ipmilan-on-n2') }, ''],
+  'another agent': [{ devices: { pdu: {} } }, 'n2 n3'],
+  'a fixed plug': [{ devices: { pdu: { plug: '3' } } }, ''],
+  'a fixed port, and a list of all ports': [
+    { devices: { pdu: { port: '3', pcmk_host_check: 'dynamic-list', lists: 'n2 n3' } } },
+    '',
+  ],
+  "a plug that is a node's name": [{ devices: { pdu: { plug: 'n2' } } }, 'n2'],
+};
+
+async function targetsOf(setup: Setup, addressed = 'fence_ipmilan'): Promise<string> {
+  const fencers = new Fencers();
+  const found: string[] = [];
+  fencers.describe = async (agent) => ({ ...TRAITS, isAddressed: agent === addressed });
+  await fencers.start(1);
+  fencers.configure(setup);
+  for (const target of ['n2', 'n3'])
+    void (fencers.ask({ kind: 'devices', target }) as Promise<string[]>).then((ids) => ids.length && found.push(target));
+  await fencers.host.timeline.play(10_000);
+  return found.sort().join(' ');
+}
+
+for (const [name, [setup, targets]] of Object.entries(CASES))
+  t.test(name, async (t) => {
+    t.equal(await targetsOf(setup), targets, 'the fencer');
+    const configuration = readConfiguration(parseXml(cibOf(setup)), { node: 'n1', now: 0, watchdogSeconds: 5 });
+    const protection = { fencers: new Map([['n1', configuration]]), rehearsals: new Map(), sbd: new Map() };
+    t.equal(['n2', 'n3'].filter((node) => fencingPlan(protection, node).effective).join(' '), targets, 'health');
+    t.equal(unpack(parseXml(cibOf(setup)), { now: 0, safeguards: true }).haveFencing, targets !== '', 'the scheduler');
+  });
+
+t.test("the fencer goes by an agent's metadata, and not by its name", async (t) => {
+  t.equal(await targetsOf({ devices: { own: {} } }, 'fence_own'), '');
+  t.equal(await targetsOf({ devices: { own: { pcmk_host_check: 'dynamic-list', lists: 'n3' } } }, 'fence_own'), 'n3');
+});
