@@ -32,7 +32,7 @@ export const GROUPS = {
     tests: [
       ...below('companions', 'agents booth drill ipmi outages postgresql qdevice'),
       ...below('companions', 'sbd.test sbd-crm sbd-lost-disk sbd-pcs'),
-      ...below('system', 'pipeline split-filter'),
+      ...below('system', 'pipeline split-filter two-nodes'),
       ...below(
         'system',
         'corosync- fencing-loop lab-machines operator-days pcs-this-host pcsd/ sbd-driver systemd-resources',
