@@ -1,4 +1,5 @@
-import { isUnassigned, lacksTarget, type TargetTraits } from '../../cib/cluster/fence-targets.js';
+import { CibError } from '../../cib/result/error.js';
+import { isUnassigned, lacksTarget, missingTargetFix, missingTargetText, type TargetTraits } from '../../cib/cluster/fence-targets.js';
 import { configuredPrimitives, type ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { AgentCatalog } from '../agents/catalog.js';
@@ -23,4 +24,14 @@ export async function untargetedDevices(
     if (lacksTarget(cib, device, metadata && traitsIn(metadata))) found.push(device);
   }
   return found;
+}
+
+/** One line for each such device, with its fix. */
+export const untargetedLines = async (cib: Element, agents?: Pick<AgentCatalog, 'metadata'>): Promise<string[]> =>
+  (await untargetedDevices(cib, agents)).map(({ id }) => `${missingTargetText(id)}. Run: ${missingTargetFix(id)}`);
+
+/** @throws CibError `EBUSY` if a device would stop fencing with our daemons */
+export async function requireFenceTargets(cib: Element, agents: Pick<AgentCatalog, 'metadata'>): Promise<void> {
+  const lines = await untargetedLines(cib, agents);
+  if (lines.length > 0) throw new CibError('EBUSY', 'A fence device has no target; nothing was changed', {}, lines);
 }

@@ -1,12 +1,11 @@
 /** Finds unsupported features in a configuration, or on a host. */
 
-import { missingTargetFix, missingTargetText } from '../../cib/cluster/fence-targets.js';
 import { CibError } from '../../cib/result/error.js';
 import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
 import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { AgentCatalog } from '../agents/catalog.js';
-import { untargetedDevices } from '../fencing/untargeted.js';
+import { untargetedLines } from '../fencing/untargeted.js';
 import type { Runner } from '../hosts/runner.js';
 
 export const FINDING_CODES = [
@@ -56,11 +55,7 @@ export const fenceTargetFindings = async (
   cib: Element,
   agents: AgentCatalog | undefined,
 ): Promise<MigrationFinding[]> =>
-  (await untargetedDevices(cib, agents)).map(({ id }) => ({
-    level: 'error',
-    code: 'fence-target',
-    text: `${missingTargetText(id)}. Run: ${missingTargetFix(id)}`,
-  }));
+  (await untargetedLines(cib, agents)).map((text) => ({ level: 'error', code: 'fence-target', text }));
 
 function primitiveFindings(primitive: Element, unsupported: Unsupported): MigrationFinding[] {
   const { id } = primitive;

@@ -1,10 +1,8 @@
-import { missingTargetFix, missingTargetText } from '../../../cib/cluster/fence-targets.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { type AgentCatalog, agentCatalog } from '../../agents/catalog.js';
-import { untargetedDevices } from '../../fencing/untargeted.js';
+import { agentCatalog } from '../../agents/catalog.js';
+import { requireFenceTargets } from '../../fencing/untargeted.js';
 import { reportStep, runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
@@ -108,7 +106,7 @@ async function plan(
     checkMaintenanceSettable(cib);
     await checkSbdWatchers(setup, cib, batches.flat());
     const { env, now } = setup.context;
-    if (!isBack) await checkFenceTargets(cib, agentCatalog(env));
+    if (!isBack) await requireFenceTargets(cib, agentCatalog(env));
     const unknown = await checkRemoteNodes(unpack(cib, { now: now().getTime() }), target, env);
     if (unknown.length > 0)
       setup.note(`Could not ask ${unknown.join(', ')} for their version, which must be 0.8.0 or later`);
@@ -134,14 +132,6 @@ async function plan(
     ...(batches.length > 0 ? restarts : finishSteps(maintenanceWith(record), [])),
     reportStep(() => setup.note(result)),
   ];
-}
-
-/** @throws CibError `EBUSY` for a device that would stop fencing */
-async function checkFenceTargets(cib: Element, agents: AgentCatalog): Promise<void> {
-  const devices = await untargetedDevices(cib, agents);
-  if (devices.length === 0) return;
-  const lines = devices.map(({ id }) => `${missingTargetText(id)}. Run: ${missingTargetFix(id)}`);
-  throw new CibError('EBUSY', 'A fence device has no target; nothing was changed', {}, lines);
 }
 
 const savePreviousStep = (setup: Setup, nodes: readonly string[], previous: NodeBuild): Step => ({
