@@ -1,10 +1,11 @@
 /** The requests to the fencer that need force, whichever command makes them. */
-import { systemClock } from '../os/time/clock.js';
+
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { ClientEnvironment } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
 import type { Fencer } from '../clients/fencer/fencer.js';
 import { withClient } from '../clients/with-client.js';
+import { systemClock } from '../os/time/clock.js';
 
 const USE_FORCE = 'nothing was changed (use --force to override)';
 

@@ -1,5 +1,11 @@
+import {
+  isUnassigned,
+  lacksTarget,
+  missingTargetFix,
+  missingTargetText,
+  type TargetTraits,
+} from '../../cib/cluster/fence-targets.js';
 import { CibError } from '../../cib/result/error.js';
-import { isUnassigned, lacksTarget, missingTargetFix, missingTargetText, type TargetTraits } from '../../cib/cluster/fence-targets.js';
 import { configuredPrimitives, type ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { AgentCatalog } from '../agents/catalog.js';

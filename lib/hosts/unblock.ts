@@ -41,7 +41,10 @@ export async function unblockQuorum(unblocking: Unblocking): Promise<void> {
 }
 
 async function requireWaiting({ run, votesCommand }: Unblocking): Promise<void> {
-  const { status, output, errorOutput } = await run('corosync-cmapctl', ['-g', 'runtime.votequorum.wait_for_all_status']);
+  const { status, output, errorOutput } = await run('corosync-cmapctl', [
+    '-g',
+    'runtime.votequorum.wait_for_all_status',
+  ]);
   const isUnknown = status === 1 && `${output}${errorOutput}`.includes('CS_ERR_NOT_EXIST');
   if (isUnknown || (status === 0 && output.split('=').at(-1)?.trim() !== '1')) {
     const advice = /^Quorate: +No/m.test((await run('corosync-quorumtool', ['-s'])).output)

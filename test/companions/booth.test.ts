@@ -36,7 +36,10 @@ const WAYS: Readonly<Record<string, Way>> = {
     ],
     booth: [
       ['alice', `crm cluster geo-init -y ${CLUSTERS} --tickets ticketA --arbitrator ${HOSTS.arbitrator}`],
-      ['alice', `sed -i '/expire\\|acquire-after/d' /etc/booth/booth.conf && printf '%s\\n' ${OPTIONS} >> /etc/booth/booth.conf`],
+      [
+        'alice',
+        `sed -i '/expire\\|acquire-after/d' /etc/booth/booth.conf && printf '%s\\n' ${OPTIONS} >> /etc/booth/booth.conf`,
+      ],
       ['bob', `crm cluster geo-join -y --cluster-node alice ${CLUSTERS}`],
       ['arbitrator', 'crm cluster geo-init-arbitrator -y --cluster-node alice'],
       ...onEach(

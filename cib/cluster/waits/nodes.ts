@@ -1,5 +1,5 @@
 /** Waits for a node to be fenced, to be unfenced or to join. */
-import { unblockRemedy } from './alone.js';
+
 import type { DelayNotice } from '../../document/blocks.js';
 import { int } from '../../number/int.js';
 import { formatInterval } from '../../time/interval.js';
@@ -7,6 +7,7 @@ import type { Element } from '../../xml/element.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import { isControllerOnline, isMember } from '../node-state.js';
+import { unblockRemedy } from './alone.js';
 import { timing, type Wait } from './wait.js';
 
 const stateOf = ({ cib }: Cluster, { id }: Node): Element | undefined => cib.child('status')?.child('node_state', id);
@@ -26,7 +27,8 @@ export function* nodeWaits(cluster: Cluster, delays: readonly DelayNotice[], pro
     const unfencing = notice('unfencing');
     // The DC keeps its count of failures after the need for fencing has passed.
     const isFenced = fencing !== undefined && (fencing.failures === 0 || node.pending);
-    if (isFenced || (node.unclean && cluster.options.fencingEnabled)) yield fencingWait(cluster, node, fencing, program);
+    if (isFenced || (node.unclean && cluster.options.fencingEnabled))
+      yield fencingWait(cluster, node, fencing, program);
     else if (unfencing && node.online && cluster.enableUnfencing) yield unfencingWait(cluster, node, unfencing);
     else if (node.pending && node.kind === 'cluster') yield joinWait(cluster, node, program);
   }

@@ -1,9 +1,10 @@
 /** What the cluster is waiting for. */
-import { unblockRemedy } from './alone.js';
+
 import { type DelayNotice, readWaits } from '../../document/blocks.js';
 import { tryInterval } from '../../time/interval.js';
 import { peerBlock } from '../blocks.js';
 import type { Cluster } from '../model/cluster.js';
+import { unblockRemedy } from './alone.js';
 import { abandonedHolds } from './holds.js';
 import { nodeWaits } from './nodes.js';
 import { delaysOf, operationWaits } from './operations.js';

@@ -1,4 +1,3 @@
-import { recordDoubleRun } from './double-runs.js';
 import type { Request } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type FencingAction, isManual } from '../../../lib/clients/fencer/fencer.js';
@@ -25,6 +24,7 @@ import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import { actionDelay, type Delay } from './delays.js';
 import { Dispatcher } from './dispatch.js';
+import { recordDoubleRun } from './double-runs.js';
 import { FencingRequests } from './fencing.js';
 import { Heartbeat } from './heartbeat.js';
 import type { DcHost } from './host.js';

@@ -58,7 +58,7 @@ function* checkRace({ cluster, votes }: Protection, all: readonly FencingPlan[])
   const fixedDelays = new Set(plans.map((plan) => total(plan, (each) => each.delay.base + each.agentDelay)));
   const isRandom = plans.some((plan) => total(plan, ({ delay }) => delay.max - delay.base) > 0);
   const hasPriority = cluster.options.priorityFencingDelayMs > 0 && first.priority !== second.priority;
-  const isDecided = predictedRaceDelay(cluster, votes, first) > 0;
+  const isDecided = predictedRaceDelay(cluster, votes, first) !== predictedRaceDelay(cluster, votes, second);
   if (fixedDelays.size > 1 || isRandom || hasPriority || isDecided) return;
   const text = `after a split ${first.name} and ${second.name} would fence each other at the same time`;
   const fix =

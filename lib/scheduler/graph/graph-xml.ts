@@ -1,5 +1,4 @@
 import { doubleRunsOf } from '../../../cib/cluster/double-runs.js';
-import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
 import { hasLoopLimit } from '../../../cib/cluster/held-nodes.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
@@ -9,6 +8,7 @@ import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { servesAlone } from '../../../cib/cluster/serving.js';
+import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
 import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';

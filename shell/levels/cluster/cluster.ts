@@ -1,4 +1,3 @@
-import { UNBLOCK } from './unblock.js';
 import { level } from '../define.js';
 import { CRASH_TEST } from './crash_test.js';
 import { DOWNGRADE } from './downgrade.js';
@@ -11,6 +10,7 @@ import { RENAME } from './rename.js';
 import { DISABLE, ENABLE, RESTART, START, STOP } from './services.js';
 import { INIT_COMMAND, JOIN_COMMAND, REMOVE_COMMAND } from './setup.js';
 import { STATUS, WAIT_FOR_STARTUP } from './state.js';
+import { UNBLOCK } from './unblock.js';
 import { UPGRADE } from './upgrade.js';
 
 export const CLUSTER = level({

@@ -1,5 +1,5 @@
-import { DOUBLE_RUNS, doubleRunWarnings } from '../../../cib/document/double-runs.js';
 import { isLasting, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
+import { DOUBLE_RUNS, doubleRunWarnings } from '../../../cib/document/double-runs.js';
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
 import { readStorageFailures, STORAGE_FAILURE, storageWarnings } from '../../../cib/document/storage.js';

@@ -199,7 +199,8 @@ export class Fencers {
         if (group === PRESENCE_GROUP) return { send() {}, backlog: 0, leave() {} };
         this.listeners.set(id, listener);
         this.regroup([id], []);
-        const send = (message: Buffer) => this.broadcast((each) => each.received(this.rewrite(id, message), { node: id, pid: 1 }));
+        const send = (message: Buffer) =>
+          this.broadcast((each) => each.received(this.rewrite(id, message), { node: id, pid: 1 }));
         return { send, backlog: 0, leave() {} };
       },
     };

@@ -57,7 +57,8 @@ for (const priority of [0, 6, 15, 30, 60])
     const requests = [0, priority * 1000].flatMap((delay) => [{ delay }, { delay, ...SERVES }]);
     const waits = async (node: 1 | 2, ...peers: NonNullable<Side['peer']>[]): Promise<number[]> => {
       const found: number[] = [];
-      for (const peer of peers) for (const request of requests) found.push(await waitOf(setup, { node, peer, request }));
+      for (const peer of peers)
+        for (const request of requests) found.push(await waitOf(setup, { node, peer, request }));
       return found;
     };
     const common = (a: number[], b: number[]): number[] => a.filter((each) => b.includes(each));

@@ -43,7 +43,9 @@ async function targetsOf(setup: Setup, addressed = 'fence_ipmilan'): Promise<str
   await fencers.start(1);
   fencers.configure(setup);
   for (const target of ['n2', 'n3'])
-    void (fencers.ask({ kind: 'devices', target }) as Promise<string[]>).then((ids) => ids.length && found.push(target));
+    void (fencers.ask({ kind: 'devices', target }) as Promise<string[]>).then(
+      (ids) => ids.length && found.push(target),
+    );
   await fencers.host.timeline.play(10_000);
   return found.sort().join(' ');
 }

@@ -7,7 +7,8 @@ import { fenceTargetFindings } from '../../../lib/migration-check/findings.js';
 import { cibWith, pairs } from '../../harness/cib.js';
 
 const agentsWith = (parameter: string, action: string): AgentCatalog => ({
-  metadata: async () => ({ parameters: [{ name: parameter }], actions: [{ name: action }] }) as unknown as AgentMetadata,
+  metadata: async () =>
+    ({ parameters: [{ name: parameter }], actions: [{ name: action }] }) as unknown as AgentMetadata,
   isInstalled: async () => true,
   installed: async () => [],
 });

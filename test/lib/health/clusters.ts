@@ -195,6 +195,7 @@ export const HEALTHY: Readonly<Record<string, Variation>> = {
   'a disabled alert without its agent': missingAlert('false'),
   'an alert on nodes of an older release': { ...missingAlert('true'), onN2: {} },
   'two nodes with a random delay': PAIR,
+  'two nodes with the built-in delays': { ...PAIR, devices: device() },
   'two nodes with a delay for one': { ...PAIR, devices: device({ pcmk_delay_base: 'n1:5s' }) },
   'two nodes with a priority delay': {
     ...PAIR,
@@ -246,7 +247,7 @@ type Broken = Readonly<Record<string, readonly [Variation, ...HealthCode[]]>>;
 /** The printed fixes of these change only the CIB. */
 export const BROKEN_IN_CIB: Broken = {
   'fencing disabled': [{ options: { 'fencing-enabled': 'false' } }, 'fencing-disabled'],
-  'two nodes without a delay': [{ ...PAIR, devices: device() }, 'fencing-race'],
+  'two nodes without a delay': [{ ...PAIR, devices: device(), options: { 'fencing-race-delay': '0' } }, 'fencing-race'],
   'two nodes with equal delays': [{ ...PAIR, devices: device({ pcmk_delay_base: '20s' }) }, 'fencing-race'],
   'a priority delay below twice the random one': [
     { ...PAIR, options: { 'priority-fencing-delay': '19s' } },
@@ -374,6 +375,12 @@ export const BROKEN: Broken = {
   'a release that reports no version': [
     { facts: { versions: VERSIONS, basic: { checks: [] } }, onN2: { versions: undefined } },
     'version-differs',
+  ],
+  'a device with a fixed plug and no target': [
+    {
+      devices: `${device()}<primitive id="stray" class="stonith" type="fence_pdu">${pairs('instance_attributes', 'stray-i', { plug: 3 })}</primitive>`,
+    },
+    'fencing-target-missing',
   ],
   'a newer Corosync': [
     { facts: { versions: VERSIONS }, onN2: { versions: { ...VERSIONS, corosync: '3.1.9' } } },

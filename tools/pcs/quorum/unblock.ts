@@ -1,7 +1,7 @@
-import { unblockQuorum } from '../../../lib/hosts/unblock.js';
 import { clusterOptions } from '../../../cib/view/view.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import { ConfigurationEditor, changeCib } from '../../../lib/editing/workspace.js';
+import { unblockQuorum } from '../../../lib/hosts/unblock.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { membersOf } from '../corosync/facts.js';

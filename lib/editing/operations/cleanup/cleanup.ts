@@ -1,11 +1,12 @@
 /** A cleanup or refresh, for crm and crm_resource. */
-import { DOUBLE_RUN, DOUBLE_RUNS, readDoubleRun } from '../../../../cib/document/double-runs.js';
-import { xpathLiteral } from '../../../../cib/xpath/literal.js';
+
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../../cib/cluster/model/node.js';
 import { isRemoteNode, topResource, within } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
+import { DOUBLE_RUN, DOUBLE_RUNS, readDoubleRun } from '../../../../cib/document/double-runs.js';
 import { hashOrder } from '../../../../cib/order/hash.js';
+import { xpathLiteral } from '../../../../cib/xpath/literal.js';
 import type { CibClient } from '../../../clients/cib/client.js';
 import { withClient } from '../../../clients/with-client.js';
 import type { Daemons } from '../../../command/daemons.js';
@@ -71,7 +72,12 @@ export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, re
 }
 
 /** @param roots undefined for all resources, including deleted ones */
-async function dismissDoubleRuns(client: CibClient, { cib }: Cluster, roots: readonly Resource[] | undefined, node: Node | undefined): Promise<void> {
+async function dismissDoubleRuns(
+  client: CibClient,
+  { cib }: Cluster,
+  roots: readonly Resource[] | undefined,
+  node: Node | undefined,
+): Promise<void> {
   for (const { resource, nodes } of cib.child('status')?.elements(DOUBLE_RUN).map(readDoubleRun) ?? []) {
     const isNamed = roots?.some((root) => [...within(root)].some(({ xml }) => xml.id === resource)) ?? true;
     if (!isNamed || (node && !nodes.split(' ').includes(node.name))) continue;

@@ -3,11 +3,11 @@
  * to an action, and the logs give the origin of each. If that is another cluster action, it is traced in turn.
  */
 import { doubleRunsOf } from '../../../../cib/cluster/double-runs.js';
-import { doubleRunText } from '../../../../cib/document/double-runs.js';
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { within, withinAll } from '../../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../../cib/cluster/nodes.js';
+import { doubleRunText } from '../../../../cib/document/double-runs.js';
 import { HIDDEN } from '../../../../cib/options/secrets.js';
 import { schedule } from '../../../scheduler/schedule.js';
 import type { Difference, DifferenceOf } from '../../../simulation/causes/difference.js';
@@ -158,7 +158,10 @@ export class Causes {
   private async traceScheduled(operation: Operation): Promise<Trace> {
     const transition = this.context.transitions.of(operation);
     if (!transition)
-      return unknown(operationStart(operation), `No log has the transition that ordered the ${operationText(operation)}`);
+      return unknown(
+        operationStart(operation),
+        `No log has the transition that ordered the ${operationText(operation)}`,
+      );
     const trace = await this.traceDecision({ ...operation, node: operation.target }, transition);
     return trace.hasFault ? trace : ((await this.traceDoubleRun(operation, transition)) ?? trace);
   }
@@ -166,10 +169,14 @@ export class Causes {
   /** A join only reveals that a resource has run on both sides of a split. Its whole service is then recovered. */
   private async traceDoubleRun({ resource }: Operation, transition: Transition): Promise<Trace | undefined> {
     const cluster = (await this.context.replays.decisionOf(transition))?.cluster;
-    const service = cluster?.resources.find((top) => [...within(top)].some(({ xml }) => xml.id === withoutInstance(resource)));
+    const service = cluster?.resources.find((top) =>
+      [...within(top)].some(({ xml }) => xml.id === withoutInstance(resource)),
+    );
     const ids = service ? [...within(service)].map(({ xml }) => xml.id) : [];
     const run = cluster && doubleRunsOf(cluster).find((each) => ids.includes(each.resource));
-    return run && { ...origin('failure', transition.at, doubleRunText(run), { resource: run.resource }), hasFault: true };
+    return (
+      run && { ...origin('failure', transition.at, doubleRunText(run), { resource: run.resource }), hasFault: true }
+    );
   }
 
   private async traceDecision(planned: Planned, transition: Transition): Promise<Trace> {

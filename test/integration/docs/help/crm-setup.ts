@@ -13,7 +13,10 @@ export const NOT_SIMULATED: readonly (readonly [example: RegExp, reason: string]
   [/^(watch|web)\b/, 'runs until it is interrupted'],
   [/^lsp\b/, 'needs an editor'],
   [/^configure load push -$/, 'reads standard input'],
-  [/^(lab|test --(lab|live)|resource (secret|move .* --clear)|cluster (patch|unblock|health --strict))\b/, 'needs all daemons'],
+  [
+    /^(lab|test --(lab|live)|resource (secret|move .* --clear)|cluster (patch|unblock|health --strict))\b/,
+    'needs all daemons',
+  ],
   [/^cluster (migrate|upgrade|downgrade)\b/, 'needs installed packages'],
   [/^cib (redo|dismiss) 0/, 'needs a change that was lost in a partition'],
   [/^cib \w+ "1 hour ago"/, 'needs a history of an hour'],

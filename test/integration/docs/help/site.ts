@@ -54,7 +54,7 @@ const RESOURCES = [
     .map((id) => `<primitive id="${id}" ${DUMMY}/>`),
   ...['fence1', 'fence_a', 'ipmi1', 'ipmi2', 'pdu1', 'pdu2'].map(
     (id) =>
-      `<primitive id="${id}" class="stonith" type="fence_ipmilan">${pairs('instance_attributes', `${id}-params`, { passwd: 'x' })}</primitive>`,
+      `<primitive id="${id}" class="stonith" type="fence_ipmilan">${pairs('instance_attributes', `${id}-params`, { passwd: 'x', pcmk_host_check: 'none', pcmk_host_argument: 'ip' })}</primitive>`,
   ),
 ];
 

@@ -51,7 +51,10 @@ t.test('a lab of two nodes', async (t) => {
     crm configure primitive web ocf:metronome:Dummy
     crm configure location home web 100: node1; crm_resource --wait`);
 
-  t.match(await sh('crm cluster health'), { status: 0, output: /\[fencing-race\]\n +fix: crm configure property fencing-race-delay=15s/ });
+  t.match(await sh('crm cluster health'), {
+    status: 0,
+    output: /\[fencing-race\]\n +fix: crm configure property fencing-race-delay=15s/,
+  });
   t.equal((await sh('crm cluster health --strict')).status, 1);
   await breakAndFix(': no fencing delay yet', 'fencing-race');
   t.match(await run('crm cluster health --drill'), 'node2: web passes validate-all [drill-passed]');

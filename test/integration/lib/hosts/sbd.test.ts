@@ -1,5 +1,5 @@
 /** SBD changes by both clients. After every request, a model of sbd checks that confirmed fencing resets its target. */
-import { STORED_DELAYS } from '../../../lib/hosts/stored-delays.js';
+
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,6 +8,7 @@ import { CibError } from '../../../../cib/result/error.js';
 import { repository } from '../../../harness/repository.js';
 import { SharedDisks } from '../../../lib/hosts/sbd/disks.js';
 import { type Layout, NAMES, SBD_FILE } from '../../../lib/hosts/site.js';
+import { STORED_DELAYS } from '../../../lib/hosts/stored-delays.js';
 import { CIB } from '../../../shell/levels/cluster/nodes.js';
 import { PcsdSite } from './pcsd-site.js';
 

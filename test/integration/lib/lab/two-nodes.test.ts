@@ -34,7 +34,8 @@ t.test('a lab of two nodes', async (t) => {
   await check('crm -w configure property stonith-enabled=false load-threshold=0%', 0);
   for (const tool of ['crm', 'pcs']) await check(`${tool} status`, 0, /Fencing is disabled/);
   await lab('cut', 'node2');
-  for (const node of ['node1', 'node2']) await eventually('crm_mon -1', new RegExp(`OFFLINE.*site.*Started ${node}`, 's'), node);
+  for (const node of ['node1', 'node2'])
+    await eventually('crm_mon -1', new RegExp(`OFFLINE.*site.*Started ${node}`, 's'), node);
   await lab('heal');
   const twice = /site was active on 2 nodes at once: node1, node2/;
   await eventually('crm status', twice);

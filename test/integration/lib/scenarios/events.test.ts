@@ -64,7 +64,15 @@ t.test('a majority fences the isolated node', async (t) => {
 });
 
 t.test('two nodes race', async (t) => {
-  const equal = await running([POWER, ...WEB], 2);
+  const unaided = await running([POWER, ...WEB], 2);
+  await check(t, unaided, 'isolate each node; expect one node fenced; expect web not restarted');
+  await check(
+    t,
+    unaided,
+    'standby node1; online node1; isolate node1; expect one node fenced; expect web not restarted',
+  );
+  t.ok((await unaided.step('audit')).ok);
+  const equal = await running([POWER, ...WEB, 'property fencing-race-delay=0'], 2);
   await check(t, equal, 'isolate node2; expect web started', 'if the sides fence each other at the same time');
   t.match(await equal.step('audit'), { ok: false, said: 'both sides would be fenced' });
   const random = await running([power('pcmk_delay_max=10'), ...WEB], 2);
@@ -426,7 +434,7 @@ t.test('monitors that share an interval do not run', async (t) => {
 });
 
 t.test('a repaired device serves both sides of a split', async (t) => {
-  const on = await running([POWER, ...WEB], 2);
+  const on = await running([POWER, ...WEB, 'property fencing-race-delay=0'], 2);
   await check(
     t,
     on,

@@ -30,8 +30,5 @@ t.test('nodes that corosync.conf lists only by address are judged under their na
     );
   }
   const pair = `quorum {\ntwo_node: 1\n}\n${nodeList(ADDRESSES.slice(0, 2))}`;
-  t.same(
-    await newFindings(present, [writesConfiguration([], pair)], 0),
-    [],
-  );
+  t.same(await newFindings(present, [writesConfiguration([], pair)], 0), []);
 });

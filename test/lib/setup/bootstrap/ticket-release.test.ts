@@ -10,7 +10,11 @@ const tie = (id: string): string => `<rsc_ticket id="t-${id}" rsc="${id}" ticket
 
 const CASES: readonly (readonly [string, Sections, number])[] = [
   ['no resources', {}, 20 + 60],
-  ['a default timeout', { defaults: `<op_defaults>${pairs('meta_attributes', 'd', { timeout: 600 })}</op_defaults>` }, 660],
+  [
+    'a default timeout',
+    { defaults: `<op_defaults>${pairs('meta_attributes', 'd', { timeout: 600 })}</op_defaults>` },
+    660,
+  ],
   ['the slowest service', { resources }, 150 + 60],
   ['all services of the ticket', { resources, constraints: tie('a') + tie('c') }, 250 + 60],
 ];

@@ -56,7 +56,7 @@ function cib({ disks, watchdog, hasPowerFencing }: Start): string {
       'stonith-timeout': `${60 + 2 * watchdog}s`,
       ...(!sbd && { 'stonith-watchdog-timeout': `${2 * watchdog}s` }),
     }),
-    resources: sbd + (hasPowerFencing ? device('fence_xvm', { port: '1' }) : ''),
+    resources: sbd + (hasPowerFencing ? device('fence_xvm', { multicast_address: '225.0.0.12' }) : ''),
   });
 }
 

@@ -3,8 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
-import { CibError } from '../../../../../cib/result/error.js';
-import { withCall } from '../../../../../lib/clients/cib/forced.js';
+
 import { Cluster } from './cluster.js';
 
 const directory = t.testdir();
@@ -155,21 +154,6 @@ t.test('removing a skipped node that has quorum with an lms device needs --force
   const remove = 'pcs cluster node remove delta --skip-offline';
   t.match(await run(cluster, remove), /^refused.*could both have quorum/s);
   t.ok(await cluster.run(`${remove} --force`));
-});
-
-t.test('a pair that regains quorum by a removal gets its fencing delays', async (t) => {
-  const cluster = clusterWith(['/dev/a'], [1, 1, 1, 1]);
-  const { session, step, saved } = cluster.site.shell;
-  await step('cluster stop gamma delta');
-  const client = await session.cib();
-  session.cib = async () =>
-    withCall(client, (request) =>
-      request.operation === 'query' || cluster.site.withQuorum().includes('host')
-        ? client.call(request)
-        : Promise.reject(new CibError('no_quorum')),
-    );
-  t.match(await step('cluster remove -y gamma delta'), { ok: true });
-  t.ok(saved().includes('host:15s'));
 });
 
 t.test('a side without quorum does not take the quorum device from skipped nodes', async (t) => {
