@@ -24,7 +24,7 @@ import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import { actionDelay, type Delay } from './delays.js';
 import { Dispatcher } from './dispatch.js';
-import { recordDoubleRun } from './double-runs.js';
+import { recordDoubleRuns } from './double-runs.js';
 import { FencingRequests } from './fencing.js';
 import { Heartbeat } from './heartbeat.js';
 import type { DcHost } from './host.js';
@@ -397,7 +397,7 @@ export class Dc {
     this.rechecks.cancel('time');
     if (graph.recheckBy > 0) this.rechecks.plan('time', host.now + Math.max(1, graph.recheckBy - host.time()) * 1000);
     this.fencing.transitionBegan(graph);
-    for (const run of graph.doubleRuns) this.outbox.write(recordDoubleRun(run, host.time()), 'optional');
+    this.outbox.write(recordDoubleRuns(graph.doubleRuns, host.time()), 'optional');
     host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
     // Only a graph shows those actions. This one may stop a service whose start would then wait for a slot.

@@ -7,9 +7,10 @@ import { Element } from '../../../cib/xml/element.js';
  * A resource has one record, of its latest double run.
  * @param time seconds since 1970
  */
-export const recordDoubleRun = (run: DoubleRun, time: number): Request => ({
-  operation: 'modify',
-  section: 'status',
-  input: new Element(DOUBLE_RUN, { id: run.resource, ...run, time: noticeTime(1000 * time) }),
-  options: { canCreate: true },
-});
+export const recordDoubleRuns = (runs: readonly DoubleRun[], time: number): Request[] =>
+  runs.map((run) => ({
+    operation: 'modify',
+    section: 'status',
+    input: new Element(DOUBLE_RUN, { id: run.resource, ...run, time: noticeTime(1000 * time) }),
+    options: { canCreate: true },
+  }));

@@ -23,10 +23,10 @@ t.test('a lab of two nodes', async (t) => {
   await check(SITE, 0);
   await check('crm configure delete power-elsewhere', 1, /no fence device has a target/);
 
-  await check('stonith_admin --confirm node2', 4, /node2 is down: it is online.*--force/);
+  await check('stonith_admin --confirm node2', 1, /node2 is down: it is online.*--force/);
   await check('pcs stonith confirm node2 --yes', 1, /it is online/);
   await check('crm cib new draft', 0);
-  await check('CIB_shadow=draft stonith_admin --reboot node2', 4, /shadow copy draft is in use.*--force/);
+  await check('CIB_shadow=draft stonith_admin --reboot node2', 1, /shadow copy draft is in use.*--force/);
   await check('CIB_shadow=draft pcs stonith fence node2', 1, /shadow copy draft is in use.*--force/);
   await check('CIB_shadow=draft stonith_admin --force --confirm absent', 0);
   await check('stonith_admin --history node2 --verbose', 0, /^0 events/);
