@@ -1,4 +1,5 @@
 /** A healthy cluster, and variations that are each broken in one way. */
+import { defaultVotes } from '../../../lib/corosync/votes.js';
 import type { Trial } from '../../../cib/document/trial.js';
 import type { HealthCode } from '../../../lib/health/codes.js';
 import type { MembershipFacts, NodeFacts, SbdFacts } from '../../../lib/health/facts.js';
@@ -93,7 +94,7 @@ export const factsFor = ({ nodes = NODES, membership, facts, onN2 }: Variation):
 
 export const PAIR: Variation = {
   nodes: ['n1', 'n2'],
-  membership: { twoNode: true },
+  membership: { twoNode: true, votes: defaultVotes(['n1', 'n2']) },
   devices: device({ pcmk_delay_max: '10s' }),
 };
 const QDEVICE = { timeout: 10_000, syncTimeout: 30_000, voting: true };

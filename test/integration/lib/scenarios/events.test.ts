@@ -66,11 +66,8 @@ t.test('a majority fences the isolated node', async (t) => {
 t.test('two nodes race', async (t) => {
   const unaided = await running([POWER, ...WEB], 2);
   await check(t, unaided, 'isolate each node; expect one node fenced; expect web not restarted');
-  await check(
-    t,
-    unaided,
-    'standby node1; online node1; isolate node1; expect one node fenced; expect web not restarted',
-  );
+  const second = await running([POWER, service('web'), 'location l web 50: node2'], 2);
+  await check(t, second, 'isolate each node; expect node1 fenced; expect web not restarted');
   t.ok((await unaided.step('audit')).ok);
   const equal = await running([POWER, ...WEB, 'property fencing-race-delay=0'], 2);
   await check(t, equal, 'isolate node2; expect web started', 'if the sides fence each other at the same time');
