@@ -1,4 +1,5 @@
 /** The defaults and refusals that keep a cluster of two nodes safe. Each step continues from the last. */
+import { runExercises } from '../../exercises/exercise.js';
 import { setTimeout as pause } from 'node:timers/promises';
 import t from 'tap';
 import { startLab } from '../../../harness/lab-shell.js';
@@ -48,6 +49,9 @@ t.test('a lab of two nodes', async (t) => {
   await lab('start', 'node1');
   await eventually('crm status', /wait_for_all: crm cluster unblock/);
   await check('crm cluster unblock', 1, /powered off: node2.*--yes/);
-  await check('crm cluster unblock --yes', 0, /node2 confirmed fenced/);
+  // In this process, where the command is recorded.
+  const variables = (await sh('env')).output.matchAll(/^(\w+)=(.*)$/gm);
+  const env = Object.fromEntries([...variables].map(([, name, value]) => [name, value]));
+  await runExercises(t, [['crm cluster unblock --yes', /node2 confirmed fenced/]], { env, isLive: true });
   await eventually('crm_mon -1', /with quorum.*site.*Started node1/s);
 });
