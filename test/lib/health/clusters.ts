@@ -1,6 +1,7 @@
 /** A healthy cluster, and variations that are each broken in one way. */
-import { defaultVotes } from '../../../lib/corosync/votes.js';
+
 import type { Trial } from '../../../cib/document/trial.js';
+import { defaultVotes } from '../../../lib/corosync/votes.js';
 import type { HealthCode } from '../../../lib/health/codes.js';
 import type { MembershipFacts, NodeFacts, SbdFacts } from '../../../lib/health/facts.js';
 import type { DeviceRehearsal, TargetRehearsal } from '../../../lib/protection/protection.js';

@@ -1,8 +1,9 @@
 /** The defaults and refusals that keep a cluster of two nodes safe. Each step continues from the last. */
-import { runExercises } from '../../exercises/exercise.js';
+
 import { setTimeout as pause } from 'node:timers/promises';
 import t from 'tap';
 import { startLab } from '../../../harness/lab-shell.js';
+import { runExercises } from '../../exercises/exercise.js';
 
 const WAIT_TIMEOUT_MS = 120_000;
 
