@@ -107,7 +107,11 @@ t.test('downtime', async (t) => {
   t.match(predicted(disk(10, 20)), [{ fencing: 20, unrecorded: ['web start'] }], 'msgwait');
   t.match(predicted(diskless('15s')), [{ fencing: 15 }], 'self-fencing');
   t.match(predicted({ facts: { durations: [took('n1', 'stonith', 7000)] } }), [{ fencing: 7 }], 'recorded fencing');
-  t.match(predicted(HEALTHY['two nodes with a priority delay'] ?? {}), [{ fencing: 20 }], 'priority delay, and the tie break');
+  t.match(
+    predicted(HEALTHY['two nodes with a priority delay'] ?? {}),
+    [{ fencing: 20 }],
+    'priority delay, and the tie break',
+  );
   t.match(predicted({ ...PAIR, devices: device() }), [{ fencing: 15 }], 'the wait of the second node');
   t.match(predicted({ options: { 'fencing-enabled': 'false' } }), [{ seconds: 6.6 }], 'no fencing');
   t.same(predicted({ facts: { rehearsal: [] } }), [], 'none for a node that cannot be fenced');
