@@ -226,7 +226,7 @@ export const CLUSTER_OPTIONS: OptionList = {
     {
       name: 'fencing-loop-limit',
       type: 'nonnegative_integer',
-      default: '0',
+      default: '2',
       short: 'Number of fencings within fencing-loop-period after which a node stays out (0 for no limit)',
       long: 'The node then joins only if an operator starts it, or if quorum needs it. Fencing that an operator or a drill causes does not count.',
     },
@@ -235,6 +235,16 @@ export const CLUSTER_OPTIONS: OptionList = {
       type: 'duration',
       default: '30min',
       short: 'Period within which fencings count towards fencing-loop-limit',
+    },
+    {
+      name: 'fencing-race-delay',
+      type: 'duration',
+      default: '15s',
+      short: 'Head start of the surviving node when two nodes fence each other',
+      long:
+        'With two_node, the node with the higher id waits this long before it fences its lost peer. The other does ' +
+        'not wait, or twice as long if only its peer runs services. Set it above the time that a device needs to cut ' +
+        'the power. It does not apply if it is 0, or if a fence device has a delay of its own.',
     },
     {
       name: 'concurrent-fencing',

@@ -7,10 +7,14 @@ import type {
 } from '../../lib/clients/fencer/fencer.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import type { AgentRun, AgentTraits } from '../../lib/fencing/device.js';
+import type { RaceView } from '../../lib/fencing/race.js';
 import type { LogEffect } from '../../lib/os/logging/log.js';
 import type { CancelRun, Panic } from './local.js';
 import type { Message } from './messages.js';
 import type { Describe } from './metadata.js';
+
+/** What corosync.conf says at the time of a request. */
+export type Voters = Pick<RaceView, 'pair' | 'hasTwoNode'>;
 
 /** The inputs of the fencer's state machine. */
 export type FencerEvent =
@@ -23,6 +27,7 @@ export type FencerEvent =
       /** Unique in the cluster. */
       readonly id: string;
       readonly request: FencingRequest;
+      readonly voters?: Voters | undefined;
     }
   | {
       readonly kind: 'confirm';

@@ -4,10 +4,13 @@ import { CibError } from '../../cib/result/error.js';
 import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
 import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
+import type { AgentCatalog } from '../agents/catalog.js';
+import { untargetedLines } from '../fencing/untargeted.js';
 import type { Runner } from '../hosts/runner.js';
 
 export const FINDING_CODES = [
   'class',
+  'fence-target',
   'bundle',
   'remote-node',
   'remote-cib',
@@ -47,6 +50,12 @@ export function configurationFindings(cib: Element): MigrationFinding[] {
     ),
   ];
 }
+
+export const fenceTargetFindings = async (
+  cib: Element,
+  agents: AgentCatalog | undefined,
+): Promise<MigrationFinding[]> =>
+  (await untargetedLines(cib, agents)).map((text) => ({ level: 'error', code: 'fence-target', text }));
 
 function primitiveFindings(primitive: Element, unsupported: Unsupported): MigrationFinding[] {
   const { id } = primitive;

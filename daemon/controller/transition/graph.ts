@@ -1,3 +1,4 @@
+import { DOUBLE_RUN, type DoubleRun, readDoubleRun } from '../../../cib/document/double-runs.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
@@ -26,6 +27,7 @@ export interface TransitionGraph {
   readonly busyNodes: readonly string[];
   /** The running actions of former DCs. The end of one aborts the transition. */
   readonly inherited: readonly InheritedAction[];
+  readonly doubleRuns: readonly DoubleRun[];
   readonly synapses: readonly Synapse[];
   /** The resources that were active when the transition was calculated. Empty unless an action has a limit. */
   readonly holdings: readonly Holding[];
@@ -98,6 +100,8 @@ export interface GraphAction {
   readonly limit?: number | undefined;
   /** Why the node is fenced. The scheduler gives it only for `fencing-loop-limit`. */
   readonly reason?: string | undefined;
+  /** No other node than the one to be fenced runs services. */
+  readonly servesAlone?: boolean | undefined;
 }
 
 const KINDS = { rsc_op: 'resource', crm_event: 'cluster', pseudo_event: 'pseudo' } as const;
@@ -117,6 +121,7 @@ export function readGraph(root: Element): TransitionGraph {
     recheckBy: int(root.get('recheck-by'), 0),
     busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
     inherited: root.elements('inherited').map(readInherited),
+    doubleRuns: root.elements(DOUBLE_RUN).map(readDoubleRun),
     synapses: root.elements('synapse').map(readSynapse),
     holdings: root.child('interlock')?.elements('holding').map(readHolding) ?? [],
   };
@@ -193,6 +198,7 @@ function readAction(element: Element): GraphAction {
     lockedAt: int(element.get('shutdown-lock'), 0),
     inCib: element.get('mode') === 'cib',
     limit: int(element.get('interlock-limit'), undefined),
+    ...(element.has('serves-alone') && { servesAlone: true }),
     ...(element.has('reason') && { reason: element.get('reason') }),
   };
 }

@@ -1,4 +1,7 @@
 /** Checks that every node can be fenced by the surviving nodes. */
+import { lacksTarget, missingTargetText } from '../../../cib/cluster/fence-targets.js';
+import { configuredPrimitives } from '../../../cib/view/view.js';
+import { predictedRaceDelay } from '../../fencing/race.js';
 import { canFence, type FencingPlan, heuristicLevels, total, whyImpossible } from '../fencing-plan.js';
 import { finding, type ProtectionFinding } from '../findings.js';
 import { crm, fencingProperty, setParameter, setProperty } from '../fixes.js';
@@ -14,6 +17,13 @@ export function* checkFencing(protection: Protection, plans: readonly FencingPla
     const text = 'fencing is disabled: a hung or partitioned node can leave resources active twice';
     yield finding('fencing-disabled', text, { fix: setProperty(fencingProperty(cluster, 'enabled'), 'true') });
   }
+  for (const { id } of configuredPrimitives(cluster.cib).filter(
+    (each) => each.isFenceDevice && lacksTarget(cluster.cib, each),
+  ))
+    yield finding('fencing-target-missing', `${missingTargetText(id)}: set its pcmk_host_list`, {
+      resource: id,
+      inspect: crm('configure', 'show', id),
+    });
   for (const plan of plans) {
     yield* checkHeuristics(plan);
     if (canFence(plan) || [...fencers.keys()].every((node) => node === plan.target)) continue;
@@ -48,8 +58,12 @@ function* checkRace({ cluster, votes }: Protection, all: readonly FencingPlan[])
   const fixedDelays = new Set(plans.map((plan) => total(plan, (each) => each.delay.base + each.agentDelay)));
   const isRandom = plans.some((plan) => total(plan, ({ delay }) => delay.max - delay.base) > 0);
   const hasPriority = cluster.options.priorityFencingDelayMs > 0 && first.priority !== second.priority;
-  if (fixedDelays.size > 1 || isRandom || hasPriority) return;
+  const isDecided = predictedRaceDelay(cluster, votes, first) !== predictedRaceDelay(cluster, votes, second);
+  if (fixedDelays.size > 1 || isRandom || hasPriority || isDecided) return;
   const text = `after a split ${first.name} and ${second.name} would fence each other at the same time`;
-  const fix = setParameter(step.device.id, 'pcmk_delay_max', `${step.delay.base + RACE_DELAY_SECONDS}s`);
+  const fix =
+    Number.parseFloat(cluster.options.text.get('fencing-race-delay') ?? '') === 0
+      ? setProperty('fencing-race-delay', `${RACE_DELAY_SECONDS}s`)
+      : setParameter(step.device.id, 'pcmk_delay_max', `${step.delay.base + RACE_DELAY_SECONDS}s`);
   yield finding('fencing-race', text, { fix });
 }

@@ -1,3 +1,4 @@
+import { doubleRunsOf } from '../../../cib/cluster/double-runs.js';
 import { hasLoopLimit } from '../../../cib/cluster/held-nodes.js';
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
@@ -6,6 +7,8 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { servesAlone } from '../../../cib/cluster/serving.js';
+import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
 import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';
@@ -34,6 +37,7 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   const limits = synapses.map(({ action }) => limitOf(action));
   for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));
   for (const element of inheritedXml(cluster)) root.append(element);
+  for (const run of cluster.safeguards ? doubleRunsOf(cluster) : []) root.append(new Element(DOUBLE_RUN, { ...run }));
   if (limits.some((limit) => limit !== undefined))
     root.append(holdingsXml(cluster.cib, (id) => cluster.nodesById.has(id)));
   return root;
@@ -43,7 +47,10 @@ function synapseXml(cluster: Cluster, { id, priority, action, inputs }: Synapse,
   const element = new Element('synapse', { id: String(id), ...(priority > 0 && { priority: String(priority) }) });
   const xml = actionXml(cluster, action);
   if (limit !== undefined) xml.set('interlock-limit', String(limit));
-  if (action.task === 'stonith' && action.reason && hasLoopLimit(cluster)) xml.set('reason', action.reason);
+  if (action.task === 'stonith' && action.reason && cluster.safeguards && hasLoopLimit(cluster))
+    xml.set('reason', action.reason);
+  if (action.task === 'stonith' && cluster.safeguards && action.node && servesAlone(action.node))
+    xml.set('serves-alone', 'true');
   element.append(new Element('action_set', {}, [xml]));
   const triggers = inputs.map((input) => new Element('trigger', {}, [eventXml(input)]));
   element.append(new Element('inputs', {}, triggers));

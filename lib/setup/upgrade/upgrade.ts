@@ -1,6 +1,8 @@
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { agentCatalog } from '../../agents/catalog.js';
+import { requireFenceTargets } from '../../fencing/untargeted.js';
 import { reportStep, runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
@@ -104,6 +106,7 @@ async function plan(
     checkMaintenanceSettable(cib);
     await checkSbdWatchers(setup, cib, batches.flat());
     const { env, now } = setup.context;
+    if (!isBack) await requireFenceTargets(cib, agentCatalog(env));
     const unknown = await checkRemoteNodes(unpack(cib, { now: now().getTime() }), target, env);
     if (unknown.length > 0)
       setup.note(`Could not ask ${unknown.join(', ')} for their version, which must be 0.8.0 or later`);

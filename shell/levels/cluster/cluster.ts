@@ -10,6 +10,7 @@ import { RENAME } from './rename.js';
 import { DISABLE, ENABLE, RESTART, START, STOP } from './services.js';
 import { INIT_COMMAND, JOIN_COMMAND, REMOVE_COMMAND } from './setup.js';
 import { STATUS, WAIT_FOR_STARTUP } from './state.js';
+import { UNBLOCK } from './unblock.js';
 import { UPGRADE } from './upgrade.js';
 
 export const CLUSTER = level({
@@ -28,6 +29,7 @@ export const CLUSTER = level({
     STATUS,
     HEALTH,
     WAIT_FOR_STARTUP,
+    UNBLOCK,
     RUN,
     COPY,
     DIFF,

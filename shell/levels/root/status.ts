@@ -1,8 +1,10 @@
 import { isLasting, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
+import { DOUBLE_RUNS, doubleRunWarnings } from '../../../cib/document/double-runs.js';
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
 import { readStorageFailures, STORAGE_FAILURE, storageWarnings } from '../../../cib/document/storage.js';
 import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/trial.js';
+import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { UNWATCHED_PATH, unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { secondsLeft } from '../../../cib/time/left.js';
@@ -58,7 +60,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   const client = await session.cib().catch(() => undefined);
   if (client) await warnOfHeuristics(session, client);
   if (client?.backend !== 'live') return;
-  const [dropped, trial, failures, blocks, storage, unwatched, waits] = await Promise.all([
+  const [dropped, trial, failures, blocks, storage, unwatched, waits, basics, doubleRuns] = await Promise.all([
     droppedChanges(client),
     pendingTrial(client),
     failedRollbacks(client),
@@ -66,6 +68,8 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
     findReadable(client, `/cib/status/${STORAGE_FAILURE}`).then(readStorageFailures),
     findReadable(client, UNWATCHED_PATH),
     isText || session.answer ? queryWaits(client, session.now().getTime()) : [],
+    isText ? findReadable(client, '/cib/configuration/crm_config | /cib/configuration/nodes') : [],
+    findReadable(client, DOUBLE_RUNS),
   ]);
   const now = session.now().getTime();
   const { answer } = session;
@@ -83,6 +87,14 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
   }
   const cib = unwatched.length > 0 ? (await client.call({ operation: 'query' })).output : undefined;
   const text = [
+    ...disabledFencingWarnings(
+      new Element(
+        'configuration',
+        {},
+        basics.map((section) => section.clone()),
+      ),
+    ),
+    ...doubleRunWarnings(doubleRuns),
     ...storageWarnings(storage),
     ...droppedWarnings(dropped),
     ...trialWarnings(trial, failures, now),

@@ -1,6 +1,8 @@
+import { DOUBLE_RUN, doubleRunWarnings } from '../../../cib/document/double-runs.js';
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
+import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
@@ -12,6 +14,8 @@ import { listed } from '../output/text.js';
 
 /** The warnings of `pcs status`. */
 export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => [
+  ...disabledFencingWarnings(cib),
+  ...doubleRunWarnings(cib.child('status')?.elements(DOUBLE_RUN) ?? []),
   ...fencingWarnings(cib),
   ...unwatchedWarnings(cib, now.getTime()),
   ...movedWarnings(cib, now),
