@@ -9,7 +9,7 @@ export const TARGET_ROLE = 'target-role';
 
 /** Pacemaker ignores the case. No other tool writes this spelling, so any later stop changes the value. */
 export const HELD = 'STOPPED';
-const HOLD_ID = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)(?:\.until-(\d+)\.(.+))?$/;
+const HOLD_ID = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)(\.until-\d+\..+)?$/;
 /** Earlier releases stored a hold in a separate set, in an nvpair with this id. */
 const LEGACY_ID = /^(.+-(?:restart|stop-before-removal)(?:-\d+)?)-target-role(?:-\d+)?$/;
 
@@ -36,44 +36,27 @@ export function markHeld(pair: Element, token: string, isInNewSet: boolean): voi
 
 export const tokenOf = (pair: Element): string | undefined => HOLD_ID.exec(pair.id ?? '')?.[2];
 
+/** A killed restart of 0.8.0 may have left a pair whose id also lists places. It holds nothing, whatever its value. */
+const hasPlaces = (pair: Element): boolean => HOLD_ID.exec(pair.id ?? '')?.[4] !== undefined;
+
 /** False once another tool has written the pair. */
-export const isHeld = (pair: Element): boolean => pair.get('value') === HELD && tokenOf(pair) !== undefined;
+export const isHeld = (pair: Element): boolean =>
+  pair.get('value') === HELD && tokenOf(pair) !== undefined && !hasPlaces(pair);
 
-/** A resource on a node, as a part of an id. */
-export const placeKey = (resource: string, node: string, isPromoted = false): string =>
-  `${resource}-${isPromoted ? 'promoted-' : ''}on-${node}`.replace(/[^\w-]/g, '_');
+/** Such a pair of 0.8.0 that no other tool has written. */
+const isLeftover = (pair: Element): boolean => hasPlaces(pair) && /^(?!STOPPED$)[A-Z]+$/.test(pair.get('value') ?? '');
 
-/** Where the resources of a restart ran before it. */
-export interface Return {
-  /** By `placeKey`. */
-  readonly places: readonly string[];
-  /** Seconds since 1970 after which the scheduler ignores them. */
-  readonly until: number;
-}
+/** If that restart has added the pair, it sets nothing, so that it never overrides a container or a default. */
+export const isAddedLeftover = (pair: Element): boolean =>
+  /-was-(?:un|no)set\.until-/.test(pair.id ?? '') && isLeftover(pair);
 
-/**
- * Turns a hold into a return, which lets the resource start.
- * @param inherited the role that applies without the pair
- */
-export function markReturning(pair: Element, { places, until }: Return, inherited: string): void {
-  const previous = HOLD_ID.exec(pair.id ?? '')?.[3] ?? 'unset';
-  const role = previous === 'unset' || previous === 'noset' ? inherited : previous;
-  pair.set('id', [pair.id, `until-${until}`, ...places].join('.')).set('value', role.toUpperCase());
-}
+export const isTemporary = (pair: Element): boolean => isHeld(pair) || isLeftover(pair);
 
-/** Undefined once another tool has written the pair. */
-export function returnOf(pair: Element): Return | undefined {
-  const [, , , , until, places] = HOLD_ID.exec(pair.id ?? '') ?? [];
-  const isIntact = places !== undefined && /^[A-Z]+$/.test(pair.get('value') ?? '') && pair.get('value') !== HELD;
-  return isIntact ? { places: places.split('.'), until: Number(until) } : undefined;
-}
+/** Why a command holds resources. After a `bounce`, which is the restart of `crm_resource`, they are placed anew. */
+export type HoldPurpose = 'restart' | 'bounce' | 'removal';
 
-/** A return in a pair that the restart has added sets nothing, so that it never overrides a container or a default. */
-export const isAddedReturn = (pair: Element): boolean =>
-  /-was-(?:un|no)set\.until-/.test(pair.id ?? '') && returnOf(pair) !== undefined;
-
-/** Whether a pair is a hold or a return that no other tool has written. */
-export const isTemporary = (pair: Element): boolean => isHeld(pair) || returnOf(pair) !== undefined;
+/** Whether the resources that stop for this hold keep their places. */
+export const keepsPlaces = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('bounce-') === false;
 
 export const isRemovalHold = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('removal-') === true;
 
@@ -144,6 +127,6 @@ export function withoutEndedHolds(before: Element, after: Element): Element {
 
 /** A copy without the holds that have ended since it was made. If they were restored, no command would release them. */
 export function withoutStaleHolds(copy: Element, current: Element): Element {
-  const activeTokens = new Set(holdsIn(current).map((pair) => (returnOf(pair) ? undefined : tokenOf(pair))));
+  const activeTokens = new Set(holdsIn(current).map((pair) => (hasPlaces(pair) ? undefined : tokenOf(pair))));
   return withoutHolds(copy, (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair)));
 }

@@ -1,4 +1,4 @@
-import { isAddedReturn, TARGET_ROLE } from '../merge/holds.js';
+import { isAddedLeftover, TARGET_ROLE } from '../merge/holds.js';
 import { parseScore } from '../number/score.js';
 import { earliest } from '../time/arithmetic.js';
 import type { DateTime } from '../time/date.js';
@@ -120,7 +120,7 @@ export function forEachPair(
     // Before schema 4.0, a reference may have its own name.
     const name = entry.get('name') ?? pair?.get('name');
     const value = pair?.get('value');
-    if (name === TARGET_ROLE && isAddedReturn(entry)) continue;
+    if (name === TARGET_ROLE && isAddedLeftover(entry)) continue;
     if (pair && name !== undefined && value !== undefined) visit(name, value, pair, entry);
   }
 }

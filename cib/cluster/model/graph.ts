@@ -1,3 +1,4 @@
+import type { Destination } from '../../document/destinations.js';
 import type { Action } from './action.js';
 import type { OperationInFlight } from './cluster.js';
 import type { Role } from './role.js';
@@ -7,6 +8,8 @@ export interface Graph {
   readonly synapses: Synapse[];
   /** The actions that are left out until an operation in flight has ended. */
   readonly waiting?: ReadonlyMap<Action, OperationInFlight>;
+  /** What the DC is to record in the status section. Undefined if that has no destinations, and needs none. */
+  readonly destinations?: readonly Destination[] | undefined;
 }
 
 /** An action that can be done when all its inputs are done. */

@@ -23,6 +23,7 @@ import { Transitions } from '../transition/transitions.js';
 import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import { actionDelay, type Delay } from './delays.js';
+import { DestinationRecords } from './destination-records.js';
 import { Dispatcher } from './dispatch.js';
 import { FencingRequests } from './fencing.js';
 import { Heartbeat } from './heartbeat.js';
@@ -49,6 +50,7 @@ export class Dc {
   private readonly outbox: Outbox;
   private readonly calculation: Calculation;
   private readonly dispatcher: Dispatcher;
+  private readonly destinations: DestinationRecords;
   private readonly fencing: FencingRequests;
   private readonly observer: CibObserver;
   private readonly transitionLog: TransitionLog;
@@ -82,6 +84,7 @@ export class Dc {
     this.integration = new Integration(host, this.outbox, isBeingFenced, continuing);
     this.calculation = new Calculation(host, term, () => [...this.integration.startStates, ...this.listInFlight()]);
     this.dispatcher = new Dispatcher(host, this.outbox);
+    this.destinations = new DestinationRecords(this.outbox);
     this.observer = new CibObserver(this, host);
     this.refusals = new Refusals(host);
     this.transitionLog = new TransitionLog(term);
@@ -337,6 +340,7 @@ export class Dc {
 
   private becomeIdle(): void {
     this.notifications.clear();
+    this.destinations.becameIdle();
     this.host.enter('S_IDLE', 'I_TE_SUCCESS');
   }
 
@@ -396,6 +400,7 @@ export class Dc {
     this.rechecks.cancel('time');
     if (graph.recheckBy > 0) this.rechecks.plan('time', host.now + Math.max(1, graph.recheckBy - host.time()) * 1000);
     this.fencing.transitionBegan(graph);
+    this.destinations.transitionBegan(graph);
     host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
     // Only a graph shows those actions. This one may stop a service whose start would then wait for a slot.
@@ -441,6 +446,7 @@ export class Dc {
       execution.confirm(action.id, true);
     } else {
       this.notifications.began(action);
+      this.destinations.actionBegins(action);
       const outcome = this.fencing.blocksConnection(action)
         ? 'failed'
         : this.dispatcher.begin(withoutDownNodes(action, execution.downNodes), this.keyOf(action, execution.graph.id));

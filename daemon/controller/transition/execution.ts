@@ -382,7 +382,7 @@ export class TransitionExecution {
   /** Free a completed transition's actions, except those needed to recognise late CIB changes. */
   release(): void {
     invariant(this.isComplete, 'only a complete transition is released');
-    this.graph = { ...this.graph, synapses: [], holdings: [] };
+    this.graph = { ...this.graph, synapses: [], holdings: [], destinations: undefined };
     this.interlock = new Interlock([]);
     this.jobs.length = 0;
     this.byId.clear();

@@ -1,3 +1,4 @@
+import { type Destination, destinationsIn } from '../../../cib/document/destinations.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
@@ -26,6 +27,8 @@ export interface TransitionGraph {
   readonly busyNodes: readonly string[];
   /** The running actions of former DCs. The end of one aborts the transition. */
   readonly inherited: readonly InheritedAction[];
+  /** What the status section is to record. Undefined if it needs no change. */
+  readonly destinations?: readonly Destination[] | undefined;
   readonly synapses: readonly Synapse[];
   /** The resources that were active when the transition was calculated. Empty unless an action has a limit. */
   readonly holdings: readonly Holding[];
@@ -117,6 +120,7 @@ export function readGraph(root: Element): TransitionGraph {
     recheckBy: int(root.get('recheck-by'), 0),
     busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
     inherited: root.elements('inherited').map(readInherited),
+    destinations: destinationsIn(root),
     synapses: root.elements('synapse').map(readSynapse),
     holdings: root.child('interlock')?.elements('holding').map(readHolding) ?? [],
   };

@@ -1,6 +1,6 @@
 /** Stops resources for a while, and then restores their configuration unless a later command has changed it. */
 
-import { tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
+import { type HoldPurpose, tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -15,7 +15,6 @@ import { revisionOf } from '../journal/past.js';
 import { readCurrent } from '../workspace/current.js';
 import { writeOver } from '../workspace/write.js';
 import { areDisabled, heldCopy } from './held.js';
-import { type Homes, returningCopy } from './returning.js';
 
 /** A way to keep resources stopped. Its functions do not change their arguments. */
 export interface HoldMethod {
@@ -57,15 +56,13 @@ export class Hold {
   private releasing: Promise<void> | undefined;
   /** Whether the release has found one of the holds still in the CIB. */
   private hasReverted = false;
-  /** Whether the resources may start, although the release is still to come. */
-  private isLifted = false;
   /** Set while `during` runs, until an interruption has been reported. */
   private reporter: Reporter | undefined;
   private stopListening: (() => void) | undefined;
 
   constructor(
     private readonly client: CibClient,
-    private readonly purpose: 'restart' | 'removal',
+    private readonly purpose: HoldPurpose,
     private readonly method: HoldMethod = BY_TARGET_ROLE,
   ) {}
 
@@ -90,7 +87,7 @@ export class Hold {
   /** Releases the hold, and reports what has become of the command. */
   private async interrupt(): Promise<void> {
     const { reporter } = this;
-    const wasReleased = this.isReleased || this.isLifted;
+    const wasReleased = this.isReleased;
     this.reporter = undefined;
     await this.release();
     // Otherwise nothing was held yet, the removal was written, or another command has taken over.
@@ -167,17 +164,6 @@ export class Hold {
     return this.resources.length === 0 || this.method.isInForce(cib, this.resources);
   }
 
-  /** Turns the hold into a return, which lets the resources start where they ran. Failing that, it is released. */
-  async lift(homes: Homes, now: Date): Promise<void> {
-    if (this.isReleased) return;
-    const lifting = withCleanupGrace(() =>
-      this.rewrite((cib, keepsSets) => returningCopy(cib, this.tokens, homes, now, keepsSets)),
-    );
-    this.applying = lifting;
-    this.isLifted = true;
-    if (!(await lifting.catch(ignoreCibError))) await this.release();
-  }
-
   /**
    * Remove the remaining holds, even without quorum. Repeated calls return the same promise.
    * @throws CibError naming the resources that are still held
@@ -203,17 +189,18 @@ export class Hold {
     // A write that failed may still have taken effect.
     await this.applying?.catch(() => undefined);
     if (this.tokens.size === 0) return;
-    this.hasReverted = await this.rewrite((cib, keepsSets) => this.without(cib, keepsSets));
+    this.hasReverted = await this.remove();
     await this.confirm();
   }
 
   /** @returns whether there was anything to write */
-  private async rewrite(edit: (cib: Element, keepsSets: boolean) => Element): Promise<boolean> {
+  private async remove(): Promise<boolean> {
     const client = forced(this.client);
     const write = (keepsSets: boolean): Promise<Version | undefined> =>
       retrying(
         () => readCurrent(client),
-        async (current) => () => writeOver(client, current, { cib: edit(current.cib, keepsSets), renames: [] }, {}),
+        async (current) => () =>
+          writeOver(client, current, { cib: this.without(current.cib, keepsSets), renames: [] }, {}),
       );
     try {
       return (await write(false)) !== undefined;

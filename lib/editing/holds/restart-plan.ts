@@ -1,6 +1,7 @@
 /** What a restart will stop and start. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { within } from '../../../cib/cluster/model/relations.js';
+import type { HoldPurpose } from '../../../cib/merge/holds.js';
 import type { Version } from '../../../cib/operations/request.js';
 import { versionOf } from '../../../cib/patch/patchset.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -11,10 +12,11 @@ import { activeResources, currentState, stateIn } from '../../waiting/state.js';
 import type { Impact } from '../impact/impact.js';
 import { foresee } from './foresee.js';
 import { BY_TARGET_ROLE, type HoldMethod } from './hold.js';
-import { type Homes, returningCopy } from './returning.js';
 
 export interface RestartRequest {
   readonly ids: readonly string[];
+  /** Otherwise the resources and their dependants keep their places. */
+  readonly placesAnew?: boolean;
   /** Restart only the instances on one node, or only demote and promote them. */
   readonly on?: { readonly node: string; readonly method: HoldMethod; readonly promoted: boolean } | undefined;
   /**
@@ -32,11 +34,9 @@ export interface RestartPlan extends RestartRequest {
   readonly before: Cluster;
   /** The resources themselves, and those that stop or are demoted with them. */
   readonly affected: readonly string[];
-  /** Undefined if the DC would ignore a return, or the hold is a ban. */
-  readonly homes: Homes | undefined;
 }
 
-const TOKEN = 'restart-0';
+export const purposeOf = ({ placesAnew }: RestartRequest): HoldPurpose => (placesAnew ? 'bounce' : 'restart');
 
 export const primariesOf = (cluster: Cluster, id: string): number => placementOf(cluster, id).promoted.length;
 
@@ -50,7 +50,7 @@ export async function planRestart(
   read?: Element,
 ): Promise<RestartPlan> {
   const { cib, cluster: before } = await (read ? stateIn(read, client, now) : currentState(client, now));
-  const heldCib = (request.on?.method ?? BY_TARGET_ROLE).add(cib, request.ids, TOKEN);
+  const heldCib = (request.on?.method ?? BY_TARGET_ROLE).add(cib, request.ids, `${purposeOf(request)}-0`);
   const { cluster: held } = await foresee(client, heldCib, now.getTime());
   // Resources that would stop without the restart are not expected to start again.
   const { cluster: unheld } = await foresee(client, cib, now.getTime());
@@ -61,10 +61,8 @@ export async function planRestart(
   );
   const demoted = promotableIn(before).filter((id) => primariesOf(held, id) < primariesOf(unheld, id));
   const affected = [...new Set([...stopping, ...demoted, ...request.ids])];
-  const canReturn = !request.on && !(await client.installedScheduler?.());
-  const homes = canReturn ? { before, ids: affected } : undefined;
   const [adminEpoch, epoch, numUpdates] = versionOf(cib, [0, 0, 0]);
-  return { ...request, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected, homes };
+  return { ...request, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected };
 }
 
 /** The stops and the starts of a restart, as their net effects. It writes nothing. */
@@ -75,8 +73,7 @@ export async function restartImpact(
   now: Date,
 ): Promise<Impact> {
   const { predict } = await import('../impact/predict.js');
-  const { heldCib, affected, homes } = await planRestart(client, { ids }, now, cib);
+  const { heldCib, affected } = await planRestart(client, { ids }, now, cib);
   const stop = { ids: affected, cib: heldCib, cause: `${ids.join(', ')} ${ids.length > 1 ? 'are' : 'is'} restarted` };
-  const released = homes ? returningCopy(heldCib, new Set([TOKEN]), homes, now) : cib;
-  return predict(cib, released, now.getTime(), await client.installedScheduler?.(), undefined, stop);
+  return predict(cib, cib, now.getTime(), await client.installedScheduler?.(), undefined, stop);
 }

@@ -17,7 +17,14 @@ import { type Waiter, WaitTimeout, waitForIdle, waitUntil } from '../../waiting/
 import { delaysRestart } from '../impact/awaited.js';
 import { holdersIn } from './held.js';
 import { Hold } from './hold.js';
-import { planRestart, primariesOf, promotableIn, type RestartPlan, type RestartRequest } from './restart-plan.js';
+import {
+  planRestart,
+  primariesOf,
+  promotableIn,
+  purposeOf,
+  type RestartPlan,
+  type RestartRequest,
+} from './restart-plan.js';
 
 /** How long to wait for another command to release a hold that it took over, in case that command was killed. */
 const TAKEOVER_TIMEOUT_MS = 30_000;
@@ -51,7 +58,7 @@ export async function restartResources(
     await waitUntil(client, waiter, async (read) => !delaysRestart(await read(), names));
     plan = await planRestart(client, request, waiter.now());
   }
-  const hold = new Hold(client, 'restart', request.on?.method);
+  const hold = new Hold(client, purposeOf(request), request.on?.method);
   return hold.during(waiter, async () => {
     await hold.apply(request.ids, undefined, only);
     return stopAndStart(client, waiter, plan, hold);
@@ -81,15 +88,11 @@ async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan
   if (stuck.length > 0) {
     return { phase: 'stop', problems: stuck.map((id) => ({ id, text: `${id} did not stop` })), warnings: [] };
   }
-  await (plan.homes ? hold.lift(plan.homes, waiter.now()) : hold.release());
+  await hold.release();
   await waitForOtherHolds(client, waiter, ids);
   const isBack = (now: Cluster): boolean =>
     isQuiet(now) && startProblems(plan, now).length + notPromoted(plan, now).length === 0;
-  const starting = announce('start');
-  let after = await wait(starting, isBack);
-  await hold.release();
-  // Another instance may be promoted once the former primary is no longer awaited.
-  if (plan.homes && notPromoted(plan, after).length > 0) after = await wait(starting, isBack);
+  const after = await wait(announce('start'), isBack);
   const skipped = wasOverridden ? idsIn(plan, after).filter((id) => keptRunning(plan, after, id)) : [];
   return {
     phase: 'start',

@@ -3,8 +3,7 @@
 import { recordedId, withoutInstance } from '../../../cib/cluster/find.js';
 import { cloneOf, groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import { firstOf, groupBy } from '../../../cib/order/lists.js';
-import { EXTREME_AGENTS, SAMPLED_AGENTS } from '../../prediction/engine/agent-model.js';
-import { lateAborts } from '../../prediction/engine/late-aborts.js';
+import { EXTREME_AGENTS, maySetScore, scoringFirst } from '../../prediction/engine/agent-model.js';
 import { type Course, courseOf } from './course.js';
 import type { Doubt, Effect } from './impact.js';
 import { isRoleChange, nameIn } from './net.js';
@@ -23,9 +22,11 @@ export function otherCourses({ commit, transitions, net, isEndless }: Course): C
     ({ hasNewState, operations }) => hasNewState || operations.some(({ task }) => task === 'clear_failcount'),
   );
   const affordable = size > MAX_SAMPLED_RESOURCES ? 0 : Math.floor(REPLAY_BUDGET / size / transitions.length);
-  const late = affordable > EXTREME_AGENTS.length ? lateAborts(commit.after.graph) : [];
+  const scoring = transitions.flatMap(({ operations }) =>
+    operations.flatMap(({ action, task, node }) => (task === 'start' && maySetScore(action) ? node.name : [])),
+  );
   // The extremes come first, since a large cluster plays only the first few.
-  return [...EXTREME_AGENTS, ...late, ...SAMPLED_AGENTS]
+  return [...EXTREME_AGENTS, ...[...new Set(scoring)].map(scoringFirst)]
     .slice(0, Math.max(affordable, isRacing ? 1 : 0))
     .map((agents) => courseOf(commit, agents))
     .filter((course) => !course.isEndless);

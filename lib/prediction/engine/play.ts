@@ -5,7 +5,7 @@
  */
 
 import { Exit, intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
-import type { Action } from '../../../cib/cluster/model/action.js';
+import { type Action, changesRole } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import { isPrimitive, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -28,6 +28,7 @@ import {
   recordReload,
   setShutdownLock,
 } from './history.js';
+import { isAborted } from './idle.js';
 import { isImpossibleFencing, performOnNode } from './node-actions.js';
 import { updateScores } from './promotion.js';
 import { disconnect, eraseRemoteHistory, probeFinds } from './reconnection.js';
@@ -73,7 +74,12 @@ export function play(
   const all = cluster.graph?.synapses ?? [];
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
+  let unwritten = cluster.graph?.destinations;
   const run = ({ action }: Synapse): ActionResult => {
+    if (unwritten && !action.pseudo && changesRole(action.task)) {
+      world.setDestinations(unwritten);
+      unwritten = undefined;
+    }
     const result = perform(world, origin, action, played);
     return abortsAfter?.(action) ? 'failed' : result;
   };
@@ -82,6 +88,9 @@ export function play(
   const { length } = played.performed;
   resumeMigrations(world, origin, played);
   played.resumed = played.performed.slice(length);
+  const { destinations } = cluster.graph ?? {};
+  if (destinations && played.performed.length === all.length && !isAborted(played))
+    world.setDestinations(destinations.filter(({ waits }) => waits));
   return played;
 }
 

@@ -110,7 +110,7 @@ function headStart(
   const isPrimary = ({ role }: Primitive): boolean => role === Role.promoted;
   const isVacant =
     peers.some(({ peer }) => isPrimary(peer)) && !instancesBefore(primitive.cluster, primitive).some(isPrimary);
-  return isVacant && agents?.scoresFirst?.(node.name) ? 1 : 0;
+  return isVacant && agents?.scoresFirst === node.name ? 1 : 0;
 }
 
 /**

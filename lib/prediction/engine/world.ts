@@ -6,6 +6,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { PredictedCib, PredictedCluster } from '../../../cib/cluster/model/tense.js';
 import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
 import type { Instance } from '../../../cib/cluster/placement/instances.js';
+import { DESTINATIONS, type Destination, destinationsXml } from '../../../cib/document/destinations.js';
 import { SNAPSHOT_ELEMENT } from '../../../cib/document/snapshot.js';
 import { Element } from '../../../cib/xml/element.js';
 import { disklessSbdResets, type QuorumVotes } from '../../corosync/votes.js';
@@ -154,6 +155,12 @@ export class World {
   setTime(now: number): void {
     this.run = { ...this.run, now };
     this.simulated = new SimulatedCluster(this.cib, Math.floor(now / 1000));
+  }
+
+  setDestinations(destinations: readonly Destination[]): void {
+    const status = this.cib.child('status');
+    status?.child(DESTINATIONS)?.remove();
+    if (destinations.length > 0) status?.append(destinationsXml(destinations));
   }
 
   stateOf({ name, id, kind }: Node): Element {

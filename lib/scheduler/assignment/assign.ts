@@ -7,6 +7,7 @@ import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js
 import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
 import { consume, release } from './capacity.js';
+import { destinationOf } from './kept.js';
 import { bestCandidate, isAvailable, isUp } from './nodes.js';
 import { recordUse } from './score-output.js';
 import { forbidFullNodes } from './utilization.js';
@@ -85,9 +86,15 @@ export function assignBest(primitive: Primitive, preferred: Node | undefined, st
   const wanted = preferred ?? migrationTargetOf(primitive) ?? mostCapable;
   if (!primitive.unassigned) return;
   const active = whereActive(primitive).node;
-  const best = bestCandidate(primitive.cluster, primitive.candidates, active);
-  const chosen =
-    best && (halfwayTo(primitive) ?? usable(primitive, wanted, best) ?? preferCurrent(primitive, best, active));
+  const choose = (current: Node | undefined, tie = wanted): Candidate | undefined => {
+    const best = bestCandidate(primitive.cluster, primitive.candidates, current);
+    return best && (halfwayTo(primitive) ?? usable(primitive, tie, best) ?? preferCurrent(primitive, best, current));
+  };
+  let chosen = choose(active);
+  const destination = destinationOf(primitive);
+  // Without stickiness, the load decides a tie, as it would after the arrival.
+  if (destination && chosen?.node !== active)
+    chosen = choose(destination, primitive.stickiness > 0 ? (preferred ?? destination) : wanted);
   assign(primitive, chosen, false, stopIfFail);
 }
 

@@ -11,7 +11,6 @@ import { outdatedSecrets } from '../../../cib/cluster/secret-faults.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { findActionsOn } from '../actions/find.js';
 import { kindOf } from '../kinds/kind.js';
-import { formerNodes } from './returns.js';
 
 /**
  * Applies shutdown locks, late migrations, outdated secrets, locations, stickiness, migration thresholds and exclusive
@@ -38,16 +37,13 @@ export function applyNodeCriteria(cluster: Cluster): void {
   }
 }
 
-/** Stickiness applies only to a resource that is active on exactly one node, or that a restart has stopped. */
+/** Stickiness applies only to a resource that is active on exactly one node. */
 function applyStickiness(resource: Resource): void {
   if (resource.children.length > 0) {
     for (const child of resource.children) applyStickiness(child);
     return;
   }
   const { activeNodes, stickiness, managed, cluster, candidates } = resource;
-  // A stickiness of at least 1 stands for the ties that a current node wins.
-  for (const former of formerNodes(resource))
-    prefer(resource, former, Math.max(1, stickiness), { source: 'stickiness', detail: 'the node before its restart' });
   const [node] = activeNodes;
   if (!managed || stickiness < 1 || !node || activeNodes.length > 1) return;
   // In an opt-in cluster, stickiness must not add an allowed node.

@@ -4,9 +4,10 @@ import { isClone } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { kindOf } from '../kinds/kind.js';
-import { compareCapacities, hasRoom, needsOf, utilizationValue } from './capacity.js';
+import { addNeeds, compareCapacities, hasRoom, needsOf, utilizationValue } from './capacity.js';
 import { affects } from './colocation/apply.js';
 import { colocationsOf, colocationsWithThis } from './colocation/lists.js';
+import { reservationsAgainst } from './kept.js';
 import { candidatesInHashOrder, isAvailable } from './nodes.js';
 
 /**
@@ -23,13 +24,28 @@ export function forbidFullNodes(resource: Resource): Node | undefined {
   const needs = new Map<string, number>();
   for (const each of together) kindOf(each).addUtilization(each, resource, together, needs);
 
+  const reservations = reservationsAgainst(resource, together);
+  const withReserved = (node: Node, amounts: ReadonlyMap<string, number>): ReadonlyMap<string, number> => {
+    const reserving = reservations.get(node);
+    if (!reserving) return amounts;
+    const reserved = new Map<string, number>();
+    for (const each of reserving) addNeeds(reserved, each.resource);
+    return new Map(
+      [...amounts].map(([name, amount]) => [name, amount > 0 ? amount + (reserved.get(name) ?? 0) : amount]),
+    );
+  };
   const available = [...resource.candidates.values()].filter(isAvailable);
-  const any = available.some(({ node }) => hasRoom(node, needs));
+  const any = available.some(({ node }) => hasRoom(node, withReserved(node, needs)));
   const mostCapable = any ? undefined : nodeWithMostCapacity(resource);
   const needed = any ? needs : needsOf(resource);
   for (const { node } of available) {
-    if (hasRoom(node, needed)) continue;
-    const detail = resource.cluster.scoreTrace && shortageText(node, needed, needsOf(resource));
+    if (hasRoom(node, withReserved(node, needed))) continue;
+    const reserved = (): string =>
+      `the capacity is reserved for ${reservations
+        .get(node)
+        ?.map((each) => each.resource.id)
+        .join(', ')}`;
+    const detail = resource.cluster.scoreTrace && (shortageText(node, needed, needsOf(resource)) || reserved());
     prefer(resource, node, -INFINITY_SCORE, { source: 'utilization', detail });
   }
   return mostCapable;

@@ -6,6 +6,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { destinationsXml } from '../../../cib/document/destinations.js';
 import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';
@@ -17,7 +18,7 @@ import { interlockLimits } from './limits.js';
 const HEADER = ['cluster-delay', 'fencing-timeout'] as const;
 
 /** The transition graph as XML, for the controller and for `crm_simulate -G`. */
-export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1): Element {
+export function graphXml(cluster: Cluster, { synapses, destinations }: Graph, transitionId = 1): Element {
   const { options } = cluster;
   const root = new Element('transition_graph');
   const option = (name: string): string => options.text.get(name) ?? '';
@@ -34,6 +35,7 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   const limits = synapses.map(({ action }) => limitOf(action));
   for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));
   for (const element of inheritedXml(cluster)) root.append(element);
+  if (destinations) root.append(destinationsXml(destinations));
   if (limits.some((limit) => limit !== undefined))
     root.append(holdingsXml(cluster.cib, (id) => cluster.nodesById.has(id)));
   return root;

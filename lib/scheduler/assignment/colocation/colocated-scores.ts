@@ -6,6 +6,7 @@ import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
 import { type ColocatedScoreOptions, kindOf } from '../../kinds/kind.js';
 import { type AttributeClasses, attributeClass, attributeClasses } from '../attribute.js';
+import { candidatesFor } from '../kept.js';
 import { addLocationScores } from '../location.js';
 import { isUp } from '../nodes.js';
 import { anyAvailable, commitScores, type ScoreTable, tableOf, UNUSABLE } from '../score-table.js';
@@ -95,7 +96,7 @@ function additionsTo(
   factor: number,
 ): readonly number[] {
   const classes = attributeClasses(source.cluster, colocation.attribute);
-  const preferred = preferences(source, colocation);
+  const preferred = candidatesFor(source, target, preferences(source, colocation));
   const scores = classes.single
     ? scoresFor(nodes, preferred)
     : bestOfClasses(nodes, target, classes, bestByClass(source, preferred, classes));

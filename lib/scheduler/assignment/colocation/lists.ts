@@ -2,7 +2,7 @@ import type { Colocation } from '../../../../cib/cluster/model/constraint.js';
 import { isClone, isPrimitive } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { kindOf } from '../../kinds/kind.js';
-import { formerNodes } from '../returns.js';
+import { isUnderway } from '../kept.js';
 
 type Compare = (a: Colocation, b: Colocation) => number;
 
@@ -71,5 +71,5 @@ export function colocationsOf(resource: Resource): readonly Colocation[] {
 export function influences(colocation: Colocation, resource: Resource = colocation.primary): boolean {
   // A bundle's connection must not move its active container.
   if (colocation.dependent.remoteNestingAllowed && !resource.failed && resource.activeNodes.length === 1) return false;
-  return colocation.influence || (resource.activeNodes.length === 0 && formerNodes(resource).length === 0);
+  return colocation.influence || (resource.activeNodes.length === 0 && !isUnderway(resource));
 }

@@ -14,8 +14,8 @@ import { addTo } from '../../assignment/colocation/colocated-scores.js';
 import { colocationsOf, colocationsWithThis, influences } from '../../assignment/colocation/lists.js';
 import { byInstance } from '../../assignment/compare-instances.js';
 import { assignedNode, assignedNodes } from '../../assignment/destination.js';
+import { isIntendedPrimary } from '../../assignment/kept.js';
 import { hasHost, isUp } from '../../assignment/nodes.js';
-import { wasPromoted } from '../../assignment/returns.js';
 import { recordPromotion } from '../../assignment/score-output.js';
 import { kindOf } from '../kind.js';
 import { orphanedPrimaryNodes } from './orphans.js';
@@ -59,9 +59,9 @@ export function chooseRoles(clone: Clone): void {
   }
 }
 
-/** A primary that a restart is about to start. Its agent may set the promotion score only then. */
+/** An intended primary that has yet to start. Its agent may set the promotion score only then. */
 function isAwaitedPrimary(instance: Resource): boolean {
-  const node = wasPromoted(instance) ? assignedNode(instance) : undefined;
+  const node = isIntendedPrimary(instance) ? assignedNode(instance) : undefined;
   if (!node || promotionScores(instance)(node).known) return false;
   return [...within(instance)].some(
     (each) => isPrimitive(each) && (each.startPending || each.activeNodes.length === 0),
@@ -193,7 +193,11 @@ function comparePromotion(a: Resource, b: Resource): number {
   if (a.promotionPriority !== b.promotionPriority) return a.promotionPriority > b.promotionPriority ? -1 : 1;
   const byRole = currentRole(b) - currentRole(a);
   if (currentRole(a) === Role.promoted || currentRole(b) === Role.promoted) return byRole;
-  return Number(wasPromoted(b)) - Number(wasPromoted(a)) || byRole || Number(isStarting(a)) - Number(isStarting(b));
+  return (
+    Number(isIntendedPrimary(b)) - Number(isIntendedPrimary(a)) ||
+    byRole ||
+    Number(isStarting(a)) - Number(isStarting(b))
+  );
 }
 
 /** An instance counts as active during its start, but ranks behind one that can be promoted at once. */

@@ -21,6 +21,7 @@ import {
   colocationsOf,
   colocationsWithThis,
 } from '../../assignment/colocation/lists.js';
+import { stickToDestination } from '../../assignment/kept.js';
 import { applyLocation } from '../../assignment/location.js';
 import { anyCandidateAvailable, invalidateNodeStates } from '../../assignment/nodes.js';
 import { recordScores } from '../../assignment/score-output.js';
@@ -37,6 +38,7 @@ export const assignment: AssignmentMethods<Primitive> = {
     if (primitive.assigning) return undefined;
     primitive.assigning = true;
     notePlacement(primitive);
+    stickToDestination(primitive);
     applyColocations(primitive);
     limitNextRole(primitive);
     recordScores(primitive, 'pcmk__primitive_assign');

@@ -1,0 +1,151 @@
+/** Decides which destinations the DC records for a transition. See docs/design/destinations.md. */
+import { epoch, recheckBy } from '../../../cib/cluster/context.js';
+import { type Action, changesRole } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Graph } from '../../../cib/cluster/model/graph.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import {
+  cloneOf,
+  isPrimitive,
+  primitivesIn,
+  printableId,
+  withAncestors,
+} from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
+import { isDisabled } from '../../../cib/cluster/target-role.js';
+import { DESTINATIONS, type Destination, destinationKey } from '../../../cib/document/destinations.js';
+import { holdsIn, keepsPlaces } from '../../../cib/merge/holds.js';
+import { int } from '../../../cib/number/int.js';
+import { destinationOf, type Kept, keptIn, primaryKindOf } from '../assignment/kept.js';
+import { promotionScores } from '../kinds/clone/promotion-score.js';
+
+/** For the calculations, and for a command that must end its hold. */
+const GRACE_SECONDS = 60;
+
+interface Decision {
+  /** Undefined if the status has none, and needs none. */
+  readonly destinations: Destination[] | undefined;
+  /** The keys of the records that have had an effect, although their resources do not arrive. The graph is void if there are any. */
+  readonly ended: readonly string[];
+}
+
+export function decideDestinations(cluster: Cluster, graph: Graph): Decision {
+  if (!cluster.safeguards) return { destinations: undefined, ended: [] };
+  const course = new Course(cluster, graph);
+  const kept = keptIn(cluster);
+  const all = new Map<string, Destination>();
+  // The first of a resource's records wins.
+  for (const each of [...course.arrivals(), ...course.paused(kept)].reverse()) all.set(keyOf(each), each);
+  const destinations = [...all.values()].reverse();
+  for (const { until, waits } of destinations) if (waits) recheckBy(cluster, until);
+  const ended = kept.flatMap(({ record, isUnderway }) => (isUnderway && !all.has(keyOf(record)) ? keyOf(record) : []));
+  const isNeeded = destinations.length > 0 || cluster.cib.child('status')?.child(DESTINATIONS) !== undefined;
+  return { destinations: isNeeded ? destinations : undefined, ended };
+}
+
+const keyOf = ({ resource, node }: Destination): string => destinationKey(resource, node);
+
+const wasPrimaryOn = (resource: Resource, node: Node): boolean =>
+  (resource.role === Role.promoted && resource.activeNodes.includes(node)) ||
+  (destinationOf(resource) === node && primaryKindOf(resource) === 'former');
+
+const isFencing = ({ task, pseudo, meta }: Action): boolean =>
+  task === 'stonith' && !pseudo && meta.get('stonith_action') !== 'on';
+
+/** What a transition does to each primitive, including the actions that wait for an operation in flight. */
+class Course {
+  private readonly tasks = new Map<Resource, Set<string>>();
+  private readonly waiting = new Set<Resource>();
+  private readonly fences: boolean;
+  private readonly until: number;
+
+  constructor(
+    private readonly cluster: Cluster,
+    { synapses, waiting }: Graph,
+  ) {
+    const actions = [...synapses.map(({ action }) => action), ...(waiting?.keys() ?? [])];
+    let timeouts = 0;
+    for (const action of actions) {
+      const { resource, task, meta } = action;
+      if (!isPrimitive(resource) || !changesRole(task)) continue;
+      this.tasks.set(resource, (this.tasks.get(resource) ?? new Set<string>()).add(task));
+      if (waiting?.has(action)) this.waiting.add(resource);
+      timeouts += Math.max(0, int(meta.get('timeout'), 0));
+    }
+    this.fences = actions.some(isFencing);
+    this.until = epoch(cluster) + Math.ceil(timeouts / 1000) + GRACE_SECONDS;
+  }
+
+  private has(resource: Resource, task: string): boolean {
+    return this.tasks.get(resource)?.has(task) === true;
+  }
+
+  /** Where a primitive runs after the transition. */
+  private placeOf(resource: Resource): Node | undefined {
+    if (this.has(resource, 'start')) return resource.assigned;
+    return this.has(resource, 'stop') ? undefined : resource.activeNodes[0];
+  }
+
+  private endsPromoted(resource: Resource): boolean {
+    return this.has(resource, 'promote') || (resource.role === Role.promoted && !this.tasks.has(resource));
+  }
+
+  /** Whether a promotable clone ends with fewer primaries than it may have. */
+  private lacksPrimary(resource: Resource): boolean {
+    const clone = cloneOf(resource);
+    if (!clone?.promotable) return false;
+    const primaries = clone.children.filter((each) => primitivesIn([each]).some((part) => this.endsPromoted(part)));
+    return primaries.length < clone.promotedMax;
+  }
+
+  /** The starts, migrations and promotions. */
+  arrivals(): Destination[] {
+    return [...this.tasks].flatMap(([resource, tasks]) => {
+      const { assigned: node, activeNodes, failed } = resource;
+      if (!node || !(tasks.has('start') || tasks.has('promote'))) return [];
+      if (this.fences && activeNodes.length === 0 && !destinationOf(resource)) return [];
+      const isPrimary = tasks.has('promote') ? !failed : this.awaitsPromotion(resource, node);
+      const primary = isPrimary ? (wasPrimaryOn(resource, node) ? 'former' : 'new') : undefined;
+      const waits = this.waiting.has(resource) || this.awaitsScore(resource, node);
+      return { resource: printableId(resource), node: node.name, primary, until: this.until, waits } as const;
+    });
+  }
+
+  private awaitsPromotion(resource: Resource, node: Node): boolean {
+    return destinationOf(resource) === node && primaryKindOf(resource) !== undefined && this.lacksPrimary(resource);
+  }
+
+  /** An agent sets the promotion score only during the start, or after it. */
+  private awaitsScore(resource: Resource, node: Node): boolean {
+    if (destinationOf(resource) !== node || this.placeOf(resource) !== node) return false;
+    return this.lacksPrimary(resource) && !isDisabled(resource) && !promotionScores(resource)(node).known;
+  }
+
+  /** The places of the resources that cannot run until a hold ends, or an agent sets a promotion score. */
+  paused(kept: readonly Kept[]): Destination[] {
+    const interrupted = [...this.tasks.keys()].filter((each) => !each.failed && !each.removed && !destinationOf(each));
+    if (kept.length === 0 && interrupted.every((each) => this.has(each, 'start'))) return [];
+    const held = new Set(
+      holdsIn(this.cluster.cib).flatMap((pair) => (keepsPlaces(pair) && pair.parent?.parent?.id) || []),
+    );
+    if (held.size === 0 && !kept.some(({ resource, node }) => this.awaitsScore(resource, node))) return [];
+    const isToRun = (resource: Resource): boolean =>
+      !isDisabled(resource) || [...withAncestors(resource)].some(({ xml }) => held.has(xml.id ?? ''));
+    const recordOf = (resource: Resource, node: Node | undefined, until: number): Destination | [] => {
+      if (!node || !isToRun(resource)) return [];
+      const place = this.placeOf(resource);
+      const claim = wasPrimaryOn(resource, node) ? 'former' : primaryKindOf(resource);
+      const primary = !resource.failed && this.lacksPrimary(resource) ? claim : undefined;
+      const waits =
+        place === undefined || (place === node && (primary !== undefined || this.awaitsScore(resource, node)));
+      return waits ? { resource: printableId(resource), node: node.name, primary, until, waits } : [];
+    };
+    return [
+      ...kept.flatMap(({ resource, node, record }) =>
+        recordOf(resource, node, this.tasks.has(resource) ? this.until : record.until),
+      ),
+      ...interrupted.flatMap((resource) => recordOf(resource, resource.activeNodes[0], this.until)),
+    ];
+  }
+}
