@@ -39,24 +39,22 @@ export const needsOfState = (places: Places): Need[] =>
   [...places].map(([name, instances]) => ({ name, asPrimary: instances.some(({ isPromoted }) => isPromoted) }));
 
 /** A line for each planned action that has ended differently. */
-export function deviationsFrom(
-  { effects, unknown }: Impact,
-  places: Places,
-  isCompared: (name: string) => boolean,
-): string[] {
+export function deviationsFrom({ effects }: Impact, places: Places, isCompared: (name: string) => boolean): string[] {
   const planned = groupBy(effects, ({ subject, blocked }) => (blocked ? undefined : withoutInstance(subject)));
   const deviationOf = (name: string, effect: Effect, siblings: readonly Effect[]): string | undefined => {
-    const { what, from, to, alternatives = [] } = effect;
+    const { what, from, to, uncertain } = effect;
     const asPrimary = isPromotion(effect) || what === 'Demote';
     const nodes = nodesOf(places, name, asPrimary);
     const state = asPrimary ? 'promoted' : 'running';
     if (what === 'Stop' || what === 'Demote') {
       const arrivals = siblings.filter((each) => (asPrimary ? isPromotion(each) : each.what !== 'Stop'));
-      const mayReturn = arrivals.some((each) => [each.to, ...(each.alternatives ?? [])].includes(from));
-      return nodes.includes(from ?? '') && !mayReturn ? `${name} is still ${state} on ${from}` : undefined;
+      const mayReturn = arrivals.some((each) => each.to === from);
+      return nodes.includes(from ?? '') && !mayReturn && !uncertain
+        ? `${name} is still ${state} on ${from}`
+        : undefined;
     }
-    // A plan that admits doubt may list a move that depends on timing.
-    const allowed = [to, ...alternatives, unknown && from];
+    // An uncertain move may not have been needed. An alternative is another node than the plan showed, so it is reported.
+    const allowed = [to, uncertain && from];
     if (to === undefined || nodes.some((node) => allowed.includes(node))) return undefined;
     return nodes.length > 0 ? `${name} is ${state} on ${nodes.join(', ')}, not on ${to}` : `${name} is not ${state}`;
   };

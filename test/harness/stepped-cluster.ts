@@ -5,6 +5,7 @@
 
 import type { Synapse } from '../../cib/cluster/model/graph.js';
 import { Cib } from '../../cib/document/cib.js';
+import { DESTINATIONS, destinationsXml } from '../../cib/document/destinations.js';
 import { perform } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
@@ -228,6 +229,11 @@ export class SteppedCluster {
     const { graph } = cluster;
     if (!graph) throw new Error('the scheduler calculated no transition');
     const ready = readyIn(graph.synapses);
+    if (graph.destinations) {
+      const status = this.root.child('status');
+      status?.child(DESTINATIONS)?.remove();
+      status?.append(destinationsXml(graph.destinations.filter(({ waits }) => waits || ready.length > 0)));
+    }
     this.isRecorded = false;
     this.inFlight = ready.map((synapse) => {
       const { task, resource, node: host } = synapse.action;

@@ -3,7 +3,7 @@ import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { judgePlans, type Verdict } from './stack/plans.js';
 
 const STEPS = 6;
-/** A few plans that depend on timing would outweigh the rest of a short run. */
+/** A few plans that depend on promotion scores would outweigh the rest of a short run. */
 const TOLERATED_HEDGES = 3;
 
 t.test('a plan names the interruptions and the end places of its commit', async (t) => {

@@ -1,9 +1,9 @@
-/** Finds the parts of a plan that depend on timing, by playing the commit with other models of the agents. */
+/** Finds the parts of a plan that depend on the agents, by playing the commit with other models of them. */
 
 import { recordedId, withoutInstance } from '../../../cib/cluster/find.js';
 import { cloneOf, groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import { firstOf, groupBy } from '../../../cib/order/lists.js';
-import { EXTREME_AGENTS, maySetScore, scoringFirst } from '../../prediction/engine/agent-model.js';
+import { EXTREME_AGENTS, FEWEST_ABORTS, maySetScore, scoringFirst } from '../../prediction/engine/agent-model.js';
 import { type Course, courseOf } from './course.js';
 import type { Doubt, Effect } from './impact.js';
 import { isRoleChange, nameIn } from './net.js';
@@ -13,7 +13,7 @@ import { isInterruption, withCause } from './summary.js';
 const REPLAY_BUDGET = 6000;
 const MAX_NAMED_RESOURCES = 5;
 /** Above this, only an abort that is sure to matter is worth another course. */
-const MAX_SAMPLED_RESOURCES = 500;
+const MAX_REPLAYED_RESOURCES = 500;
 
 export function otherCourses({ commit, transitions, net, isEndless }: Course): Course[] {
   if (transitions.length === 1 || net.size === 0 || isEndless || commit.isSingle) return [];
@@ -21,12 +21,13 @@ export function otherCourses({ commit, transitions, net, isEndless }: Course): C
   const isRacing = transitions.some(
     ({ hasNewState, operations }) => hasNewState || operations.some(({ task }) => task === 'clear_failcount'),
   );
-  const affordable = size > MAX_SAMPLED_RESOURCES ? 0 : Math.floor(REPLAY_BUDGET / size / transitions.length);
+  const affordable = size > MAX_REPLAYED_RESOURCES ? 0 : Math.floor(REPLAY_BUDGET / size / transitions.length);
   const scoring = transitions.flatMap(({ operations }) =>
     operations.flatMap(({ action, task, node }) => (task === 'start' && maySetScore(action) ? node.name : [])),
   );
-  // The extremes come first, since a large cluster plays only the first few.
-  return [...EXTREME_AGENTS, ...[...new Set(scoring)].map(scoringFirst)]
+  // Our DC keeps the destinations, so there it does not matter which resources are stopped at an abort.
+  const timings = commit.after.safeguards ? [] : EXTREME_AGENTS;
+  return [FEWEST_ABORTS, ...timings, ...[...new Set(scoring)].map(scoringFirst)]
     .slice(0, Math.max(affordable, isRacing ? 1 : 0))
     .map((agents) => courseOf(commit, agents))
     .filter((course) => !course.isEndless);

@@ -43,8 +43,8 @@ export const SLOW_PROBES: AgentModel = withSlow(({ task, intervalMs }) => isProb
 /** A transition gets as far as it can before anything aborts it. */
 export const FEWEST_ABORTS: AgentModel = { ...withSlow(({ task }) => CLEANUP_TASKS.includes(task)), keepsScores: true };
 
+/** On Pacemaker, a resource that is stopped at an abort is placed anew. */
 export const EXTREME_AGENTS: readonly AgentModel[] = [
-  FEWEST_ABORTS,
   withSlow(maySetScore),
   { ...withSlow((action) => !maySetScore(action)), commitsEarly: true },
   { ...USUAL_AGENTS, delayOf: ({ task }) => (task === 'start' ? SLOW_FACTOR : 0) },

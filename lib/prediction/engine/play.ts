@@ -147,7 +147,7 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
   const hasNewScore = updateScores(world, origin, operation);
   if (hasNewScore) played.hasNewState = true;
   if (updateAttribute(world, operation) || eraseRemoteHistory(world, operation, played.operations)) return 'failed';
-  // After the abort, the promotion may go to another node, and so may a resource that has lost its stickiness by stopping.
+  // After the abort, the promotion may go to another node.
   return hasNewScore || (world.agents && CLEANUP_TASKS.includes(task)) ? 'failed' : 'done';
 }
 

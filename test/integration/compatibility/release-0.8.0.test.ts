@@ -9,15 +9,13 @@ import { fixture } from './fixture.js';
 
 const { copyFixture } = fixture('release-0.8.0');
 
-async function transitionOf(t: Test, file: string, options = ''): Promise<string> {
+async function transitionOf(t: Test, file: string): Promise<string> {
   const HOME = copyFixture(t);
-  return (await runCommandLine(`crm_simulate --run --xml-file ${join(HOME, file)}${options}`, { env: { HOME } }))
-    .stdout;
+  return (await runCommandLine(`crm_simulate --run --xml-file ${join(HOME, file)}`, { env: { HOME } })).stdout;
 }
 
-t.test('a return mark brings its resource back, until it expires', async (t) => {
-  t.match(await transitionOf(t, 'returning.xml'), /Start +db +\( node2 \)/);
-  t.match(await transitionOf(t, 'returning.xml', ' --set-datetime 2030-01-01'), /Start +db +\( node1 \)/);
+t.test('a return mark lets its resource start, and has no other effect', async (t) => {
+  t.match(await transitionOf(t, 'returning.xml'), /Start +db +\( node1 \)/);
 });
 
 t.test('only the dependants of an action in flight wait for it', async (t) => {

@@ -30,7 +30,7 @@ export interface Situation {
   readonly quorum?: boolean;
 }
 
-const NOW = Date.UTC(2026, 0, 1);
+export const NOW = Date.UTC(2026, 0, 1);
 
 /** A cluster after the unpack pass, its constraints included. */
 export function unpacked(situation: Situation, run: Partial<RunOptions> = {}): Cluster {

@@ -12,7 +12,7 @@ promotion_score() {
 case $1 in
     start | stop | promote | demote)
         echo "$1 $id $node" >>"$directory/actions"
-        sleep 0.1
+        sleep "0.$(($(od -An -N1 -tu1 /dev/urandom) % 4))5"
         ;;
 esac
 

@@ -3,7 +3,8 @@
 The oracle is the agents' own log. A command that plans nothing and causes nothing has no verdict.
 
   exact      the plan names exactly the interrupted instances, and the final placement
-  uncertain  it names every interruption, and declares the rest uncertain with `alternatives` or `unknown`
+  uncertain  promotion scores have chosen another primary; the plan names every interruption, and declares the rest
+             uncertain with `alternatives` or `unknown`
   wrong      anything else
 """
 import json
@@ -73,6 +74,10 @@ def apply_plan(before: Roles, effects: list[dict]) -> tuple[set[Instance], Roles
     return interrupted, after
 
 
+def primaries_in(roles: Roles) -> set[str]:
+    return {node for (_, node), role in roles.items() if role == "Promoted"}
+
+
 def format_instances(instances: set[Instance]) -> str:
     return " ".join(f"{resource}@{node}" for resource, node in sorted(instances)) or "none"
 
@@ -109,7 +114,9 @@ def judge(directory: Path, command: str) -> tuple[str, str] | None:
         f"planned but not interrupted: {format_instances(planned - interrupted)}; "
         f"unexpected node or role: {format_instances(unexpected)}"
     )
-    return "uncertain" if is_declared and interrupted <= planned else "wrong", difference
+    primaries = {node for action, _, node in actions if action == "promote"} | primaries_in(after)
+    has_score_decided = not primaries <= primaries_in(expected)
+    return "uncertain" if has_score_decided and is_declared and interrupted <= planned else "wrong", difference
 
 
 def scatter_groups(random: Random, prefix: str) -> None:

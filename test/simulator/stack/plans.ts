@@ -25,6 +25,7 @@ import {
 } from './plan-changes.js';
 import { Site } from './site.js';
 
+/** A plan may be `hedged` only if a promotion score has decided otherwise, and it has named that alternative. */
 export type Verdict = 'exact' | 'hedged';
 
 /** Roles by `RESOURCE NODE`. */
@@ -36,6 +37,8 @@ const TIMEOUT_MS = 300_000;
 class PlanRun {
   private readonly site: Site;
   private readonly interrupted = new Set<string>();
+  /** The nodes on which the database was promoted. */
+  private readonly promoted = new Set<string>();
   /** The `state` parameter of each instance's latest start. */
   private readonly startedWith = new Map<string, string | undefined>();
 
@@ -49,6 +52,7 @@ class PlanRun {
       if (/^(?:start|reload|migrate_from)/.test(action))
         this.startedWith.set(`${resource} ${node}`, parameters['state']);
       if (action === 'stop' || action === 'demote') this.interrupted.add(`${resource} ${node}`);
+      if (action === 'promote') this.promoted.add(node);
     });
     letDatabaseSetScores(this.site);
   }
@@ -130,6 +134,7 @@ class PlanRun {
     const before = this.roles;
     const impact = await predictEdits(edits, {} as CibClient, EPOCH_MS + this.site.timeline.now);
     this.interrupted.clear();
+    this.promoted.clear();
     const logStart = this.site.log.length;
     await this.commit(change);
     try {
@@ -140,6 +145,8 @@ class PlanRun {
         [...this.interrupted].filter((key) => before.has(key)),
         this.roles,
       );
+      if (verdict !== 'exact')
+        assert(this.hasScoreDecided(impact, before), 'not exact, although no promotion score has decided');
       return impact.effects.length > 0 ? [verdict] : [];
     } catch (error) {
       const log = this.site.log.slice(logStart).filter((line) => /Result of (?!monitor|probe)|abort/i.test(line));
@@ -148,6 +155,14 @@ class PlanRun {
         [`${change.name}: ${(error as Error).message}`, impactText(impact), constraints, ...log].join('\n'),
       );
     }
+  }
+
+  /** Whether the database had, or has, its primary on another node than planned. */
+  private hasScoreDecided({ effects }: Impact, before: Roles): boolean {
+    const primaries = (roles: Roles): string[] =>
+      [...roles].flatMap(([key, role]) => (role === 'promoted' ? (key.split(' ')[1] as string) : []));
+    const planned = primaries(rolesAfter(before, effects));
+    return [...this.promoted, ...primaries(this.roles)].some((node) => !planned.includes(node));
   }
 
   private checkParameters(cib: Element): void {

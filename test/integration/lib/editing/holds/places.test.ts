@@ -14,7 +14,7 @@ import { meta, pairs, primitive, type Sections } from '../../../../harness/cib.j
 import { NODES, onlineCib, SteppedCluster } from '../../../../harness/stepped-cluster.js';
 
 const directory = t.testdir();
-const LINES = ['crm resource restart a', 'pcs resource restart a', 'crm_resource --restart -r a'];
+const LINES = ['crm resource restart a', 'pcs resource restart a'];
 const ACLS = `<acl_role id="r"><acl_permission id="r1" kind="read" xpath="/cib"/>
 <acl_permission id="r2" kind="write" xpath="//nvpair[@name='target-role']"/></acl_role><acl_target id="alice"><role id="r"/></acl_target>`;
 const STICKY = `<rsc_defaults>${pairs('meta_attributes', 'defaults', { 'resource-stickiness': 100 })}</rsc_defaults>`;
@@ -33,8 +33,12 @@ const SHAPES: Readonly<Record<string, Sections>> = {
 };
 
 /** Everything runs on n2, although it would start on n1. */
-async function displaced(sections: Sections): Promise<SteppedCluster> {
-  const cluster = new SteppedCluster(directory, onlineCib({ defaults: STICKY, acls: ACLS, ...sections }));
+async function displaced(sections: Sections, isOurs = true): Promise<SteppedCluster> {
+  const cib = onlineCib({ defaults: STICKY, acls: ACLS, ...sections });
+  const cluster = new SteppedCluster(
+    directory,
+    isOurs ? cib.replaceAll('<node_state ', '<node_state dc-term="x" ') : cib,
+  );
   for (const value of ['on', 'off']) {
     await cluster.run(`crm_attribute -N n1 -n standby -v ${value}`);
     cluster.finish();
@@ -102,7 +106,7 @@ t.test('the primary is promoted again, although the score of another instance ar
     if (cluster.configuration.includes('STOPPED') && !seen.has('stop')) {
       seen.add('stop');
       for (const node of NODES) await score(node, '-D');
-    } else if (cluster.configuration.includes('STARTED') && !seen.has('start')) {
+    } else if (!cluster.configuration.includes('STOPPED') && seen.has('stop') && !seen.has('start')) {
       seen.add('start');
       await score('n1', '-v 5');
       t.same(primaries(), [], 'n1 is not promoted meanwhile');
@@ -125,27 +129,40 @@ t.test('a node that is no longer allowed gives a warning', async (t) => {
   });
 });
 
-t.test('an older DC gets no return, and the plan shows the move', async (t) => {
-  const cluster = await displaced(SHAPES['its own role'] as Sections);
-  await cluster.run('crm_attribute -n dc-version -v 3.0.2-metronome-0.7.0');
+t.test('on Pacemaker, the plan shows the move', async (t) => {
+  const cluster = await displaced(SHAPES['its own role'] as Sections, false);
   t.same(await planned(cluster), ['Move a from n2 to n1']);
   t.match(await cluster.run('pcs resource restart a'), { status: 0, output: /a came back on n1 instead of n2/ });
 });
 
-t.test('the return of a killed restart works, and then lapses', async (t) => {
+t.test('crm_resource places the resource and its dependants anew', async (t) => {
   const cluster = await displaced(SHAPES['a dependant'] as Sections);
-  const step = async (): Promise<void> => {
-    if (cluster.configuration.includes('STARTED')) throw new CibError('ENOTCONN');
-  };
-  await cluster.run('crm resource restart a', { step });
-  cluster.finish();
-  t.same(placesIn(cluster), ['a@n2', 'b@n2']);
-  t.match(cluster.configuration, 'STARTED');
-  await cluster.direct().waiter.sleep?.(600_000);
-  for (const verb of ['stop', 'start']) await cluster.run(`crm -w resource ${verb} b`);
-  t.same(placesIn(cluster), ['a@n2', 'b@n1']);
-  await cluster.run('crm resource start a');
-  t.notMatch(cluster.configuration, /held-for|STARTED/);
+  t.match(await cluster.run('crm_resource --restart -r a'), { status: 0 });
+  t.same(placesIn(cluster), ['a@n1', 'b@n1']);
+});
+
+t.test('the stopped members of a group keep it in place', async (t) => {
+  const resources = `<group id="g">${primitive('x')}${primitive('a')}${primitive('y')}</group>`;
+  const cluster = await displaced({ resources, constraints: prefers('g').replace('50', '250') });
+  t.match(await cluster.run('crm resource restart a'), { status: 0 });
+  t.same(cluster.actions, ['stop y', 'stop a', 'start a', 'start y']);
+});
+
+t.test('the places of an abandoned restart lapse', async (t) => {
+  for (const [seconds, places] of [
+    [10, ['a@n2', 'b@n2']],
+    [600, ['a@n1', 'b@n1']],
+  ] as const) {
+    const cluster = await displaced(SHAPES['a dependant'] as Sections);
+    const step = async (): Promise<void> => {
+      if (cluster.configuration.includes('STOPPED')) throw new CibError('ENOTCONN');
+    };
+    await cluster.run('crm resource restart a', { step });
+    cluster.finish();
+    await cluster.direct().waiter.sleep?.(seconds * 1000);
+    await cluster.run('crm -w resource start a');
+    t.same(placesIn(cluster), places, `after ${seconds} s`);
+  }
 });
 
 t.test('the hold is written only under the plan that was approved last', async (t) => {
@@ -183,16 +200,23 @@ t.test("an instance of a cloned group's member is refused", async (t) => {
   t.same(cluster.actions, []);
 });
 
-t.test('the return of a killed restart does not override a later stop of its group', async (t) => {
-  const cluster = await displaced({ resources: `<group id="g">${primitive('a')}${primitive('b')}</group>` });
-  const step = async (): Promise<void> => {
-    if (cluster.configuration.includes('STARTED')) throw new CibError('ENOTCONN');
-  };
-  await cluster.run('crm resource restart a', { step });
-  cluster.finish();
-  t.match(cluster.configuration, 'STARTED');
+const ID = 'p.held-for-restart-4-was-unset.until-1800000000.a-on-n2';
+const LEFTOVER = primitive(
+  'a',
+  `<meta_attributes id="m"><nvpair id="${ID}" name="target-role" value="STARTED"/></meta_attributes>`,
+);
+
+t.test('the pair that a killed restart of 0.8.0 has added overrides no default, and a start removes it', async (t) => {
+  const cluster = await displaced({ resources: `<group id="g">${LEFTOVER}${primitive('b')}</group>` });
   await cluster.run('crm -w configure rsc_defaults target-role=Stopped');
   t.same(placesIn(cluster), []);
+  await cluster.run('crm resource start a');
+  t.notMatch(cluster.configuration, /held-for|STARTED/);
+});
+
+t.test('a stop that is written into that pair is no hold', async (t) => {
+  const cluster = await displaced({ resources: LEFTOVER.replace('STARTED', 'STOPPED') });
+  t.match((await cluster.run('crm configure save -')).output, /target-role=STOPPED/);
 });
 
 t.test('the status reports the hold of a killed restart, and its command ends it', async (t) => {

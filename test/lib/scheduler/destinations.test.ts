@@ -1,0 +1,163 @@
+/** Which destinations a transition records, and what they do to the next one. */
+import t from 'tap';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { schedule } from '../../../lib/scheduler/schedule.js';
+import { meta, pairs, primitive } from '../../harness/cib.js';
+import { cibOf, NOW, type Situation } from './placed.js';
+
+const SECONDS = NOW / 1000;
+
+/** @param records `RESOURCE NODE`, and perhaps the kind of primary */
+function decide(situation: Situation, records: readonly string[] = [], until = SECONDS + 30): Cluster {
+  const list = records.map((record) => {
+    const [resource, node, primary = ''] = record.split(' ');
+    return `<destination resource="${resource}" node="${node}" primary="${primary}" until="${until}"/>`;
+  });
+  const status = list.length > 0 ? `<destinations>${list.join('')}</destinations>` : '';
+  return schedule(parseXml(cibOf({ ...situation, status })), { now: NOW, safeguards: true });
+}
+
+const changesOf = ({ changes }: Cluster): string[] =>
+  changes
+    .flatMap((each) =>
+      each.kind === 'resource' && !each.blocked
+        ? `${each.change} ${each.resource.replace(/:\d+/, '')} ${each.destination ?? each.origin}`
+        : [],
+    )
+    .sort();
+const changes = (...args: Parameters<typeof decide>): string[] => changesOf(decide(...args));
+const recordsOf = ({ graph }: Cluster): string[] =>
+  (graph?.destinations ?? [])
+    .map(({ resource, node, primary, waits }) => [resource, node, primary, waits && 'waits'].filter(Boolean).join(' '))
+    .sort();
+
+const sticky = (id: string, more: Record<string, string | number> = {}, inside = ''): string =>
+  primitive(id, meta(id, { 'resource-stickiness': 100, ...more }) + inside);
+const prefers = (id: string, node: string, score: number | string): string =>
+  `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="${score}"/>`;
+const hold = (purpose = 'restart'): string =>
+  `<meta_attributes id="held"><nvpair id="p.held-for-${purpose}-1-was-unset" name="target-role" value="STOPPED"/></meta_attributes>`;
+const ORDER = '<rsc_order id="o" first="a" then="b"/>';
+const STANDBY = { n1: { standby: 'on' } };
+
+t.test('a stopped resource has its stickiness at its destination', async (t) => {
+  const resources = sticky('a');
+  t.same(changes({ resources, constraints: prefers('a', 'n1', 50) }, ['a n3']), ['Start a n3']);
+  const overruled: Record<string, Partial<Situation>> = {
+    'a higher score': { constraints: prefers('a', 'n1', 150) },
+    'a ban': { constraints: prefers('a', 'n3', '-INFINITY') },
+    standby: { attributes: { n3: { standby: 'on' } } },
+    'a lost node': { nodes: ['n1', 'n2', '!n3'] },
+    failures: { transient: { n3: { 'fail-count-a#start_0': 'INFINITY' } } },
+  };
+  for (const [name, more] of Object.entries(overruled)) {
+    const cluster = decide({ resources, ...more }, ['a n3']);
+    t.same([changesOf(cluster), recordsOf(cluster)], [['Start a n1'], ['a n1']], name);
+  }
+  t.same(changes({ resources }, ['a n3'], SECONDS), ['Start a n1'], 'the deadline');
+});
+
+t.test('without stickiness, it wins only the ties that a current node wins', async (t) => {
+  t.same(changes({ resources: primitive('a') }, ['a n3']), ['Start a n3']);
+  t.same(changes({ resources: primitive('b') + primitive('a'), active: { b: 'n3' } }, ['a n3']), ['Start a n1']);
+});
+
+t.test('a resource that has not left moves only if it must', async (t) => {
+  const running = { resources: sticky('a'), active: { a: 'n1' } };
+  const undone = decide({ ...running, constraints: prefers('a', 'n3', 50) }, ['a n3']);
+  t.same([changesOf(undone), undone.graph?.destinations], [[], []]);
+  t.same(changes({ ...running, attributes: STANDBY, constraints: prefers('a', 'n2', 50) }, ['a n3']), ['Move a n3']);
+  t.same(changes({ ...running, constraints: prefers('a', 'n2', 500) + prefers('a', 'n3', 500) }, ['a n3']), [
+    'Move a n3',
+  ]);
+});
+
+t.test('anonymous instances take the recorded nodes', async (t) => {
+  for (const inside of [primitive('x'), `<group id="g">${primitive('x')}${primitive('y')}</group>`]) {
+    const resources = `<clone id="c">${meta('c', { 'clone-max': 2 })}${inside}</clone>`;
+    const names = inside.includes('"y"') ? ['x', 'y'] : ['x'];
+    const records = names.flatMap((name) => [`${name} n2`, `${name} n3`]);
+    t.same(
+      changes({ resources }, records),
+      records.map((record) => `Start ${record}`),
+    );
+  }
+});
+
+t.test("a bundle's containers take the recorded nodes", async (t) => {
+  const resources = `<bundle id="b"><podman image="i" replicas="2"/><network control-port="3121"/>${primitive('x')}</bundle>`;
+  const first = recordsOf(decide({ resources }));
+  t.same(first, ['b-0 n1', 'b-1 n2', 'b-podman-0 n1', 'b-podman-1 n2', 'x b-0', 'x b-1']);
+  const moved = first.map((record) => record.replace('n1', 'n3'));
+  t.same(recordsOf(decide({ resources }, moved)), moved);
+});
+
+t.test('a hold records the places of its resource and the dependants, unless they are to be placed anew', async (t) => {
+  const situation = (purpose: string): Situation => ({
+    resources: sticky('a', {}, hold(purpose)) + sticky('b') + sticky('c', { 'target-role': 'Stopped' }),
+    constraints: ORDER,
+    active: { a: 'n2', b: 'n3', c: 'n1' },
+  });
+  t.same(recordsOf(decide(situation('restart'))), ['a n2 waits', 'b n3 waits']);
+  t.same(recordsOf(decide(situation('bounce'))), []);
+  const stopped = decide({ ...situation('restart'), active: {} }, ['a n2', 'b n3']);
+  t.same([recordsOf(stopped), stopped.recheckBy], [['a n2 waits', 'b n3 waits'], SECONDS + 30]);
+});
+
+t.test('capacity is reserved, but not against a higher priority, a running resource, or in vain', async (t) => {
+  const cpu = (id: string): string => pairs('utilization', `${id}-needs`, { cpu: 1 });
+  const situation = (a: string, priority = 0): Situation => ({
+    options: { 'placement-strategy': 'utilization' },
+    room: { n1: { cpu: 1 } },
+    resources: sticky('b', { priority }, cpu('b')) + sticky('a', {}, cpu('a') + a),
+  });
+  t.same(changes(situation('')), ['Start b n1']);
+  t.same(changes(situation(''), ['a n1']), ['Start a n1']);
+  t.same(changes(situation(hold()), ['a n1']), []);
+  t.same(changes(situation(hold(), 1), ['a n1']), ['Start b n1']);
+  t.same(changes({ ...situation(hold()), active: { b: 'n1' } }, ['a n1']), []);
+  const disabled = decide(situation(meta('off', { 'target-role': 'Stopped' })), ['a n1']);
+  t.same([changesOf(disabled), recordsOf(disabled)], [['Start b n1'], ['b n1']]);
+});
+
+t.test('a transition that fences leaves a first start free', async (t) => {
+  const resources = `<primitive id="f" class="stonith" type="fence_lab"/>${sticky('a')}${sticky('b')}`;
+  const situation = {
+    options: { 'fencing-enabled': 'true' },
+    nodes: ['n1', 'n2', '!n3'],
+    resources,
+    active: { a: 'n3' },
+  };
+  t.match(recordsOf(decide(situation)).join(), /^a n\d$/);
+});
+
+const DATABASE: Situation = {
+  nodes: ['n1', 'n2'],
+  resources: `<clone id="c">${meta('c', { promotable: 'true' })}${primitive('db')}</clone>${sticky('ip')}${sticky('b')}`,
+  constraints: `<rsc_colocation id="w" rsc="ip" with-rsc="c" with-rsc-role="Promoted" score="INFINITY"/><rsc_order id="o" first="ip" then="b"/>`,
+};
+const scores = (n1?: number, n2?: number): Situation => ({
+  ...DATABASE,
+  transient: { n1: n1 ? { 'master-db': String(n1) } : {}, n2: n2 ? { 'master-db': String(n2) } : {} },
+});
+const primaryAfter = (situation: Situation, kind: string): string | undefined =>
+  changes(situation, ['db n1', `db n2 ${kind}`, 'ip n2']).find((change) => change.startsWith('Promote'));
+
+t.test('the intended primary wins a tie, and is awaited until it has started', async (t) => {
+  t.equal(primaryAfter(scores(5, 5), ''), 'Promote db n1');
+  t.equal(primaryAfter(scores(5, 5), 'new'), 'Promote db n2');
+  t.equal(primaryAfter(scores(5), 'new'), undefined);
+  t.equal(primaryAfter({ ...scores(5), active: { db: 'n2' } }, 'new'), 'Promote db n1');
+});
+
+t.test("a dependant's destination does not outweigh the agent's choice of a new primary", async (t) => {
+  t.equal(primaryAfter(scores(6, 5), 'new'), 'Promote db n1');
+  t.equal(primaryAfter(scores(6, 5), 'former'), 'Promote db n2', 'it had that stickiness before the restart');
+});
+
+t.test('a record whose start cannot run lasts only while a promotion score is awaited', async (t) => {
+  const records = ['db n1', 'db n2 former', 'ip n2', 'b n2'];
+  t.same(recordsOf(decide(scores(), records)), ['b n2 waits', 'db n1 waits', 'db n2 former waits', 'ip n2 waits']);
+  t.same(recordsOf(decide(scores(-1, -1), records)), ['db n1', 'db n2 former']);
+});
