@@ -200,6 +200,7 @@ export const OPTIONS = {
   all: flag('With --list-options, list advanced and deprecated options too (XML output always does)', ADDITIONAL),
   force: flag('Override safety checks', { short: 'f', ...ADDITIONAL }),
   'pcs-strict': flag('For pcs: leave out the parent as --force does, but confirm no stop', { hidden: true }),
+  'pcs-in-place': flag('For pcs: a restart keeps the nodes and roles', { hidden: true }),
 };
 
 export type Name = keyof typeof OPTIONS;

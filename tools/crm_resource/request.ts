@@ -37,6 +37,7 @@ export interface Request {
   readonly waits: boolean;
   readonly force: boolean;
   readonly strict: boolean;
+  readonly keepsPlaces: boolean;
   readonly quiet: boolean;
   readonly recursive: boolean;
   readonly promoted: boolean;
@@ -116,6 +117,7 @@ export function requestOf(args: Args<Name>): Request {
     waits: waitsAfterChange(args),
     force: args.has('force'),
     strict: args.has('pcs-strict'),
+    keepsPlaces: args.has('pcs-in-place'),
     quiet: args.has('quiet'),
     recursive: args.has('recursive') || args.has('stack'),
     promoted: args.has('promoted'),

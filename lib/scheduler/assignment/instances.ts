@@ -8,6 +8,7 @@ import type { Cause } from '../../../cib/cluster/model/score-trace.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { kindOf } from '../kinds/kind.js';
 import { unassign } from './assign.js';
+import { underwayTo } from './kept.js';
 import { isUp, parentCandidate } from './nodes.js';
 
 /** Maximum numbers of instances. */
@@ -44,10 +45,10 @@ export function assignInstances(collective: Resource, instances: readonly Resour
 
 const isBlocked = (instance: Resource): boolean => [...within(instance)].some(({ blocked }) => blocked);
 
-/** A healthy instance's current node, unless the node already has its share of instances. */
+/** A healthy instance's current node, or the one that it is on its way to, unless the node already has its share of instances. */
 function nodeToStayOn(instance: Resource, optimal: number): Node | undefined {
-  if (instance.activeNodes.length === 0 || instance.failed) return undefined;
-  const { node } = whereActive(instance);
+  const isActive = instance.activeNodes.length > 0 && !instance.failed;
+  const node = underwayTo(instance) ?? (isActive ? whereActive(instance).node : undefined);
   if (!node || node.score < 0 || !isUp(node)) return undefined;
   const inParent = parentCandidate(instance, node);
   return inParent && inParent.count >= optimal ? undefined : node;

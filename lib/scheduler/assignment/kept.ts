@@ -17,7 +17,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { type Destination, destinationKey, destinationsIn } from '../../../cib/document/destinations.js';
-import { addScores } from '../../../cib/number/score.js';
+import { addScores, INFINITY_SCORE } from '../../../cib/number/score.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { isUp } from './nodes.js';
 
@@ -56,15 +56,17 @@ export function readDestinations(cluster: Cluster, ended: readonly string[]): vo
     // A remote node comes online with its connection.
     if (!node || (node.kind === 'cluster' && !isUp(node))) continue;
     const resource = copyFor(node, named.get(record.resource) ?? [], bound);
-    if (!resource?.candidates.has(node) || kept.has(resource)) continue;
+    if (!resource?.candidates.has(node) || kept.has(resource) || isBanned(resource, node)) continue;
     const isUnderway = resource.activeNodes.every((each) => each !== node && mustLeave(resource, each));
     kept.set(resource, { record, resource, node, isUnderway });
   }
   known.set(cluster, kept);
 }
 
-const mustLeave = (resource: Resource, node: Node): boolean =>
-  !isUp(node) || [...withAncestors(resource)].some(({ candidates }) => (candidates.scoreOn(node) ?? 0) < 0);
+const isBanned = (resource: Resource, node: Node): boolean =>
+  [...withAncestors(resource)].some(({ candidates }) => (candidates.scoreOn(node) ?? 0) <= -INFINITY_SCORE);
+
+const mustLeave = (resource: Resource, node: Node): boolean => !isUp(node) || isBanned(resource, node);
 
 /**
  * The copy of a primitive that is to run on a node. Anonymous instances have other numbers in each transition.
@@ -90,26 +92,30 @@ export const destinationOf = (resource: Resource): Node | undefined => keptOf(re
 
 export const isUnderway = (resource: Resource): boolean => keptOf(resource)?.isUnderway === true;
 
-/** An instance stays on its node even without stickiness, unless another scores higher. */
-const stickinessOf = (resource: Resource): number =>
-  Math.max(resource.stickiness, cloneOf(resource) || bundleOf(resource) ? 1 : 0);
+/** The destination of an instance whose parts are all stopped, or must leave their node. */
+export function underwayTo(instance: Resource): Node | undefined {
+  if (!known.has(instance.cluster)) return undefined;
+  const parts = primitivesIn([instance]);
+  const hasLeft = parts.every((part) => isUnderway(part) || part.activeNodes.length === 0);
+  return hasLeft ? parts.map(destinationOf).find(Boolean) : undefined;
+}
 
 /** Called as the assignment of a primitive begins. Until then, its primaries ask `candidatesFor`. */
 export function stickToDestination(primitive: Resource): void {
   const kept = keptOf(primitive);
-  if (!kept?.isUnderway || stickinessOf(primitive) === 0) return;
-  prefer(primitive, kept.node, stickinessOf(primitive), { source: 'stickiness', detail: 'it is on its way there' });
+  if (!kept?.isUnderway || primitive.stickiness < 1) return;
+  prefer(primitive, kept.node, primitive.stickiness, { source: 'stickiness', detail: 'it is on its way there' });
 }
 
 /** The scores with which a resource influences the placement of another. */
 export function candidatesFor(source: Resource, target: Resource, candidates: Candidates): Candidates {
   const kept = keptOf(source);
-  if (!kept?.isUnderway || !source.unassigned || source.assigning) return candidates;
+  if (!kept?.isUnderway || source.stickiness < 1 || !source.unassigned || source.assigning) return candidates;
   const clone = topResource(target);
   if (clone.promotable && !hadPrimaryOn(clone, kept.node)) return candidates;
   const copy = candidates.copy();
   const index = copy.placeOf(kept.node) as number;
-  copy.scores[index] = addScores(copy.scores[index] as number, stickinessOf(source));
+  copy.scores[index] = addScores(copy.scores[index] as number, source.stickiness);
   return copy;
 }
 

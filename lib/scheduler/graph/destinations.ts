@@ -4,21 +4,15 @@ import { type Action, changesRole } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import {
-  cloneOf,
-  isPrimitive,
-  primitivesIn,
-  printableId,
-  withAncestors,
-} from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isPrimitive, primitivesIn, printableId, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { DESTINATIONS, type Destination, destinationKey } from '../../../cib/document/destinations.js';
-import { holdsIn, keepsPlaces } from '../../../cib/merge/holds.js';
 import { int } from '../../../cib/number/int.js';
 import { destinationOf, type Kept, keptIn, primaryKindOf } from '../assignment/kept.js';
 import { promotionScores } from '../kinds/clone/promotion-score.js';
+import { pauseIn } from './pause.js';
 
 /** For the calculations, and for a command that must end its hold. */
 const GRACE_SECONDS = 60;
@@ -68,10 +62,11 @@ class Course {
     let timeouts = 0;
     for (const action of actions) {
       const { resource, task, meta } = action;
-      if (!isPrimitive(resource) || !changesRole(task)) continue;
+      if (!isPrimitive(resource)) continue;
+      timeouts += Math.max(0, int(meta.get('timeout'), 0));
+      if (!changesRole(task)) continue;
       this.tasks.set(resource, (this.tasks.get(resource) ?? new Set<string>()).add(task));
       if (waiting?.has(action)) this.waiting.add(resource);
-      timeouts += Math.max(0, int(meta.get('timeout'), 0));
     }
     this.fences = actions.some(isFencing);
     this.until = epoch(cluster) + Math.ceil(timeouts / 1000) + GRACE_SECONDS;
@@ -126,26 +121,36 @@ class Course {
   paused(kept: readonly Kept[]): Destination[] {
     const interrupted = [...this.tasks.keys()].filter((each) => !each.failed && !each.removed && !destinationOf(each));
     if (kept.length === 0 && interrupted.every((each) => this.has(each, 'start'))) return [];
-    const held = new Set(
-      holdsIn(this.cluster.cib).flatMap((pair) => (keepsPlaces(pair) && pair.parent?.parent?.id) || []),
+    const unscored = kept.flatMap(({ resource, node }) => (this.awaitsScore(resource, node) ? [resource] : []));
+    const pause = pauseIn(this.cluster, unscored);
+    if (!pause) return [];
+    const earlier = kept.filter(
+      ({ resource, record }) => pause.mayRun(resource) && (record.waits || pause.stops(resource)),
     );
-    if (held.size === 0 && !kept.some(({ resource, node }) => this.awaitsScore(resource, node))) return [];
-    const isToRun = (resource: Resource): boolean =>
-      !isDisabled(resource) || [...withAncestors(resource)].some(({ xml }) => held.has(xml.id ?? ''));
-    const recordOf = (resource: Resource, node: Node | undefined, until: number): Destination | [] => {
-      if (!node || !isToRun(resource)) return [];
-      const place = this.placeOf(resource);
-      const claim = wasPrimaryOn(resource, node) ? 'former' : primaryKindOf(resource);
-      const primary = !resource.failed && this.lacksPrimary(resource) ? claim : undefined;
-      const waits =
-        place === undefined || (place === node && (primary !== undefined || this.awaitsScore(resource, node)));
-      return waits ? { resource: printableId(resource), node: node.name, primary, until, waits } : [];
-    };
     return [
-      ...kept.flatMap(({ resource, node, record }) =>
-        recordOf(resource, node, this.tasks.has(resource) ? this.until : record.until),
+      // A wait is not renewed, and it shrinks with the work that remains.
+      ...earlier.flatMap(({ resource, node, record }) =>
+        this.pausedAt(resource, node, this.tasks.has(resource) ? this.until : Math.min(this.until, record.until)),
       ),
-      ...interrupted.flatMap((resource) => recordOf(resource, resource.activeNodes[0], this.until)),
+      ...interrupted
+        .filter((resource) => pause.mayRun(resource) && pause.stops(resource))
+        .flatMap((resource) => this.pausedAt(resource, resource.activeNodes[0], this.until)),
     ];
+  }
+
+  private pausedAt(resource: Resource, node: Node | undefined, until: number): Destination | [] {
+    if (!node) return [];
+    const place = this.placeOf(resource);
+    const claim = wasPrimaryOn(resource, node) ? 'former' : primaryKindOf(resource);
+    // An instance that cannot start must not keep a running one from its promotion.
+    if (claim && !place && this.hasRunningInstance(resource)) return [];
+    const primary = !resource.failed && this.lacksPrimary(resource) ? claim : undefined;
+    const waits = !place || (place === node && (primary !== undefined || this.awaitsScore(resource, node)));
+    return waits ? { resource: printableId(resource), node: node.name, primary, until, waits } : [];
+  }
+
+  private hasRunningInstance(resource: Resource): boolean {
+    const others = primitivesIn([topResource(resource)]).filter(({ xml }) => xml.id === resource.xml.id);
+    return others.some((each) => this.placeOf(each) !== undefined);
   }
 }

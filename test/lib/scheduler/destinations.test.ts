@@ -12,7 +12,7 @@ const SECONDS = NOW / 1000;
 function decide(situation: Situation, records: readonly string[] = [], until = SECONDS + 30): Cluster {
   const list = records.map((record) => {
     const [resource, node, primary = ''] = record.split(' ');
-    return `<destination resource="${resource}" node="${node}" primary="${primary}" until="${until}"/>`;
+    return `<destination resource="${resource}" node="${node}" primary="${primary}" until="${until}" waits="true"/>`;
   });
   const status = list.length > 0 ? `<destinations>${list.join('')}</destinations>` : '';
   return schedule(parseXml(cibOf({ ...situation, status })), { now: NOW, safeguards: true });
@@ -56,6 +56,20 @@ t.test('a stopped resource has its stickiness at its destination', async (t) => 
     t.same([changesOf(cluster), recordsOf(cluster)], [['Start a n1'], ['a n1']], name);
   }
   t.same(changes({ resources }, ['a n3'], SECONDS), ['Start a n1'], 'the deadline');
+});
+
+t.test('an infinite stickiness acts as it does after the arrival', async (t) => {
+  const resources = sticky('a', { 'resource-stickiness': 'INFINITY' }) + sticky('b');
+  const withB = '<rsc_colocation id="w" rsc="a" with-rsc="b" score="INFINITY"/>';
+  for (const constraints of [
+    prefers('a', 'n1', 'INFINITY'),
+    prefers('a', 'n3', '-INFINITY'),
+    withB + prefers('b', 'n3', '-INFINITY'),
+  ]) {
+    const placeOf = ({ resourcesById }: Cluster) => resourcesById.get('a')?.assigned?.name;
+    const arrived = decide({ resources, constraints, active: { a: 'n3', b: 'n2' } });
+    t.equal(placeOf(decide({ resources, constraints, active: { b: 'n2' } }, ['a n3'])), placeOf(arrived), constraints);
+  }
 });
 
 t.test('without stickiness, it wins only the ties that a current node wins', async (t) => {
@@ -105,6 +119,12 @@ t.test('a hold records the places of its resource and the dependants, unless the
   t.same([recordsOf(stopped), stopped.recheckBy], [['a n2 waits', 'b n3 waits'], SECONDS + 30]);
 });
 
+t.test('a hold records nothing for a resource that stops for another reason', async (t) => {
+  const resources = sticky('a', {}, hold()) + sticky('b');
+  const constraints = ['n1', 'n2', 'n3'].map((node) => prefers('b', node, '-INFINITY')).join('');
+  t.same(recordsOf(decide({ resources, constraints, active: { a: 'n2', b: 'n3' } })), ['a n2 waits']);
+});
+
 t.test('capacity is reserved, but not against a higher priority, a running resource, or in vain', async (t) => {
   const cpu = (id: string): string => pairs('utilization', `${id}-needs`, { cpu: 1 });
   const situation = (a: string, priority = 0): Situation => ({
@@ -117,6 +137,7 @@ t.test('capacity is reserved, but not against a higher priority, a running resou
   t.same(changes(situation(hold()), ['a n1']), []);
   t.same(changes(situation(hold(), 1), ['a n1']), ['Start b n1']);
   t.same(changes({ ...situation(hold()), active: { b: 'n1' } }, ['a n1']), []);
+  t.same(changes({ ...situation(hold()), constraints: prefers('a', 'n1', '-INFINITY') }, ['a n1']), ['Start b n1']);
   const disabled = decide(situation(meta('off', { 'target-role': 'Stopped' })), ['a n1']);
   t.same([changesOf(disabled), recordsOf(disabled)], [['Start b n1'], ['b n1']]);
 });
@@ -149,6 +170,28 @@ t.test('the intended primary wins a tie, and is awaited until it has started', a
   t.equal(primaryAfter(scores(5, 5), 'new'), 'Promote db n2');
   t.equal(primaryAfter(scores(5), 'new'), undefined);
   t.equal(primaryAfter({ ...scores(5), active: { db: 'n2' } }, 'new'), 'Promote db n1');
+});
+
+t.test('nothing waits for an intended primary that cannot take the role', async (t) => {
+  const running = { ...scores(5), active: { db: 'n1' } };
+  const base = `<clone id="bases">${primitive('base')}</clone>`;
+  const blocked = {
+    resources:
+      DATABASE.resources.replace('<clone id="c">', `<clone id="c">${meta('i', { interleave: 'true' })}`) + base,
+    constraints: `<rsc_order id="bc" first="bases" then="c"/>${prefers('bases', 'n2', '-INFINITY')}`,
+    active: { db: 'n1', base: 'n1' },
+  };
+  const cases: Record<string, Partial<Situation>> = {
+    'its node is lost': { nodes: ['n1', '!n2'] },
+    standby: { attributes: { n2: { standby: 'on' } } },
+    'its start has failed': { transient: { n1: { 'master-db': '5' }, n2: { 'fail-count-db#start_0': 'INFINITY' } } },
+    'a negative score': scores(5, -1),
+    'its start cannot run': blocked,
+    'the same during a hold': { ...blocked, resources: blocked.resources + sticky('z', {}, hold()) },
+  };
+  t.equal(primaryAfter(running, 'former'), undefined);
+  for (const [name, more] of Object.entries(cases))
+    t.equal(primaryAfter({ ...running, ...more }, 'former'), 'Promote db n1', name);
 });
 
 t.test("a dependant's destination does not outweigh the agent's choice of a new primary", async (t) => {

@@ -47,16 +47,18 @@ export async function restart(job: ResourceJob): Promise<undefined> {
     for (const name of names) report.note(` * ${name}`);
     throw new CibError('ETIME');
   };
-  const result = await restartResources(client, context, { ...target, announce, placesAnew: true }).catch(
-    (error: unknown) => {
-      if (awaited && error instanceof WaitTimeout) return fail(awaited.phase, busyAmong(error.cluster, awaited.ids));
-      if (error instanceof CibError) {
-        const { description, number } = error.rc;
-        report.error(awaited ? error.message : `Could not set target-role for ${part.id}: ${description} (${number})`);
-      }
-      throw error;
-    },
-  );
+  const result = await restartResources(client, context, {
+    ...target,
+    announce,
+    placesAnew: !request.keepsPlaces,
+  }).catch((error: unknown) => {
+    if (awaited && error instanceof WaitTimeout) return fail(awaited.phase, busyAmong(error.cluster, awaited.ids));
+    if (error instanceof CibError) {
+      const { description, number } = error.rc;
+      report.error(awaited ? error.message : `Could not set target-role for ${part.id}: ${description} (${number})`);
+    }
+    throw error;
+  });
   for (const text of result.warnings) report.error(`warning: ${text}`);
   for (const { text } of result.problems) report.error(text);
   if (result.problems.length > 0)

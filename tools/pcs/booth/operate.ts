@@ -4,7 +4,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { joinOutputs } from '../output/text.js';
 import { localRunner, localServices } from '../system/services.js';
-import { runCrmResource, runTool } from '../system/tool.js';
+import { restartOptions, runCrmResource, runTool } from '../system/tool.js';
 import { requireBoothResources, siteAddress } from './cluster.js';
 import { hasTicket } from './config.js';
 import { installedName } from './configure.js';
@@ -113,6 +113,10 @@ export async function restart(context: PcsContext): Promise<void> {
   installedName(context);
   const { cib } = await context.workspace();
   for (const { id = '' } of requireBoothResources(context, cib)) {
-    await runCrmResource(context, ['--restart', '--resource', id], `Unable to restart resource '${id}':`);
+    await runCrmResource(
+      context,
+      [...restartOptions(context), '--resource', id],
+      `Unable to restart resource '${id}':`,
+    );
   }
 }

@@ -6,7 +6,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { idAndPairs } from '../cli/words.js';
 import { findElement, notOfType, typeWithArticle } from '../editing/elements.js';
-import { externalProgram, runCrmResource, runTool } from '../system/tool.js';
+import { externalProgram, restartOptions, runCrmResource, runTool } from '../system/tool.js';
 import { secondsIn } from '../validation/values.js';
 import { cloneOrBundleOf, isClone, warnOfFenceDevices } from './find.js';
 
@@ -46,7 +46,7 @@ export const restart: PcsCommand = {
     const extraArgs = [...(node === undefined ? [] : ['--node', node]), ...(timeout ? ['--timeout', timeout] : [])];
     const text = await runCrmResource(
       context,
-      ['--restart', '--resource', name, ...extraArgs],
+      [...restartOptions(context), '--resource', name, ...extraArgs],
       `Unable to restart resource '${name}':`,
     );
     for (const [, warning = ''] of text.matchAll(/^warning: (.*)/gm)) reports.warning(warning);

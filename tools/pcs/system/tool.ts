@@ -64,6 +64,10 @@ async function runExternal(program: string, args: readonly string[], env: PcsCon
   return { status: end.kind === 'exited' ? end.status : 1, output: end.stdout, errorOutput: end.stderr };
 }
 
+/** Our crm_resource then keeps the places, which another does not know. */
+export const restartOptions = (context: PcsContext): string[] =>
+  externalProgram(context, 'crm_resource') === undefined ? ['--restart', '--pcs-in-place'] : ['--restart'];
+
 /**
  * @returns crm_resource's output
  * @throws Refused with `problem` and that output if it fails
