@@ -1,5 +1,7 @@
 """main.py SEED...: changes a random cluster for each seed, and prints a verdict on each plan as a line of JSON.
 
+Instead of a seed, `company:N` puts a node of examples/company.crm in standby and back, N times.
+
 The oracle is the agents' own log. A command that plans nothing and causes nothing has no verdict.
 
   exact      the plan names exactly the interrupted instances, and the final placement
@@ -9,6 +11,7 @@ The oracle is the agents' own log. A command that plans nothing and causes nothi
 """
 import json
 import os
+import re
 import shlex
 import signal
 import subprocess
@@ -137,6 +140,15 @@ def fail(directory: Path, random: Random, resource: str) -> None:
         wait_for_idle()
 
 
+def report(directory: Path, seed: int, command: str) -> None:
+    configuration = run("crm configure show").stdout
+    if result := judge(directory, command):
+        verdict, difference = result
+        context = configuration + (directory / "actions").read_text()
+        line = dict(seed=seed, command=command, verdict=verdict, difference=difference, context=context)
+        print(json.dumps(line), flush=True)
+
+
 def test_cluster(directory: Path, seed: int) -> None:
     random = Random(seed)
     prefix = f"s{seed % 1000}"
@@ -157,13 +169,19 @@ def test_cluster(directory: Path, seed: int) -> None:
         for command in draw_commands(random, prefix, {resource for resource, _ in read_roles(directory)}):
             if command.startswith("fail "):
                 fail(directory, random, command.split()[1])
-                continue
-            configuration = run("crm configure show").stdout
-            if result := judge(directory, command):
-                verdict, difference = result
-                context = configuration + (directory / "actions").read_text()
-                report = dict(seed=seed, command=command, verdict=verdict, difference=difference, context=context)
-                print(json.dumps(report), flush=True)
+            else:
+                report(directory, seed, command)
+
+
+def test_company(directory: Path, rounds: int) -> None:
+    example = (Path(__file__).parents[3] / "examples/company.crm").read_text()
+    require("crm -F configure apply -", re.sub(r"ocf:metronome:\w+", "ocf:test:Service", example))
+    wait_for_idle()
+    random = Random(rounds)
+    for _ in range(rounds):
+        node = random.choice(NODES)
+        for state in ("standby", "online"):
+            report(directory, rounds, f"node {state} {node}")
 
 
 def run_on_node(directory: Path, seeds: list[str]) -> None:
@@ -173,7 +191,10 @@ def run_on_node(directory: Path, seeds: list[str]) -> None:
     agent.write_text(Path(__file__).with_name("agent.sh").read_text().replace("@DIRECTORY@", str(directory)))
     agent.chmod(0o755)
     for seed in seeds:
-        test_cluster(directory, int(seed))
+        if seed.startswith("company:"):
+            test_company(directory, int(seed.split(":")[1]))
+        else:
+            test_cluster(directory, int(seed))
 
 
 def run_in_new_lab(seeds: list[str]) -> int:
