@@ -6,6 +6,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import {
   bundleOf,
   cloneOf,
+  groupOf,
   outermost,
   primitivesIn,
   primitivesOf,
@@ -77,7 +78,7 @@ function copyFor(node: Node, copies: readonly Resource[], bound: Map<Resource, N
   if (!first || first.unique || !cloneOf(first)) return first;
   const replicas = bundleOf(first)?.replicas;
   if (replicas) return replicas.find((replica) => replica.node === node)?.child;
-  const instanceOf = (copy: Resource): Resource => (copy.parent?.kind === 'group' ? copy.parent : copy);
+  const instanceOf = (copy: Resource): Resource => (groupOf(copy) ?? copy);
   const placesOf = (copy: Resource): Node[] =>
     primitivesIn([instanceOf(copy)]).flatMap(({ activeNodes }) => activeNodes);
   const free = copies.filter((copy) => (bound.get(instanceOf(copy)) ?? node) === node);

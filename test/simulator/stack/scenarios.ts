@@ -7,6 +7,7 @@ import { AVAILABILITY } from './scenarios/availability.js';
 import { BUILT_IN } from './scenarios/built-in.js';
 import { BUNDLES } from './scenarios/bundles.js';
 import { CARRIED_ACTIONS } from './scenarios/carried-actions.js';
+import { DESTINATIONS } from './scenarios/destinations.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
 import { LATE_FENCING } from './scenarios/late-fencing.js';
@@ -53,6 +54,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...SLOW_ACTIONS,
   ...TIES,
   ...CARRIED_ACTIONS,
+  ...DESTINATIONS,
   ...LIMITS,
 };
 
