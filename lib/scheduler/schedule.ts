@@ -19,7 +19,7 @@ import { createRequiredActions } from './actions/required.js';
 import { assignResources, colocateParts } from './assignment/assignment.js';
 import { applyNodeCriteria } from './assignment/criteria.js';
 import { applyNodeHealth } from './assignment/health.js';
-import { readDestinations } from './assignment/kept.js';
+import { NO_CORRECTIONS, readDestinations } from './assignment/kept.js';
 import { unpackConstraints } from './constraints/constraints.js';
 import { listChanges } from './graph/changes.js';
 import { passOverFencedRemotes } from './graph/deferred-moves.js';
@@ -46,10 +46,9 @@ export function schedule(cib: Element, run: RunOptions): Cluster {
 /**
  * Like `schedule`, for a freshly unpacked cluster.
  * @param stopping the ids of the resources that must stop instead of migrating
- * @param ended the keys of the destinations to ignore
  * @returns that cluster, or a new one if the calculation had to be repeated
  */
-export function decide(cluster: Cluster, stopping: readonly string[] = [], ended: readonly string[] = []): Cluster {
+export function decide(cluster: Cluster, stopping: readonly string[] = [], corrections = NO_CORRECTIONS): Cluster {
   const { run } = cluster;
   for (const id of stopping) (cluster.resourcesById.get(id) as Resource).migratable = false;
   attachKinds(cluster);
@@ -60,7 +59,7 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], ended
   passOverFencedRemotes(cluster);
   applyNodeCriteria(cluster);
   if (run.locationOnly) return cluster;
-  readDestinations(cluster, ended);
+  readDestinations(cluster, corrections);
   colocateParts(cluster);
   orderParts(cluster);
   handleChanges(cluster);
@@ -76,9 +75,9 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], ended
   cluster.changes = listChanges(cluster);
   const { graph, stranded } = withoutWaiting(cluster, makeGraph(cluster));
   if (stranded.length > 0)
-    return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)], ended);
-  const { destinations, ended: more } = decideDestinations(cluster, graph);
-  if (more.length > 0) return decide(unpack(cluster.cib, run), stopping, [...ended, ...more]);
+    return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)], corrections);
+  const { destinations, corrected } = decideDestinations(cluster, graph, corrections);
+  if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected);
   cluster.graph = { ...graph, destinations };
   // Expected results start no transition, so request one.
   if (cluster.graph.synapses.some(({ action }) => needsSequel(action))) recheckBy(cluster, epoch(cluster) + 1);

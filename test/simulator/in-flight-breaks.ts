@@ -229,6 +229,14 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     NO_PENDING_ENTRY,
     edit(TRANSITIONS, 'this.latest.interlock.carry(action);', ';'),
   ),
+  ...['an abort', 'its DC'].map((event) =>
+    mutant(
+      `no destination outlasts ${event}`,
+      `a destination outlasts ${event}`,
+      /x keeps its destination/,
+      edit(DC, 'this.destinations.actionBegins(action);', ''),
+    ),
+  ),
   mutant(
     'a carried action loses its deadline',
     'a carried action keeps its deadline',

@@ -28,6 +28,8 @@ export interface Kept {
   readonly node: Node;
   /** It is stopped, or cannot stay where it is. */
   readonly isUnderway: boolean;
+  /** Its capacity on the node is kept free. */
+  readonly reserves: boolean;
 }
 
 const known = new WeakMap<Cluster, ReadonlyMap<Resource, Kept>>();
@@ -36,16 +38,23 @@ const keptOf = (resource: Resource): Kept | undefined => known.get(resource.clus
 
 export const keptIn = (cluster: Cluster): Kept[] => [...(known.get(cluster)?.values() ?? [])];
 
-/**
- * Gives each record in the status to its resource. Locations must have been applied.
- * @param ended the keys of records to ignore
- */
-export function readDestinations(cluster: Cluster, ended: readonly string[]): void {
+/** What an earlier pass of the same calculation has found out about the records in the status. */
+export interface Corrections {
+  /** The keys of those that end. */
+  readonly ended: readonly string[];
+  /** The missing ones that reserve capacity, which the first transition of a hold would otherwise give away. */
+  readonly added: readonly Destination[];
+}
+
+export const NO_CORRECTIONS: Corrections = { ended: [], added: [] };
+
+/** Gives each record to its resource. Locations must have been applied. */
+export function readDestinations(cluster: Cluster, { ended, added }: Corrections): void {
   const ignored = new Set(ended);
-  const records = destinationsIn(cluster.cib.child('status'))?.filter(
+  const records = [...(destinationsIn(cluster.cib.child('status')) ?? []), ...added].filter(
     ({ resource, node, until }) => until > epoch(cluster) && !ignored.has(destinationKey(resource, node)),
   );
-  if (!records?.length) return;
+  if (records.length === 0) return;
   const named = groupBy(
     primitivesOf(cluster).filter(({ removed, managed }) => managed && !removed),
     printableId,
@@ -59,10 +68,14 @@ export function readDestinations(cluster: Cluster, ended: readonly string[]): vo
     const resource = copyFor(node, named.get(record.resource) ?? [], bound);
     if (!resource?.candidates.has(node) || kept.has(resource) || isBanned(resource, node)) continue;
     const isUnderway = resource.activeNodes.every((each) => each !== node && mustLeave(resource, each));
-    kept.set(resource, { record, resource, node, isUnderway });
+    const reserves = needsCapacity(resource) && (isUnderway || (record.waits && resource.activeNodes.includes(node)));
+    kept.set(resource, { record, resource, node, isUnderway, reserves });
   }
   known.set(cluster, kept);
 }
+
+export const needsCapacity = ({ cluster, utilization }: Resource): boolean =>
+  utilization.size > 0 && cluster.options.placementStrategy !== 'default';
 
 const isBanned = (resource: Resource, node: Node): boolean =>
   [...withAncestors(resource)].some(({ candidates }) => (candidates.scoreOn(node) ?? 0) <= -INFINITY_SCORE);
@@ -78,7 +91,7 @@ function copyFor(node: Node, copies: readonly Resource[], bound: Map<Resource, N
   if (!first || first.unique || !cloneOf(first)) return first;
   const replicas = bundleOf(first)?.replicas;
   if (replicas) return replicas.find((replica) => replica.node === node)?.child;
-  const instanceOf = (copy: Resource): Resource => (groupOf(copy) ?? copy);
+  const instanceOf = (copy: Resource): Resource => groupOf(copy) ?? copy;
   const placesOf = (copy: Resource): Node[] =>
     primitivesIn([instanceOf(copy)]).flatMap(({ activeNodes }) => activeNodes);
   const free = copies.filter((copy) => (bound.get(instanceOf(copy)) ?? node) === node);
@@ -144,8 +157,8 @@ export const isIntendedPrimary = (instance: Resource): boolean =>
 export function reservationsAgainst(resource: Resource, together: ReadonlySet<Resource>): Map<Node, Kept[]> {
   const service = outermost(resource);
   const isAtHome = (node: Node): boolean => resource.activeNodes.includes(node) || destinationOf(resource) === node;
-  const reserving = keptIn(resource.cluster).filter(({ resource: other, node, isUnderway }) => {
-    if (!isUnderway || other.utilization.size === 0 || other.assigned || together.has(other)) return false;
+  const reserving = keptIn(resource.cluster).filter(({ resource: other, node, reserves }) => {
+    if (!reserves || other.assigned || together.has(other)) return false;
     return outermost(other) !== service && outermost(other).priority >= service.priority && !isAtHome(node);
   });
   return groupBy(reserving, ({ node }) => node);

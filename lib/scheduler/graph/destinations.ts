@@ -10,7 +10,14 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { DESTINATIONS, type Destination, destinationKey } from '../../../cib/document/destinations.js';
 import { int } from '../../../cib/number/int.js';
-import { destinationOf, type Kept, keptIn, primaryKindOf } from '../assignment/kept.js';
+import {
+  type Corrections,
+  destinationOf,
+  type Kept,
+  keptIn,
+  needsCapacity,
+  primaryKindOf,
+} from '../assignment/kept.js';
 import { promotionScores } from '../kinds/clone/promotion-score.js';
 import { pauseIn } from './pause.js';
 
@@ -20,23 +27,38 @@ const GRACE_SECONDS = 60;
 interface Decision {
   /** Undefined if the status has none, and needs none. */
   readonly destinations: Destination[] | undefined;
-  /** The keys of the records that have had an effect, although their resources do not arrive. The graph is void if there are any. */
-  readonly ended: readonly string[];
+  /** Set if other records would have changed the transition. The graph is then void. */
+  readonly corrected?: Corrections;
 }
 
-export function decideDestinations(cluster: Cluster, graph: Graph): Decision {
-  if (!cluster.safeguards) return { destinations: undefined, ended: [] };
+/** @param corrections those with which the graph was calculated */
+export function decideDestinations(cluster: Cluster, graph: Graph, corrections: Corrections): Decision {
+  if (!cluster.safeguards) return { destinations: undefined };
   const course = new Course(cluster, graph);
   const kept = keptIn(cluster);
+  const paused = course.paused(kept);
   const all = new Map<string, Destination>();
-  // The first of a resource's records wins.
-  for (const each of [...course.arrivals(), ...course.paused(kept)].reverse()) all.set(keyOf(each), each);
-  const destinations = [...all.values()].reverse();
+  for (const { record } of [...course.arrivals(), ...paused])
+    if (!all.has(keyOf(record))) all.set(keyOf(record), record);
+  const destinations = [...all.values()];
   for (const { until, waits } of destinations) if (waits) recheckBy(cluster, until);
-  const ended = kept.flatMap(({ record, isUnderway }) => (isUnderway && !all.has(keyOf(record)) ? keyOf(record) : []));
+  const ended = kept.flatMap(({ record, isUnderway, reserves }) =>
+    (isUnderway || reserves) && !all.has(keyOf(record)) ? keyOf(record) : [],
+  );
+  const tried = new Set([...corrections.ended, ...corrections.added.map(keyOf)]);
+  const added = paused.flatMap(({ resource, record }) =>
+    needsCapacity(resource) && !destinationOf(resource) && !tried.has(keyOf(record)) ? record : [],
+  );
+  if (ended.length + added.length > 0)
+    return {
+      destinations,
+      corrected: { ended: [...corrections.ended, ...ended], added: [...corrections.added, ...added] },
+    };
   const isNeeded = destinations.length > 0 || cluster.cib.child('status')?.child(DESTINATIONS) !== undefined;
-  return { destinations: isNeeded ? destinations : undefined, ended };
+  return { destinations: isNeeded ? destinations : undefined };
 }
+
+type Entry = Pick<Kept, 'resource' | 'record'>;
 
 const keyOf = ({ resource, node }: Destination): string => destinationKey(resource, node);
 
@@ -95,15 +117,18 @@ class Course {
   }
 
   /** The starts, migrations and promotions. */
-  arrivals(): Destination[] {
-    return [...this.tasks].flatMap(([resource, tasks]) => {
+  arrivals(): Entry[] {
+    return [...this.tasks].flatMap(([resource, tasks]): Entry | [] => {
       const { assigned: node, activeNodes, failed } = resource;
       if (!node || !(tasks.has('start') || tasks.has('promote'))) return [];
       if (this.fences && activeNodes.length === 0 && !destinationOf(resource)) return [];
       const isPrimary = tasks.has('promote') ? !failed : this.awaitsPromotion(resource, node);
       const primary = isPrimary ? (wasPrimaryOn(resource, node) ? 'former' : 'new') : undefined;
       const waits = this.waiting.has(resource) || this.awaitsScore(resource, node);
-      return { resource: printableId(resource), node: node.name, primary, until: this.until, waits } as const;
+      return {
+        resource,
+        record: { resource: printableId(resource), node: node.name, primary, until: this.until, waits },
+      };
     });
   }
 
@@ -118,7 +143,7 @@ class Course {
   }
 
   /** The places of the resources that cannot run until a hold ends, or an agent sets a promotion score. */
-  paused(kept: readonly Kept[]): Destination[] {
+  paused(kept: readonly Kept[]): Entry[] {
     const interrupted = [...this.tasks.keys()].filter((each) => !each.failed && !each.removed && !destinationOf(each));
     if (kept.length === 0 && interrupted.every((each) => this.has(each, 'start'))) return [];
     const unscored = kept.flatMap(({ resource, node }) => (this.awaitsScore(resource, node) ? [resource] : []));
@@ -138,7 +163,7 @@ class Course {
     ];
   }
 
-  private pausedAt(resource: Resource, node: Node | undefined, until: number): Destination | [] {
+  private pausedAt(resource: Resource, node: Node | undefined, until: number): Entry | [] {
     if (!node) return [];
     const place = this.placeOf(resource);
     const claim = wasPrimaryOn(resource, node) ? 'former' : primaryKindOf(resource);
@@ -146,7 +171,9 @@ class Course {
     if (claim && !place && this.hasRunningInstance(resource)) return [];
     const primary = !resource.failed && this.lacksPrimary(resource) ? claim : undefined;
     const waits = !place || (place === node && (primary !== undefined || this.awaitsScore(resource, node)));
-    return waits ? { resource: printableId(resource), node: node.name, primary, until, waits } : [];
+    return waits
+      ? { resource, record: { resource: printableId(resource), node: node.name, primary, until, waits } }
+      : [];
   }
 
   private hasRunningInstance(resource: Resource): boolean {

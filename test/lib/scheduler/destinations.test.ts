@@ -138,6 +138,7 @@ t.test('capacity is reserved, but not against a higher priority, a running resou
   t.same(changes(situation(hold(), 1), ['a n1']), ['Start b n1']);
   t.same(changes({ ...situation(hold()), active: { b: 'n1' } }, ['a n1']), []);
   t.same(changes({ ...situation(hold()), constraints: prefers('a', 'n1', '-INFINITY') }, ['a n1']), ['Start b n1']);
+  t.same(changes({ ...situation(hold()), active: { a: 'n1' } }), ['Stop a n1'], 'from the first transition on');
   const disabled = decide(situation(meta('off', { 'target-role': 'Stopped' })), ['a n1']);
   t.same([changesOf(disabled), recordsOf(disabled)], [['Start b n1'], ['b n1']]);
 });

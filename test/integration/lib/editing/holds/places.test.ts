@@ -148,6 +148,21 @@ t.test('the stopped members of a group keep it in place', async (t) => {
   t.same(cluster.actions, ['stop y', 'stop a', 'start a', 'start y']);
 });
 
+t.test('a resource that waits for capacity does not get that of the restart', async (t) => {
+  const cpu = (id: string): string => pairs('utilization', `${id}-cpu`, { cpu: 1 });
+  const cluster = await displaced({
+    nodes: `<node id="n1" uname="n1"/><node id="n2" uname="n2">${cpu('n2')}</node>`,
+    resources:
+      primitive('a', cpu('a')) + primitive('spare', meta('spare', { 'target-role': 'Stopped' }) + cpu('spare')),
+  });
+  await cluster.run('crm -w configure property placement-strategy=utilization');
+  await cluster.run('crm_resource -r spare --meta -d target-role');
+  cluster.finish();
+  cluster.actions.length = 0;
+  t.match(await cluster.run('crm resource restart a'), { status: 0 });
+  t.same([cluster.actions, placesIn(cluster)], [['stop a', 'start a'], ['a@n2']]);
+});
+
 t.test('the places of an abandoned restart lapse', async (t) => {
   for (const [seconds, places] of [
     [10, ['a@n2', 'b@n2']],
