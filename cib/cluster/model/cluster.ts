@@ -74,6 +74,8 @@ export interface RunOptions {
    * cluster always does. The default is whether a metronome DC has written the CIB.
    */
   readonly safeguards?: boolean | undefined;
+  /** List the destinations even without the safeguards, for a CIB that no DC has written. */
+  readonly recordsDestinations?: boolean;
   /** Called when it is a top-level resource's turn to be assigned. */
   readonly beforeAssignment?: (resource: Resource) => void;
   /** A cache from earlier runs with the same configuration. */

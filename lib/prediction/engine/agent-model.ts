@@ -47,7 +47,11 @@ export const FEWEST_ABORTS: AgentModel = { ...withSlow(({ task }) => CLEANUP_TAS
 export const EXTREME_AGENTS: readonly AgentModel[] = [
   withSlow(maySetScore),
   { ...withSlow((action) => !maySetScore(action)), commitsEarly: true },
-  { ...USUAL_AGENTS, delayOf: ({ task }) => (task === 'start' ? SLOW_FACTOR : 0) },
+  // The abort falls between all stops and all starts.
+  {
+    ...withSlow((action) => maySetScore(action) || CLEANUP_TASKS.includes(action.task)),
+    delayOf: ({ task }) => (task === 'start' ? SLOW_FACTOR ** 2 : 0),
+  },
 ];
 
 /** When no instance is promoted, the score from this node arrives first. */

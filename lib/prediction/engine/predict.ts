@@ -14,6 +14,7 @@ import {
   placementOf,
   promotedOf,
 } from '../../../cib/cluster/placement/services.js';
+import { dcVersionOf, hasMetronomeDc } from '../../../cib/document/release.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { defaultVotes } from '../../corosync/votes.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
@@ -86,6 +87,8 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure, agent
   const { cib, nodes } = cluster;
   const members = nodes.filter(({ kind }) => kind === 'cluster');
   const world = worldOf(cluster, infrastructure, agents);
+  // A configuration that Pacemaker has not run is meant for our DC.
+  if (dcVersionOf(cib) === undefined || hasMetronomeDc(cib)) world.run = { ...world.run, recordsDestinations: true };
   const isNew = hasNeverRun(cib);
   if (isNew) {
     world.assumptions.add(NO_STATUS);

@@ -33,7 +33,7 @@ interface Decision {
 
 /** @param corrections those with which the graph was calculated */
 export function decideDestinations(cluster: Cluster, graph: Graph, corrections: Corrections): Decision {
-  if (!cluster.safeguards) return { destinations: undefined };
+  if (!cluster.safeguards && !cluster.run.recordsDestinations) return { destinations: undefined };
   const course = new Course(cluster, graph);
   const kept = keptIn(cluster);
   const paused = course.paused(kept);

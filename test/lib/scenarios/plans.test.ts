@@ -58,9 +58,21 @@ t.test('a plan follows the stop before a removal, and the aborts after it', asyn
     t.match(await planOf(cluster, edit), expected, edit);
 });
 
-t.test('a new promotion score aborts the transition in a failover test too', async (t) => {
-  const { test } = await displaced(t);
-  t.match(await test('scenario s\nstandby node2\nexpect web started on node1'), { ok: true });
+t.test('in a failover test, a resource keeps its place across an abort, except on Pacemaker', async (t) => {
+  const cluster = await displaced(t);
+  t.match(await cluster.test('scenario s\nstandby node2\nexpect web started on node3'), { ok: true });
+  await cluster.run('configure property dc-version=2.1.5');
+  t.match(await cluster.test('scenario s\nstandby node2\nexpect web started on node1'), { ok: true });
+});
+
+t.test('under our DC, a plan restarts in place, and has no alternatives', async (t) => {
+  const cluster = await displaced(t);
+  rewrite(cluster, /<node_state /g, '$&dc-term="x" ');
+  for (const edit of ['delete fs', SWITCHOVER]) {
+    const plan = await planOf(cluster, edit);
+    t.match(plan, /Restart +site on node3/, edit);
+    t.notMatch(plan, /may start|timing/, edit);
+  }
 });
 
 t.test("pcs's checks see the first transition only", async (t) => {
@@ -147,7 +159,7 @@ t.test('a move that depends on timing does not read as a split of the group', as
   t.match((await cluster.step('impact')).said, /Move +fs .*\(only if all of group web moves, depending on timing\)/);
 });
 
-t.test('a plan admits an abort at any depth of the transition', async (t) => {
+t.test('a plan for Pacemaker admits an abort between the stops and the starts', async (t) => {
   const members = (group: string): string[] => [...'abcdefg'].map((letter) => `${group}-${letter}`);
   const cluster = await clusterOf(
     t.testdir(),
