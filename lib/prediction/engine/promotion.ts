@@ -79,12 +79,13 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
     const scores = peers.flatMap(({ value }) => (value !== undefined && value > 0 ? value : []));
     const former = peers.find(({ holder, peer }) => holder.name === own.holder.name && peer.role !== Role.promoted);
     if (world.agents && own.value === undefined && former?.value !== undefined) {
-      world.setAttribute(own.holder, own.name, String(former.value + headStart(world, primitive, node, peers)));
+      world.setAttribute(own.holder, own.name, String(former.value + headStart(world, primitive, node)));
       return true;
     }
     // An agent that has given no running instance a score will not give this one a score either.
     if (own.value !== undefined || (scores.length === 0 && peers.some(({ holder }) => holder.online))) return false;
-    world.setAttribute(own.holder, own.name, String(scores.length > 0 ? Math.min(...scores) : FIRST_SCORE));
+    const score = scores.length > 0 ? Math.min(...scores) : FIRST_SCORE;
+    world.setAttribute(own.holder, own.name, String(score + headStart(world, primitive, node)));
     world.assumptions.add(`an instance of ${primitive.xml.id} that starts gets a positive promotion score`);
     return true;
   }
@@ -100,17 +101,10 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
   return true;
 }
 
-/** When the primary has stopped too, the first of the equal scores to arrive decides which instance is promoted. */
-function headStart(
-  { agents }: World,
-  primitive: Primitive,
-  node: Node,
-  peers: readonly { readonly peer: Primitive }[],
-): number {
-  const isPrimary = ({ role }: Primitive): boolean => role === Role.promoted;
-  const isVacant =
-    peers.some(({ peer }) => isPrimary(peer)) && !instancesBefore(primitive.cluster, primitive).some(isPrimary);
-  return isVacant && agents?.scoresFirst === node.name ? 1 : 0;
+/** While no instance is promoted, the first of the equal scores to arrive decides which one will be. */
+function headStart({ agents }: World, primitive: Primitive, node: Node): number {
+  if (agents?.scoresFirst !== node.name) return 0;
+  return instancesBefore(primitive.cluster, primitive).some(({ role }) => role === Role.promoted) ? 0 : 1;
 }
 
 /**
