@@ -76,16 +76,17 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
   if (isTransient && task !== 'start') return followRole(world, own, task, peers);
   if (task === 'stop' || task === 'demote') return false;
   if (task === 'start') {
+    // It still aborts the transition.
+    if (own.value === undefined && isTooLate(world, primitive, node)) return true;
     const scores = peers.flatMap(({ value }) => (value !== undefined && value > 0 ? value : []));
     const former = peers.find(({ holder, peer }) => holder.name === own.holder.name && peer.role !== Role.promoted);
     if (world.agents && own.value === undefined && former?.value !== undefined) {
-      world.setAttribute(own.holder, own.name, String(former.value + headStart(world, primitive, node)));
+      world.setAttribute(own.holder, own.name, String(former.value));
       return true;
     }
     // An agent that has given no running instance a score will not give this one a score either.
     if (own.value !== undefined || (scores.length === 0 && peers.some(({ holder }) => holder.online))) return false;
-    const score = scores.length > 0 ? Math.min(...scores) : FIRST_SCORE;
-    world.setAttribute(own.holder, own.name, String(score + headStart(world, primitive, node)));
+    world.setAttribute(own.holder, own.name, String(scores.length > 0 ? Math.min(...scores) : FIRST_SCORE));
     world.assumptions.add(`an instance of ${primitive.xml.id} that starts gets a positive promotion score`);
     return true;
   }
@@ -101,10 +102,10 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
   return true;
 }
 
-/** While no instance is promoted, the first of the equal scores to arrive decides which one will be. */
-function headStart({ agents }: World, primitive: Primitive, node: Node): number {
-  if (agents?.scoresFirst !== node.name) return 0;
-  return instancesBefore(primitive.cluster, primitive).some(({ role }) => role === Role.promoted) ? 0 : 1;
+/** While no instance is promoted, the first score to arrive decides which one will be. The others no longer matter. */
+function isTooLate({ agents }: World, primitive: Primitive, node: Node): boolean {
+  if (agents?.scoresFirst === undefined || agents.scoresFirst === node.name) return false;
+  return !instancesBefore(primitive.cluster, primitive).some(({ role }) => role === Role.promoted);
 }
 
 /**

@@ -65,7 +65,7 @@ t.test('in a failover test, a resource keeps its place across an abort, except o
   t.match(await cluster.test('scenario s\nstandby node2\nexpect web started on node1'), { ok: true });
 });
 
-t.test('under our DC, a plan restarts in place, and has no alternatives', async (t) => {
+t.test('under our DC, a plan restarts in place, and only promotion scores cause alternatives', async (t) => {
   const cluster = await displaced(t);
   rewrite(cluster, /<node_state /g, '$&dc-term="x" ');
   for (const edit of ['delete fs', SWITCHOVER]) {
@@ -73,6 +73,7 @@ t.test('under our DC, a plan restarts in place, and has no alternatives', async 
     t.match(plan, /Restart +site on node3/, edit);
     t.notMatch(plan, /may start|timing/, edit);
   }
+  t.match(await planOf(cluster, 'set db.params.x 2'), /Restart +ip on node2 .* - may start on node1 or node3\n/);
 });
 
 t.test("pcs's checks see the first transition only", async (t) => {
