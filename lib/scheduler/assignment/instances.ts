@@ -27,31 +27,38 @@ export function assignInstances(collective: Resource, instances: readonly Resour
   const optimal = Math.max(1, available > 0 ? Math.trunc(limits.total / available) : 0);
 
   let assigned = 0;
-  for (const instance of instances) {
-    if (assigned >= limits.total) break;
-    const node = instance.unassigned ? nodeToStayOn(instance, optimal) : undefined;
-    if (node && stayOn(instance, node, limits.perNode, limits.total - assigned)) assigned++;
-  }
-  // Assign blocked instances first, because they cannot leave their nodes. Pacemaker relies on the fail count to keep
+  const keep = (nodeOf: (instance: Resource) => Node | undefined): void => {
+    for (const instance of instances) {
+      if (assigned >= limits.total) break;
+      const node = instance.unassigned ? nodeOf(instance) : undefined;
+      if (!node || !isBelowShare(instance, node, optimal)) continue;
+      if (stayOn(instance, node, limits.perNode, limits.total - assigned)) assigned++;
+    }
+  };
+  const place = (some: readonly Resource[]): void => {
+    for (const instance of some) {
+      if (!instance.unassigned) continue;
+      logForbiddenNode(instance);
+      if (assigned >= limits.total) forbidEverywhere(instance, { source: 'limit', id: 'total' });
+      else if (assignInstance(instance, undefined, limits.perNode)) assigned++;
+    }
+  };
+  keep(healthyOn);
+  // Blocked instances come next, because they cannot leave their nodes. Pacemaker relies on the fail count to keep
   // a spare instance off such a node, but the fail count may reach the CIB later than the failed result.
-  const blocked = collective.cluster.safeguards ? instances.filter(isBlocked) : [];
-  for (const instance of [...blocked, ...instances]) {
-    if (!instance.unassigned) continue;
-    logForbiddenNode(instance);
-    if (assigned >= limits.total) forbidEverywhere(instance, { source: 'limit', id: 'total' });
-    else if (assignInstance(instance, undefined, limits.perNode)) assigned++;
-  }
+  if (collective.cluster.safeguards) place(instances.filter(isBlocked));
+  keep(underwayTo);
+  place(instances);
 }
 
 const isBlocked = (instance: Resource): boolean => [...within(instance)].some(({ blocked }) => blocked);
 
-/** A healthy instance's current node, or the one that it is on its way to, unless the node already has its share of instances. */
-function nodeToStayOn(instance: Resource, optimal: number): Node | undefined {
-  const isActive = instance.activeNodes.length > 0 && !instance.failed;
-  const node = underwayTo(instance) ?? (isActive ? whereActive(instance).node : undefined);
-  if (!node || node.score < 0 || !isUp(node)) return undefined;
-  const inParent = parentCandidate(instance, node);
-  return inParent && inParent.count >= optimal ? undefined : node;
+const healthyOn = (instance: Resource): Node | undefined =>
+  instance.activeNodes.length === 0 || instance.failed ? undefined : whereActive(instance).node;
+
+/** Whether a node is available, and does not have its share of instances yet. */
+function isBelowShare(instance: Resource, node: Node, optimal: number): boolean {
+  return node.score >= 0 && isUp(node) && (parentCandidate(instance, node)?.count ?? 0) < optimal;
 }
 
 /**

@@ -56,7 +56,7 @@ export function readDestinations(cluster: Cluster, { ended, added }: Corrections
   );
   if (records.length === 0) return;
   const named = groupBy(
-    primitivesOf(cluster).filter(({ removed, managed }) => managed && !removed),
+    primitivesOf(cluster).filter(({ removed }) => !removed),
     printableId,
   );
   const kept = new Map<Resource, Kept>();
@@ -66,7 +66,7 @@ export function readDestinations(cluster: Cluster, { ended, added }: Corrections
     // A remote node comes online with its connection.
     if (!node || (node.kind === 'cluster' && !isUp(node))) continue;
     const resource = copyFor(node, named.get(record.resource) ?? [], bound);
-    if (!resource?.candidates.has(node) || kept.has(resource) || isBanned(resource, node)) continue;
+    if (!resource?.managed || !resource.candidates.has(node) || kept.has(resource) || isBanned(resource, node)) continue;
     const isUnderway = resource.activeNodes.every((each) => each !== node && mustLeave(resource, each));
     const reserves = needsCapacity(resource) && (isUnderway || (record.waits && resource.activeNodes.includes(node)));
     kept.set(resource, { record, resource, node, isUnderway, reserves });
