@@ -23,7 +23,9 @@ if (inNamespace(['python3'])) {
     t.not(verdict, 'wrong', `SEED=${seed}: ${command}: ${verdict}`, { difference, context });
     if (verdict === 'uncertain') t.comment(difference);
   }
-  for await (const { command, verdict, difference } of resultsOf<Plan>('plans/main.py', [`company:${5 * seeds.length}`]))
+  for await (const { command, verdict, difference } of resultsOf<Plan>('plans/main.py', [
+    `company:${5 * seeds.length}`,
+  ]))
     t.equal(verdict, 'exact', `company.crm: ${command}`, { difference });
   const total = count.exact + count.uncertain + count.wrong;
   t.ok(total > 0, 'some commands had an effect');

@@ -66,7 +66,8 @@ export function readDestinations(cluster: Cluster, { ended, added }: Corrections
     // A remote node comes online with its connection.
     if (!node || (node.kind === 'cluster' && !isUp(node))) continue;
     const resource = copyFor(node, named.get(record.resource) ?? [], bound);
-    if (!resource?.managed || !resource.candidates.has(node) || kept.has(resource) || isBanned(resource, node)) continue;
+    if (!resource?.managed || !resource.candidates.has(node) || kept.has(resource) || isBanned(resource, node))
+      continue;
     const isUnderway = resource.activeNodes.every((each) => each !== node && mustLeave(resource, each));
     const reserves = needsCapacity(resource) && (isUnderway || (record.waits && resource.activeNodes.includes(node)));
     kept.set(resource, { record, resource, node, isUnderway, reserves });

@@ -5,7 +5,15 @@ import { primitive } from '../../harness/cib.js';
 import { unpacked } from '../scheduler/placed.js';
 
 function deviations(node: string, more: Partial<Effect>): string[] {
-  const move = { what: 'Move', subject: 'a', from: 'n1', to: 'n2', blocked: false, interrupts: true, ...more } as Effect;
+  const move = {
+    what: 'Move',
+    subject: 'a',
+    from: 'n1',
+    to: 'n2',
+    blocked: false,
+    interrupts: true,
+    ...more,
+  } as Effect;
   const places = placesIn(unpacked({ resources: primitive('a'), active: { a: node } }));
   return deviationsFrom({ effects: [move], interrupts: true, unknown: 'a doubt' }, places, () => true);
 }
