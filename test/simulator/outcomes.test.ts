@@ -17,5 +17,5 @@ t.test("a verdict agrees with what the agents did, and a rollback loses nobody e
 });
 
 t.test('a rollback removes a resource while another keeps failing', async (t) => {
-  t.ok((await judgeOutcome(910093, t.testdir())).includes('rolled-back'));
+  t.same(await judgeOutcome(910134, t.testdir()), ['failed', 'rolled-back', 'new resource', 'other fails']);
 });

@@ -119,7 +119,7 @@ class OutcomeRun extends Shop {
     assert.equal(status, verdict === 'failed' ? 3 : 0);
     assert.equal(verdict === 'failed', failures.length > 0);
     if (verdict === 'failed') return;
-    // After an abort, a stopped resource has no stickiness.
+    // A colleague's constraint can outweigh the destination.
     const places = deviations.flatMap((line) => [...line.matchAll(/^(\w+) is running on (\w+), not on/g)]);
     assert(verdict === 'as-planned' || this.lost || places.length > 0, 'it ended elsewhere for no reason');
     for (const [, name = '', node] of places) assert.deepEqual(this.site.reality.places(name), [node]);
@@ -175,7 +175,9 @@ class OutcomeRun extends Shop {
       throw new Error([message, ...events, ...edits, `lost: ${this.lost}`, JSON.stringify(answer)].join('\n'));
     }
     const { verdict, trial } = answer.outcome;
-    return [verdict, trial?.state, this.lost && 'lost DC', edits.length > 0 && 'colleague'].filter(Boolean);
+    const isOtherFailing = this.failed.filter((key) => key.includes(' other ')).length > 1;
+    const circumstances = [this.lost && 'lost DC', edits.length > 0 && 'colleague', isOtherFailing && 'other fails'];
+    return [verdict, trial?.state, story.id === 'extra' && 'new resource', ...circumstances].filter(Boolean);
   }
 }
 

@@ -19,7 +19,7 @@ const restartsInPlace = (disturb: (run: Run) => void): Scenario => ({
     await run.pass(2000);
     disturb(run);
     await run.pass(endsAt - site.timeline.now + 10_000);
-    await run.until('the DC is idle', () => site.isIdle);
+    await run.until('the DC is idle', () => site.dc?.controller?.controller.state === 'S_IDLE');
     assert.deepEqual(site.reality.places('x'), [home.name], 'x keeps its destination');
     const cib = site.query(site.dc);
     await run.pass(1000);
