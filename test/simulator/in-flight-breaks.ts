@@ -234,7 +234,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
       `no destination outlasts ${event}`,
       `a destination outlasts ${event}`,
       /x keeps its destination/,
-      edit(DC, 'this.destinations.actionBegins(action);', ''),
+      edit(DC, 'this.destinations.transitionBegan(graph);', ''),
     ),
   ),
   mutant(
