@@ -119,7 +119,10 @@ async function prepare(session: Session, command: Command, effect: Effect): Prom
   if (effect === 'edits') await noteEditAttempt(session);
   if (session.options.force && !onlyReports(effect) && effect !== 'session')
     await (await import('./preferences/saved-force.js')).warnOfSavedForce(session);
-  const notice = effect === 'acts' || ownDryRunOf(command) ? await liveNotice(session.env, 'crm') : undefined;
+  const notice =
+    effect === 'acts' || (effect === 'inspects' && ownDryRunOf(command))
+      ? await liveNotice(session.env, 'crm')
+      : undefined;
   if (notice !== undefined) session.say('warning', notice);
   if (command.readsStatus && session.env['CIB_shadow'])
     await (await import('./levels/cib/present.js')).warnOfOwnStatus(session);

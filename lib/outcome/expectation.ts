@@ -12,13 +12,13 @@ import { predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '
 import type { Edits } from '../editing/workspace.js';
 import type { Goal } from '../waiting/waiting.js';
 import { instancesNamed, pendingActions, resourcesInFlight } from '../waiting/waiting.js';
-import { type Excuse, excuseOfChange, newlyWanted, plannedOutages } from './outages.js';
+import { type Excuse, excuseOfAbsence, excuseOfChange, leftDownBy, newlyWanted, plannedOutages } from './outages.js';
 import { type Need, needsOfState, placesIn } from './placement.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
 import type { ResultLog } from './result-log.js';
 
-/** What a command has done. All is absent for a request to the fencer. */
+/** What a command has done. */
 export interface Written {
   /** The edits as they were merged, and the version that they led to. */
   readonly edits?: Edits | undefined;
@@ -28,6 +28,8 @@ export interface Written {
   /** The plan, if it has been calculated. */
   readonly impact?: Impact | undefined;
   readonly goals?: readonly Goal[] | undefined;
+  /** The nodes that it stops, restarts or fences. */
+  readonly absent?: readonly string[] | undefined;
   /** The primitives that the command's files define, whether or not it has changed them. */
   readonly declared?: readonly string[] | undefined;
 }
@@ -39,6 +41,7 @@ export interface Expectation {
   readonly after: Cluster;
   readonly epoch: number;
   readonly goals: readonly Goal[];
+  readonly absent: readonly string[];
   /** What ran before, under its new id. */
   readonly ran: readonly Need[];
   /** Whether the change may leave a resource down that it stops. */
@@ -82,7 +85,7 @@ export async function expectationOf(
   judged: readonly Goal[],
   now: number,
 ): Promise<Expectation> {
-  const { edits, first = edits } = written;
+  const { edits, first = edits, absent = [] } = written;
   const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
   const withState = (some: Edits): Edits =>
     some.hasStatus ? some : { ...some, base: whole(some.base), cib: whole(some.cib) };
@@ -119,6 +122,7 @@ export async function expectationOf(
     before,
     impact,
     goals,
+    absent,
     probed,
     epoch,
     scope,
@@ -126,8 +130,8 @@ export async function expectationOf(
     failing,
     after,
     ran: needsOfState(placesIn(before)).map((need) => ({ ...need, name: newIds.get(need.name) ?? need.name })),
-    mayStop: excuseOfChange(before, after),
-    doomed: new Set(impact && plannedOutages(before, after, edits, impact)),
+    mayStop: absent.length > 0 ? excuseOfAbsence : excuseOfChange(before, after),
+    doomed: new Set(impact && (absent.length > 0 ? leftDownBy(impact) : plannedOutages(before, after, edits, impact))),
     earlierRequests: log.earlierRequests,
   };
 }

@@ -37,9 +37,9 @@ export interface Judgement extends Attribution {
 
 const RECONFIGURED = 'the configuration was changed again meanwhile (see `crm cib log`)';
 
-function disturbancesOf({ before, after, epoch }: Expectation, cluster: Cluster): string[] {
+function disturbancesOf({ before, after, epoch, absent }: Expectation, cluster: Cluster): string[] {
   const [then, now] = [before, cluster].map(({ nodes }) =>
-    nodes.filter((node) => !isRemote(node) && isReachable(node)).map(({ name }) => name),
+    nodes.filter((node) => !isRemote(node) && isReachable(node) && !absent.includes(node.name)).map(({ name }) => name),
   ) as [string[], string[]];
   const written = after.cib.child('configuration');
   const current = cluster.cib.child('configuration');
@@ -52,7 +52,7 @@ function disturbancesOf({ before, after, epoch }: Expectation, cluster: Cluster)
       ?.elements('node_state')
       .find((state) => state.get('uname') === name)
       ?.get('boot-id');
-  const fenced = fencedSince(before, cluster);
+  const fenced = fencedSince(before, cluster).filter((name) => !absent.includes(name));
   const hasLeft = (name: string): boolean => !now.includes(name) || bootOf(before, name) !== bootOf(cluster, name);
   return [
     ...(isAsWritten || isCleanup ? [] : [RECONFIGURED]),

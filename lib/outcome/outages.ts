@@ -49,6 +49,15 @@ export function excuseOfChange(before: Cluster, after: Cluster): Excuse {
   return (cluster, need) => isExempt(cluster, need) || (isEvacuation && hasRoom(cluster, need.name));
 }
 
+/** For what ran on a node that a command takes away. A fence device is no service. */
+export const excuseOfAbsence: Excuse = (cluster, need) =>
+  isExempt(cluster, need) ||
+  instancesNamed(cluster, need.name).every((each) => each.fenceDevice) ||
+  flattened(causesOf(cluster, need.name)).some(({ kind }) => kind === 'lock');
+
+export const leftDownBy = ({ effects }: Impact): string[] =>
+  effects.flatMap(({ staysDown, subject }) => (staysDown ? withoutInstance(subject) : []));
+
 export function unmet(needs: readonly Need[], cluster: Cluster, isExcused = isStoppedOnPurpose): Need[] {
   const places = placesIn(cluster);
   return needs

@@ -8,8 +8,11 @@ import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
+import type { CibClient, LiveClient } from '../clients/cib/client.js';
+import { documentClient } from '../clients/cib/document.js';
 import { essentialMembers, type VotingMember } from '../corosync/tally.js';
 import { scheduleConfigured } from '../editing/impact.js';
+import { waitUntil } from '../hosts/driver.js';
 import { namesInConfiguration } from '../hosts/members.js';
 import { viewOf } from '../hosts/quorum.js';
 import type { Host } from '../hosts/runner.js';
@@ -25,6 +28,8 @@ export interface Votes {
   /** They lack the quorum device's vote, while others have it. */
   readonly withoutDeviceVote: readonly string[];
 }
+
+const ELECTION_TIMEOUT_MS = 120_000;
 
 export class ClusterAccess {
   /** The node that answered the last query; initially the local node. */
@@ -55,6 +60,30 @@ export class ClusterAccess {
     this.contactNode = best.host;
     this.members = membersOf(cluster).map(({ name }) => name);
     return cluster;
+  }
+
+  /** A client for queries that survives the stop of any node. It has no notifications, so a wait polls it. */
+  client(): LiveClient {
+    const current = async (): Promise<CibClient> => {
+      let cluster: Cluster | undefined;
+      await waitUntil(
+        this.setup,
+        async () => ((cluster = await this.read()) ? undefined : 'no node has a DC'),
+        ELECTION_TIMEOUT_MS,
+      );
+      return documentClient((cluster as Cluster).cib, this.setup.context.now().getTime());
+    };
+    return {
+      backend: 'live',
+      location: 'cibadmin',
+      readsWholeCib: true,
+      call: async (request) => (await current()).call(request),
+      queryText: async (request) => (await current()).queryText(request),
+      subscribe: async () => () => {},
+      onClosed() {},
+      history: async () => [],
+      close: async () => {},
+    };
   }
 
   /** @throws CibError unless Corosync runs on the host, by default the one that answered last */

@@ -5,7 +5,16 @@ import { groupBy } from '../../cib/order/lists.js';
 export type SettingHold = 'stop' | 'demote' | 'maintenance' | 'blocked' | 'unmanaged';
 
 export type HoldKind =
-  SettingHold | 'stop-all-resources' | 'secret' | 'threshold' | 'ban' | 'ban-promoted' | 'move' | 'ticket' | 'needs';
+  | SettingHold
+  | 'stop-all-resources'
+  | 'secret'
+  | 'threshold'
+  | 'lock'
+  | 'ban'
+  | 'ban-promoted'
+  | 'move'
+  | 'ticket'
+  | 'needs';
 
 export const holdText = (kind: HoldKind, subject?: string): string =>
   subject === undefined ? kind : `${kind}:${subject}`;

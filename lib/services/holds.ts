@@ -85,6 +85,7 @@ export function holdsOn(resources: readonly Resource[], needs: readonly string[]
   if (resources[0]?.cluster.options.stopAll) holds.push(holdText('stop-all-resources'));
   holds.push(...nodesWithoutSecret(family).map((node) => holdText('secret', node)));
   holds.push(...thresholdNodes(primitives).map((node) => holdText('threshold', node)));
+  holds.push(...primitives.flatMap(({ lockNode }) => (lockNode ? holdText('lock', lockNode.name) : [])));
   for (const each of family) {
     holds.push(...each.locations.flatMap(locationHolds));
     holds.push(...missingTickets(each).map(({ ticket }) => holdText('ticket', ticket.id)));

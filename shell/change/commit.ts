@@ -67,12 +67,6 @@ function observing(session: Session, client: CibClient, reviewer: Reviewer): Rev
   };
 }
 
-/** Call it before a request to the fencer, which has no plan. */
-export async function followUnplanned(session: Session): Promise<void> {
-  session.change.hasCommitted = true;
-  await (await import('./log.js')).openLog(session);
-}
-
 /**
  * A commit that finds nothing to write is still awaited.
  * @throws CibError if --if-plan names a change

@@ -3,6 +3,7 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import { firstOf } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { MAX_NAMED_SERVICES } from '../../lib/editing/impact.js';
 import type { Operation, Remark } from '../../lib/editing/operations.js';
 import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
@@ -16,10 +17,10 @@ import { isGuarded, trialTime } from './options.js';
 import { cancelled } from './review.js';
 import { checkSettings, impactInShadow } from './settings.js';
 
-const MAX_NAMED_SERVICES = 10;
-
 export interface Immediate {
   readonly intents?: readonly Intent[] | undefined;
+  /** The command has shown a plan of its own, and asked. */
+  readonly isApproved?: boolean;
   /** The objects that the command names. What happens to others is a side effect. */
   readonly named?: ReadonlySet<string> | undefined;
   /** They replace the usual ones. */
@@ -107,7 +108,8 @@ export async function commitNow(session: Session, source: Edits | Change, option
       if (!force && findings.some(({ isBinding }) => isBinding))
         throw new CibError('schema_validation', 'verification failed; nothing was changed (--force commits anyway)');
     },
-    planned: client.backend === 'live' ? confirming(session, new Consent(options.intents)) : undefined,
+    planned:
+      client.backend === 'live' && !options.isApproved ? confirming(session, new Consent(options.intents)) : undefined,
   };
   return commitObserved(session, { client, source, settings }, reviewer);
 }
@@ -120,7 +122,7 @@ function confirming(session: Session, consent: Consent): Reviewer['planned'] {
   return async (impact, { base }) => {
     const unrequested = consent.take(impact, base);
     const isUnknown = impact.unknown !== undefined && impact.effects.length === 0;
-    if (unrequested.length === 0 && !isShown && !isUnknown) return false;
+    if (unrequested.length === 0 && !isShown && !isUnknown && !impact.notices) return false;
     isShown = true;
     change.isPlanShown = true;
     session.narrate(impactTextFor(session, impact));

@@ -1,11 +1,10 @@
-/** The actions on the cluster that leave its configuration as it was. A transaction plans and commits each. */
+/** The actions on the cluster that leave its configuration as it was. A transaction plans and commits each, except a fencing. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { isRemoteNode } from '../../cib/cluster/model/relations.js';
 import { CibError } from '../../cib/result/error.js';
 import { sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type LiveClient, runsPacemaker } from '../../lib/clients/cib/client.js';
-import { requireVisibleRoot } from '../../lib/clients/cib/find.js';
+import { queryCib, requireVisibleRoot } from '../../lib/clients/cib/find.js';
 import { dryRunning } from '../../lib/clients/cib/forced.js';
 import {
   isSubjectToAcls,
@@ -18,14 +17,8 @@ import { withClient } from '../../lib/clients/with-client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { checkHold, restartResources } from '../../lib/editing/holds.js';
 import type { Impact } from '../../lib/editing/impact.js';
-import {
-  cleanup,
-  nodeNamedIn,
-  type Operation,
-  resourceNamed,
-  type State,
-  setTransient,
-} from '../../lib/editing/operations.js';
+import { planOnNodes } from '../../lib/editing/node-plans.js';
+import { cleanup, nodeNamedIn, type Operation, resourceNamed, type State } from '../../lib/editing/operations.js';
 import { changeBy, errorOf, Transaction } from '../../lib/editing/transaction.js';
 import { activeResources, stateIn, unmanagedPart } from '../../lib/waiting/waiting.js';
 import { wordsOf } from './commands.js';
@@ -49,7 +42,7 @@ type Prepared = Awaited<ReturnType<Operation>> & {
 
 type Prepare = (state: State, request: OperationRequest, client: LiveClient, requester: Requester) => Promise<Prepared>;
 
-const OPERATIONS: Readonly<Record<OperationName, Prepare>> = {
+const OPERATIONS: Readonly<Record<Exclude<OperationName, 'fence'>, Prepare>> = {
   async cleanup(state, { subject, node }, { backend }) {
     const { cluster } = state;
     const wanted = {
@@ -66,13 +59,6 @@ const OPERATIONS: Readonly<Record<OperationName, Prepare>> = {
     const checked = await startMove(move, state);
     const notes = endedRelocations(checked, id).map((each) => `the move also deletes the constraint ${each}`);
     return { cib: checked.cib, notes, finish: () => finishMove(move, checked, requester) };
-  },
-  async fence({ cib, cluster }, { subject }) {
-    const node = nodeNamedIn(cluster, subject);
-    const target = { id: node.id, name: node.name, remote: isRemoteNode(node) };
-    // The attribute only shows the scheduler what the fencer will do.
-    const predicted = setTransient(cib, target, new Map([['terminate', 'true']]), undefined, []);
-    return { ...predicted, send: () => fence(node.name) };
   },
   async restart({ cib, cluster }, { subject: id }, client, requester) {
     requireManaged(cluster, id);
@@ -102,14 +88,20 @@ async function fence(target: string): Promise<void> {
   if (state !== 'success') throw new CibError('EINVAL', `unable to fence '${target}': ${reason ?? status}`);
 }
 
-async function prepare(
+async function checkedState(
   client: LiveClient,
   cib: Element,
   request: OperationRequest,
-  requester: Requester,
-): Promise<Prepared> {
+  { now }: Requester,
+): Promise<State> {
   await checkOperation(client, requireVisibleRoot(cib), request);
-  return OPERATIONS[request.name](await stateIn(cib, client, new Date(requester.now())), request, client, requester);
+  return stateIn(cib, client, new Date(now()));
+}
+
+/** A fencing writes nothing, so it needs no transaction. */
+async function targetOf(client: LiveClient, request: OperationRequest, requester: Requester): Promise<string> {
+  const { cluster } = await checkedState(client, await queryCib(client), request, requester);
+  return nodeNamedIn(cluster, request.subject).name;
 }
 
 /** Only an operation that crm can preview has an id. */
@@ -118,15 +110,29 @@ export async function planOfOperation(
   request: OperationRequest,
   requester: Requester,
 ): Promise<{ impact: Impact | undefined; id?: string | undefined; notes: readonly string[] }> {
+  const { name } = request;
+  if (name === 'fence') {
+    const context = { env: process.env, now: () => new Date(requester.now()), cib: async () => client };
+    const { impact } = await planOnNodes(context, {
+      kind: 'reboot',
+      nodes: [await targetOf(client, request, requester)],
+    });
+    return { impact, notes: [] };
+  }
   let notes: readonly string[] = [];
   const change = await changeBy(client, async (cib) => {
-    const prepared = await prepare(client, cib, request, requester);
+    const prepared = await OPERATIONS[name](
+      await checkedState(client, cib, request, requester),
+      request,
+      client,
+      requester,
+    );
     notes = prepared.notes ?? [];
     return prepared;
   });
   const { impact, id, refusal } = await new Transaction(client, change, operationSettings(requester)).plan();
   if (refusal) throw errorOf(refusal);
-  return request.name === 'fence' ? { impact: withFencing(impact, request.subject), notes } : { impact, id, notes };
+  return { impact, id, notes };
 }
 
 /**
@@ -139,18 +145,25 @@ export async function commitOperation(
   requester: Requester,
   ifPlan: string | undefined,
 ): Promise<readonly string[]> {
+  const { name } = request;
+  if (name === 'fence') {
+    await fence(await targetOf(client, request, requester));
+    return [];
+  }
   let prepared: Prepared | undefined;
-  const change = await changeBy(client, async (cib) => (prepared = await prepare(client, cib, request, requester)));
+  const change = await changeBy(
+    client,
+    async (cib) =>
+      (prepared = await OPERATIONS[name](
+        await checkedState(client, cib, request, requester),
+        request,
+        client,
+        requester,
+      )),
+  );
   await new Transaction(client, change, { ...operationSettings(requester), ifPlan }).commit();
   await prepared?.finish?.();
   return prepared?.problems ?? [];
-}
-
-/** The fencer acts even if the scheduler would not, as when fencing is disabled. */
-function withFencing(impact: Impact | undefined, node: string): Impact {
-  if (impact?.effects.some(({ what }) => what.startsWith('Fence'))) return impact;
-  const effects = [{ what: 'Fence', subject: node, interrupts: true, blocked: false }, ...(impact?.effects ?? [])];
-  return { unknown: 'the scheduler cannot simulate this fencing', ...impact, effects, interrupts: true };
 }
 
 /** The arguments of `pcs` that do the same. */

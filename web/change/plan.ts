@@ -134,7 +134,7 @@ async function applyOperation(
   try {
     const { id } = await planner.follow(async () => {
       problems = await commitOperation(client, request, planner, current.plan_id);
-      return { impact: current };
+      return { impact: current, ...(request.name === 'fence' && { absent: [request.subject] }) };
     });
     if (id === undefined && problems.length > 0) throw new CibError('EINVAL', problems.join('\n'));
     return { revision: '', ...(id && { outcome: id }) };

@@ -117,6 +117,7 @@ const HOLDS: Readonly<Record<string, string>> = {
   blocked: '$ blocked',
   secret: 'no current secret on $',
   threshold: 'too many failures on $',
+  lock: 'locked to $',
   ban: 'banned from $',
   'ban-promoted': 'not promoted on $',
   move: 'pinned to $',

@@ -67,6 +67,8 @@ export const IMPACT_OUTPUT = object({
   // Until the cluster is idle. Those of a service are adjacent, and the services that suffer most come first.
   effects: list('effect', EFFECT_OUTPUT),
   interrupts: flag('A running resource is interrupted, or a node is fenced'),
+  outages: maybe(list('service', text(), 'Enabled services that stay down, or without a primary')),
+  notices: maybe(list('notice', text(), 'What the effects do not show, such as a loss of quorum')),
   // Only if it could before the change. The effects that wait for ever are `blocked`.
   stalled: maybe(text('Why the transition cannot complete')),
   awaited: maybe(list('action', AWAITED, 'Running actions and failed fencings that the change must wait for')),
@@ -88,6 +90,7 @@ export const IMPACT_OUTPUT = object({
 });
 
 const MAX_NAMED_ACTIONS = 3;
+export const MAX_NAMED_SERVICES = 10;
 
 function awaitedActionText({ action, resource, node, timeoutSeconds }: AwaitedAction): string {
   const timeout = timeoutSeconds === undefined ? '' : ` (timeout ${formatInterval(timeoutSeconds * 1000)})`;
@@ -107,9 +110,16 @@ function awaitedLines({ awaited = [] }: Impact): string[] {
 
 /** What a page shows beside the sections. */
 export const impactWarnings = (impact: Impact): string[] => [
+  ...(impact.notices ?? []),
   ...awaitedLines(impact),
   ...(impact.exposures ?? []).map(exposureSummary),
 ];
+
+const outageLines = ({ outages }: Impact): string[] =>
+  outages ? [`Lasting outage: ${firstOf(outages, MAX_NAMED_SERVICES)}`] : [];
+
+/** What a command warns of if it does not show its plan. */
+export const outageWarnings = (impact: Impact): string[] => [...outageLines(impact), ...(impact.notices ?? [])];
 
 /** The interruptions that a change causes now, or once a block or maintenance ends, or by a timer. */
 export const possibleInterruptions = ({ effects, deferred = [], timed = [] }: Impact): Effect[] =>
@@ -122,8 +132,10 @@ export const doubtOfInterruptions = ({ stalled, unknown, [DOUBTS]: doubts }: Imp
 export const HIDDEN_STATUS = 'ACLs hide the status';
 
 /** Whether a plan has anything to say about the cluster's reaction. */
-export const hasImpact = ({ effects, stalled, deferred, timed, exposures, unknown }: Impact): boolean =>
-  effects.length > 0 || unknown === HIDDEN_STATUS || (stalled ?? deferred ?? timed ?? exposures) !== undefined;
+export const hasImpact = ({ effects, stalled, deferred, timed, exposures, notices, unknown }: Impact): boolean =>
+  effects.length > 0 ||
+  unknown === HIDDEN_STATUS ||
+  (stalled ?? deferred ?? timed ?? exposures ?? notices) !== undefined;
 
 /** Finds new single points of failure. */
 export type ExposureFinder = (change: ScheduledChange) => Promise<readonly Exposure[]>;
@@ -138,16 +150,17 @@ export const DEFERRED_HEADING = 'Deferred until maintenance mode ends, or the re
  * @param isShadow a shadow copy was changed: nothing happens until that is committed
  */
 export function impactText(impact: Impact, isShadow = false, fold: Fold = (effects) => effects): string {
-  const { deferred = [], timed = [], exposures = [] } = impact;
+  const { deferred = [], timed = [], exposures = [], notices = [] } = impact;
   const later = fold(deferred)
     .map((effect) => `  * ${effectText(effect)}\n`)
     .join('');
   return [
+    ...outageLines(impact).map((line) => `${line}\n`),
     plannedText(impact, isShadow, fold),
     ...awaitedLines(impact).map((line) => `${line}\n`),
     later && `${DEFERRED_HEADING}:\n${later}`,
     ...timed.map((each) => timedText({ ...each, effects: fold(each.effects) })),
-    ...exposures.map((each) => `WARNING: ${exposureSummary(each)}\n`),
+    ...[...notices, ...exposures.map(exposureSummary)].map((line) => `WARNING: ${line}\n`),
   ].join('');
 }
 

@@ -4,9 +4,16 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Verb } from '../../../cib/cluster/model/graph.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import type { Step, Transition } from '../../prediction/engine/change.js';
+import type { Step as PlayedStep } from '../../prediction/engine/change.js';
 import type { Effect } from './impact.js';
 import { NON_DISRUPTIVE } from './summary.js';
+
+type Step = Pick<PlayedStep, 'primitive' | 'node' | 'task'>;
+
+/** Those of one transition, in any order. */
+export interface Operations {
+  readonly operations: readonly Step[];
+}
 
 /** Effects by the `recordedId` of their resource. */
 export type NetEffects = ReadonlyMap<string, readonly Effect[]>;
@@ -19,7 +26,7 @@ export function nameIn({ resourcesById }: Cluster, { subject }: Effect): string 
 /** In the order in which one transition runs them for a resource on a node. */
 const TASKS = ['reload', 'reload-agent', 'demote', 'migrate_to', 'stop', 'migrate_from', 'start', 'promote'];
 
-export function netEffects(transitions: readonly Transition[]): NetEffects {
+export function netEffects(transitions: readonly Operations[]): NetEffects {
   const steps = transitions.flatMap(({ operations }) =>
     operations.filter(({ task }) => TASKS.includes(task)).sort((a, b) => TASKS.indexOf(a.task) - TASKS.indexOf(b.task)),
   );

@@ -21,8 +21,9 @@ import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js
 import { withGroups } from './fold.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
 import { DOUBTS, type Doubt } from './impact.js';
+import { maintenanceNotices } from './maintenance.js';
 import { interruptionsUntilProbed } from './probes.js';
-import { byService } from './services.js';
+import { byService, lastingOutages } from './services.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
 import { type Outlook, outlookOf } from './timers.js';
 
@@ -95,9 +96,14 @@ async function predictActions(
   const deferred = await deferredEffects(base, after, runs.summary);
   const renamed = await runs.causes.renamed();
   const awaited = awaitedBy(impact.effects, { before, hold: hold?.cluster, after }, installed !== undefined);
+  const effects = byService(impact.effects, after, scheduled, renamed);
+  const outages = lastingOutages(effects, after);
+  const notices = maintenanceNotices(base, after, before);
   const whole: Impact = {
     ...impact,
-    effects: byService(impact.effects, after, scheduled, renamed),
+    effects,
+    ...(outages.length > 0 && { outages }),
+    ...(notices.length > 0 && { notices }),
     ...(awaited.length > 0 && { awaited }),
     ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled, renamed) }),
     ...(timed.length > 0 && { timed }),
@@ -124,7 +130,7 @@ export async function predictTransition(
   }
 }
 
-function unknownImpact(error: unknown): Impact {
+export function unknownImpact(error: unknown): Impact {
   if (!(error instanceof CibError)) throw error;
   return { effects: [], interrupts: false, unknown: error.message };
 }

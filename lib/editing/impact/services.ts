@@ -4,8 +4,9 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, outermost, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { Role as Roles } from '../../../cib/cluster/model/role.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
-import { configuredIdOf } from '../../../cib/cluster/placement/services.js';
+import { configuredIdOf, servesClients, wantedRole } from '../../../cib/cluster/placement/services.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import type { Effect } from './impact.js';
 
@@ -128,4 +129,20 @@ export function byService(
     ...descriptions.get(effect),
   }));
   return [...effects.filter(isOnNode), ...worstFirst(all)];
+}
+
+/**
+ * The services that the effects leave down or without a primary, although they are enabled.
+ * @param effects from `byService`
+ */
+export function lastingOutages(effects: readonly Effect[], cluster: Cluster): string[] {
+  const final = effects.filter(({ staysDown, delayed }) => staysDown && !delayed);
+  if (final.length === 0 || cluster.options.stopAll) return [];
+  const primitives = byName(cluster);
+  const isWanted = ({ what, subject, role }: Effect): boolean => {
+    const primitive = primitives.get(withoutInstance(subject))?.find(({ removed }) => !removed);
+    const lost = what === 'Stop' && role !== 'Promoted' ? Roles.started : Roles.promoted;
+    return primitive !== undefined && servesClients(primitive) && wantedRole(primitive) >= lost;
+  };
+  return [...new Set(final.filter(isWanted).map(({ service, subject }) => service ?? subject))];
 }

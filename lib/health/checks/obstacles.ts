@@ -116,10 +116,18 @@ function* nodeModes(cluster: Cluster): Iterable<Obstacle> {
       const state = cluster.cib.child('status')?.child('node_state', node.id);
       // Unlike `online`, `ready` changes only the permanent attribute.
       const isTransient = verb === 'ready' && state && transientAttributes(state).usual(attribute) !== undefined;
+      const end = isTransient
+        ? crm('node', 'status-attr', node.name, 'delete', attribute)
+        : crm('node', verb, node.name);
+      // The end of maintenance mode would get it fenced.
+      const mustRejoin = verb === 'ready' && node.kind === 'cluster' && !node.online && node.running.length > 0;
+      const problem = mustRejoin
+        ? 'and has left resources running; it must rejoin before that mode ends'
+        : 'so it cannot take over';
       yield {
-        finding: finding(code, `is in ${attribute} mode, so it cannot take over`, {
+        finding: finding(code, `is in ${attribute} mode, ${problem}`, {
           node: node.name,
-          fix: isTransient ? crm('node', 'status-attr', node.name, 'delete', attribute) : crm('node', verb, node.name),
+          fix: mustRejoin ? crm('cluster', 'start', node.name) : end,
         }),
         name: `${attribute} mode of ${node.name}`,
         matches: (element) => element.get('name') === attribute && isOfNode(element, node),

@@ -26,6 +26,10 @@ export type TicketChange = 'grant' | 'revoke' | 'standby' | 'activate';
 /** An event's nodes and primitives must belong to the cluster to which it is applied. */
 export type ClusterEvent =
   | { readonly kind: 'node-fails' | 'node-returns' | 'shutdown'; readonly node: Node }
+  /** A node is down, and the DC knows it without a transition. */
+  | { readonly kind: 'node-fenced'; readonly node: Node }
+  /** The cluster starts again on a node that has kept its strays. */
+  | { readonly kind: 'node-rejoins'; readonly node: Node }
   /** A remote node loses or regains its network. */
   | { readonly kind: 'remote-isolated' | 'remote-reachable'; readonly node: Node }
   /** A node joins from another partition, bringing its `node_state` from that partition. */
@@ -55,6 +59,9 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
       failNode(world, event.node);
       if (event.node.kind === 'remote' && !cluster.options.fencingEnabled) failStops(world, event.node);
       break;
+    case 'node-fenced':
+      recordFencing(world, event.node);
+      break;
     case 'shutdown':
       requestShutdown(world, event.node);
       break;
@@ -64,6 +71,7 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
       failNode(world, event.node);
       break;
     case 'remote-reachable':
+    case 'node-rejoins':
       reconnect(world, event.node);
       break;
     case 'node-merges':
@@ -125,6 +133,13 @@ function failNode(world: World, node: Node): void {
   if (node.kind === 'remote' && node.remote) crash(world, node.remote, false);
 }
 
+/** A guest counts as fenced only when its container has stopped. */
+function recordFencing(world: World, node: Node): void {
+  world.endStrays(node);
+  if (!node.remote?.failed) failNode(world, node);
+  if (!isGuest(node)) world.confirmDown(node);
+}
+
 /** Without fencing, the cluster may try to stop the resources of a lost remote node, which blocks them. */
 function failStops(world: World, node: Node): void {
   for (const primitive of node.running.filter(isPrimitive).filter(({ managed }) => managed)) {
@@ -143,7 +158,7 @@ function merge(world: World, node: Node, state: Element): void {
   world.facts.off.delete(node.name);
 }
 
-/** Reconnects a remote node, and probes the instances that kept running on it. */
+/** Reconnects a node, and probes the instances that kept running on it. */
 function reconnect(world: World, node: Node): void {
   const strays = world.facts.strays.filter(({ place }) => place.name === node.name);
   world.powerOn(node);

@@ -82,8 +82,14 @@ export function worldOf(cluster: Cluster, infrastructure: Infrastructure, agents
 /**
  * The cluster after its pending actions have completed. If it has never run, all its nodes start first.
  * @param cluster the result of a scheduler run
+ * @param events happen now, before any further action begins
  */
-export function baseline(cluster: Cluster, infrastructure: Infrastructure, agents?: AgentModel): Prediction {
+export function baseline(
+  cluster: Cluster,
+  infrastructure: Infrastructure,
+  agents?: AgentModel,
+  events: readonly ClusterEvent[] = [],
+): Prediction {
   const { cib, nodes } = cluster;
   const members = nodes.filter(({ kind }) => kind === 'cluster');
   const world = worldOf(cluster, infrastructure, agents);
@@ -108,7 +114,10 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure, agent
   const before = placementOf(cluster, (primitive) =>
     instancesWithin(primitive).filter(({ state, place }) => state !== 'failed' && isRunning(world, place)),
   );
-  return playUntilIdle(world, cluster, before, completePending(world) || isNew ? world.schedule() : cluster);
+  const isOutdated = completePending(world) || isNew || events.length > 0;
+  for (const event of events) applyEvent(world, cluster, event);
+  world.updateQuorum();
+  return playUntilIdle(world, cluster, before, isOutdated ? world.schedule() : cluster);
 }
 
 /**

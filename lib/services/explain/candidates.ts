@@ -214,11 +214,12 @@ function* movePrimaries({ primitives }: Subject, node: string): IterableIterator
 }
 
 function* nodeStateEdits(cluster: Cluster, { node: requested }: Findings): IterableIterator<Edit> {
-  for (const { name, standby, maintenance, attributes } of cluster.nodes) {
+  for (const { name, standby, maintenance, online, running, attributes } of cluster.nodes) {
     if (requested !== undefined && name !== requested) continue;
     if (standby)
       yield clearNodeAttribute(name, 'standby', `take ${name} out of standby`, { kind: 'end-standby', node: name });
-    if (maintenance) {
+    // That would get a node fenced which has left resources running.
+    if (maintenance && (online || running.length === 0)) {
       yield clearNodeAttribute(name, 'maintenance', `take ${name} out of maintenance`, {
         kind: 'end-node-maintenance',
         node: name,

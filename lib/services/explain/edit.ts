@@ -207,7 +207,7 @@ export const moveTo = (resource: string, node: string, isPromoted: boolean): Edi
   },
 });
 
-/** The nodes join without resources. */
+/** The nodes join without resources, but keep their shutdown locks. */
 export const startNodes = (nodes: readonly Node[], regainsQuorum: boolean): Edit => ({
   text: `start or reconnect ${nodes.map(({ name }) => name).join(', ')}${regainsQuorum ? ' to regain quorum' : ''}`,
   corrections: [{ kind: 'start-nodes', nodes: nodes.map(({ name }) => name) }],
@@ -215,9 +215,14 @@ export const startNodes = (nodes: readonly Node[], regainsQuorum: boolean): Edit
     if (regainsQuorum) cib.set('have-quorum', '1');
     const status = cib.child('status');
     for (const { id, name } of nodes) {
-      status?.child('node_state', id)?.remove();
+      const old = status?.child('node_state', id);
+      const lrm = old?.child('lrm');
+      old?.remove();
+      lrm?.remove();
+      for (const history of lrm?.child('lrm_resources')?.elements() ?? [])
+        if (!(Number(history.get('shutdown-lock')) > 0)) history.remove();
       const online = { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' };
-      status?.append(new Element('node_state', { id, uname: name, ...online }));
+      status?.append(new Element('node_state', { id, uname: name, ...online }, lrm ? [lrm] : []));
     }
     return nodes.length > 0;
   },

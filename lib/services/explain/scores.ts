@@ -160,7 +160,7 @@ function textOf(contribution: Contribution): string {
     case 'failure':
       return banText(contribution);
     case 'lock':
-      return `locked to ${other} (shutdown-lock)`;
+      return `locked to ${other} (shutdown-lock) until it returns, or until \`crm resource refresh ${printableId(resource)} ${other}\``;
     case 'migration':
       return `its live migration from ${id} to ${other} can still complete`;
     case 'secret':

@@ -169,20 +169,21 @@ async function waitForDc(run: NodeRun): Promise<void> {
   });
 }
 
-async function stop(session: Session, run: NodeRun): Promise<void> {
+async function stop(session: Session, run: NodeRun, kind: 'stop' | 'restart' = 'stop'): Promise<void> {
   const { setup } = run;
   const pending = await run.filterNodes(async (node) => {
     const units = await unitsToStop(async (unit) => !isStopped(await setup.services.state(node, unit)));
     return units.length > 0;
   });
   if (!setup.isForced) await waitForDc(run);
-  const loss = await lossByStopping(setup, pending);
-  if (loss !== undefined) {
-    setup.warn(loss);
-    if (session.canAsk && !setup.isDryRun && !(await session.ask('Stop anyway?')))
-      throw new CibError('ECANCELED', 'No node was stopped');
-  }
-  await run.perform('stopped', pending, stopSteps(setup, pending, run.fanout));
+  const { followingStop, reviewStop } = await import('./stop-plan.js');
+  const command = { kind, nodes: pending };
+  const plan = await reviewStop(session, setup, command, await lossByStopping(setup, pending));
+  await followingStop(session, setup, command, plan, async () => {
+    await run.perform('stopped', pending, stopSteps(setup, pending, run.fanout));
+    if (kind === 'restart') await start(run, true);
+    return !run.result.failed;
+  });
 }
 
 const onNodes =
@@ -233,7 +234,7 @@ export const START = command({
 export const STOP = command({
   name: 'stop',
   summary: 'Stop the cluster on nodes',
-  help: 'Defaults to the local node. Its resources are moved or stopped first. If the other nodes would lose quorum, it asks on a terminal, and warns in a script.',
+  help: 'Defaults to the local node. Its resources are moved or stopped first, except unmanaged ones. `--dry-run` shows that plan, and `crm --follow` gives a verdict. The prompt asks if a service would stay down. If the other nodes would lose quorum, it asks on a terminal, and warns in a script.',
   examples: ['stop', 'stop --all'],
   effect: hostEffect,
   grammar: nodeChoice(),
@@ -244,14 +245,11 @@ export const STOP = command({
 export const RESTART = command({
   name: 'restart',
   summary: 'Restart the cluster on nodes',
-  help: 'Defaults to the local node.',
+  help: 'Defaults to the local node. It has a plan and a verdict, as `stop` has.',
   effect: hostEffect,
   grammar: nodeChoice(),
   skill: 'administrator',
-  run: onNodes(async (run, session) => {
-    await stop(session, run);
-    await start(run, true);
-  }),
+  run: onNodes((run, session) => stop(session, run, 'restart')),
 });
 
 export const ENABLE = bootSettingCommand('enable', 'Enable the cluster services at boot', 'also starts the services');

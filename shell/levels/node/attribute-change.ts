@@ -58,6 +58,7 @@ export async function changeTransient(
   session: Session,
   node: string,
   values: ReadonlyMap<string, string | undefined>,
+  { isApproved = false } = {},
 ): Result {
   const found = await nodeIdOf(session, node);
   if (!found) return UNKNOWN_NODE;
@@ -67,7 +68,12 @@ export async function changeTransient(
   const target = { id, remote, name: remote ? id : node };
   const intents = [...values].flatMap(([name, value]) => intentsOf(node, name, value));
   return inWordsOf(session, 'crm_attribute', async (remarks) => {
-    await operate(session, (cib) => setTransient(cib, target, values, manager, remarks), { intents }, remarks);
+    await operate(
+      session,
+      (cib) => setTransient(cib, target, values, manager, remarks),
+      { intents, isApproved },
+      remarks,
+    );
     const place = { set: 'instance_attributes', owner: 'transient_attributes' };
     for (const [name, value] of values)
       if (value !== undefined) await warnOfValue(session, 'crm_attribute', place, name, value);

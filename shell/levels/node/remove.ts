@@ -3,17 +3,19 @@ import type { Element } from '../../../cib/xml/element.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { nodeNamed, nodesOf } from '../../../lib/editing/edits.js';
+import type { NodeCommand } from '../../../lib/editing/node-plans.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
 import { admit } from '../../admit.js';
-import { followUnplanned } from '../../change/commit.js';
 import { operate } from '../../change/immediate.js';
 import { optional } from '../../grammar/argument.js';
+import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, rejection, remarks, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
 import { clean } from '../resource/cleanup.js';
 import { wholeCib } from '../schedule.js';
+import { DRY_RUN } from '../shared-options.js';
 import { changeTransient } from './attribute-change.js';
 import { nodeName } from './names.js';
 
@@ -65,17 +67,53 @@ export const DELETE = command({
   },
 });
 
+const PLAN_OPTIONS = { dryRun: { ...DRY_RUN, summary: 'show what would happen to the services' } };
+
+const operatesUnlessDry = ({ options }: { readonly options: { readonly dryRun: boolean } }): 'inspects' | 'operates' =>
+  options.dryRun ? 'inspects' : 'operates';
+
+type Result = Promise<CommandResult<never> | undefined>;
+
+/** Shows the plan, and acts once the user has agreed. */
+async function withPlan(
+  session: Session,
+  command: NodeCommand,
+  question: string | undefined,
+  act: () => Result,
+): Result {
+  const { followingNodes, nodePlan, showNodePlan } = await import('../../change/nodes.js');
+  const { force } = session.options;
+  const isDryRun = question === undefined;
+  const plan = await nodePlan(session, command);
+  showNodePlan(session, plan, isDryRun);
+  if (isDryRun) return remarks('Dry run: nothing was changed');
+  if (!force && !(await session.ask(question))) return unconfirmed(session);
+  return followingNodes(session, plan, act);
+}
+
+async function cleanUpNode(session: Session, name: string, isDryRun: boolean): Result {
+  const cleanUp = (each: Session): Result => clean(each, { ids: [], node: name });
+  if (isDryRun) {
+    const { dryRunOf } = await import('../../dry-run/line.js');
+    const { ok } = await dryRunOf(session, async (other) => {
+      admit(other, 'edits');
+      const failed = (await other.withEffect('edits', () => cleanUp(other)))?.failed === true;
+      return { ok: !failed, status: Number(failed) };
+    });
+    return { failed: !ok };
+  }
+  const question = `${name} is online, so this only cleans up its resources. Do you want to go on?`;
+  return session.options.force || (await session.ask(question)) ? cleanUp(session) : unconfirmed(session);
+}
+
 export const CLEARSTATE = command({
   name: 'clearstate',
   summary: 'Confirm that a node is down, and clear its state',
-  help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost.',
-  effect: 'operates',
-  grammar: optional(node),
-  async run(given, session) {
+  help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost. It shows what would start elsewhere, and asks; a script needs --force. For an online node, it only cleans up the resources.',
+  effect: operatesUnlessDry,
+  grammar: optionsAnd(PLAN_OPTIONS, optional(node)),
+  async run({ options: { dryRun }, input: given }, session) {
     const name = await nodeName(session, given);
-    if (!session.options.force && !(await session.ask(`Do you really want to drop state for node ${name}?`))) {
-      return unconfirmed(session);
-    }
     const cib = await wholeCib(session);
     if (!nodeNamed(cib, name)) {
       throw new CibError('ENXIO', `Node '${name}' not found in CIB`);
@@ -83,7 +121,7 @@ export const CLEARSTATE = command({
     const state = stateOf(cib, name);
     // A remote node has no controller: it is online while it is connected.
     if (TRUE.test(state?.get(state.get('remote_node') === 'true' ? 'in_ccm' : 'crmd') ?? '')) {
-      return clean(session, { ids: [], node: name });
+      return cleanUpNode(session, name, dryRun);
     }
     // Refuse a Corosync member, as crmsh does. A node that was lost unexpectedly is exempt: it may have rebooted and
     // started only Corosync.
@@ -95,7 +133,10 @@ export const CLEARSTATE = command({
     if ((await session.cib()).backend !== 'live') {
       throw new CibError('ENOTCONN', 'confirming that a node is down needs a running cluster, not a copy of the CIB');
     }
-    return runFencerCommand(session, ['--confirm', name], 'confirming that a node is down');
+    const question = `If ${name} still runs, its resources will run twice, and data can be lost. Is ${name} powered off?`;
+    return withPlan(session, { kind: 'confirm', nodes: [name] }, dryRun ? undefined : question, () =>
+      runFencerCommand(session, ['--confirm', name], 'confirming that a node is down'),
+    );
   },
 });
 
@@ -107,7 +148,6 @@ async function runFencerCommand(
   args: readonly string[],
   what: string,
 ): Promise<CommandResult<never> | undefined> {
-  await followUnplanned(session);
   const { status, output, errorOutput } = await askFencer(session, args, what);
   if (status === 0 && session.answer) session.answer.changed = true;
   const message = (errorOutput || output).trim();
@@ -119,10 +159,10 @@ const isRemote = (node: Element): boolean => ['remote', 'guest'].includes(node.g
 export const FENCE = command({
   name: 'fence',
   summary: 'Fence a node',
-  help: 'Its resources are then recovered on other nodes. Returns once the fencing is requested; `crm --follow` waits for it. Requires a running fence device. Asks for confirmation on a terminal; otherwise --force is required.',
-  effect: 'operates',
-  grammar: node,
-  async run(given, session) {
+  help: 'Its resources are then recovered on other nodes. Returns once the fencing is requested; `crm --follow` waits for it. Requires a running fence device. Shows the plan and asks on a terminal; otherwise --force is required.',
+  effect: operatesUnlessDry,
+  grammar: optionsAnd(PLAN_OPTIONS, node),
+  async run({ options: { dryRun }, input: given }, session) {
     const name = await nodeName(session, given);
     const found = nodeNamed(await wholeCib(session), name);
     if (!found) throw new CibError('ENXIO', `Node '${name}' not found in CIB`);
@@ -140,9 +180,12 @@ export const FENCE = command({
       );
     }
     const warning = `Fencing ${name} will shut down the node and migrate any resources that are running on it! Do you want to fence ${name}?`;
-    if (!session.options.force && !(await session.ask(warning))) return unconfirmed(session);
-    if (isRemote(found)) return runFencerCommand(session, ['-F', name], 'fencing a remote node');
-    // The scheduler fences a node that has the `terminate` attribute.
-    return changeTransient(session, name, new Map([['terminate', 'true']]));
+    const kind = isRemote(found) ? 'off' : 'terminate';
+    return withPlan(session, { kind, nodes: [name] }, dryRun ? undefined : warning, () =>
+      kind === 'off'
+        ? runFencerCommand(session, ['-F', name], 'fencing a remote node')
+        : // The scheduler fences a node that has the `terminate` attribute.
+          changeTransient(session, name, new Map([['terminate', 'true']]), { isApproved: true }),
+    );
   },
 });

@@ -143,10 +143,19 @@ function failIfUnreachable(failure: string, unreachable: Unreachable, ...advice:
   if (unreachable.size > 0) throw new Refused([failure, ...unreachable.values(), ...advice].join('\n'));
 }
 
-export async function stop(words: readonly string[], context: PcsContext): Promise<void> {
+export async function stop(words: readonly string[], context: PcsContext): Promise<PcsResult | undefined> {
   const targets = { ...parseTargets(words, context), takesLock: false };
   if (!context.has('force')) await checkQuorum(context, targets);
   const only = COMPONENTS.filter((name) => context.has(name));
+  const { dryRunOnNodes, warnOfOutages } = await import('../cli/node-plan.js');
+  const command = {
+    kind: 'stop',
+    nodes: targets.isDirect ? [findOwnName(context) ?? hostname()] : targets.nodes,
+  } as const;
+  // The plan is that of a node which also loses its vote.
+  const hasPlan = only.length !== 1;
+  if (hasPlan && !context.has('force') && !context.has('all') && !context.has('dry-run'))
+    await warnOfOutages(context, command);
   const unreachable: Unreachable = new Map();
   await changeHosts(context, 'stop', targets, (engine) =>
     (only.length > 0 ? only : COMPONENTS).flatMap((component) => [
@@ -155,6 +164,7 @@ export async function stop(words: readonly string[], context: PcsContext): Promi
     ]),
   );
   failIfUnreachable(STOP_FAILURE, unreachable);
+  return hasPlan && context.has('dry-run') ? dryRunOnNodes(context, command) : undefined;
 }
 
 /** @throws Refused if the remaining nodes would lose quorum */

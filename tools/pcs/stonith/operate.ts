@@ -1,3 +1,4 @@
+import type { NodeCommand } from '../../../lib/editing/node-plans.js';
 import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
@@ -39,15 +40,20 @@ async function stonithAdmin(context: PcsContext, args: readonly string[], proble
   return output.trim();
 }
 
+const dryRun = async (context: PcsContext, command: NodeCommand): Promise<PcsResult> =>
+  (await import('../cli/node-plan.js')).dryRunOnNodes(context, command);
+
 export const fence: PcsCommand = {
   actsLive: true,
   syntax: '<node> [--off]',
   help: 'Fence a node: reboot it, or power it off with --off.',
-  options: ['off'],
-  async run([node, ...more], context) {
+  options: ['off', 'dry-run'],
+  async run([node, ...more], context): Promise<PcsResult | undefined> {
     if (node === undefined || more.length > 0) throw new Refused('must specify one (and only one) node to fence');
+    if (context.has('dry-run')) return dryRun(context, { kind: context.has('off') ? 'off' : 'reboot', nodes: [node] });
     await stonithAdmin(context, [context.has('off') ? '-F' : '-B', node], `unable to fence '${node}'\n`);
     context.reports.info(`Node: ${node} fenced`);
+    return undefined;
   },
 };
 
@@ -55,11 +61,12 @@ export const confirm: PcsCommand = {
   actsLive: true,
   syntax: '<node> --yes',
   help: 'Manually confirm that a node is fenced. Make sure that it is powered off, or data can be lost.',
-  options: ['yes', 'force'],
+  options: ['yes', 'force', 'dry-run'],
   async run([node, ...more], context): Promise<PcsResult> {
     if (node === undefined || more.length > 0) {
       throw new Refused('must specify one (and only one) node to confirm fenced');
     }
+    if (context.has('dry-run')) return dryRun(context, { kind: 'confirm', nodes: [node] });
     requireYes(
       context,
       `If node '${node}' is not powered off or it does have access to shared resources, data corruption and/or cluster failure may occur`,

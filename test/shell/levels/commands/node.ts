@@ -70,7 +70,7 @@ export const NODE_ROWS: LevelRows = {
       {
         run: 'node clearstate beta',
         fails: true,
-        prints: 'ERROR: node.clearstate: confirmation required: use --force\n',
+        prints: /confirming that a node is down needs a running cluster/,
       },
       {
         run: 'node clearstate alpha',

@@ -1,0 +1,43 @@
+/** Reads what the plan of a command on nodes needs from the running cluster. */
+
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
+import { CibError } from '../../../cib/result/error.js';
+import { withTimeLimit } from '../../clients/abort.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { queryCib, requireVisibleRoot } from '../../clients/cib/find.js';
+import type { Environment } from '../../os/environment.js';
+import { votesOf } from '../../prediction/start.js';
+import { HIDDEN_STATUS, type Impact } from './impact.js';
+import { impactOnNodes, type NodeCommand } from './nodes.js';
+import { scheduleConfigured, unknownImpact } from './predict.js';
+
+/** An operator must be able to stop or fence a node while a daemon hangs. */
+const READ_TIMEOUT_MS = 5000;
+
+export interface NodePlanContext {
+  readonly env: Environment;
+  now(): Date;
+  cib(): Promise<CibClient>;
+}
+
+export interface NodePlan {
+  readonly impact: Impact;
+  /** The command's nodes, as the CIB spells them. */
+  readonly nodes: readonly string[];
+  /** The cluster before the command. Undefined if it could not be read, so that the impact is unknown. */
+  readonly present?: Cluster;
+}
+
+export async function planOnNodes(context: NodePlanContext, command: NodeCommand): Promise<NodePlan> {
+  try {
+    const cib = await withTimeLimit(READ_TIMEOUT_MS, async () => queryCib(await context.cib()));
+    if (!requireVisibleRoot(cib).child('status')) throw new CibError('EACCES', HIDDEN_STATUS);
+    const present = await scheduleConfigured(cib, context.now().getTime());
+    const votes = await withTimeLimit(READ_TIMEOUT_MS, () => votesOf(context, present));
+    const nodes = command.nodes.map((name) => findNode(present, name)?.name ?? name);
+    return { impact: impactOnNodes(present, command, votes), nodes, present };
+  } catch (error) {
+    return { impact: unknownImpact(error), nodes: command.nodes };
+  }
+}

@@ -1,0 +1,70 @@
+/** The plan, the question and the verdict of `cluster stop` and `cluster restart`. */
+
+import { isReachable } from '../../../cib/cluster/placement/instances.js';
+import { firstOf } from '../../../cib/order/lists.js';
+import { CibError } from '../../../cib/result/error.js';
+import { MAX_NAMED_SERVICES } from '../../../lib/editing/impact.js';
+import type { NodeCommand, NodePlan } from '../../../lib/editing/node-plans.js';
+import type { Setup } from '../../../lib/hosts/setup.js';
+import { ResultLog } from '../../../lib/outcome/result-log.js';
+import { ClusterAccess } from '../../../lib/patching/cluster.js';
+import { membersOf } from '../../../lib/protection/protection.js';
+import { waitUntil } from '../../../lib/waiting/waiting.js';
+import { followingNodes, nodePlan, showNodePlan } from '../../change/nodes.js';
+import { reportingOf } from '../../change/options.js';
+import type { Session } from '../../session.js';
+import { waiterOf } from '../../wait.js';
+
+const leavesNodes = ({ present, nodes }: NodePlan): boolean =>
+  present !== undefined && membersOf(present).some((node) => isReachable(node) && !nodes.includes(node.name));
+
+/**
+ * Shows the plan, and asks if quorum would be lost or, at the prompt, if a service would stay down.
+ * @param loss of quorum, as the nodes' votes show it
+ * @returns undefined for a forced command that needs no plan
+ * @throws CibError `ECANCELED`
+ */
+export async function reviewStop(
+  session: Session,
+  { isForced, isDryRun, warn }: Setup,
+  command: NodeCommand,
+  loss: string | undefined,
+): Promise<NodePlan | undefined> {
+  const isNeeded = command.nodes.length > 0 && (!isForced || isDryRun || session.options.follow);
+  const plan = isNeeded ? await nodePlan(session, command) : undefined;
+  // Stopping all nodes requests the outage.
+  const outages = plan && leavesNodes(plan) ? plan.impact.outages : undefined;
+  if (plan && (isDryRun || leavesNodes(plan) || plan.impact.notices)) showNodePlan(session, plan, isDryRun);
+  if (loss !== undefined) warn(loss);
+  const asks = (loss !== undefined && session.canAsk) || (outages && session.prompter && !isForced);
+  const reason = outages ? `This leaves ${firstOf(outages, MAX_NAMED_SERVICES)} down. ` : '';
+  if (asks && !isDryRun && !(await session.ask(`${reason}Stop anyway?`)))
+    throw new CibError('ECANCELED', 'No node was stopped');
+  return plan;
+}
+
+/** Carries out the command, and prepares its verdict if one is wanted and a node is left to give it. */
+export async function followingStop(
+  session: Session,
+  setup: Setup,
+  { kind, nodes }: NodeCommand,
+  plan: NodePlan | undefined,
+  act: () => Promise<boolean>,
+): Promise<void> {
+  const reporting = reportingOf(session);
+  const isLocal = nodes.includes(session.host);
+  const isWanted = reporting === 'follow' || (reporting === 'prompt' && kind === 'stop' && !isLocal);
+  if (reporting === 'follow' && plan && !plan.present && !setup.isDryRun)
+    throw new CibError('ENOTCONN', `cannot follow the change: ${plan.impact.unknown}; no node was stopped`);
+  if (!isWanted || setup.isDryRun || !plan?.present || (kind === 'stop' && !leavesNodes(plan))) {
+    await act();
+    return;
+  }
+  const { change } = session;
+  if (isLocal) change.log = await ResultLog.open(new ClusterAccess(setup).client(), plan.present.cib);
+  const hasWorked = await followingNodes(session, plan, act);
+  if (!hasWorked || kind !== 'restart' || !change.log) return;
+  await waitUntil(change.log.client, await waiterOf(session), async (read) =>
+    membersOf(await read()).every((node) => !plan.nodes.includes(node.name) || isReachable(node)),
+  );
+}
