@@ -167,7 +167,7 @@ function explained(
 function quorumNotices({ quorate, options }: Cluster, away: Prediction, { kind, nodes }: NodeCommand): string[] {
   const others = [...away.members, ...away.fenced].filter((name) => !nodes.includes(name));
   if (away.hasQuorum || others.length === 0 || (!quorate && kind !== 'confirm')) return [];
-  const until = kind === 'restart' ? ` until ${nodes.join(', ')} has rejoined` : '';
+  const until = kind === 'restart' ? ' during the restart' : '';
   const policy = options.text.get('no-quorum-policy');
   return [`${others.join(', ')} will have no quorum${until} (no-quorum-policy=${policy})`];
 }

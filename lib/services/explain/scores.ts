@@ -1,7 +1,7 @@
 import { holdOf } from '../../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { groupOf } from '../../../cib/cluster/model/relations.js';
+import { groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
 import { addScores, INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';

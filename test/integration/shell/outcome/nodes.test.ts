@@ -1,0 +1,85 @@
+/** The plans and verdicts of the commands on nodes, against what real daemons do. */
+import t from 'tap';
+import { CRM } from '../../../harness/crm.js';
+import { startLab } from '../../../harness/lab-shell.js';
+import { haveTerminals, NO_TERMINALS, Terminal } from '../../../harness/pty.js';
+
+const { directory, env, sh } = await startLab(t, 3);
+
+const service = (id: string): string => `crm configure primitive ${id} ocf:pacemaker:Dummy op monitor interval=10s`;
+t.match(
+  await sh(`crm configure primitive power stonith:fence_lab; crm configure rsc_defaults resource-stickiness=1
+    ${service('web')}; crm configure location web-home web 100: node3; crm configure location web-next web 50: node2
+    ${service('ledger')}; crm -w configure location ledger-only ledger rule -inf: '#uname' ne node3`),
+  { status: 0 },
+);
+
+async function restore(): Promise<void> {
+  const back = 'crm expect ledger started on node3 --timeout 120s; crm expect web started on node3 --timeout 120s';
+  t.match(await sh(`crm cluster start --all; ${back}; crm cluster wait_for_startup 120`), { status: 0 });
+}
+
+t.test('the dry runs of crm and pcs agree, and change nothing', async (t) => {
+  for (const line of ['cluster stop', 'node fence']
+    .map((verb) => `crm ${verb} node3 --dry-run`)
+    .concat(['cluster stop', 'stonith fence', 'stonith confirm'].map((verb) => `pcs ${verb} node3 --dry-run`)))
+    t.match(await sh(line), { status: 0, output: /Lasting outage: ledger\n.*Move +web from node3 to node2/s }, line);
+  t.match(await sh('crm --dry-run cluster stop node2 node3'), { output: /node1 will have no quorum/ });
+  t.match(await sh('crm --dry-run node clearstate node3'), { status: 0, output: /Dry run: nothing was changed/ });
+  t.match(await sh('crm -o json --dry-run cluster stop node3'), { output: /"outages": \[\s*"ledger"/ });
+  t.match(await sh('crm expect ledger started on node3 --timeout 0'), { status: 0 });
+});
+
+t.test('the prompt asks before an outage', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {
+  const terminal = new Terminal([...CRM, 'lab', 'sh', 'node1', 'crm'], { env, cwd: directory, columns: 120 });
+  t.teardown(() => terminal.close());
+  await terminal.shows(/# $/);
+  await terminal.dialogue(['cluster stop node3\r', /Stop +ledger.*This leaves ledger down. Stop anyway.*\? $/s]);
+  t.match(await terminal.dialogue(['n\r', /stopped[\s\S]*# $/]), /No node was stopped/);
+});
+
+t.test('a script is warned, and not asked', async (t) => {
+  t.match(await sh('crm cluster stop node3'), { status: 0, output: /WARNING: Lasting outage: ledger/ });
+  await restore();
+});
+
+t.test('an outage fails the verdict, also on the node that stops', async (t) => {
+  const { status, output } = await sh('crm --follow cluster stop', 'node3');
+  t.equal(status, 3, output);
+  t.match(output, /start +web on node2: ok.*not running: ledger/s);
+  await restore();
+});
+
+t.test('a restart is followed until the services are back', async (t) => {
+  for (const node of ['node1', 'node3']) {
+    const script = 'crm --follow cluster restart node3; crm expect ledger started on node3 --timeout 0';
+    t.match(await sh(script, node), { status: 0, output: /Restart +ledger on node3.*went as planned/s }, node);
+  }
+});
+
+t.test('shutdown-lock asks for the outage', async (t) => {
+  t.match(await sh('crm -w configure property shutdown-lock=true; crm --follow cluster stop node3'), {
+    status: 0,
+    output: /shutdown-lock keeps web, ledger on node3.*went as planned/s,
+  });
+  t.match(await sh('crm get services web; crm resource why web'), {
+    output: /lock:node3.*crm resource refresh web node3.*web would run on node3/s,
+  });
+  await restore();
+});
+
+t.test('a node that has left services running must rejoin before its maintenance ends', async (t) => {
+  t.match(await sh('crm -w node maintenance node3; crm cluster stop node3'), { output: /left running on node3: web/ });
+  const { output } = await sh('crm cluster health');
+  t.match(output, /must rejoin/);
+  t.notMatch(output, /node ready/);
+  await restore();
+  t.match(await sh('crm --dry-run node ready node3; crm -w node ready node3'), { status: 0, output: /not monitored/ });
+});
+
+t.test('a fencing is judged by its plan', async (t) => {
+  t.match(await sh('crm -w resource stop ledger; crm --force --follow node fence node3'), {
+    status: 0,
+    output: /Fence \(reboot\) node3.*Move +web from node3 to node2.*start +web on node2: ok/s,
+  });
+});
