@@ -1,8 +1,7 @@
 /** Stops the cluster on a node. `pcs cluster stop` does it, with its protection of the quorum. */
 import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../lib/clients/cib/client.js';
-import { impactWarnings, sectionsOf } from '../lib/editing/impact.js';
-import { planOnNodes } from '../lib/editing/node-plans.js';
+import { impactWarnings, planOnNodes, sectionsOf } from '../lib/editing/impact.js';
 import { nodeNamedIn } from '../lib/editing/operations.js';
 import { shellLine } from '../lib/os/processes/shell-line.js';
 import { SUPERUSER } from '../lib/pcsd/access.js';

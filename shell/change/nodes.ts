@@ -2,8 +2,7 @@
 
 import { ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { outageWarnings } from '../../lib/editing/impact.js';
-import { type NodeCommand, type NodePlan, planOnNodes } from '../../lib/editing/node-plans.js';
+import { type NodeCommand, type NodePlan, outageWarnings, planOnNodes } from '../../lib/editing/impact.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import { PREVIEW } from '../plan/preview.js';
 import type { Session } from '../session.js';
@@ -26,7 +25,7 @@ export function showNodePlan(session: Session, { impact, present }: NodePlan, is
   const { answer } = session;
   if (!present && !isDryRun) return;
   answer?.attach('plan', { changes: [], impact }, PREVIEW.output);
-  if (answer || !(isDryRun || session.isOnTerminal || session.canAsk || session.options.follow)) {
+  if (answer || !(isDryRun || session.isOnTerminal || session.prompter || session.options.follow)) {
     for (const text of outageWarnings(impact)) session.say('warning', text);
     return;
   }

@@ -17,7 +17,7 @@ import { withClient } from '../../lib/clients/with-client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { checkHold, restartResources } from '../../lib/editing/holds.js';
 import type { Impact } from '../../lib/editing/impact.js';
-import { planOnNodes } from '../../lib/editing/node-plans.js';
+import { planOnNodes } from '../../lib/editing/impact.js';
 import { cleanup, nodeNamedIn, type Operation, resourceNamed, type State } from '../../lib/editing/operations.js';
 import { changeBy, errorOf, Transaction } from '../../lib/editing/transaction.js';
 import { activeResources, stateIn, unmanagedPart } from '../../lib/waiting/waiting.js';

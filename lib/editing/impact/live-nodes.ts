@@ -3,19 +3,17 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { CibError } from '../../../cib/result/error.js';
-import { withTimeLimit } from '../../clients/abort.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { queryCib, requireVisibleRoot } from '../../clients/cib/find.js';
 import type { Environment } from '../../os/environment.js';
-import { votesOf } from '../../prediction/start.js';
 import { HIDDEN_STATUS, type Impact } from './impact.js';
-import { impactOnNodes, type NodeCommand } from './nodes.js';
+import type { NodeCommand } from './nodes.js';
 import { scheduleConfigured, unknownImpact } from './predict.js';
 
 /** An operator must be able to stop or fence a node while a daemon hangs. */
 const READ_TIMEOUT_MS = 5000;
 
-export interface NodePlanContext {
+interface NodePlanContext {
   readonly env: Environment;
   now(): Date;
   cib(): Promise<CibClient>;
@@ -30,6 +28,9 @@ export interface NodePlan {
 }
 
 export async function planOnNodes(context: NodePlanContext, command: NodeCommand): Promise<NodePlan> {
+  const { withTimeLimit } = await import('../../clients/abort.js');
+  const { votesOf } = await import('../../prediction/start.js');
+  const { impactOnNodes } = await import('./nodes.js');
   try {
     const cib = await withTimeLimit(READ_TIMEOUT_MS, async () => queryCib(await context.cib()));
     if (!requireVisibleRoot(cib).child('status')) throw new CibError('EACCES', HIDDEN_STATUS);

@@ -59,10 +59,12 @@ export function impactOnNodes(present: Cluster, command: NodeCommand, votes: Quo
     ],
     present,
   );
-  const outages = lastingOutages(effects, present);
+  // A stop of all nodes requests its outages.
+  const isTotal = command.kind === 'stop' && away.members.length + away.fenced.length === 0;
+  const outages = isTotal ? [] : lastingOutages(effects, present);
   const notices = [
     ...quorumNotices(present, away, command),
-    ...(command.kind === 'stop' ? targets.flatMap((node) => lockNotices(away.cluster, node)) : []),
+    ...(command.kind === 'stop' && !isTotal ? targets.flatMap((node) => lockNotices(away.cluster, node)) : []),
     ...abandonedNotices(abandoned, command),
   ];
   const impact = {

@@ -3,8 +3,8 @@
 import { isReachable } from '../../../cib/cluster/placement/instances.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
+import type { NodeCommand, NodePlan } from '../../../lib/editing/impact.js';
 import { MAX_NAMED_SERVICES } from '../../../lib/editing/impact.js';
-import type { NodeCommand, NodePlan } from '../../../lib/editing/node-plans.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { ResultLog } from '../../../lib/outcome/result-log.js';
 import { ClusterAccess } from '../../../lib/patching/cluster.js';
@@ -32,8 +32,7 @@ export async function reviewStop(
 ): Promise<NodePlan | undefined> {
   const isNeeded = command.nodes.length > 0 && (!isForced || isDryRun || session.options.follow);
   const plan = isNeeded ? await nodePlan(session, command) : undefined;
-  // Stopping all nodes requests the outage.
-  const outages = plan && leavesNodes(plan) ? plan.impact.outages : undefined;
+  const outages = plan?.impact.outages;
   if (plan && (isDryRun || leavesNodes(plan) || plan.impact.notices)) showNodePlan(session, plan, isDryRun);
   if (loss !== undefined) warn(loss);
   const asks = (loss !== undefined && session.canAsk) || (outages && session.prompter && !isForced);

@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { nodeNamed, nodesOf } from '../../../lib/editing/edits.js';
-import type { NodeCommand } from '../../../lib/editing/node-plans.js';
+import type { NodeCommand } from '../../../lib/editing/impact.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
 import { admit } from '../../admit.js';
 import { operate } from '../../change/immediate.js';
@@ -82,10 +82,12 @@ async function withPlan(
   act: () => Result,
 ): Result {
   const { followingNodes, nodePlan, showNodePlan } = await import('../../change/nodes.js');
-  const { force } = session.options;
+  const { force, follow } = session.options;
   const isDryRun = question === undefined;
-  const plan = await nodePlan(session, command);
-  showNodePlan(session, plan, isDryRun);
+  // A forced command may be an emergency.
+  const isNeeded = isDryRun || (force ? follow : session.canAsk);
+  const plan = isNeeded ? await nodePlan(session, command) : undefined;
+  if (plan) showNodePlan(session, plan, isDryRun);
   if (isDryRun) return remarks('Dry run: nothing was changed');
   if (!force && !(await session.ask(question))) return unconfirmed(session);
   return followingNodes(session, plan, act);
@@ -114,6 +116,7 @@ export const CLEARSTATE = command({
   grammar: optionsAnd(PLAN_OPTIONS, optional(node)),
   async run({ options: { dryRun }, input: given }, session) {
     const name = await nodeName(session, given);
+    if (!dryRun && !session.options.force && !session.canAsk) return unconfirmed(session);
     const cib = await wholeCib(session);
     if (!nodeNamed(cib, name)) {
       throw new CibError('ENXIO', `Node '${name}' not found in CIB`);

@@ -1,6 +1,11 @@
 /** The plan of a command that stops or fences nodes. */
-import { impactText, outageWarnings } from '../../../lib/editing/impact.js';
-import { type NodeCommand, type NodePlan, planOnNodes } from '../../../lib/editing/node-plans.js';
+import {
+  impactText,
+  type NodeCommand,
+  type NodePlan,
+  outageWarnings,
+  planOnNodes,
+} from '../../../lib/editing/impact.js';
 import type { PcsResult } from './command.js';
 import type { PcsContext } from './context.js';
 

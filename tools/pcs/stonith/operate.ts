@@ -1,4 +1,4 @@
-import type { NodeCommand } from '../../../lib/editing/node-plans.js';
+import type { NodeCommand } from '../../../lib/editing/impact.js';
 import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
 import { requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';

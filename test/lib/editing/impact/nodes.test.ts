@@ -41,6 +41,7 @@ t.test('a node leaves', async (t) => {
     t.same(linesOf(plan), [`${first} n3`, 'Stop ledger n3', 'Move web n3 n1'], kind);
     t.match(impactText(plan), /^Lasting outage: ledger\n/);
   }
+  t.equal(planOf('stop', 'n1 n2 n3').outages, undefined, 'a stop of all nodes requests them');
   t.same(linesOf(planOf('stop', 'n3', { nodes: ['n1', 'n2', '!n3'] })), [], 'it has left already');
 });
 

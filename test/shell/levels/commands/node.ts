@@ -70,7 +70,7 @@ export const NODE_ROWS: LevelRows = {
       {
         run: 'node clearstate beta',
         fails: true,
-        prints: /confirming that a node is down needs a running cluster/,
+        prints: 'ERROR: node.clearstate: confirmation required: use --force\n',
       },
       {
         run: 'node clearstate alpha',

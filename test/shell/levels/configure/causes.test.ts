@@ -15,7 +15,7 @@ const START = [
 const B = 'primitive b ocf:test:Dummy';
 const PROMOTABLE = `${B}; clone k b meta promotable=true; location boss k role=Promoted 100: n1`;
 
-/** The plan for some edits of a cluster that has settled, without its heading and the warnings that follow it. */
+/** The plan for some edits of a cluster that has settled, without its headings and the warnings that follow it. */
 async function planFor(configured: string, edits: string): Promise<string[]> {
   const { run, output, session, file } = bench(directory, {
     cib: cibWith({}),
@@ -35,7 +35,7 @@ async function planFor(configured: string, edits: string): Promise<string[]> {
   output();
   await must('impact');
   return output()
-    .replace(/^WARNING: new single point of failure: .*\n/gm, '')
+    .replace(/^(?:Lasting outage|WARNING: new single point of failure): .*\n/gm, '')
     .replace(/ +/g, ' ')
     .replaceAll(' * ', '')
     .trimEnd()
