@@ -93,7 +93,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'looks for a name anywhere in the CIB, whichever object it applies to',
     'lib/history/report/traces.ts',
     'lib/lab/copy/status.ts',
-    'lib/prediction/engine/related.ts',
+    'cib/cluster/parts.ts',
     'shell/complete/sources.ts',
     'shell/levels/sbd/configure.ts',
   ],

@@ -2,6 +2,7 @@ import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, isClone, isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import { Parts } from '../../cib/cluster/parts.js';
 import { remoteSelfFences } from '../../cib/options/remote-watchdog.js';
 import { unwatchedNodes } from '../../cib/options/self-fencing.js';
 import {
@@ -51,8 +52,10 @@ export const FENCING: Interest = {
   ],
 };
 
-/** Read a CIB, whose status may be absent. The local node is added to it if it has not joined yet. */
-export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: ReadOptions): Configuration {
+/** Read a CIB, whose status may be absent. The local node counts even if it has not joined yet. */
+export function readConfiguration(whole: Element, { node, now, watchdogSeconds }: ReadOptions): Configuration {
+  // No other resource affects a fence device.
+  const cib = new Parts(whole).view([]);
   const configuration = cib.child('configuration');
   const localNode = ensureNode(configuration?.child('nodes'), node);
   const cluster = schedule(cib, { now, locationOnly: true, localNode });

@@ -16,7 +16,7 @@ import { orderingCycles } from '../scheduler/orderings/cycles.js';
 import { constraintOf } from '../services/explain/edit.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
 import { blockageOf, doubleRunCause, type Effects, effectsOf } from './engine/effects.js';
-import { failPermanently, failureByParts } from './engine/parts.js';
+import { failPermanently, isConfinedTo, Shortcuts } from './engine/parts.js';
 import { type Prediction, predict } from './engine/predict.js';
 import { isolate } from './engine/split.js';
 import type { DoubleRun } from './engine/strays.js';
@@ -55,8 +55,10 @@ export interface AuditOptions {
   /** Also isolate those nodes. */
   readonly isolation?: boolean;
   readonly resources: boolean;
-  /** Simulate the whole cluster for each resource, as a reference for tests. */
+  /** Simulate the whole cluster for each failure, as a reference for tests. */
   readonly isPlain?: boolean;
+  /** The consequences of a node's failure need only be right about its outages. */
+  readonly isAboutOutages?: boolean;
   /** Without it no downtime is predicted. */
   readonly timing?: Timing;
 }
@@ -89,10 +91,11 @@ export const auditSize = (start: Prediction, options: AuditOptions): number =>
 export function* audit(start: Prediction, options: AuditOptions): IterableIterator<Consequence> {
   const { timing, isPlain } = options;
   const { failing, isolated, primitives } = subjectsOf(start, options);
-  for (const node of failing) yield nodeFailureOf(start, node, timing);
-  for (const { name } of isolated) yield isolationOf(start, name);
-  if (primitives.length === 0) return;
-  const fail = isPlain ? (primitive: Primitive) => failPermanently(start, primitive) : failureByParts(start);
+  const shortcuts = isPlain ? undefined : Shortcuts.of(start);
+  for (const node of failing)
+    yield nodeFailureOf(start, node, timing, shortcuts?.forLoss(node, options.isAboutOutages));
+  for (const node of isolated) yield isolationOf(start, node, shortcuts?.forIsolation(node));
+  const fail = (primitive: Primitive): Prediction => shortcuts?.failure(primitive) ?? failPermanently(start, primitive);
   for (const primitive of primitives) {
     const failure = { kind: 'resource', resource: primitive.id, node: primitive.activeNodes[0]?.name ?? '' } as const;
     const consequence = consequenceOf(failure, fail(primitive));
@@ -102,9 +105,11 @@ export function* audit(start: Prediction, options: AuditOptions): IterableIterat
 }
 
 /** A variable in the generator would keep each prediction, with its scheduler results, in memory during the next. */
-function nodeFailureOf(start: Prediction, node: Node, timing: Timing | undefined): Consequence {
+function nodeFailureOf(whole: Prediction, node: Node, timing: Timing | undefined, part?: Prediction): Consequence {
+  const start = part ?? whole;
   const failNode = (from: Prediction): Prediction => predict(from, [{ kind: 'node-fails', node }]);
   const prediction = failNode(start);
+  if (part && !isConfinedTo(node, prediction, whole.cluster)) return nodeFailureOf(whole, node, timing);
   // The membership layer's detection time does not apply to remote and guest nodes.
   const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
   return {
@@ -120,15 +125,18 @@ const activePrimitives = (cluster: Cluster): Primitive[] =>
   );
 
 /** Isolates a node, and returns the worst result of the fencing race between the partitions. */
-function isolationOf(start: Prediction, node: string): Consequence {
+function isolationOf(start: Prediction, node: Node, part?: Prediction): Consequence {
   const harm = (each: Consequence): number =>
     Number(each.losesAllNodes) +
     Number(isHarmful(each)) +
     each.twice.length +
     outagesIn(each).length -
     each.pinned.length / 2;
-  const results = isolate(start, [node]).map(({ whole, conditions }) => ({
-    ...consequenceOf({ kind: 'isolation', node }, whole),
+  const situations = isolate(part ?? start, [node.name]);
+  if (part && !situations.every(({ sides }) => isConfinedTo(node, sides[0], start.cluster)))
+    return isolationOf(start, node);
+  const results = situations.map(({ whole, conditions }) => ({
+    ...consequenceOf({ kind: 'isolation', node: node.name }, whole),
     ...(conditions.length > 0 && { condition: conditions.join(' and ') }),
   }));
   return results.reduce((worst, each) => (harm(each) > harm(worst) ? each : worst));

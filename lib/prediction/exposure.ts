@@ -2,7 +2,6 @@
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
-import { unpack } from '../../cib/cluster/unpack.js';
 import type { Renames } from '../../cib/merge/recorded.js';
 import { groupIndex, shortNames } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -11,8 +10,7 @@ import type { Environment } from '../os/environment.js';
 import { savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
 import { audit, type Consequence, isHarmful } from './audit.js';
-import { baseline, type Prediction } from './engine/predict.js';
-import { mayDependOnTies, relatedIds, restrictedTo } from './engine/related.js';
+import { baseline } from './engine/predict.js';
 import { infrastructureOf } from './infrastructure.js';
 import { votesOf } from './start.js';
 
@@ -43,10 +41,8 @@ export function addedExposures(
 ): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.
   if (after.options.maintenanceMode) return [];
-  const isSeparable = after.options.placementStrategy === 'default' && ![base, cib].some(mayDependOnTies);
-  const ids = isSeparable ? relatedIds(base, cib) : undefined;
   const auditNodeLoss = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] => [
-    ...audit(startOf(cluster, votes, ids), { nodes, resources: false }),
+    ...audit(baseline(cluster, infrastructureOf(cluster, votes)), { nodes, resources: false, isAboutOutages: true }),
   ];
   const harmful = auditNodeLoss(after, true).filter(isHarmful);
   if (harmful.length === 0) return [];
@@ -63,19 +59,10 @@ export function addedExposures(
     if (losesQuorum && old?.losesQuorum) return [];
     const known = new Set(old && outagesIn(old).map((service) => newIds.get(service) ?? service));
     const resources = outagesIn(consequence).filter((service) => !known.has(service));
-    // Compare stalls only for the whole cluster: a restricted CIB may have no resources, and then needs no fencing.
-    const isNewStall = !ids && stalled !== undefined && old?.stalled === undefined;
+    const isNewStall = stalled !== undefined && old?.stalled === undefined;
     const reason = stalled ?? (losesQuorum ? 'the cluster has no quorum' : undefined);
     return resources.length > 0 || isNewStall
       ? { node: failure.node, resources: shortNames(groups, resources), ...(reason !== undefined && { reason }) }
       : [];
   });
-}
-
-/** The pending actions are played on the whole cluster, since unrelated resources break ties between nodes. */
-function startOf(cluster: Cluster, votes: QuorumVotes | undefined, ids: ReadonlySet<string> | undefined): Prediction {
-  const whole = baseline(cluster, infrastructureOf(cluster, votes));
-  if (!ids) return whole;
-  const part = unpack(restrictedTo(whole.cib, ids), whole.run);
-  return { ...whole, cib: part.cib, cluster: part, infrastructure: infrastructureOf(part, votes) };
 }

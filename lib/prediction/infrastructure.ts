@@ -3,7 +3,9 @@
 import { UNFENCING_AGENTS } from '../../cib/cluster/agent-caveats.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
+import { Parts } from '../../cib/cluster/parts.js';
 import { isFencingPolicy, WATCHDOG_ID } from '../../cib/options/watchdog.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Configuration } from '../fencing/configuration.js';
 import { hostCheck, makeDevice, mayTarget, UNKNOWN_AGENT, unfences } from '../fencing/device.js';
@@ -29,9 +31,11 @@ export function infrastructureOf(
   cib = cluster.cib,
 ): Infrastructure {
   const { sbd, rehearsals } = observed;
+  let shared: Element | undefined;
   const cache = new Map<string, Configuration>();
   const fencerOf = (node: string): Configuration => {
-    const fencer = cache.get(node) ?? fencerOn({ cib, run: cluster.run }, node, sbd);
+    shared ??= new Parts(cib).view([]);
+    const fencer = cache.get(node) ?? fencerOn({ cib: shared, run: cluster.run }, node, sbd);
     cache.set(node, fencer);
     return fencer;
   };

@@ -1,12 +1,12 @@
 /** Finds the times within a day at which the time rules that are tied to a change begin or cease to hold. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { relatedIds } from '../../../cib/cluster/parts.js';
 import { addTo } from '../../../cib/order/lists.js';
 import { evaluateDate } from '../../../cib/rules/date.js';
 import { passes } from '../../../cib/rules/status.js';
 import { epochSeconds } from '../../../cib/time/arithmetic.js';
 import { localFromEpoch } from '../../../cib/time/local.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
-import { relatedIds } from '../../prediction/engine/related.js';
 
 export const HORIZON_SECONDS = 86_400;
 /** In every time zone, an hour begins at a quarter of an hour in UTC. */

@@ -3,7 +3,7 @@ import t from 'tap';
 import { primitivesOf } from '../../../../cib/cluster/model/relations.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { audit } from '../../../../lib/prediction/audit.js';
-import { failureByParts } from '../../../../lib/prediction/engine/parts.js';
+import { Shortcuts } from '../../../../lib/prediction/engine/parts.js';
 import { baselineOf } from '../../../lib/prediction/baseline.js';
 import { clusterOf, POWER, service } from '../../../lib/scenarios/cluster.js';
 import { drawLayout } from '../../../long/prediction/layouts.js';
@@ -34,9 +34,9 @@ t.test('random configurations', async (t) => {
       ...audit(start, { nodes: false, resources: true, isPlain }),
     ]);
     t.strictSame(quick, plain, `SEED=${seed}`, { statements });
-    const fail = failureByParts(start);
+    const taken = Shortcuts.of(start);
     shortcuts += primitivesOf(start.cluster).filter(
-      (each) => each.id === 'c' && fail(each).placement.size < start.placement.size,
+      (each) => each.id === 'c' && (taken?.failure(each) ?? start).placement.size < start.placement.size,
     ).length;
   }
   t.ok(shortcuts > 0, `${shortcuts} of them took the shortcut`);

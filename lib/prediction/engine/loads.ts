@@ -1,0 +1,60 @@
+/** What the scheduler knows when it begins to assign resources, and how the nodes' load then grows. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { withinAll } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { schedule } from '../../scheduler/schedule.js';
+import type { Prediction } from './predict.js';
+
+interface Load {
+  /** Resource counts per node: assigned before a top-level resource, and added by assigning it. */
+  readonly before: readonly number[];
+  readonly added: readonly number[];
+}
+
+export interface Assignment {
+  readonly cluster: Cluster;
+  /** By the id of a top-level resource. */
+  readonly loads: ReadonlyMap<string, Load>;
+  /** By node, the scores from all but colocations. A node that is no candidate has none. */
+  readonly scores: ReadonlyMap<Resource, readonly (number | undefined)[]>;
+}
+
+export function assignmentOf({ cib, run }: Prediction): Assignment {
+  const counts: number[][] = [];
+  const scores = new Map<Resource, (number | undefined)[]>();
+  const count = ({ nodes }: Cluster): void => void counts.push(nodes.map(({ assigned }) => assigned.length));
+  const beforeAssignment = (resource: Resource): void => {
+    const { nodes, resources } = resource.cluster;
+    // The scheduler may begin again.
+    if (resource === resources[0]) {
+      counts.length = 0;
+      for (const each of withinAll(resources))
+        scores.set(
+          each,
+          nodes.map((node) => each.candidates.scoreOn(node)),
+        );
+    }
+    count(resource.cluster);
+  };
+  const cluster = schedule(cib, { ...run, beforeAssignment });
+  count(cluster);
+  const between = (from: number, to: number): number[] =>
+    (counts[to] ?? []).map((load, node) => load - (counts[from]?.[node] ?? 0));
+  const loads = new Map(
+    cluster.resources.map(({ id }, at) => [id, { before: between(0, at), added: between(at, at + 1) }]),
+  );
+  return { cluster, loads, scores };
+}
+
+/** A `beforeAssignment` for a part of the cluster, which counts the omitted resources where they were. */
+export function withOmittedLoad(loads: Assignment['loads']): (resource: Resource) => void {
+  let included: number[] = [];
+  return (resource) => {
+    const { nodes, resources } = resource.cluster;
+    if (resource === resources[0]) included = nodes.map(() => 0);
+    const load = loads.get(resource.id);
+    if (!load) return;
+    for (const [at, node] of nodes.entries()) node.omittedLoad = (load.before[at] ?? 0) - (included[at] ?? 0);
+    included = included.map((sum, at) => sum + (load.added[at] ?? 0));
+  };
+}

@@ -1,0 +1,106 @@
+/** Audits and plans simulate only parts of a cluster. Their results must be those of whole simulations. */
+import t from 'tap';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { audit, type Consequence, onlineNodes } from '../../../lib/prediction/audit.js';
+import type { ClusterEvent } from '../../../lib/prediction/engine/events.js';
+import { Shortcuts } from '../../../lib/prediction/engine/parts.js';
+import { type Prediction, predict } from '../../../lib/prediction/engine/predict.js';
+import { addedExposures } from '../../../lib/prediction/exposure.js';
+import { schedule } from '../../../lib/scheduler/schedule.js';
+import { Random } from '../../simulator/random.js';
+import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
+import { clusterOf, service } from '../scenarios/cluster.js';
+import { baselineOf } from './baseline.js';
+import { drawWideLayout } from './wide-layouts.js';
+
+const directory = t.testdir();
+
+const cibOf = async (statements: readonly string[], nodes = 0): Promise<Element> =>
+  parseXml((await clusterOf(directory, statements.join('\n'), { nodes })).saved());
+
+/** A cluster that has run for a while: a node has come back empty, or a resource has failed. */
+function aged(cib: Element, random: Random): Prediction {
+  let state = predict(baselineOf(cib), [{ kind: 'ticket', ticket: 'site', change: 'grant' }]);
+  const apply = (event: (from: Prediction) => ClusterEvent): void => {
+    state = predict(state, [event(state)]);
+  };
+  if (random.chance(0.4)) {
+    const at = random.below(3);
+    for (const kind of ['shutdown', 'node-returns'] as const)
+      apply(({ cluster }) => ({ kind, node: cluster.nodes[at] as (typeof cluster.nodes)[number] }));
+  }
+  if (random.chance(0.2))
+    apply(({ cluster }) => ({
+      kind: 'crash',
+      primitive: random.pick(primitivesOf(cluster)),
+      isPermanent: random.chance(0.5),
+    }));
+  return baselineOf(state.cib.clone());
+}
+
+const outagesOf = ({ failure, down, unpromoted, stalled, losesQuorum, losesAllNodes, twice }: Consequence) => ({
+  failure,
+  down,
+  unpromoted,
+  stalled,
+  losesQuorum,
+  losesAllNodes,
+  twice,
+});
+
+/** An isolated node also loses the primaries of other parts, whose assumptions their own nodes' failures name. */
+const comparable = (each: Consequence): object =>
+  each.failure.kind === 'isolation' ? { ...each, assumptions: [] } : each;
+
+t.test('random clusters', async (t) => {
+  const taken = { losses: 0, byParts: 0, withoutSafeParts: 0 };
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(40); seed++) {
+    const random = new Random(seed);
+    const { statements } = drawWideLayout(random);
+    const start = aged(await cibOf(statements), random);
+    const options = { nodes: true, isolation: true, resources: false };
+    const whole = [...audit(start, { ...options, isPlain: true })];
+    t.strictSame([...audit(start, options)].map(comparable), whole.map(comparable), `audit, SEED=${seed}`, {
+      statements,
+    });
+    t.strictSame(
+      [...audit(start, { nodes: true, resources: false, isAboutOutages: true })].map(outagesOf),
+      whole.filter(({ failure }) => failure.kind === 'node').map(outagesOf),
+      `plan, SEED=${seed}`,
+      { statements },
+    );
+    const shortcuts = Shortcuts.of(start);
+    for (const node of onlineNodes(start.cluster)) {
+      const sizeOf = (isAboutOutages: boolean): number =>
+        (shortcuts?.forLoss(node, isAboutOutages) ?? start).placement.size;
+      taken.losses++;
+      taken.byParts += Number(sizeOf(false) < start.placement.size);
+      taken.withoutSafeParts += Number(sizeOf(true) < sizeOf(false));
+    }
+  }
+  t.ok(seedsOr(40) < 40 || (taken.byParts > 0 && taken.withoutSafeParts > 0), JSON.stringify(taken));
+});
+
+t.test('with two colocations, the load of unrelated resources decides', async (t) => {
+  const on = (id: string, node: string, definition = service(id)): string =>
+    `${definition}\nlocation at-${id} ${id} 10: ${node}`;
+  const power = (id: string, node: string): string => on(id, node, `primitive ${id} stonith:fence_power`);
+  const followers = [...['a', 'b', 'c'].map((id) => on(id, 'node2')), 'colocation c-a inf: c a'];
+  for (const [others, exposed] of [
+    [[power('p', 'node3'), power('q', 'node3'), on('x', 'node1'), on('y', 'node1')], ['node2 c']],
+    [[power('p', 'node2'), ...['x', 'y', 'z'].map((id) => on(id, 'node3'))], []],
+  ] as const) {
+    const statements = ['rsc_defaults resource-stickiness=1000', ...others, ...followers];
+    const { cib: base, run } = baselineOf(await cibOf(statements, 3));
+    const cib = base.clone();
+    const colocation = parseXml('<rsc_colocation id="c-b" rsc="c" with-rsc="b" score="INFINITY"/>');
+    cib.child('configuration')?.child('constraints')?.append(colocation);
+    const found = addedExposures({ base, cib, now: run.now, after: schedule(cib, { now: run.now }) }, undefined);
+    t.same(
+      found.map(({ node, resources }) => `${node} ${resources}`),
+      exposed,
+    );
+  }
+});
