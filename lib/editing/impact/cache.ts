@@ -1,7 +1,7 @@
 /** Reuses an impact while all its inputs are unchanged: `impact` is often followed by `commit`. */
 import { type Element, equal } from '../../../cib/xml/element.js';
 import type { Edits } from '../workspace/merge.js';
-import { EXPIRY_SETTINGS, type Impact } from './impact.js';
+import { type Impact, VALID_UNTIL } from './impact.js';
 
 /** Limits the age of the inputs that are not in the CIB, such as the votes. */
 const TTL_MS = 30_000;
@@ -23,7 +23,7 @@ export async function cachedImpact(
   predict: () => Promise<Impact>,
 ): Promise<Impact> {
   const cached = cache.get(revision);
-  if (cached && covers(cached, inputs)) {
+  if (cached && inputs.at < (cached.impact[VALID_UNTIL] ?? Infinity) && covers(cached, inputs)) {
     const { exposures: _, ...withoutExposures } = cached.impact;
     return inputs.findsExposures ? cached.impact : withoutExposures;
   }
@@ -42,5 +42,5 @@ const covers = (earlier: ImpactInputs, { edits, at, findsExposures }: ImpactInpu
 
 const keyOf = ({ cib, renames = [], stops }: Edits): string => JSON.stringify([cib.flat, renames, stops]);
 
-const dependsOnTime = (part: Element): boolean =>
-  part.name === 'date_expression' || EXPIRY_SETTINGS.includes(part.get('name') ?? '');
+/** The scheduler sets no timer for a `date_spec`. */
+const dependsOnTime = (part: Element): boolean => part.name === 'date_expression';

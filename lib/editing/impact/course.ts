@@ -12,7 +12,7 @@ import {
   type Transition,
   wholeTransition,
 } from '../../prediction/engine/change.js';
-import { schedule } from '../../scheduler/schedule.js';
+import { scheduleWithLoads } from '../../prediction/engine/loads.js';
 import { withStatus } from './edits.js';
 import type { Effect } from './impact.js';
 import { isRoleChange, type NetEffects, nameIn, netEffects } from './net.js';
@@ -40,7 +40,7 @@ export const rescheduled = (
   { cib, run, configurationCache, safeguards }: Cluster,
   status: Element | undefined,
   now = run.now,
-): Cluster => schedule(withStatus(cib, status), { now, configurationCache, safeguards, noCounts: true });
+): Cluster => scheduleWithLoads(withStatus(cib, status), { now, configurationCache, safeguards, noCounts: true });
 
 export function courseOf(
   commit: Commit,
@@ -79,9 +79,11 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
   const laterLines = groupBy(later, ({ name }) => name);
   const held = new Set(stops.flatMap(({ operations }) => operations.map(({ primitive }) => recordedId(primitive))));
   let replay: Course | undefined;
-  // The status of a transition has changed since, so only a replay gives its record.
+  // The status of a later transition has changed since, so only a replay gives its record.
   const recordAt = (at: number): Cluster =>
-    ((replay ??= courseOf(commit, agents, { explains: true })).transitions[at] as Transition).cluster;
+    transitions[at]?.cluster === commit.after
+      ? commit.after
+      : ((replay ??= courseOf(commit, agents, { explains: true })).transitions[at] as Transition).cluster;
   const laterCauses = (name: string, { from }: Effect): string | readonly string[] | undefined => {
     if (held.has(name)) return commit.hold?.cause;
     const line = laterLines.get(name)?.find(({ effect }) => effect.from === from);

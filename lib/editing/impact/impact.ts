@@ -12,6 +12,9 @@ export const GROUPS: unique symbol = Symbol('groups');
 /** A symbol, so that it stays out of JSON. */
 export const DOUBTS: unique symbol = Symbol('doubts');
 
+/** A symbol, so that it stays out of JSON. */
+export const VALID_UNTIL: unique symbol = Symbol('valid until');
+
 export interface Doubt {
   readonly text: string;
   /** False for the choice of a first primary. */
@@ -60,6 +63,8 @@ const TIMED = object({
 export interface Impact extends ValueOf<typeof IMPACT_OUTPUT> {
   /** The parts of `unknown`, unless that is an error. */
   readonly [DOUBTS]?: readonly Doubt[];
+  /** Milliseconds since 1970 at which a timer lets the scheduler decide otherwise about the same CIBs. */
+  readonly [VALID_UNTIL]?: number;
   /** To fold its text. */
   readonly [GROUPS]?: GroupIndex;
 }

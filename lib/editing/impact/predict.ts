@@ -20,7 +20,7 @@ import { Causes, type Evidence } from './causes.js';
 import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
 import { withGroups } from './fold.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
-import { DOUBTS, type Doubt } from './impact.js';
+import { DOUBTS, type Doubt, VALID_UNTIL } from './impact.js';
 import { maintenanceNotices } from './maintenance.js';
 import { interruptionsUntilProbed } from './probes.js';
 import { byService, lastingOutages } from './services.js';
@@ -99,6 +99,7 @@ async function predictActions(
   const effects = byService(impact.effects, after, scheduled, renamed);
   const outages = lastingOutages(effects, after);
   const notices = maintenanceNotices(base, after, before);
+  const timers = [after, scheduled].flatMap((cluster) => (cluster && nextTimer(cluster)) || []);
   const whole: Impact = {
     ...impact,
     effects,
@@ -107,12 +108,17 @@ async function predictActions(
     ...(awaited.length > 0 && { awaited }),
     ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled, renamed) }),
     ...(timed.length > 0 && { timed }),
+    ...(timers.length > 0 && { [VALID_UNTIL]: 1000 * Math.min(...timers) }),
   };
   return {
     impact: withGroups(whole, base, after.cib),
     change: { base, cib: after.cib, now, after: settled ?? after, renames },
   };
 }
+
+/** In seconds since 1970; 0 if there is none. Pacemaker sets no timer for some failures that expire. */
+const nextTimer = ({ safeguards, failedOperations, recheckBy, run }: Cluster): number =>
+  !safeguards && failedOperations.length > 0 ? run.now / 1000 : recheckBy;
 
 /** Only the first transition, as `crm_simulate` shows it. For decisions that must not rest on assumptions about agents. */
 export async function predictTransition(

@@ -1,7 +1,8 @@
 /** What the scheduler knows when it begins to assign resources, and how the nodes' load then grows. */
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Cluster, RunOptions } from '../../../cib/cluster/model/cluster.js';
 import { withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Prediction } from './predict.js';
 
@@ -19,7 +20,19 @@ export interface Assignment {
   readonly scores: ReadonlyMap<Resource, readonly (number | undefined)[]>;
 }
 
-export function assignmentOf({ cib, run }: Prediction): Assignment {
+const recorded = new WeakMap<Cluster, Assignment>();
+
+/** As `schedule`. It saves `assignmentOf` a run of its own. */
+export function scheduleWithLoads(cib: Element, run: RunOptions): Cluster {
+  const assignment = record(cib, run);
+  recorded.set(assignment.cluster, assignment);
+  return assignment.cluster;
+}
+
+export const assignmentOf = ({ cluster, cib, run }: Prediction): Assignment =>
+  recorded.get(cluster) ?? record(cib, run);
+
+function record(cib: Element, run: RunOptions): Assignment {
   const counts: number[][] = [];
   const scores = new Map<Resource, (number | undefined)[]>();
   const count = ({ nodes }: Cluster): void => void counts.push(nodes.map(({ assigned }) => assigned.length));

@@ -1,18 +1,18 @@
 /** Audits and plans simulate only parts of a cluster. Their results must be those of whole simulations. */
 import t from 'tap';
-import { primitivesOf } from '../../../cib/cluster/model/relations.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { audit, type Consequence, onlineNodes } from '../../../lib/prediction/audit.js';
-import type { ClusterEvent } from '../../../lib/prediction/engine/events.js';
-import { Shortcuts } from '../../../lib/prediction/engine/parts.js';
-import { type Prediction, predict } from '../../../lib/prediction/engine/predict.js';
-import { addedExposures } from '../../../lib/prediction/exposure.js';
-import { schedule } from '../../../lib/scheduler/schedule.js';
-import { Random } from '../../simulator/random.js';
-import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
-import { clusterOf, service } from '../scenarios/cluster.js';
-import { baselineOf } from './baseline.js';
+import { primitivesOf } from '../../../../cib/cluster/model/relations.js';
+import type { Element } from '../../../../cib/xml/element.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { audit, type Consequence, onlineNodes } from '../../../../lib/prediction/audit.js';
+import type { ClusterEvent } from '../../../../lib/prediction/engine/events.js';
+import { Shortcuts } from '../../../../lib/prediction/engine/parts.js';
+import { type Prediction, predict } from '../../../../lib/prediction/engine/predict.js';
+import { addedExposures } from '../../../../lib/prediction/exposure.js';
+import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { baselineOf } from '../../../lib/prediction/baseline.js';
+import { clusterOf, service } from '../../../lib/scenarios/cluster.js';
+import { Random } from '../../../simulator/random.js';
+import { FIRST_SEED, seedsOr } from '../../../simulator/seeds.js';
 import { drawWideLayout } from './wide-layouts.js';
 
 const directory = t.testdir();

@@ -1,5 +1,5 @@
 /** Random clusters with several independent applications, so that the load of one can break the ties of another. */
-import type { Random } from '../../simulator/random.js';
+import type { Random } from '../../../simulator/random.js';
 
 export interface WideLayout {
   readonly nodes: readonly string[];
@@ -65,6 +65,8 @@ function drawLocation(
 
 /** A service depends only on earlier ones, so there is no cycle. */
 function drawApplication(random: Random, name: string, nodes: readonly string[]): string[] {
+  // A single sensitive part makes all others count, so some applications have few constraints.
+  const density = random.pick([0.2, 0.4, 1]);
   const services = Array.from({ length: 1 + random.below(4) }, (_, at) =>
     drawService(random, `${name}${at}`, nodes.length),
   );
@@ -76,12 +78,14 @@ function drawApplication(random: Random, name: string, nodes: readonly string[])
       const attribute = random.chance(0.05) ? 'node-attribute=rack' : '';
       const order = `order o-${id} Mandatory: ${first.id}:${role === ':Promoted' ? 'promote' : 'start'} ${then.id}:start`;
       return [
-        ...(random.chance(0.5) ? [`colocation c-${id} ${score}: ${then.id} ${first.id}${role} ${attribute}`] : []),
+        ...(random.chance(0.6 * density)
+          ? [`colocation c-${id} ${score}: ${then.id} ${first.id}${role} ${attribute}`]
+          : []),
         ...(random.chance(0.35) ? [order] : []),
       ];
     });
     const locations = ['l', 'm']
-      .filter(() => random.chance(0.2))
+      .filter(() => random.chance(0.1 + 0.15 * density))
       .map((kind) => drawLocation(random, `${kind}-${then.id}`, then, nodes));
     return [
       ...ties,
@@ -116,7 +120,7 @@ export function drawWideLayout(random: Random): WideLayout {
       (name, at) =>
         `node ${at + 1}: ${name} attributes rack=${at % 2} ${mode()} utilization cpu=${2 + random.below(3)}`,
     ),
-    `rsc_defaults resource-stickiness=${random.pick([0, 1, 100, 1000, 1000, 1000])}`,
+    `rsc_defaults resource-stickiness=${random.pick([0, 1, 100, 100, 1000, 1000, 1000, 1000])}`,
     `primitive power stonith:fence_power params pcmk_host_list="${targets.join(' ')}"`,
     ...(nodes.includes('far') ? ['primitive far ocf:pacemaker:remote op monitor interval=10s'] : []),
     ...[...'abcde'].slice(0, 2 + random.below(4)).flatMap((name) => drawApplication(random, name, nodes)),
