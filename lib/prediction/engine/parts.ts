@@ -90,6 +90,10 @@ export class Shortcuts {
     return prediction && staysWithin(prediction, isOwn, this.start.cluster) ? prediction : undefined;
   }
 
+  riskOf(id: string): Risk | undefined {
+    return this.risks.get(this.parts.partOf(id));
+  }
+
   private partsWith(test: (primitive: Primitive) => boolean): Part[] {
     return [...this.primitives].filter(([, own]) => own.some(test)).map(([part]) => part);
   }

@@ -1,11 +1,14 @@
 /** Audits and plans simulate only parts of a cluster. Their results must be those of whole simulations. */
 import t from 'tap';
-import { primitivesOf } from '../../../../cib/cluster/model/relations.js';
+import { withoutInstance } from '../../../../cib/cluster/find.js';
+import { cloneOf, primitivesOf } from '../../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { audit, type Consequence, onlineNodes } from '../../../../lib/prediction/audit.js';
+import { effectsOf } from '../../../../lib/prediction/engine/effects.js';
 import type { ClusterEvent } from '../../../../lib/prediction/engine/events.js';
-import { Shortcuts } from '../../../../lib/prediction/engine/parts.js';
+import { isConfinedTo, Shortcuts } from '../../../../lib/prediction/engine/parts.js';
 import { type Prediction, predict } from '../../../../lib/prediction/engine/predict.js';
 import { addedExposures } from '../../../../lib/prediction/exposure.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
@@ -37,6 +40,10 @@ function aged(cib: Element, random: Random): Prediction {
       primitive: random.pick(primitivesOf(cluster)),
       isPermanent: random.chance(0.5),
     }));
+  for (const { id } of primitivesOf(state.cluster).filter((each) => cloneOf(each)?.promotable && random.chance(0.2))) {
+    const score = { name: `master-${withoutInstance(id)}`, value: random.pick([undefined, '-1', '-INFINITY', '100']) };
+    apply(({ cluster }) => ({ kind: 'attribute', node: random.pick(cluster.nodes), ...score }));
+  }
   return baselineOf(state.cib.clone());
 }
 
@@ -81,6 +88,47 @@ t.test('random clusters', async (t) => {
     }
   }
   t.ok(seedsOr(40) < 40 || (taken.byParts > 0 && taken.withoutSafeParts > 0), JSON.stringify(taken));
+});
+
+/** Any load that other resources might cause, which changes between their assignments. */
+function withAnyLoad(start: Prediction, random: Random): Prediction {
+  const loads = new Map(
+    start.cluster.resources.map(({ id }) => [id, start.cluster.nodes.map(() => 100 * random.below(5))]),
+  );
+  const beforeAssignment = ({ id, cluster }: Resource): void => {
+    for (const [at, node] of cluster.nodes.entries()) node.omittedLoad = loads.get(id)?.[at] ?? 0;
+  };
+  return { ...start, run: { ...start.run, beforeAssignment } };
+}
+
+t.test('whichever nodes win the ties, a safe part has no outage, and an indifferent one the same', async (t) => {
+  const seen = { safe: 0, indifferent: 0, sensitive: 0 };
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(40); seed++) {
+    const random = new Random(seed);
+    const { statements } = drawWideLayout(random, true);
+    const start = aged(await cibOf(statements), random);
+    const shortcuts = Shortcuts.of(start);
+    if (!shortcuts || shortcuts.riskOf('power') === 'sensitive') continue;
+    for (const id of start.placement.keys()) seen[shortcuts.riskOf(id) ?? 'sensitive']++;
+    const faults = onlineNodes(start.cluster).flatMap((node) => {
+      const results = Array.from({ length: 3 }, () =>
+        predict(withAnyLoad(start, random), [{ kind: 'node-fails', node }]),
+      );
+      const outages = results
+        .filter((each) => isConfinedTo(node, each, start.cluster))
+        .map(effectsOf)
+        .map(({ down, unpromoted }) => [...down, ...unpromoted]);
+      const isWrong = (id: string): boolean =>
+        shortcuts.riskOf(id) === 'safe' ||
+        (shortcuts.riskOf(id) === 'indifferent' && !outages.every((each) => each.includes(id)));
+      return outages
+        .flat()
+        .filter(isWrong)
+        .map((id) => `${node.name} ${id} ${shortcuts.riskOf(id)}`);
+    });
+    t.strictSame(faults, [], `SEED=${seed}`, { statements });
+  }
+  t.ok(seedsOr(40) < 40 || Object.values(seen).every((count) => count > 0), JSON.stringify(seen));
 });
 
 t.test('with two colocations, the load of unrelated resources decides', async (t) => {

@@ -64,9 +64,7 @@ function drawLocation(
 }
 
 /** A service depends only on earlier ones, so there is no cycle. */
-function drawApplication(random: Random, name: string, nodes: readonly string[]): string[] {
-  // A single sensitive part makes all others count, so some applications have few constraints.
-  const density = random.pick([0.2, 0.4, 1]);
+function drawApplication(random: Random, name: string, nodes: readonly string[], density: number): string[] {
   const services = Array.from({ length: 1 + random.below(4) }, (_, at) =>
     drawService(random, `${name}${at}`, nodes.length),
   );
@@ -110,7 +108,8 @@ const EXTRAS = [
   'property unsafe: stonith-enabled=false',
 ];
 
-export function drawWideLayout(random: Random): WideLayout {
+/** @param isDense more applications, each with many constraints */
+export function drawWideLayout(random: Random, isDense = false): WideLayout {
   const members = Array.from({ length: 3 + random.below(3) }, (_, at) => `node${at + 1}`);
   const nodes = random.chance(0.15) ? [...members, 'far'] : members;
   const targets = random.chance(0.05) ? nodes.slice(1) : nodes;
@@ -123,7 +122,9 @@ export function drawWideLayout(random: Random): WideLayout {
     `rsc_defaults resource-stickiness=${random.pick([0, 1, 100, 100, 1000, 1000, 1000, 1000])}`,
     `primitive power stonith:fence_power params pcmk_host_list="${targets.join(' ')}"`,
     ...(nodes.includes('far') ? ['primitive far ocf:pacemaker:remote op monitor interval=10s'] : []),
-    ...[...'abcde'].slice(0, 2 + random.below(4)).flatMap((name) => drawApplication(random, name, nodes)),
+    ...[...'abcdefgh']
+      .slice(0, isDense ? 8 : 2 + random.below(4))
+      .flatMap((name) => drawApplication(random, name, nodes, isDense ? 1.2 : random.pick([0.2, 0.4, 1]))),
     ...EXTRAS.filter(() => random.chance(0.04)),
   ];
   return { nodes, statements };
