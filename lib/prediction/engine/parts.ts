@@ -171,7 +171,7 @@ function isMobile(primitive: Primitive): boolean {
 
 /** Whether the loss of a node has left quorum, the other cluster nodes and their attributes as they were. */
 export function isConfinedTo(lost: Node, prediction: Prediction, before: Cluster): boolean {
-  const { cluster, transitions, stalled, unfenced } = prediction;
+  const { cluster, transitions, stalled } = prediction;
   const isKept = (node: Node, at: number): boolean => {
     const old = before.nodes[at] as Node;
     if (node.kind !== 'cluster' || node.name === lost.name) return old.online || !node.online;
@@ -180,7 +180,8 @@ export function isConfinedTo(lost: Node, prediction: Prediction, before: Cluster
   const setsAttribute = transitions.some(({ operations }) =>
     operations.some(({ primitive, node }) => node.name !== lost.name && attributeOf(primitive) !== undefined),
   );
-  const isRecovered = cluster.quorate && before.quorate && stalled === undefined && unfenced.length === 0;
+  const isRecovered =
+    cluster.quorate && before.quorate && stalled === undefined && !cluster.nodes.some(({ unclean }) => unclean);
   return isRecovered && !setsAttribute && cluster.nodes.every(isKept);
 }
 

@@ -73,6 +73,7 @@ const isUsable = ({ online, standby, maintenance }: Node): boolean => online && 
 export const hasPlainNodes = ({ nodes, enableUnfencing, options }: Cluster): boolean =>
   !enableUnfencing &&
   !options.stopAll &&
+  !options.shutdownLock &&
   nodes.every(({ unclean, pending, shutdown, online }) => !unclean && !pending && !(shutdown && online));
 
 /** The usable nodes on which all of a service may run. Undefined if its members differ, or a score only discourages. */

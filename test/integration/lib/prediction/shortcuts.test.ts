@@ -13,7 +13,7 @@ import { type Prediction, predict } from '../../../../lib/prediction/engine/pred
 import { addedExposures } from '../../../../lib/prediction/exposure.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
 import { baselineOf } from '../../../lib/prediction/baseline.js';
-import { clusterOf, service } from '../../../lib/scenarios/cluster.js';
+import { clusterOf, DATABASE, POWER, service } from '../../../lib/scenarios/cluster.js';
 import { Random } from '../../../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../../../simulator/seeds.js';
 import { drawWideLayout } from './wide-layouts.js';
@@ -139,6 +139,16 @@ t.test('with two colocations, the load of unrelated resources decides', async (t
   for (const [others, exposed] of [
     [[power('p', 'node3'), power('q', 'node3'), on('x', 'node1'), on('y', 'node1')], ['node2 c']],
     [[power('p', 'node2'), ...['x', 'y', 'z'].map((id) => on(id, 'node3'))], []],
+    // The recovery of s changes the load.
+    [
+      [
+        power('p', 'node3'),
+        ...['v', 'w'].map((id) => on(id, 'node3')),
+        ...['x', 'y'].map((id) => on(id, 'node1')),
+        on('s', 'node2'),
+      ],
+      ['node2 c'],
+    ],
   ] as const) {
     const statements = ['rsc_defaults resource-stickiness=1000', ...others, ...followers];
     const { cib: base, run } = baselineOf(await cibOf(statements, 3));
@@ -151,4 +161,17 @@ t.test('with two colocations, the load of unrelated resources decides', async (t
       exposed,
     );
   }
+});
+
+t.test('a primary whose replicas may not be promoted is not safe', async (t) => {
+  const first = baselineOf(await cibOf([POWER, DATABASE], 3));
+  const replicas = first.placement.get('db')?.filter(({ isPromoted }) => !isPromoted) ?? [];
+  const start = predict(
+    first,
+    replicas.map(({ place }) => ({ kind: 'attribute', node: place, name: 'master-db', value: '-INFINITY' })),
+  );
+  t.same(
+    [...audit(start, { nodes: true, resources: false, isAboutOutages: true })].flatMap(({ unpromoted }) => unpromoted),
+    ['db'],
+  );
 });
