@@ -1,3 +1,4 @@
+import { failureIndex } from '../../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
@@ -117,8 +118,11 @@ async function predictActions(
 }
 
 /** In seconds since 1970; 0 if there is none. Pacemaker sets no timer for some failures that expire. */
-const nextTimer = ({ safeguards, failedOperations, recheckBy, run }: Cluster): number =>
-  !safeguards && failedOperations.length > 0 ? run.now / 1000 : recheckBy;
+function nextTimer(cluster: Cluster): number {
+  const { safeguards, failedOperations, nodes, recheckBy, run } = cluster;
+  const hasFailures = failedOperations.length > 0 || nodes.some((node) => failureIndex(cluster, node).exact.size > 0);
+  return !safeguards && hasFailures ? run.now / 1000 : recheckBy;
+}
 
 /** Only the first transition, as `crm_simulate` shows it. For decisions that must not rest on assumptions about agents. */
 export async function predictTransition(

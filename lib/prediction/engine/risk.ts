@@ -7,6 +7,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import {
   isClone,
   isGroup,
+  isPrimitive,
   outermost,
   primitivesIn,
   printableId,
@@ -59,12 +60,12 @@ const isUnderstood = (object: Element): boolean =>
 
 /** It is managed and healthy, and has no setting that ties it to a node or a role otherwise than by its scores. */
 function isOrdinary(resource: Resource): boolean {
-  const { kind, meta, managed, failed, blocked, removed, lockNode, locations, tickets } = resource;
-  if (kind === 'bundle' || !managed || failed || blocked || removed || lockNode || tickets.length > 0) return false;
+  const { meta, managed, failed, blocked, removed, lockNode, locations, tickets } = resource;
+  if (!managed || failed || blocked || removed || lockNode || tickets.length > 0) return false;
   for (const name of meta.keys()) if (!KNOWN_META.has(name)) return false;
   if (locations.some(({ role }) => role !== Role.unknown)) return false;
   if (isClone(resource)) return !resource.unique && resource.cloneNodeMax === 1 && resource.promotedMax <= 1;
-  return isGroup(resource) || resource.agent.type !== 'attribute';
+  return isGroup(resource) || (isPrimitive(resource) && resource.agent.type !== 'attribute');
 }
 
 const isUsable = ({ online, standby, maintenance }: Node): boolean => online && !standby && !maintenance;

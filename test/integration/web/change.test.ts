@@ -69,7 +69,7 @@ const CASES: readonly (readonly [line: string, effects: readonly string[], probl
   ['cluster cib-push /etc/passwd', [], /not available in the web UI/],
   ['resource refresh', [], /not available in the web UI/],
   ['resource cleanup g --force', [], /not available in the web UI/],
-  ['stonith fence n2', ['Fence (reboot) n2']],
+  ['stonith fence n2', ['Fence (reboot) n2', 'Start power']],
   ['resource cleanup', []],
   ['status resources', []],
   ['resource disable g -f /etc/passwd', [], /not available in the web UI/],
@@ -282,8 +282,7 @@ t.test('fencing is previewed as disruptive even while it is disabled', async (t)
   const client = await cluster(t, CIB.replace('value="true"', 'value="false"'));
   t.match(await plan(client, { kind: 'operation', name: 'fence', subject: 'n2' }, planner), {
     interrupts: true,
-    effects: [{ what: 'Fence', subject: 'n2' }],
-    unknown: /cannot simulate/,
+    effects: [{ what: 'Fence (reboot)', subject: 'n2', blocked: false }],
   });
 });
 

@@ -45,8 +45,9 @@ t.test('an impact is reused only for the same inputs', async (t) => {
 });
 
 t.test('a failure-timeout ends the reuse only when a failure expires', async (t) => {
+  const monitor = '<operations><op id="m" name="monitor" interval="10s"/></operations>';
   const settings = (more = {}): string =>
-    meta('web', { 'failure-timeout': '20s', 'migration-threshold': '1', ...more });
+    monitor + meta('web', { 'failure-timeout': '20s', 'migration-threshold': '1', ...more });
   const { root } = new SteppedCluster(t.testdir(), onlineCib({ resources: primitive('web', settings()) }));
   const isReused = async (cib: Element, laterMs: number): Promise<boolean> => {
     const edits = { base: withStatus(cib, undefined), cib: configuration(settings({ 'target-role': 'Stopped' })) };
