@@ -4,7 +4,7 @@ export { impactOfEdits, predictEdits, withStatus } from './impact/edits.js';
 export { foldedImpactText, isLongPlan } from './impact/fold.js';
 export * from './impact/impact.js';
 export { ChangeComparison, installedChanges } from './impact/installed.js';
-export { type NodePlan, planOnNodes } from './impact/live-nodes.js';
+export { type NodePlan, planOnLiveNodes, planOnNodes } from './impact/live-nodes.js';
 export type { NodeCommand } from './impact/nodes.js';
 export { predict, predictTransition, scheduleConfigured } from './impact/predict.js';
 export { editedCopy } from './impact/preview.js';

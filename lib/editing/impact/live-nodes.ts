@@ -42,3 +42,18 @@ export async function planOnNodes(context: NodePlanContext, command: NodeCommand
     return { impact: unknownImpact(error), nodes: command.nodes };
   }
 }
+
+/** As `planOnNodes`, on a connection of its own: these commands act on the running cluster, whichever CIB is in use. */
+export async function planOnLiveNodes(
+  { env: given, now }: Omit<NodePlanContext, 'cib'>,
+  open: (env: Environment) => Promise<CibClient>,
+  command: NodeCommand,
+): Promise<NodePlan> {
+  const env = { ...given, CIB_shadow: undefined, CIB_file: undefined };
+  let client: CibClient | undefined;
+  try {
+    return await planOnNodes({ env, now, cib: async () => (client = await open(env)) }, command);
+  } finally {
+    await client?.close();
+  }
+}

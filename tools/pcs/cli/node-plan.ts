@@ -4,21 +4,14 @@ import {
   type NodeCommand,
   type NodePlan,
   outageWarnings,
-  planOnNodes,
+  planOnLiveNodes,
 } from '../../../lib/editing/impact.js';
 import type { PcsResult } from './command.js';
 import type { PcsContext } from './context.js';
 
-/** These commands act on the running cluster, whichever CIB the environment names. */
 async function planOf({ world }: PcsContext, command: NodeCommand): Promise<NodePlan> {
-  const env = { ...world.env, CIB_shadow: undefined, CIB_file: undefined };
   const { openCib } = await import('../../../lib/clients/cib/open.js');
-  const opening = openCib(env, 'pcs', world.log);
-  try {
-    return await planOnNodes({ env, now: () => world.now(), cib: () => opening }, command);
-  } finally {
-    await (await opening.catch(() => undefined))?.close();
-  }
+  return planOnLiveNodes({ env: world.env, now: () => world.now() }, (env) => openCib(env, 'pcs', world.log), command);
 }
 
 export async function dryRunOnNodes(context: PcsContext, command: NodeCommand): Promise<PcsResult> {
