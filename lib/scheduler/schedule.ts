@@ -19,9 +19,11 @@ import { createRequiredActions } from './actions/required.js';
 import { assignResources, colocateParts } from './assignment/assignment.js';
 import { applyNodeCriteria } from './assignment/criteria.js';
 import { applyNodeHealth } from './assignment/health.js';
+import { NO_CORRECTIONS, readDestinations } from './assignment/kept.js';
 import { unpackConstraints } from './constraints/constraints.js';
 import { listChanges } from './graph/changes.js';
 import { passOverFencedRemotes } from './graph/deferred-moves.js';
+import { decideDestinations } from './graph/destinations.js';
 import { makeGraph } from './graph/graph.js';
 import { withoutWaiting } from './graph/in-flight.js';
 import { requireOwedRestarts } from './graph/owed-restarts.js';
@@ -46,7 +48,7 @@ export function schedule(cib: Element, run: RunOptions): Cluster {
  * @param stopping the ids of the resources that must stop instead of migrating
  * @returns that cluster, or a new one if the calculation had to be repeated
  */
-export function decide(cluster: Cluster, stopping: readonly string[] = []): Cluster {
+export function decide(cluster: Cluster, stopping: readonly string[] = [], corrections = NO_CORRECTIONS): Cluster {
   const { run } = cluster;
   for (const id of stopping) (cluster.resourcesById.get(id) as Resource).migratable = false;
   attachKinds(cluster);
@@ -57,6 +59,7 @@ export function decide(cluster: Cluster, stopping: readonly string[] = []): Clus
   passOverFencedRemotes(cluster);
   applyNodeCriteria(cluster);
   if (run.locationOnly) return cluster;
+  readDestinations(cluster, corrections);
   colocateParts(cluster);
   orderParts(cluster);
   handleChanges(cluster);
@@ -71,8 +74,11 @@ export function decide(cluster: Cluster, stopping: readonly string[] = []): Clus
   awaitOrphans(cluster);
   cluster.changes = listChanges(cluster);
   const { graph, stranded } = withoutWaiting(cluster, makeGraph(cluster));
-  if (stranded.length > 0) return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)]);
-  cluster.graph = graph;
+  if (stranded.length > 0)
+    return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)], corrections);
+  const { destinations, corrected } = decideDestinations(cluster, graph, corrections);
+  if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected);
+  cluster.graph = { ...graph, destinations };
   // Expected results start no transition, so request one.
   if (cluster.graph.synapses.some(({ action }) => needsSequel(action))) recheckBy(cluster, epoch(cluster) + 1);
   return cluster;

@@ -1,4 +1,5 @@
 import { DOUBLE_RUN, type DoubleRun, readDoubleRun } from '../../../cib/document/double-runs.js';
+import { type Destination, destinationsIn } from '../../../cib/document/destinations.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
@@ -28,6 +29,8 @@ export interface TransitionGraph {
   /** The running actions of former DCs. The end of one aborts the transition. */
   readonly inherited: readonly InheritedAction[];
   readonly doubleRuns: readonly DoubleRun[];
+  /** What the status section is to record. Undefined if it needs no change. */
+  readonly destinations?: readonly Destination[] | undefined;
   readonly synapses: readonly Synapse[];
   /** The resources that were active when the transition was calculated. Empty unless an action has a limit. */
   readonly holdings: readonly Holding[];
@@ -122,6 +125,7 @@ export function readGraph(root: Element): TransitionGraph {
     busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
     inherited: root.elements('inherited').map(readInherited),
     doubleRuns: root.elements(DOUBLE_RUN).map(readDoubleRun),
+    destinations: destinationsIn(root),
     synapses: root.elements('synapse').map(readSynapse),
     holdings: root.child('interlock')?.elements('holding').map(readHolding) ?? [],
   };

@@ -1,3 +1,4 @@
+import { failureIndex } from '../../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
@@ -20,9 +21,10 @@ import { Causes, type Evidence } from './causes.js';
 import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
 import { withGroups } from './fold.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
-import { DOUBTS, type Doubt } from './impact.js';
+import { DOUBTS, type Doubt, VALID_UNTIL } from './impact.js';
+import { maintenanceNotices } from './maintenance.js';
 import { interruptionsUntilProbed } from './probes.js';
-import { byService } from './services.js';
+import { byService, lastingOutages } from './services.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
 import { type Outlook, outlookOf } from './timers.js';
 
@@ -95,17 +97,31 @@ async function predictActions(
   const deferred = await deferredEffects(base, after, runs.summary);
   const renamed = await runs.causes.renamed();
   const awaited = awaitedBy(impact.effects, { before, hold: hold?.cluster, after }, installed !== undefined);
+  const effects = byService(impact.effects, after, scheduled, renamed);
+  const outages = lastingOutages(effects, after);
+  const notices = maintenanceNotices(base, after, before);
+  const timers = [after, scheduled].flatMap((cluster) => (cluster && nextTimer(cluster)) || []);
   const whole: Impact = {
     ...impact,
-    effects: byService(impact.effects, after, scheduled, renamed),
+    effects,
+    ...(outages.length > 0 && { outages }),
+    ...(notices.length > 0 && { notices }),
     ...(awaited.length > 0 && { awaited }),
     ...(deferred.length > 0 && { deferred: byService(deferred, after, scheduled, renamed) }),
     ...(timed.length > 0 && { timed }),
+    ...(timers.length > 0 && { [VALID_UNTIL]: 1000 * Math.min(...timers) }),
   };
   return {
     impact: withGroups(whole, base, after.cib),
     change: { base, cib: after.cib, now, after: settled ?? after, renames },
   };
+}
+
+/** In seconds since 1970; 0 if there is none. Pacemaker sets no timer for some failures that expire. */
+function nextTimer(cluster: Cluster): number {
+  const { safeguards, failedOperations, nodes, recheckBy, run } = cluster;
+  const hasFailures = failedOperations.length > 0 || nodes.some((node) => failureIndex(cluster, node).exact.size > 0);
+  return !safeguards && hasFailures ? run.now / 1000 : recheckBy;
 }
 
 /** Only the first transition, as `crm_simulate` shows it. For decisions that must not rest on assumptions about agents. */
@@ -124,7 +140,7 @@ export async function predictTransition(
   }
 }
 
-function unknownImpact(error: unknown): Impact {
+export function unknownImpact(error: unknown): Impact {
   if (!(error instanceof CibError)) throw error;
   return { effects: [], interrupts: false, unknown: error.message };
 }

@@ -76,10 +76,12 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
   if (isTransient && task !== 'start') return followRole(world, own, task, peers);
   if (task === 'stop' || task === 'demote') return false;
   if (task === 'start') {
+    // It still aborts the transition.
+    if (own.value === undefined && isTooLate(world, primitive, node)) return true;
     const scores = peers.flatMap(({ value }) => (value !== undefined && value > 0 ? value : []));
     const former = peers.find(({ holder, peer }) => holder.name === own.holder.name && peer.role !== Role.promoted);
     if (world.agents && own.value === undefined && former?.value !== undefined) {
-      world.setAttribute(own.holder, own.name, String(former.value + headStart(world, primitive, node, peers)));
+      world.setAttribute(own.holder, own.name, String(former.value));
       return true;
     }
     // An agent that has given no running instance a score will not give this one a score either.
@@ -100,17 +102,10 @@ export function updateScores(world: World, before: Cluster, { primitive, node, t
   return true;
 }
 
-/** When the primary has stopped too, the first of the equal scores to arrive decides which instance is promoted. */
-function headStart(
-  { agents }: World,
-  primitive: Primitive,
-  node: Node,
-  peers: readonly { readonly peer: Primitive }[],
-): number {
-  const isPrimary = ({ role }: Primitive): boolean => role === Role.promoted;
-  const isVacant =
-    peers.some(({ peer }) => isPrimary(peer)) && !instancesBefore(primitive.cluster, primitive).some(isPrimary);
-  return isVacant && agents?.scoresFirst?.(node.name) ? 1 : 0;
+/** While no instance is promoted, the first score to arrive decides which one will be. The others no longer matter. */
+function isTooLate({ agents }: World, primitive: Primitive, node: Node): boolean {
+  if (agents?.scoresFirst === undefined || agents.scoresFirst === node.name) return false;
+  return !instancesBefore(primitive.cluster, primitive).some(({ role }) => role === Role.promoted);
 }
 
 /**

@@ -9,6 +9,7 @@ import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { servesAlone } from '../../../cib/cluster/serving.js';
 import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
+import { destinationsXml } from '../../../cib/document/destinations.js';
 import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';
@@ -20,7 +21,7 @@ import { interlockLimits } from './limits.js';
 const HEADER = ['cluster-delay', 'fencing-timeout'] as const;
 
 /** The transition graph as XML, for the controller and for `crm_simulate -G`. */
-export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1): Element {
+export function graphXml(cluster: Cluster, { synapses, destinations }: Graph, transitionId = 1): Element {
   const { options } = cluster;
   const root = new Element('transition_graph');
   const option = (name: string): string => options.text.get(name) ?? '';
@@ -38,6 +39,7 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));
   for (const element of inheritedXml(cluster)) root.append(element);
   for (const run of cluster.safeguards ? doubleRunsOf(cluster) : []) root.append(new Element(DOUBLE_RUN, { ...run }));
+  if (destinations) root.append(destinationsXml(destinations));
   if (limits.some((limit) => limit !== undefined))
     root.append(holdingsXml(cluster.cib, (id) => cluster.nodesById.has(id)));
   return root;

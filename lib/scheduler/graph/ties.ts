@@ -69,7 +69,8 @@ const byRestart: Tie = ({ resource, task }, { flow }) => {
   const restarted: Action[] = [];
   for (const marker of passed)
     for (const next of flow.after(marker).filter(isMarker)) {
-      const [own, other] = [ownerOf(marker), ownerOf(next)];
+      const own = ownerOf(marker);
+      const other = ownerOf(next);
       if (other === own ? next.task === 'promote' : !isCollective(other)) continue;
       if (other === own || needsOwnInstance(other, own)) passed.add(next);
       else restarted.push(next);

@@ -1,13 +1,17 @@
 """main.py SEED...: changes a random cluster for each seed, and prints a verdict on each plan as a line of JSON.
 
+Instead of a seed, `company:N` puts a node of examples/company.crm in standby and back, N times.
+
 The oracle is the agents' own log. A command that plans nothing and causes nothing has no verdict.
 
   exact      the plan names exactly the interrupted instances, and the final placement
-  uncertain  it names every interruption, and declares the rest uncertain with `alternatives` or `unknown`
+  uncertain  promotion scores have chosen another primary; the plan names every interruption, and declares the rest
+             uncertain with `alternatives` or `unknown`
   wrong      anything else
 """
 import json
 import os
+import re
 import shlex
 import signal
 import subprocess
@@ -73,6 +77,10 @@ def apply_plan(before: Roles, effects: list[dict]) -> tuple[set[Instance], Roles
     return interrupted, after
 
 
+def primaries_in(roles: Roles) -> set[str]:
+    return {node for (_, node), role in roles.items() if role == "Promoted"}
+
+
 def format_instances(instances: set[Instance]) -> str:
     return " ".join(f"{resource}@{node}" for resource, node in sorted(instances)) or "none"
 
@@ -109,7 +117,9 @@ def judge(directory: Path, command: str) -> tuple[str, str] | None:
         f"planned but not interrupted: {format_instances(planned - interrupted)}; "
         f"unexpected node or role: {format_instances(unexpected)}"
     )
-    return "uncertain" if is_declared and interrupted <= planned else "wrong", difference
+    primaries = {node for action, _, node in actions if action == "promote"} | primaries_in(after)
+    has_score_decided = not primaries <= primaries_in(expected)
+    return "uncertain" if has_score_decided and is_declared and interrupted <= planned else "wrong", difference
 
 
 def scatter_groups(random: Random, prefix: str) -> None:
@@ -128,6 +138,15 @@ def fail(directory: Path, random: Random, resource: str) -> None:
     if nodes:
         require(f"crm_resource --fail --resource {resource} --node {random.choice(nodes)}")
         wait_for_idle()
+
+
+def report(directory: Path, seed: int, command: str) -> None:
+    configuration = run("crm configure show").stdout
+    if result := judge(directory, command):
+        verdict, difference = result
+        context = configuration + (directory / "actions").read_text()
+        line = dict(seed=seed, command=command, verdict=verdict, difference=difference, context=context)
+        print(json.dumps(line), flush=True)
 
 
 def test_cluster(directory: Path, seed: int) -> None:
@@ -150,13 +169,19 @@ def test_cluster(directory: Path, seed: int) -> None:
         for command in draw_commands(random, prefix, {resource for resource, _ in read_roles(directory)}):
             if command.startswith("fail "):
                 fail(directory, random, command.split()[1])
-                continue
-            configuration = run("crm configure show").stdout
-            if result := judge(directory, command):
-                verdict, difference = result
-                context = configuration + (directory / "actions").read_text()
-                report = dict(seed=seed, command=command, verdict=verdict, difference=difference, context=context)
-                print(json.dumps(report), flush=True)
+            else:
+                report(directory, seed, command)
+
+
+def test_company(directory: Path, rounds: int) -> None:
+    example = (Path(__file__).parents[3] / "examples/company.crm").read_text()
+    require("crm -F configure apply -", re.sub(r"ocf:metronome:\w+", "ocf:test:Service", example))
+    wait_for_idle()
+    random = Random(rounds)
+    for _ in range(rounds):
+        node = random.choice(NODES)
+        for state in ("standby", "online"):
+            report(directory, rounds, f"node {state} {node}")
 
 
 def run_on_node(directory: Path, seeds: list[str]) -> None:
@@ -166,7 +191,10 @@ def run_on_node(directory: Path, seeds: list[str]) -> None:
     agent.write_text(Path(__file__).with_name("agent.sh").read_text().replace("@DIRECTORY@", str(directory)))
     agent.chmod(0o755)
     for seed in seeds:
-        test_cluster(directory, int(seed))
+        if seed.startswith("company:"):
+            test_company(directory, int(seed.split(":")[1]))
+        else:
+            test_cluster(directory, int(seed))
 
 
 def run_in_new_lab(seeds: list[str]) -> int:

@@ -47,7 +47,11 @@ export async function restart(job: ResourceJob): Promise<undefined> {
     for (const name of names) report.note(` * ${name}`);
     throw new CibError('ETIME');
   };
-  const result = await restartResources(client, context, { ...target, announce }).catch((error: unknown) => {
+  const result = await restartResources(client, context, {
+    ...target,
+    announce,
+    placesAnew: !request.keepsPlaces,
+  }).catch((error: unknown) => {
     if (awaited && error instanceof WaitTimeout) return fail(awaited.phase, busyAmong(error.cluster, awaited.ids));
     if (error instanceof CibError) {
       const { description, number } = error.rc;

@@ -1,0 +1,24 @@
+/** The plan of a command that stops or fences nodes. */
+import {
+  impactText,
+  type NodeCommand,
+  type NodePlan,
+  outageWarnings,
+  planOnLiveNodes,
+} from '../../../lib/editing/impact.js';
+import type { PcsResult } from './command.js';
+import type { PcsContext } from './context.js';
+
+async function planOf({ world }: PcsContext, command: NodeCommand): Promise<NodePlan> {
+  const { openCib } = await import('../../../lib/clients/cib/open.js');
+  return planOnLiveNodes({ env: world.env, now: () => world.now() }, (env) => openCib(env, 'pcs', world.log), command);
+}
+
+export async function dryRunOnNodes(context: PcsContext, command: NodeCommand): Promise<PcsResult> {
+  const { impact } = await planOf(context, command);
+  return { text: () => [impactText(impact).trimEnd()] };
+}
+
+export async function warnOfOutages(context: PcsContext, command: NodeCommand): Promise<void> {
+  for (const text of outageWarnings((await planOf(context, command)).impact)) context.reports.warning(text);
+}
