@@ -1,5 +1,5 @@
-import { DOUBLE_RUN, type DoubleRun, readDoubleRun } from '../../../cib/document/double-runs.js';
 import { type Destination, destinationsIn } from '../../../cib/document/destinations.js';
+import { DOUBLE_RUN, type DoubleRun, readDoubleRun } from '../../../cib/document/double-runs.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
