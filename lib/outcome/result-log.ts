@@ -35,12 +35,20 @@ export class ResultLog {
    */
   static async open(client: CibClient, earlier?: Element): Promise<ResultLog> {
     let log: ResultLog | undefined;
-    const subscribe = () => (client as LiveClient).subscribe(({ patch }) => log?.addPatch(patch));
-    const isPacemaker = await runsPacemaker(client);
-    const before = earlier ?? requireVisibleRoot(await queryCib(client));
-    if (!before.child('status')) throw new CibError('EACCES', 'cannot follow the change: ACLs hide the status');
-    const unsubscribe = isPacemaker ? undefined : await subscribe().catch(ignoreCode('EACCES'));
-    log = new ResultLog(client, before, () => unsubscribe?.());
+    // The subscription comes first, so that no result falls between it and the query.
+    const early: Element[] = [];
+    const subscribe = () =>
+      (client as LiveClient).subscribe(({ patch }) => (log ? log.addPatch(patch) : early.push(patch)));
+    const unsubscribe = (await runsPacemaker(client)) ? undefined : await subscribe().catch(ignoreCode('EACCES'));
+    try {
+      const before = earlier ?? requireVisibleRoot(await queryCib(client));
+      if (!before.child('status')) throw new CibError('EACCES', 'cannot follow the change: ACLs hide the status');
+      log = new ResultLog(client, before, () => unsubscribe?.());
+    } catch (error) {
+      unsubscribe?.();
+      throw error;
+    }
+    for (const patch of early) log.addPatch(patch);
     return log;
   }
 

@@ -24,7 +24,7 @@ function nodeState(result: string): string {
 }
 
 const cibWith = (results: readonly string[]) =>
-  parseXml(`<cib><status>${results.map(nodeState).join('')}</status></cib>`);
+  parseXml(`<cib epoch="1"><status>${results.map(nodeState).join('')}</status></cib>`);
 
 t.test('the results of one query are in an order in which they can have happened', async (t) => {
   for (const [name, history] of Object.entries(HISTORIES)) {
@@ -36,4 +36,23 @@ t.test('the results of one query are in an order in which they can have happened
       name,
     );
   }
+});
+
+t.test('a result that follows the first query at once is not missed', async (t) => {
+  const patch = parseXml(
+    `<diff format="2"><change operation="create" path="/cib/status" position="0">${nodeState('1 1 node1 4 start ip')}</change></diff>`,
+  );
+  const listeners: ((change: { patch: unknown }) => void)[] = [];
+  const client = {
+    backend: 'live',
+    subscribe: async (listener: (typeof listeners)[number]) => {
+      listeners.push(listener);
+      return () => {};
+    },
+    call: async () => {
+      for (const listener of listeners) listener({ patch });
+      return { output: cibWith([]) };
+    },
+  } as unknown as CibClient;
+  t.match((await ResultLog.open(client)).results, [{ action: 'start', resource: 'ip' }]);
 });
