@@ -29,7 +29,10 @@ export function documentSchema(command: string, summary: string, output: Shape |
           result: { ...result, description: output.about ?? 'Absent if the command fails without a result' },
         }),
         plan: schemaOf(
-          { ...PREVIEW.output, about: 'The plan that --if-plan or --no-interrupt has refused, or that of a command on nodes' },
+          {
+            ...PREVIEW.output,
+            about: 'The plan that --if-plan or --no-interrupt has refused, or that of a command on nodes',
+          },
           definitions,
         ),
         outcome: schemaOf(OUTCOME_OUTPUT, definitions),

@@ -83,3 +83,12 @@ t.test('a fencing is judged by its plan', async (t) => {
     output: /Fence \(reboot\) node3.*Move +web from node3 to node2.*start +web on node2: ok/s,
   });
 });
+
+t.test('so is the confirmation that a lost node is down', async (t) => {
+  const lose = `crm lab start node3 || :; crm expect web started on node3 --timeout 120s; crm -w resource stop power
+    crm lab kill node3; until crm status | grep -q UNCLEAN; do sleep 0.2; done`;
+  t.match(await sh(`${lose}; crm --force --follow node clearstate node3`), {
+    status: 0,
+    output: /Fence \(confirmed\) node3.*Move +web from node3 to node2.*start +web on node2: ok.*as planned/s,
+  });
+});
