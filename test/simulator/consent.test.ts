@@ -8,18 +8,15 @@ import { STORIES } from './stack/consent-lines.js';
 
 const SEEDS = 2 * TURNS.length;
 const LEVELS = ['resource', 'node', 'maintenance', 'site'];
-/** Its effect depends on its arguments, but is never `edits`. */
-const WITHOUT_PLAN = ['resource secret'];
+/** Their effect depends on their arguments, but is never `edits`. */
+const WITHOUT_STORY = ['node clearstate', 'node fence', 'resource secret'];
 
 t.test('each command that edits has a story', async (t) => {
   const entries = await allEntries(ROOT);
   const editing = entries
     .filter(({ entry }) => !isLevel(entry) && (entry.effect === 'edits' || typeof entry.effect === 'function'))
     .flatMap(({ path }) => (LEVELS.includes(path[0] ?? '') ? path.join(' ') : []));
-  t.same(
-    editing.filter((command) => !(command in STORIES)),
-    WITHOUT_PLAN,
-  );
+  t.same(editing.filter((command) => !(command in STORIES)).sort(), WITHOUT_STORY);
 });
 
 t.test('the agents do only what the user was shown', async (t) => {
