@@ -26,7 +26,7 @@ export const UNBLOCK = command({
       },
       members: () => votersIn(readConfiguration(session.env)).map(({ id, name }) => ({ id: String(id), name })),
       async confirm(missing) {
-        const warning = `Resources can run twice unless these nodes are powered off: ${missing.join(', ')}`;
+        const warning = `Resources can run twice unless these nodes are powered off: ${missing.join(', ')}. Any later changes of the configuration on them will be dropped`;
         if (options.yes || session.options.force || (await session.ask(`${warning}. Continue?`))) return;
         throw new CibError('EPERM', `${warning}. Check that, and then add --yes`);
       },
