@@ -30,6 +30,10 @@ const UNABLE = 'Error: Errors have occurred, therefore pcs is unable to continue
 
 const CASES: Readonly<Record<string, Case>> = {
   'a property is set': { lines: ['property set maintenance-mode=true'], has: /name="maintenance-mode" value="true"/ },
+  'the limit of fencing loops can be turned off': {
+    lines: ['property set fencing-loop-limit=0'],
+    has: /name="fencing-loop-limit" value="0"/,
+  },
   'legacy resource syntax works': {
     lines: ['resource show A'],
     message: "Deprecation Warning: This command has been replaced by 'pcs resource config'.\n",

@@ -55,7 +55,8 @@ export async function checkProperties(
   for (const { name, type, enum_values, default: usual } of PROPERTIES) {
     const form = enum_values ? oneOf(enum_values) : FORMS[type as OptionType];
     // pcs refuses 0 for a nonnegative integer, but that turns fencing-loop-limit off.
-    if (!form || READ_ONLY.includes(name) || wanted.get(name) === usual) continue;
+    const allowed = name === 'fencing-loop-limit' ? '0' : usual;
+    if (!form || READ_ONLY.includes(name) || wanted.get(name) === allowed) continue;
     const isWatchdog = WATCHDOG_TIMEOUTS.includes(name);
     checkValue(reports, wanted, name, isWatchdog ? TIME : form, { forceable: !isWatchdog });
   }
