@@ -138,6 +138,10 @@ class ClusterOrdering implements Ordering {
     return this.replication.hasObjection;
   }
 
+  get hasQuorum(): boolean {
+    return this.replication.hasQuorum;
+  }
+
   overrule(): void {
     this.step({ kind: 'overrule' });
   }

@@ -4,7 +4,7 @@ import { invariant } from '../../lib/os/invariant.js';
 import type { Custodians } from '../../lib/store/custodians.js';
 import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import { RECORD, termPayload } from '../../lib/store/record.js';
-import { Acknowledgements, doubtfulReplyTo, replyTo, unstoredReplyTo } from './acknowledgements.js';
+import { Acknowledgements, doubtfulReplyTo, type Reply, replyTo, unstoredReplyTo } from './acknowledgements.js';
 import { awaitsFinality, Contest } from './contest.js';
 import { type CommittedUpdate, type Effect, type Event, fail, log, type Performed, type Settings } from './effects.js';
 import { type Contested, type Entry, type Job, NO_CLIENT } from './ordering.js';
@@ -64,7 +64,7 @@ export class Core {
     /** The change that awaits confirmation. */
     pending?: PendingConfirmation,
   ) {
-    this.slot = new TrialSlot(pending);
+    this.slot = new TrialSlot(pending, (reply) => this.acknowledgeConfirmation(reply));
     this.appended = sequence;
     this.durable = sequence;
     this.acknowledgements = new Acknowledgements(sequence);
@@ -237,6 +237,12 @@ export class Core {
     }
     if (change && this.subscribers.size > 0)
       effects.push({ kind: 'notify', clients: [...this.subscribers], change, job });
+  }
+
+  /** If another partition fences this one, it rolls the change back. */
+  private acknowledgeConfirmation(reply: Reply): Effect[] {
+    if (this.contest && reply.job.client !== NO_CLIENT && awaitsFinality(reply)) return this.contest.withhold([reply]);
+    return [replyTo(reply.job, reply.result)];
   }
 
   private object(cause: Contested, effects: Effect[]): void {

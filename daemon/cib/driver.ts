@@ -29,6 +29,8 @@ import { asRollbackOf, isFinalWrite } from './trial-steps.js';
 import { TrialWatch } from './trial-watch.js';
 import { Writer, type WriterOptions } from './writer.js';
 
+const NOT_OVERRULED = 'This partition has no quorum, so it cannot give up the changes of the other nodes';
+
 const ORIGIN = { user: 'root', client: 'pacemaker-based' };
 const MAX_LOGGED_RENAMES_LENGTH = 8192;
 const EDIT_ORIGIN = { user: 'root', client: 'cluster', command: 'apply the edit of cib.xml' };
@@ -136,13 +138,12 @@ export class Driver {
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.host.now() };
     const { operation } = request;
-    if (this.core.isSlotReserved(job)) {
-      this.client(client)?.failed(id, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
-      this.flush();
-    } else if (operation === 'follow') this.nameOwner(client, id);
+    if (this.core.isSlotReserved(job))
+      this.refuse(job, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
+    else if (operation === 'follow') this.nameOwner(client, id);
     else if (request.options?.overrulesAbsent) this.overrule(job);
     else if (endsTrial(operation) && this.document.ignoresQuorum(job.now)) {
-      this.ordering.submit({ ...job, request: { ...request, options: { withoutQuorum: true } } });
+      this.ordering.submit({ ...job, request: { ...request, options: { ...request.options, withoutQuorum: true } } });
     } else if (isFinalWrite(request)) this.ordering.submit({ ...job, request: asRollbackOf(this.core.trial, request) });
     else if (isChange(operation) || endsTrial(operation)) this.ordering.submit(job);
     else this.step({ kind: 'entry', entry: { kind: 'request', job, quorate: true, established: true } });
@@ -158,13 +159,18 @@ export class Driver {
       options: { acceptsProvisional: true },
       ...(origin && { origin }),
     };
-    if (!this.isUnrestricted(origin?.user ?? '')) {
-      this.client(job.client)?.failed(job.id, new CibError('EACCES'));
-      this.flush();
-    } else if (this.ordering.hasObjection) {
+    if (!this.isUnrestricted(origin?.user ?? '')) this.refuse(job, new CibError('EACCES'));
+    else if (!this.ordering.hasObjection) this.submit(job.client, job.id, { operation: 'noop' });
+    else if (!this.ordering.hasQuorum) this.refuse(job, new CibError('no_quorum', NOT_OVERRULED));
+    else {
       this.ordering.submit({ ...job, request: raise });
       this.ordering.overrule();
-    } else this.submit(job.client, job.id, { operation: 'noop' });
+    }
+  }
+
+  private refuse({ client, id }: Job, error: CibError): void {
+    this.client(client)?.failed(id, error);
+    this.flush();
   }
 
   private nameOwner(client: number, id: number): void {

@@ -110,6 +110,8 @@ export interface Ordering {
   noteFencing(state: FencingState): void;
   /** Absent nodes keep this partition from establishing a term, or would if it had quorum. */
   readonly hasObjection: boolean;
+  /** As the leader has announced it. */
+  readonly hasQuorum: boolean;
   /** Establish the term although absent nodes may have later changes. */
   overrule(): void;
   /** A second has passed. */

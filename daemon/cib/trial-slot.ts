@@ -5,6 +5,7 @@ import { CibError } from '../../cib/result/error.js';
 import { invariant } from '../../lib/os/invariant.js';
 import { overlapNotes, type PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import { versionText } from '../../lib/store/record.js';
+import type { Reply } from './acknowledgements.js';
 import { type Effect, fail, log, type Performed } from './effects.js';
 import type { Entry, Job } from './ordering.js';
 import { afterStep, continues, isFinalWrite, whyNotConfirmed, whyNotReverted, whyNotThis } from './trial-steps.js';
@@ -23,7 +24,11 @@ export class TrialSlot {
   /** When an administrator last requested a trial while an unprivileged user's was pending. */
   private reservedAt: number | undefined;
 
-  constructor(private pending: PendingConfirmation | undefined) {}
+  /** @param acknowledge answers a confirmation */
+  constructor(
+    private pending: PendingConfirmation | undefined,
+    private readonly acknowledge: (reply: Reply) => Effect[],
+  ) {}
 
   get trial(): PendingConfirmation | undefined {
     return this.pending;
@@ -118,14 +123,15 @@ export class TrialSlot {
 
   private confirm({ job, quorate }: RequestEntry, effects: Effect[]): void {
     const { pending } = this;
-    const { request, client, id } = job;
+    const { request } = job;
     const refusal = pending && (whyNotThis(pending, request) ?? whyNotConfirmed(pending, request));
     if (!pending) fail(job, new CibError('ENXIO', NO_TRIAL), effects);
     else if (refusal) fail(job, refusal, effects);
     else if (!quorate && !request.options?.withoutQuorum) fail(job, new CibError('no_quorum', NOT_CONFIRMED), effects);
     else {
       this.clear(effects);
-      effects.push({ kind: 'reply', client, id, version: pending.version, output: undefined });
+      const result = { kind: 'ok', version: pending.version, output: undefined, change: undefined } as const;
+      effects.push(...this.acknowledge({ job, result }));
     }
   }
 

@@ -1,4 +1,5 @@
 /** Ends the wait of `wait_for_all`, for crm and pcs. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { overruleAbsent } from '../clients/cib/forced.js';
@@ -21,6 +22,9 @@ export interface Unblocking {
   readonly votesCommand: string;
 }
 
+const QUORUM_TIMEOUT_MS = 10_000;
+const RETRY_MS = 200;
+
 const refusal = (text: string): CibError => new CibError('EPERM', text);
 
 /**
@@ -41,7 +45,20 @@ export async function unblockQuorum(unblocking: Unblocking): Promise<void> {
   const cancelled = await run('corosync-cmapctl', ['-s', 'quorum.cancel_wait_for_all', 'u8', '1']);
   if (cancelled.status !== 0) throw refusal('unable to cancel waiting for nodes');
   note('Quorum unblocked');
-  await overruleAbsent(await unblocking.cib());
+  await overruleWithQuorum(await unblocking.cib(), note);
+}
+
+/** The CIB manager learns of the quorum a little later. A minority gets none, and must not outrank the others. */
+async function overruleWithQuorum(client: CibClient, note: Unblocking['note']): Promise<void> {
+  for (let waited = 0; waited < QUORUM_TIMEOUT_MS; waited += RETRY_MS) {
+    try {
+      return await overruleAbsent(client);
+    } catch (error) {
+      if (!(error instanceof CibError) || error.code !== 'no_quorum') throw error;
+    }
+    await pause(RETRY_MS);
+  }
+  note('This partition still has too few votes for quorum');
 }
 
 async function requireWaiting({ run, votesCommand }: Unblocking): Promise<void> {

@@ -122,3 +122,33 @@ t.test('a majority does not outvote the node that ran after it had stopped', asy
   await nodes.gather();
   for (const text of await nodes.texts()) t.match(text, 'set-alone');
 });
+
+t.test('a partition without quorum cannot overrule the one that has it', async (t) => {
+  const nodes = new Minorities(new Random(1), 3, 'device');
+  await nodes.gather();
+  nodes.membership.partition([1, 2], [3]);
+  await nodes.timeline.play(2000);
+  t.match(await nodes.answer(1, setting('majority')), SUCCESS);
+  const options = { overrulesAbsent: true, withoutQuorum: true };
+  t.match(await nodes.answer(3, { operation: 'bump', options }), { code: 'no_quorum' });
+  await nodes.gather();
+  for (const text of await nodes.texts()) t.match(text, 'set-majority');
+});
+
+t.test('a confirmation waits for the fencing, since the survivor would roll the change back', async (t) => {
+  const splitInTrial = async () => {
+    const nodes = await cluster();
+    await nodes.answer(1, { ...setting('trial'), confirmWithin: 60_000 });
+    nodes.membership.partition([1], [2]);
+    await nodes.timeline.play(2000);
+    return nodes;
+  };
+  const nodes = await splitInTrial();
+  t.equal(await nodes.answer(2, { operation: 'confirm' }), undefined);
+  const waiting = nodes.ask(1, { operation: 'confirm' });
+  nodes.fence(1, 2);
+  await nodes.timeline.play(3000);
+  t.match(await waiting, SUCCESS);
+  const release = { operation: 'confirm', options: { acceptsProvisional: true } } as const;
+  t.match(await (await splitInTrial()).answer(1, release), SUCCESS, 'that of a hold does not');
+});

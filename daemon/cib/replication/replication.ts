@@ -93,6 +93,10 @@ export class Replication<Update> {
     return this.isSynchronised && this.custody.objection(this.members.activeNodes) !== undefined;
   }
 
+  get hasQuorum(): boolean {
+    return this.term.hasQuorum === true;
+  }
+
   get leads(): boolean {
     return this.members.active[0] === memberKey(this.self);
   }

@@ -33,17 +33,20 @@ export function forced<Client extends CibClient>(client: Client): Client {
   );
 }
 
-/** Wraps a client so that its changes need neither quorum nor the fencing of a lost node. */
+/** Wraps a client so that its changes do not wait for the fencing of a lost node. */
 export const urgent = <Client extends CibClient>(client: Client): Client =>
   liveSource(client)
     ? withCall(client, (request) =>
-        forced(client).call({ ...request, options: { ...request.options, acceptsProvisional: true } }),
+        client.call({ ...request, options: { ...request.options, acceptsProvisional: true } }),
       )
     : client;
 
-/** Makes the partition's changes final, although absent nodes may hold later ones, which are then dropped. */
+/**
+ * Makes the partition's changes final, although absent nodes may hold later ones, which are then dropped.
+ * @throws CibError `no_quorum`
+ */
 export async function overruleAbsent(client: CibClient): Promise<void> {
-  await forced(client).call({ operation: 'bump', options: { overrulesAbsent: true } });
+  await client.call({ operation: 'bump', options: { overrulesAbsent: true } });
 }
 
 /** Wraps a client so that its changes are checked, but not made. */

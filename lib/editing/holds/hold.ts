@@ -6,7 +6,7 @@ import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withCleanupGrace } from '../../clients/abort.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { urgent } from '../../clients/cib/forced.js';
+import { forced, urgent } from '../../clients/cib/forced.js';
 import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
 import { confirmTrial, pendingTrial } from '../../clients/cib/trial.js';
 import { beforeSignal } from '../../os/before-signal.js';
@@ -159,7 +159,7 @@ export class Hold {
   private async confirm(): Promise<void> {
     const { trial } = this;
     this.trial = undefined;
-    if (trial !== undefined) await confirmTrial(this.client, trial).catch(ignoreCibError);
+    if (trial !== undefined) await confirmTrial(urgent(this.client), trial).catch(ignoreCibError);
   }
 
   /** False once another command has let one of the resources start. */
@@ -209,7 +209,7 @@ export class Hold {
 
   /** @returns whether there was anything to write */
   private async rewrite(edit: (cib: Element, keepsSets: boolean) => Element): Promise<boolean> {
-    const client = urgent(this.client);
+    const client = urgent(forced(this.client));
     const write = (keepsSets: boolean): Promise<Version | undefined> =>
       retrying(
         () => readCurrent(client),
