@@ -353,5 +353,6 @@ export class Core {
  */
 function requiresDurability({ request }: Job, change: CommittedUpdate | undefined): boolean {
   if (change) return change.configuration || change.changesTickets === true;
+  if (request.options?.dryRun) return false;
   return isChange(request.operation) && request.origin?.client.startsWith('pacemaker-') !== true;
 }

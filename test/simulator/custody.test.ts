@@ -81,6 +81,12 @@ t.test('tickets, rollbacks and agents do not wait', async (t) => {
   t.match(await nodes.answer(1, ticket), SUCCESS, 'also without effect');
 });
 
+t.test('a dry run neither waits nor claims an effect', async (t) => {
+  const nodes = await split();
+  await nodes.answer(1, setting('a'));
+  t.match(await nodes.answer(1, { ...setting('b'), options: { dryRun: true } }), SUCCESS);
+});
+
 t.test('with fencing disabled, both sides acknowledge', async (t) => {
   const nodes = await split({ 'stonith-enabled': 'false' });
   for (const id of [1, 2]) t.match(await nodes.answer(id, setting(id)), SUCCESS);
