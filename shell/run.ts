@@ -1,6 +1,6 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { reasonOfExit } from './answer/reason.js';
-import { type LineChange, reportingOf, safeguardOf } from './change/options.js';
+import { EXIT_FAILED_CHANGE, type LineChange, reportingOf, safeguardOf } from './change/options.js';
 import { redirected } from './console.js';
 import { onlyReports } from './effect.js';
 import { looksLikeOption, OptionScanner } from './grammar/take-options.js';
@@ -103,7 +103,12 @@ export async function answer(
     return result;
   }
   const compact = session.line > 0 || session.prompter !== undefined;
-  const document = session.options.format === 'xml' ? answer.xml(status, ok) : answer.json(status, ok, compact);
+  // A script goes on after an unstored change, but no document calls it a success.
+  const { unstored } = answer;
+  if (unstored !== undefined) answer.messages.push({ level: 'error', text: unstored });
+  const code = unstored === undefined ? status : EXIT_FAILED_CHANGE;
+  const isOk = ok && unstored === undefined;
+  const document = session.options.format === 'xml' ? answer.xml(code, isOk) : answer.json(code, isOk, compact);
   session.unmaskedConsole.out(document);
   return result;
 }

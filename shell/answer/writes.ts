@@ -8,10 +8,12 @@ import type { CibClient, Reply } from '../../lib/clients/cib/client.js';
 import { mayBeInEffect } from '../../lib/clients/cib/unstored.js';
 import type { AnswerBuilder } from './answer.js';
 
-/** Perform a write, and set `changed` in the document of its line. */
-export function recordedWrite(answer: AnswerBuilder, client: CibClient, request: Request): Promise<Reply> {
+/** Perform a write, and set `changed` and `unstored` in the document of its line. */
+export async function recordedWrite(answer: AnswerBuilder, client: CibClient, request: Request): Promise<Reply> {
   const isRecorded = isChange(request.operation) || endsTrial(request.operation);
-  return isRecorded && !answer.changed ? write(answer, client, request) : client.call(request);
+  const reply = await (isRecorded && !answer.changed ? write(answer, client, request) : client.call(request));
+  answer.unstored ??= reply.unstored;
+  return reply;
 }
 
 async function write(answer: AnswerBuilder, client: CibClient, request: Request): Promise<Reply> {

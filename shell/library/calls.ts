@@ -202,7 +202,7 @@ function answerOf(document: Document, { unstored }: Call): Answer {
   const { status, result, plan, outcome, changed = false, messages = [], findings = [] } = document;
   const data = { ...(result !== undefined && { result }), changed, ...(outcome && { outcome }), findings };
   if (status.reason === undefined && unstored === undefined) return { ...data, messages };
-  const lines = [...(status.errors ?? []), ...(unstored === undefined ? [] : [unstored])];
+  const lines = [...new Set([...(status.errors ?? []), ...(unstored === undefined ? [] : [unstored])])];
   const message = lines.join('\n') || messages.map(({ text }) => text).join('\n') || status.message;
   throw Object.assign(new MetronomeError(status.reason ?? 'failed', message), data, plan && { plan });
 }

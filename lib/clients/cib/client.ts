@@ -7,6 +7,8 @@ import type { InstalledScheduler, Missing } from './capabilities.js';
 
 /** The result of a request. */
 export interface Reply {
+  /** Why the change may still be lost. Set only after `onUnstoredChange`. */
+  readonly unstored?: string;
   /** Result of a query; for a change, undefined unless the operation says otherwise. */
   readonly output?: Element | undefined;
   /** Version after the request. */

@@ -51,5 +51,6 @@ export function continueIfUnstored(error: unknown): Reply {
   hasUncertainChange ||= error instanceof CibError && error.code !== 'ENOTCONN' && mayBeInEffect(error);
   if (!match || !listener) throw error;
   listener(error.message);
-  return { version: { adminEpoch: Number(match[1]), epoch: Number(match[2]), numUpdates: Number(match[3]) } };
+  const version = { adminEpoch: Number(match[1]), epoch: Number(match[2]), numUpdates: Number(match[3]) };
+  return { version, unstored: error.message };
 }
