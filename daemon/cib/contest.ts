@@ -17,7 +17,7 @@ export function awaitsFinality({ job: { request }, result: { change } }: Reply):
 }
 
 const isForStatus = ({ section, xpath = '', requests }: Request): boolean =>
-  requests?.every(isForStatus) ?? (section === 'status' || xpath.startsWith('/cib/status'));
+  requests?.every(isForStatus) ?? (section === 'status' || /^\/(?:cib\/status|\/node_state)/.test(xpath));
 
 /**
  * The period from a partition's first objection to its term (`replication/custody.ts`) until its next final change.

@@ -79,6 +79,8 @@ t.test('tickets, rollbacks and agents do not wait', async (t) => {
   t.match(await nodes.answer(1, { ...setting('b'), origin: { user: 'root', client: 'rollback' } }), SUCCESS);
   t.match(await nodes.answer(1, ticket), SUCCESS);
   t.match(await nodes.answer(1, ticket), SUCCESS, 'also without effect');
+  const xpath = '//node_state[@uname="node2"]//lrm_resource[@id="absent"]';
+  t.match(await nodes.answer(1, { operation: 'delete', xpath }), SUCCESS, 'nor does the cleanup of an offline node');
 });
 
 t.test('a dry run neither waits nor claims an effect', async (t) => {
