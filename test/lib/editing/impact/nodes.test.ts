@@ -14,7 +14,7 @@ const sticky = (id: string): string => primitive(id, meta(id, { 'resource-sticki
 
 const BASE: Situation = {
   options: FENCED,
-  resources: `${sticky('web') + sticky('ledger') + sticky('mail')}<primitive id="power" class="stonith" type="fence_ipmilan"/>`,
+  resources: `${sticky('web') + sticky('ledger') + sticky('mail')}<primitive id="power" class="stonith" type="fence_apc"/>`,
   constraints: never('ledger', 'n1') + never('ledger', 'n2') + never('web', 'n2'),
   active: { web: 'n3', ledger: 'n3', mail: 'n1' },
 };
