@@ -312,7 +312,9 @@ export class OperatorStory {
       .map(({ id }) => id!);
     if (episode.action.startsWith('edit') && episode.keepsRunning && episode.touched.length === 1)
       assert.ok(texts[0]!.includes(TICKET), 'an edit does not replace the status of a running cluster');
-    judge(episode, objectsIn(texts[0]!), await this.recoverable(notices), notices);
+    // A notice names the objects that were dropped.
+    const active = objectsIn(texts[0]!.slice(0, texts[0]!.indexOf('</configuration>')));
+    judge(episode, active, await this.recoverable(notices), notices);
     const dismissals = notices.map((id) => `<dropped_change id="${id}" resolved="dismissed"/>`).join('');
     await this.ask(1, { operation: 'modify', section: 'status', input: parseXml(`<status>${dismissals}</status>`) });
     await this.timeline.play(SETTLE_MS);

@@ -331,7 +331,7 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
     },
   },
 
-  'without a limit no node is held': isNotCounted(crash, {}),
+  'without a limit no node is held': isNotCounted(crash, { options: { 'fencing-loop-limit': '0' } }),
   'fencings further apart than the period do not count': isNotCounted(async (run, node) => {
     await run.pass(31 * 60_000);
     await crash(run, node);

@@ -219,7 +219,7 @@ export class Cluster {
       ...(sides.size > 1 ? ['both sides of the present split have quorum'] : []),
       ...(isBehind ? ['a member runs with other votes than its peers'] : []),
       ...faults.flatMap((fault) => (fault.includes('both sides') ? `with an outdated file: ${fault}` : [])),
-      ...[running, nodes].flatMap((all) => divergenceFaults(all, isAbsent)),
+      ...[running, nodes].flatMap((all) => divergenceFaults(all, isAbsent, votes.loaded.size === 0)),
       ...[running, nodes].flatMap(farFencing).map((fault) => `with the far side's CIB: ${fault}`),
     ];
   }

@@ -184,15 +184,16 @@ export function* quorateSplits(nodes: Side): Generator<[Side, Side]> {
 /**
  * The faults of nodes that do not all have the same file.
  * @param isAbsent whether the local host neither reaches nor sees a node
+ * @param isStopped whether no node runs, so that `wait_for_all` will apply to both sides
  */
-export function divergenceFaults(nodes: Side, isAbsent: (name: string) => boolean): string[] {
+export function divergenceFaults(nodes: Side, isAbsent: (name: string) => boolean, isStopped = false): string[] {
   const faults = new Set<string>();
   for (const [favoured, other] of quorateSplits(nodes)) {
     const both = [...favoured, ...other];
     const isPair = isConnected(both) && both.every(({ loaded }) => nodeList(loaded).length === 2);
     const split = `${namesOf(favoured)} | ${namesOf(other)}`;
     if (!isPair) faults.add(`${split}: both sides have quorum, and no race settles it`);
-    else if (both.some(({ name }) => isAbsent(name)))
+    else if (both.some(({ name }) => isAbsent(name)) && isQuorate(other, false, isStopped))
       faults.add(`${split}: both nodes have quorum while they are apart`);
   }
   return [...faults];
