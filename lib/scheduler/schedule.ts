@@ -27,6 +27,7 @@ import { decideDestinations } from './graph/destinations.js';
 import { makeGraph } from './graph/graph.js';
 import { withoutWaiting } from './graph/in-flight.js';
 import { requireOwedRestarts } from './graph/owed-restarts.js';
+import { delaysPromotion } from './kinds/clone/promote.js';
 import { attachKinds } from './kinds/kinds.js';
 import { applyOrderings } from './orderings/apply.js';
 import { orderParts } from './orderings/order.js';
@@ -84,8 +85,12 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], corre
   return cluster;
 }
 
-/** A node can be unfenced once its resources have stopped, and a resource can move on once its migration has ended. */
+/**
+ * A node can be unfenced once its resources have stopped, a resource can move on once its migration has ended, and a
+ * replica can be promoted once the intended primary has started.
+ */
 function needsSequel({ task, pseudo, node, resource }: Action): boolean {
+  if (task === 'start') return !pseudo && resource !== undefined && delaysPromotion(resource);
   if (task === 'stop') return !pseudo && node?.staysFenced === true;
   if (task !== 'migrate_from' || !resource?.migrationTarget) return false;
   return resource.candidates.scores.some((score) => score > resource.assignedScore);

@@ -173,6 +173,15 @@ t.test('the intended primary wins a tie, and is awaited until it has started', a
   t.equal(primaryAfter({ ...scores(5), active: { db: 'n2' } }, 'new'), 'Promote db n1');
 });
 
+t.test('the start of an awaited primary is followed by a calculation, since it may set no score', async (t) => {
+  const recheckOf = (situation: Situation) => decide(situation, ['db n2 former']).recheckBy - SECONDS;
+  const replica = { ...scores(5), active: { db: 'n1' } };
+  t.equal(recheckOf(replica), 1);
+  const grouped = DATABASE.resources.replace(primitive('db'), `<group id="g">${primitive('db')}</group>`);
+  t.equal(recheckOf({ ...replica, resources: grouped }), 1, 'in a cloned group');
+  t.ok(recheckOf(scores()) > 1, 'unless no other instance could be promoted');
+});
+
 t.test('nothing waits for an intended primary that cannot take the role', async (t) => {
   const running = { ...scores(5), active: { db: 'n1' } };
   const base = `<clone id="bases">${primitive('base')}</clone>`;

@@ -4,7 +4,7 @@ import { configError, note } from '../../../../cib/cluster/log.js';
 import { forbidEverywhere } from '../../../../cib/cluster/model/candidates.js';
 import type { Location, Ticket } from '../../../../cib/cluster/model/constraint.js';
 import type { Candidate, Node } from '../../../../cib/cluster/model/node.js';
-import { isPrimitive, topResource, within } from '../../../../cib/cluster/model/relations.js';
+import { cloneOf, groupOf, isPrimitive, topResource, within } from '../../../../cib/cluster/model/relations.js';
 import type { Clone, Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import type { Cause } from '../../../../cib/cluster/model/score-trace.js';
@@ -66,6 +66,14 @@ function isAwaitedPrimary(instance: Resource): boolean {
   return [...within(instance)].some(
     (each) => isPrimitive(each) && (each.startPending || each.activeNodes.length === 0),
   );
+}
+
+/** Whether another instance may be promoted once this primitive has started, even if its agent sets no score. */
+export function delaysPromotion(primitive: Resource): boolean {
+  const instance = groupOf(primitive) ?? primitive;
+  const isEligible = (each: Resource): boolean =>
+    each.promotionPriority >= 0 && kindOf(each).nextRole(each) === Role.unpromoted;
+  return isAwaitedPrimary(instance) && cloneOf(primitive)?.children.some(isEligible) === true;
 }
 
 const isUnmanagedPrimary = (resource: Resource): boolean =>
