@@ -176,8 +176,8 @@ async function stop(session: Session, run: NodeRun, kind: 'stop' | 'restart' = '
     return units.length > 0;
   });
   if (!setup.isForced) await waitForDc(run);
-  const { followingStop, reviewStop } = await import('./stop-plan.js');
-  const command = { kind, nodes: pending };
+  const { commandOnHosts, followingStop, reviewStop } = await import('./stop-plan.js');
+  const command = commandOnHosts(session, kind, pending);
   const plan = await reviewStop(session, setup, command, await lossByStopping(setup, pending));
   await followingStop(session, setup, command, plan, async () => {
     await run.perform('stopped', pending, stopSteps(setup, pending, run.fanout));

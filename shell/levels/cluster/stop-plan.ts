@@ -2,9 +2,12 @@
 
 import { isReachable } from '../../../cib/cluster/placement/instances.js';
 import { firstOf } from '../../../cib/order/lists.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { ownNameIn } from '../../../lib/clients/node/own-name.js';
+import { parseLeniently } from '../../../lib/corosync/document.js';
 import type { NodeCommand, NodePlan } from '../../../lib/editing/impact.js';
 import { MAX_NAMED_SERVICES } from '../../../lib/editing/impact.js';
+import { configurationText } from '../../../lib/hosts/corosync/file.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { ResultLog } from '../../../lib/outcome/result-log.js';
 import { ClusterAccess } from '../../../lib/patching/cluster.js';
@@ -14,6 +17,21 @@ import { followingNodes, nodePlan, showNodePlan } from '../../change/nodes.js';
 import { reportingOf } from '../../change/options.js';
 import type { Session } from '../../session.js';
 import { waiterOf } from '../../wait.js';
+
+/** corosync.conf may set the node name apart from the host name. It is read instead of a daemon, which may hang. */
+function localNode({ env, host }: Session): string {
+  if (env['METRONOME_NODE'] !== undefined) return host;
+  try {
+    return ownNameIn(parseLeniently(configurationText(env)), host) ?? host;
+  } catch (error) {
+    return ignoreCibError(error) ?? host;
+  }
+}
+
+export const commandOnHosts = (session: Session, kind: NodeCommand['kind'], hosts: readonly string[]): NodeCommand => ({
+  kind,
+  nodes: hosts.map((host) => (host === session.host ? localNode(session) : host)),
+});
 
 const leavesNodes = ({ present, nodes }: NodePlan): boolean =>
   present !== undefined && membersOf(present).some((node) => isReachable(node) && !nodes.includes(node.name));
@@ -51,10 +69,10 @@ export async function followingStop(
   act: () => Promise<boolean>,
 ): Promise<void> {
   const reporting = reportingOf(session);
-  const isLocal = nodes.includes(session.host);
+  const isLocal = nodes.includes(localNode(session));
   const isWanted = reporting === 'follow' || (reporting === 'prompt' && kind === 'stop' && !isLocal);
   if (reporting === 'follow' && plan && !plan.present && !setup.isDryRun)
-    throw new CibError('ENOTCONN', `cannot follow the change: ${plan.impact.unknown}; no node was stopped`);
+    setup.warn(`there will be no verdict: ${plan.impact.unknown}`);
   if (!isWanted || setup.isDryRun || !plan?.present || (kind === 'stop' && !leavesNodes(plan))) {
     await act();
     return;

@@ -1,5 +1,9 @@
 import t from 'tap';
+import { CibError } from '../../../../cib/result/error.js';
+import { memoryClient } from '../../../../lib/clients/cib/memory.js';
+import { primitive } from '../../../harness/cib.js';
 import { install } from '../../../lib/hosts/fake.js';
+import { cibOf, NOW } from '../../../lib/scheduler/placed.js';
 import { CONF, nodes, willing } from './nodes.js';
 
 t.test('start, stop, enable and disable default to the local node', async (t) => {
@@ -82,6 +86,38 @@ t.test('stop is refused without a DC', async (t) => {
   t.ok(node('host').services.get('corosync')?.active);
   const alone = nodes(t.testdir(), { cib: '<cib/>', env: { CIB_file: '/nonexistent' }, conf: '' });
   t.match(await alone.step('cluster start --all'), { ok: false, said: /Cannot get the node list from cluster/ });
+});
+
+t.test('--follow does not prevent a stop while the CIB cannot be read', async (t) => {
+  const cib = () => Promise.reject(new CibError('ENOTCONN', 'the CIB manager is down'));
+  const { step } = nodes(t.testdir(), { program: willing, options: { follow: true }, outside: { cib } });
+  await step('cluster start');
+  t.match(await step('cluster stop'), {
+    ok: true,
+    said: /WARNING: there will be no verdict: the CIB manager is down/,
+    log: [/stop pacemaker/, /stop corosync/],
+  });
+});
+
+t.test('the local node has a plan also if its name is not the host name', async (t) => {
+  const name = 'host.example.com';
+  const xml = cibOf({
+    nodes: [name, 'beta', 'gamma'],
+    resources: primitive('web'),
+    constraints: ['beta', 'gamma']
+      .map((node) => `<rsc_location id="not-${node}" rsc="web" node="${node}" score="-INFINITY"/>`)
+      .join(''),
+    active: { web: name },
+  });
+  const { step } = nodes(t.testdir(), {
+    program: willing,
+    now: NOW,
+    // No address may be one of this machine.
+    conf: CONF.replace('name: host', `name: ${name}`).replace(/ring0_addr: 10\.0\.0/g, 'ring0_addr: link'),
+    outside: { cib: async () => memoryClient(xml, 'crm', undefined) },
+  });
+  await step('cluster start');
+  t.match(await step('cluster stop'), { ok: true, said: /Lasting outage: web/ });
 });
 
 t.test('a node whose CIB was edited by hand starts first', async (t) => {
