@@ -7,15 +7,27 @@ import type { Fencer } from '../clients/fencer/fencer.js';
 import { withClient } from '../clients/with-client.js';
 import { systemClock } from '../os/time/clock.js';
 
+const READ_TIMEOUT_MS = 5000;
 const USE_FORCE = 'nothing was changed (use --force to override)';
 
 /** A confirmation must work without the CIB, so a node whose state cannot be read does not count. */
 async function isHealthyMember(env: ClientEnvironment, program: string, target: string): Promise<boolean> {
   const { openLive } = await import('../clients/cib/live.js');
   const { unpack } = await import('../../cib/cluster/unpack.js');
-  const cib = await withClient(openLive(env, program, { command: program }), queryCib).catch(ignoreCibError);
+  const { withTimeLimit } = await import('../clients/abort.js');
+  const read = () => withClient(openLive(env, program, { command: program }), queryCib);
+  const cib = await withTimeLimit(READ_TIMEOUT_MS, read).catch(ignoreCibError);
   const nodes = cib ? unpack(cib, { now: systemClock.now(), noCounts: true }).nodes : [];
   return nodes.some(({ name, online, unclean }) => name.toLowerCase() === target.toLowerCase() && online && !unclean);
+}
+
+/** @throws CibError `EPERM` if the node that is to be confirmed as down is online */
+export async function refuseOnline(env: ClientEnvironment, program: string, target: string): Promise<void> {
+  if (await isHealthyMember(env, program, target))
+    throw new CibError(
+      'EPERM',
+      `cannot confirm that ${target} is down: it is online, so its resources would run twice; ${USE_FORCE}`,
+    );
 }
 
 /** Its `fence` and `confirm` throw CibError `EPERM` for a request that is probably a mistake. */
@@ -35,11 +47,7 @@ export function guardedFencer(fencer: Fencer, env: ClientEnvironment, program: s
     },
     async confirm(target) {
       refuseShadow(target);
-      if (await isHealthyMember(env, program, target))
-        throw new CibError(
-          'EPERM',
-          `cannot confirm that ${target} is down: it is online, so its resources would run twice; ${USE_FORCE}`,
-        );
+      await refuseOnline(env, program, target);
       return fencer.confirm(target);
     },
   };

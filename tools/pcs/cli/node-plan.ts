@@ -1,4 +1,5 @@
 /** The plan of a command that stops or fences nodes. */
+import { refuseOnline } from '../../../lib/command/fencer-guard.js';
 import {
   impactText,
   type NodeCommand,
@@ -15,6 +16,8 @@ async function planOf({ world }: PcsContext, command: NodeCommand): Promise<Node
 }
 
 export async function dryRunOnNodes(context: PcsContext, command: NodeCommand): Promise<PcsResult> {
+  if (command.kind === 'confirm' && !context.has('force'))
+    for (const node of command.nodes) await refuseOnline(context.world.env, 'pcs', node);
   const { impact } = await planOf(context, command);
   return { text: () => [impactText(impact).trimEnd()] };
 }
