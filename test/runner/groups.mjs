@@ -46,6 +46,7 @@ export const GROUPS = {
       ...[
         'agents/',
         'build/systemd/',
+        'docs/first-cluster.md',
         'docs/recovery.md',
         'examples/pipeline.sh',
         'examples/postgresql.sh',

@@ -56,6 +56,8 @@ async function requireCib({ machine, process }: Spawned, program: string): Promi
 export function openMembership({ site, machine, process, system }: Spawned): Membership {
   const membership = site.membership.connect(machine.node.id, system.pid, process);
   process.onExit(() => membership.close());
+  const { value } = membership;
+  if (site.configuration.hasTwoNode) membership.value = async (key) => (key === 'quorum.two_node' ? '1' : value(key));
   return membership;
 }
 

@@ -27,6 +27,8 @@ export interface Features {
   /** The longest that a fence agent takes to print its metadata, and to switch. */
   readonly fenceAgentMs: { readonly metadata: number; readonly switching: number };
   readonly hasQdevice: boolean;
+  /** The fencers read `two_node`, and so decide a race. Only scenarios set it, so random runs have the race. */
+  readonly hasTwoNode?: boolean;
   /** The longest that a daemon takes to learn of a new membership. Only scenarios set it. */
   readonly viewLagMs?: number;
   /** By node, how many milliseconds its clock is ahead. */

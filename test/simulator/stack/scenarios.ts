@@ -22,6 +22,7 @@ import { PASSED_FAILURES } from './scenarios/passed-failures.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
 import { RESPAWN } from './scenarios/respawn.js';
 import { SLOW_ACTIONS } from './scenarios/slow-actions.js';
+import { SPLITS } from './scenarios/splits.js';
 import { STALLS } from './scenarios/stalls.js';
 import { START_STATE } from './scenarios/start-state.js';
 import type { Scenario } from './scenarios/steps.js';
@@ -50,6 +51,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...UNCERTAIN_STOPS,
   ...TRIGGERS,
   ...NOTIFICATIONS,
+  ...SPLITS,
   ...STALLS,
   ...SLOW_ACTIONS,
   ...TIES,
