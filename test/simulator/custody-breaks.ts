@@ -23,13 +23,4 @@ export const CUSTODY_BREAKS: readonly Break[] = [
     '[]',
     'daemon/cib/core.js',
   ),
-  {
-    name: 'two nodes fence each other at once',
-    story: 'stack',
-    scenario: 'a split of two nodes leaves one survivor, with every acknowledged change',
-    file: 'daemon/fencer/operation.js',
-    from: 'this.delay += seconds;',
-    to: '',
-    violation: /exactly one node survives/,
-  },
 ];

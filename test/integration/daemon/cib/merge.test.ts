@@ -137,7 +137,7 @@ class Replicas {
   }
 
   async state(id: number) {
-    const kept = (await this.ask(id, { operation: 'query' })).match(/(?<="set-)\w+/g) ?? [];
+    const kept = (await this.ask(id, { operation: 'query' })).match(/(?<= id="set-)\w+/g) ?? [];
     return { kept, dropped: (await this.notices(id)).map(({ command }) => command) };
   }
 }
