@@ -174,7 +174,9 @@ class ViewsRun extends Shop {
       const { status, messages = [], outcome } = await this.crm(`resource start ${service}`, { [option]: true });
       const runs = partsOf(service).every((id) => reality.places(id).length > 0);
       const said = JSON.stringify([messages, outcome?.deviations]);
-      const excuse = /did not start yet: ([^"]*)/.exec(said)?.[1];
+      // Without force, a member keeps its own target role, and the command says so.
+      const kept = /target-role of (\S+) is overridden by target-role=Stopped/.exec(said)?.[1];
+      const excuse = /did not start yet: ([^"]*)/.exec(said)?.[1] ?? (kept && `${kept} is disabled`);
       const shown = `${option} gives status ${status.code} and ${JSON.stringify(outcome)}`;
       // A start that fails on one node fails a followed change, although another node takes over.
       if (outcome?.failures.length > 0) continue;
