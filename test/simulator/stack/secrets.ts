@@ -130,7 +130,7 @@ class SecretRun extends TrialShop {
     const file = join(this.home, 'cluster.crm');
     const hosts = this.files.nodes.join(' ');
     const statements = [
-      'property cib-bootstrap-options: dc-deadtime=15s',
+      'property cib-bootstrap-options: dc-deadtime=15s fencing-loop-limit=0',
       'rsc_defaults resource-stickiness=100',
       `primitive fence stonith:fence_simulated params pcmk_host_list="${hosts}"`,
       ...(this.hasRemote ? [CONNECTION] : []),
