@@ -21,6 +21,8 @@ class OnlyReplica {
   private sequence = STATE.sequence;
 
   constructor() {
+    // With fencing, absent custodians would object too. `simulator/custody` tests that.
+    this.step({ kind: 'fencing', state: { isEnabled: false, isAutomatic: true, down: [] } });
     this.step({ kind: 'configured', nodes: [1, 2, 3] });
     this.step({ kind: 'presence', quorate: false, nodes: [2] });
     this.step({ kind: 'changed', members: [SELF], joined: [SELF] });
