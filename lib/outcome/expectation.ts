@@ -13,7 +13,7 @@ import type { Edits } from '../editing/workspace.js';
 import type { Goal } from '../waiting/waiting.js';
 import { instancesNamed, pendingActions, resourcesInFlight } from '../waiting/waiting.js';
 import { type Excuse, excuseOfAbsence, excuseOfChange, leftDownBy, newlyWanted, plannedOutages } from './outages.js';
-import { type Need, needsOfState, placesIn } from './placement.js';
+import { type Need, needsOfState, type Places, placesIn } from './placement.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
 import type { ResultLog } from './result-log.js';
@@ -129,11 +129,23 @@ export async function expectationOf(
     busy,
     failing,
     after,
-    ran: needsOfState(placesIn(before)).map((need) => ({ ...need, name: newIds.get(need.name) ?? need.name })),
+    ran: needsOfState(observable(before, absent)).map((need) => ({
+      ...need,
+      name: newIds.get(need.name) ?? need.name,
+    })),
     mayStop: absent.length > 0 ? excuseOfAbsence : excuseOfChange(before, after),
     doomed: new Set(impact && (absent.length > 0 ? leftDownBy(impact) : plannedOutages(before, after, edits, impact))),
     earlierRequests: log.earlierRequests,
   };
+}
+
+/** An unmanaged instance on a node that leaves keeps running, but the cluster no longer reports it. */
+function observable(before: Cluster, absent: readonly string[]): Places {
+  const places = [...placesIn(before)].map(
+    ([name, all]) =>
+      [name, all.filter(({ primitive, place }) => primitive.managed || !absent.includes(place.name))] as const,
+  );
+  return new Map(places.filter(([, instances]) => instances.length > 0));
 }
 
 function withNewActions(before: Cluster, after: Cluster): string[] {

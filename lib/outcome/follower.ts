@@ -143,7 +143,11 @@ export class Follower {
   /** Takes note of a state, which may not last until the verdict. */
   observe(cluster: Cluster): void {
     this.log.addStatus(cluster.cib);
-    for (const node of fencedSince(this.expected.before, cluster)) this.fenced.add(node);
+    const { before, absent, impact } = this.expected;
+    const isRequested = (node: string): boolean =>
+      absent.includes(node) &&
+      impact?.effects.some(({ what, subject }) => subject === node && what.startsWith('Fence')) === true;
+    for (const node of fencedSince(before, cluster)) if (!isRequested(node)) this.fenced.add(node);
   }
 
   fencings = (): Pick<Outcome, 'fenced'> => (this.fenced.size > 0 ? { fenced: [...this.fenced] } : {});
@@ -238,10 +242,20 @@ export class Follower {
     };
   }
 
-  private summary(verdict: Outcome['verdict']): Pick<Outcome, 'verdict' | 'revision' | 'actions' | 'undo' | 'fenced'> {
+  private summary(
+    verdict: Outcome['verdict'],
+  ): Pick<Outcome, 'verdict' | 'revision' | 'nodes' | 'actions' | 'undo' | 'fenced'> {
     const { revision } = this;
     const undo = revision && verdict !== 'as-planned' && verdict !== 'elsewhere' && `crm cib undo ${revision}`;
-    return { verdict, revision, actions: [...this.actions], ...this.fencings(), ...(undo && { undo }) };
+    const { absent } = this.expected;
+    return {
+      verdict,
+      revision,
+      ...(absent.length > 0 && { nodes: absent }),
+      actions: [...this.actions],
+      ...this.fencings(),
+      ...(undo && { undo }),
+    };
   }
 
   private async quoted(failures: readonly OperationRecord[]): Promise<ActionResult[]> {

@@ -38,6 +38,7 @@ export const OUTCOME_OUTPUT = object(
     verdict: oneOf(['as-planned', 'elsewhere', 'failed', 'timed-out', 'unknown']),
     // Absent if the configuration did not change.
     revision: maybe(text('Of the change, as in `cib log`')),
+    nodes: maybe(list('node', text(), 'Those that the command has stopped, restarted or fenced')),
     actions: actions('In the order in which they ended'),
     failures: actions('The failures that count against the change'),
     problems: list('problem', text(), 'What does not run, or what the cluster is still waiting for'),
@@ -128,7 +129,8 @@ export function verdictLines(outcome: Outcome): string[] {
   return [headingOf(outcome), ...details.map(indented)];
 }
 
-function headingOf({ verdict, revision, actions, outages, found, fenced }: Outcome): string {
+function headingOf({ verdict, revision, actions, outages, found, fenced, nodes }: Outcome): string {
+  if (nodes) return `The command ${HEADINGS[verdict].replace('written', 'carried out')}.`;
   const subject = revision ? `Change ${revision}` : 'The change';
   if (found?.length && hasWorked({ verdict })) return 'The probes found another state than the cluster had recorded.';
   if (found && verdict === 'as-planned' && actions.every(({ action }) => action === 'monitor'))

@@ -72,6 +72,9 @@ export const IMPACT_OUTPUT = object({
   // Until the cluster is idle. Those of a service are adjacent, and the services that suffer most come first.
   effects: list('effect', EFFECT_OUTPUT),
   interrupts: flag('A running resource is interrupted, or a node is fenced'),
+  temporary: maybe(
+    list('effect', EFFECT_OUTPUT, 'Of a command on nodes: starts and promotions that are undone before it ends'),
+  ),
   outages: maybe(list('service', text(), 'Enabled services that stay down, or without a primary')),
   notices: maybe(list('notice', text(), 'What the effects do not show, such as a loss of quorum')),
   // Only if it could before the change. The effects that wait for ever are `blocked`.
@@ -148,6 +151,8 @@ export type ExposureFinder = (change: ScheduledChange) => Promise<readonly Expos
 /** Merges effects that can share a line. */
 export type Fold = (effects: readonly Effect[]) => readonly Effect[];
 
+export const TEMPORARY_HEADING = 'Temporary actions, while the nodes are leaving or down';
+
 export const DEFERRED_HEADING = 'Deferred until maintenance mode ends, or the resources are managed again';
 
 /**
@@ -155,16 +160,16 @@ export const DEFERRED_HEADING = 'Deferred until maintenance mode ends, or the re
  * @param isShadow a shadow copy was changed: nothing happens until that is committed
  */
 export function impactText(impact: Impact, isShadow = false, fold: Fold = (effects) => effects): string {
-  const { deferred = [], timed = [], exposures = [], notices = [] } = impact;
-  const later = fold(deferred)
-    .map((effect) => `  * ${effectText(effect)}\n`)
-    .join('');
+  const { temporary = [], deferred = [], timed = [], exposures = [], notices = [] } = impact;
+  const section = (heading: string, effects: readonly Effect[]): string =>
+    effects.length > 0 ? sectionText(heading, fold(effects)) : '';
   return [
     ...outageLines(impact).map((line) => `${line}\n`),
     plannedText(impact, isShadow, fold),
+    section(TEMPORARY_HEADING, temporary),
     ...awaitedLines(impact).map((line) => `${line}\n`),
-    later && `${DEFERRED_HEADING}:\n${later}`,
-    ...timed.map((each) => timedText({ ...each, effects: fold(each.effects) })),
+    section(DEFERRED_HEADING, deferred),
+    ...timed.map((each) => sectionText(timedHeading(each), fold(each.effects))),
     ...[...notices, ...exposures.map(exposureSummary)].map((line) => `WARNING: ${line}\n`),
   ].join('');
 }
@@ -188,8 +193,8 @@ export function timedHeading({ at, rules, timers = [] }: TimedImpact): string {
   return `From ${time}, by ${cause}`;
 }
 
-function timedText(timed: TimedImpact): string {
-  return `${timedHeading(timed)}:\n${timed.effects.map((effect) => `  * ${effectText(effect)}\n`).join('')}`;
+function sectionText(heading: string, effects: readonly Effect[]): string {
+  return `${heading}:\n${effects.map((effect) => `  * ${effectText(effect)}\n`).join('')}`;
 }
 
 function exposureSummary({ node, resources, reason }: Exposure): string {

@@ -26,12 +26,26 @@ export function nameIn({ resourcesById }: Cluster, { subject }: Effect): string 
 /** In the order in which one transition runs them for a resource on a node. */
 const TASKS = ['reload', 'reload-agent', 'demote', 'migrate_to', 'stop', 'migrate_from', 'start', 'promote'];
 
-export function netEffects(transitions: readonly Operations[]): NetEffects {
+export const netEffects = (transitions: readonly Operations[]): NetEffects =>
+  new Map([...stepsByName(transitions)].map(([name, own]) => [name, effectsOfSteps(own)]));
+
+/** The starts and promotions that a later operation undoes, so that `netEffects` omits them. */
+export const temporaryEffects = (transitions: readonly Operations[]): Effect[] =>
+  [...stepsByName(transitions).values()].flatMap(tracesOf).flatMap((trace) => {
+    const { wasActive, isActive, tasks } = trace;
+    const roles = tasks.filter((task) => !task.startsWith('reload'));
+    const isPromotedMeanwhile = roles.includes('promote') && roles[0] !== 'demote' && roles.at(-1) !== 'promote';
+    return [
+      ...(!wasActive && !isActive ? [effect('Start', undefined, trace)] : []),
+      ...(isPromotedMeanwhile ? [effect('Promote', wasActive ? trace : undefined, trace)] : []),
+    ];
+  });
+
+function stepsByName(transitions: readonly Operations[]): Map<string, Step[]> {
   const steps = transitions.flatMap(({ operations }) =>
     operations.filter(({ task }) => TASKS.includes(task)).sort((a, b) => TASKS.indexOf(a.task) - TASKS.indexOf(b.task)),
   );
-  const byName = groupBy(steps, ({ primitive }) => recordedId(primitive));
-  return new Map([...byName].map(([name, own]) => [name, effectsOfSteps(own)]));
+  return groupBy(steps, ({ primitive }) => recordedId(primitive));
 }
 
 /** What happens to a resource on one node. */
@@ -59,10 +73,11 @@ const effect = (what: Verb, from: Trace | undefined, to: Trace | undefined): Eff
   interrupts: !NON_DISRUPTIVE.has(what),
 });
 
+const tracesOf = (steps: readonly Step[]): Trace[] =>
+  [...groupBy(steps, ({ node }) => node.name).values()].map(traceOf).sort((a, b) => (a.node < b.node ? -1 : 1));
+
 function effectsOfSteps(steps: readonly Step[]): Effect[] {
-  const traces = [...groupBy(steps, ({ node }) => node.name).values()]
-    .map(traceOf)
-    .sort((a, b) => (a.node < b.node ? -1 : 1));
+  const traces = tracesOf(steps);
   const arrivals = traces.filter(({ wasActive, isActive }) => !wasActive && isActive);
   const isLive = !steps.some(({ task }) => task === 'start');
   const changes = traces.flatMap((trace) => {

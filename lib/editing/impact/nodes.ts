@@ -16,7 +16,7 @@ import { baseline, type Prediction, predict } from '../../prediction/engine/pred
 import { infrastructureOf } from '../../prediction/infrastructure.js';
 import { withGroups } from './fold.js';
 import { type Effect, type Impact, MAX_NAMED_SERVICES } from './impact.js';
-import { nameIn, netEffects, type Operations } from './net.js';
+import { nameIn, netEffects, type Operations, temporaryEffects } from './net.js';
 import { byService, lastingOutages } from './services.js';
 import { effectsOf, isInterruption, withCause } from './summary.js';
 
@@ -49,13 +49,15 @@ export function impactOnNodes(present: Cluster, command: NodeCommand, votes: Quo
     : [];
   const events = targets.map((node) => eventOf(command, node));
   const away = baseline(present, infrastructureOf(present, votes), undefined, events);
-  const course = command.kind === 'restart' ? [away, afterReturn(away, targets, abandoned)] : [away];
+  const course = command.kind === 'restart' ? [away, ...returnOf(away, targets, abandoned)] : [away];
   const stalled = blockageOf(away);
   const ending = instances.filter((each) => !abandoned.includes(each));
+  const operations = operationsOf(ending, course);
+  const temporary = temporaryEffects(operations);
   const effects = byService(
     [
       ...nodeEffects(present, command, targets, away),
-      ...explained(netOf(ending, course), course, targets, CAUSES[command.kind]),
+      ...explained([...netEffects(operations).values()].flat(), course, targets, CAUSES[command.kind]),
     ],
     present,
   );
@@ -70,6 +72,7 @@ export function impactOnNodes(present: Cluster, command: NodeCommand, votes: Quo
   const impact = {
     effects,
     interrupts: effects.some(isInterruption),
+    ...(temporary.length > 0 && { temporary }),
     ...(outages.length > 0 && { outages }),
     ...(notices.length > 0 && { notices }),
     ...(stalled !== undefined && { stalled }),
@@ -83,11 +86,17 @@ function requireNode(cluster: Cluster, name: string): Node {
   return node;
 }
 
-/** The probes find the unmanaged instances again. */
-function afterReturn(away: Prediction, targets: readonly Node[], abandoned: readonly Instance[]): Prediction {
-  const strays = [...away.facts.strays, ...abandoned];
-  const events = targets.map(({ name }) => ({ kind: 'node-rejoins', node: requireNode(away.cluster, name) }) as const);
-  return predict({ ...away, facts: { ...away.facts, strays } }, events);
+/**
+ * Corosync starts first, so the remaining nodes regain their quorum before the others can run resources. The probes then
+ * find the unmanaged instances again.
+ */
+function returnOf(away: Prediction, targets: readonly Node[], abandoned: readonly Instance[]): Prediction[] {
+  const eventsOf = ({ cluster }: Prediction, kind: 'node-votes' | 'node-rejoins'): ClusterEvent[] =>
+    targets.map(({ name }) => ({ kind, node: requireNode(cluster, name) }));
+  const voting = !away.hasQuorum && away.members.length > 0 ? [predict(away, eventsOf(away, 'node-votes'))] : [];
+  const last = voting[0] ?? away;
+  const strays = [...last.facts.strays, ...abandoned];
+  return [...voting, predict({ ...last, facts: { ...last.facts, strays } }, eventsOf(last, 'node-rejoins'))];
 }
 
 const CAUSES: Readonly<Record<NodeCommand['kind'], string>> = {
@@ -118,8 +127,8 @@ const keyOf = ({ primitive, node }: Pick<Operation, 'primitive' | 'node'>): stri
 
 const isArrival = ({ task }: Operation): boolean => task === 'start' || task === 'migrate_from';
 
-/** The sum of the operations. An instance that ends with its node has none, and counts as stopped. */
-function netOf(instances: readonly Instance[], course: readonly Prediction[]): Effect[] {
+/** An instance that ends with its node has no operation, and is given a stop. */
+function operationsOf(instances: readonly Instance[], course: readonly Prediction[]): Operations[] {
   const transitions = course.flatMap((each) => each.transitions);
   const end = course.at(-1) as Prediction;
   // An instance on another lost node may still be there.
@@ -144,7 +153,7 @@ function netOf(instances: readonly Instance[], course: readonly Prediction[]): E
     return isArrival(last) && !remains.has(key) ? { ...last, task: 'stop' } : [];
   });
   const played = transitions.map(({ operations }) => ({ operations: operations.filter(({ fault }) => !fault) }));
-  return [...netEffects([{ operations: lost }, ...played, { operations: lostLater }]).values()].flat();
+  return [{ operations: lost }, ...played, { operations: lostLater }];
 }
 
 /** What leaves another node does so for the scheduler's reason. */

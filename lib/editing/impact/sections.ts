@@ -1,6 +1,14 @@
 /** A plan by service, as data, for a front end that lays it out itself. */
 import { folding } from './fold.js';
-import { countText, DEFERRED_HEADING, type Effect, type Impact, notesOf, timedHeading } from './impact.js';
+import {
+  countText,
+  DEFERRED_HEADING,
+  type Effect,
+  type Impact,
+  notesOf,
+  TEMPORARY_HEADING,
+  timedHeading,
+} from './impact.js';
 
 export interface PlanLine {
   readonly what: string;
@@ -32,10 +40,11 @@ const lineOf = (effect: Effect): PlanLine => ({
 
 /** The lines are those that a terminal gets. A section without actions is omitted. */
 export function sectionsOf(impact: Impact): PlanSection[] {
-  const { effects, deferred = [], timed = [] } = impact;
+  const { effects, temporary = [], deferred = [], timed = [] } = impact;
   const linesOf = (some: readonly Effect[]): PlanLine[] => folding(impact)(some).map(lineOf);
   return [
     { heading: 'Planned actions', lines: linesOf(effects), total: countText(effects, true) },
+    { heading: TEMPORARY_HEADING, lines: linesOf(temporary) },
     { heading: DEFERRED_HEADING, lines: linesOf(deferred) },
     ...timed.map((each) => ({ heading: timedHeading(each), lines: linesOf(each.effects) })),
   ].filter(({ lines }) => lines.length > 0);

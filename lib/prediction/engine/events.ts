@@ -28,6 +28,8 @@ export type ClusterEvent =
   | { readonly kind: 'node-fails' | 'node-returns' | 'shutdown'; readonly node: Node }
   /** A node is down, and the DC knows it without a transition. */
   | { readonly kind: 'node-fenced'; readonly node: Node }
+  /** Corosync starts again on a node, and Pacemaker has not yet. */
+  | { readonly kind: 'node-votes'; readonly node: Node }
   /** The cluster starts again on a node that has kept its strays. */
   | { readonly kind: 'node-rejoins'; readonly node: Node }
   /** A remote node loses or regains its network. */
@@ -69,6 +71,9 @@ export function applyEvent(world: World, cluster: Cluster, event: ClusterEvent):
       recordStrays(world, cluster, event.node);
       world.facts.isolated = [...world.facts.isolated, event.node.name];
       failNode(world, event.node);
+      break;
+    case 'node-votes':
+      world.startVoting(event.node);
       break;
     case 'remote-reachable':
     case 'node-rejoins':

@@ -230,6 +230,13 @@ export class World {
     this.updateQuorum();
   }
 
+  /** A cluster node joins the membership, without its controller. */
+  startVoting(node: Node): void {
+    if (node.kind !== 'cluster') return;
+    this.simulated.setOnline(this.stateOf(node), false, { member: true });
+    this.hasNewMembers = true;
+  }
+
   /** The node boots. A remote node is online only when its connection has started. */
   powerOn(node: Node): void {
     const isFirst = this.facts.off.has(node.name) && this.members.length === 0;

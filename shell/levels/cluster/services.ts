@@ -228,7 +228,11 @@ export const START = command({
   effect: hostEffect,
   grammar: nodeChoice(),
   skill: 'administrator',
-  run: onNodes((run) => start(run)),
+  run: onNodes((run, { options }) => {
+    if (options.follow && !run.setup.isDryRun)
+      run.setup.warn('there will be no verdict: a start has no plan; to wait, run `crm cluster wait_for_startup`');
+    return start(run);
+  }),
 });
 
 export const STOP = command({

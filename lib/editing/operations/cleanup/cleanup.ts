@@ -133,9 +133,11 @@ async function cleanEach(wanted: Cleanup, remarks: Remark[], cleaner: Cleaner | 
       else skip(`Dry run: skipping clean-up of ${part.id} on ${place.name} due to CIB_file`);
     }
     const [part, place] = targets[end] ?? [];
+    const checks = checksOf(root, node);
+    const isReleased = cleaner && !failures && checks.lockedTo === node?.name;
     // Pacemaker exits with 0 in this case.
     if (part && place) skip(`Unable to clean up ${part.id} because resource discovery disabled on ${place.name}`);
-    else remarks.push(checksRemark(checksOf(root, node)));
+    else remarks.push(checksRemark(isReleased ? { ...checks, lockedTo: undefined } : checks));
   }
 }
 

@@ -53,7 +53,8 @@ export function cleanedStatus(
       const isHistory = name === 'lrm_resource';
       if (!(isHistory ? isChosen(id) && !isLost(each) && (failed?.includes(id) ?? true) : isChosenFailure(element)))
         continue;
-      if (isHistory && isProbed) reprobe(element);
+      // A named node that is offline loses the history, with its shutdown lock, and is not probed.
+      if (isHistory && isProbed && !(roots && node && !node.online)) reprobe(element);
       else element.remove();
       if (isHistory && isProbed && !kept.includes(id)) erased.push({ node: each.id, resource: id });
     }

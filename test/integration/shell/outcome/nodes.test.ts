@@ -47,7 +47,7 @@ t.test('a script is warned, and not asked', async (t) => {
 t.test('an outage fails the verdict, also on the node that stops', async (t) => {
   const { status, output } = await sh('crm --follow cluster stop', 'node3');
   t.equal(status, 3, output);
-  t.match(output, /start +web on node2: ok.*not running: ledger/s);
+  t.match(output, /start +web on node2: ok.*The command was carried out, but failed.*not running: ledger/s);
   await restore();
 });
 
@@ -66,11 +66,19 @@ t.test('shutdown-lock asks for the outage', async (t) => {
   t.match(await sh('crm get services web; crm resource why web'), {
     output: /lock:node3.*crm resource refresh web node3.*web would run on node3/s,
   });
+  t.match(await sh('crm --dry-run resource refresh web node3'), { output: /Start +web on node2/ });
+  const release = await sh('crm --follow resource refresh web node3');
+  t.match(release, { status: 0, output: /start +web on node2: ok/ });
+  t.notMatch(release.output, /is locked/);
+  t.match(await sh('crm --follow cluster start node3'), { status: 0, output: /no verdict/ });
   await restore();
 });
 
 t.test('a node that has left services running must rejoin before its maintenance ends', async (t) => {
-  t.match(await sh('crm -w node maintenance node3; crm cluster stop node3'), { output: /left running on node3: web/ });
+  t.match(await sh('crm -w node maintenance node3; crm --follow cluster stop node3'), {
+    status: 0,
+    output: /left running on node3: web.*went as planned/s,
+  });
   const { output } = await sh('crm cluster health');
   t.match(output, /must rejoin/);
   t.notMatch(output, /node ready/);
@@ -79,10 +87,10 @@ t.test('a node that has left services running must rejoin before its maintenance
 });
 
 t.test('a fencing is judged by its plan', async (t) => {
-  t.match(await sh('crm -w resource stop ledger; crm --force --follow node fence node3'), {
-    status: 0,
-    output: /Fence \(reboot\) node3.*Move +web from node3 to node2.*start +web on node2: ok/s,
-  });
+  const { status, output } = await sh('crm -w resource stop ledger; crm --force --follow node fence node3');
+  t.equal(status, 0, output);
+  t.match(output, /Fence \(reboot\) node3.*Move +web from node3 to node2.*start +web on node2: ok/s);
+  t.notMatch(output, /meanwhile/);
 });
 
 t.test('so is the confirmation that a lost node is down', async (t) => {

@@ -57,6 +57,29 @@ t.test('a restart brings the services of the node back', async (t) => {
   t.equal(plan.outages, undefined);
 });
 
+const temporaryOf = (plan: Impact): string[] => linesOf({ ...plan, effects: plan.temporary ?? [] });
+
+t.test('a plan shows the promotion that lasts only while the primary restarts', async (t) => {
+  const plan = planOf('restart', 'n3', {
+    options: { ...FENCED, 'shutdown-lock': 'true' },
+    resources: `<clone id="dbs">${meta('dbs', { promotable: 'true' })}${primitive('db')}</clone><primitive id="power" class="stonith" type="fence_apc"/>`,
+    constraints: '<rsc_location id="home" rsc="dbs" role="Promoted" node="n3" score="100"/>',
+    active: { 'db:0': 'n2', 'db:1': 'n3 promoted' },
+    attributes: { n1: { standby: 'on' }, n2: { 'master-db': '5' }, n3: { 'master-db': '10' } },
+  });
+  t.match(impactText(plan), /\nTemporary actions.*:\n {2}\* Promote +db:\d on n2\n/);
+});
+
+t.test('a plan shows what starts before the quorum is lost', async (t) => {
+  t.same(temporaryOf(planOf('stop', 'n2 n3')), ['Start web n1']);
+  t.same(temporaryOf(planOf('stop', 'n3')), []);
+});
+
+t.test('the quorum returns before the restarted nodes can run resources', async (t) => {
+  const plan = planOf('restart', 'n2 n3', { constraints: '', active: { web: 'n1', ledger: 'n1', mail: 'n1' } });
+  t.same(linesOf(plan).slice(2).sort(), ['Restart ledger n1 n1', 'Restart mail n1 n1', 'Restart web n1 n1']);
+});
+
 t.test('a confirmation starts what ran on the lost node', async (t) => {
   const plan = planOf('confirm', 'n3', { nodes: ['n1', 'n2', '!n3'] });
   t.same(linesOf(plan), ['Fence (confirmed) n3', 'Stop ledger n3', 'Move web n3 n1']);
