@@ -133,7 +133,6 @@ const UNVERIFIED: Readonly<Record<string, string>> = {
   'shell/levels/configure/upgrade.ts': 'an upgrade keeps the meaning of the configuration',
   'tools/crm_resource/job.ts': 'a low-level tool',
   'tools/crm_shadow.ts': "--commit --force replaces, as Pacemaker's does",
-  'tools/pcs/quorum/unblock.ts': 'it restores the option at once',
 };
 
 t.test('front ends write through a transaction that verifies', async (t) => {
