@@ -20,6 +20,8 @@ function showsActive(request: ResourceAction, { status, exitStatus }: RunResult)
 /** The resources that this boot of the node has started or found running, and has not seen stopped since. */
 export class StartedResources {
   private readonly ids: Set<string>;
+  /** The resources whose last start has found no agent. */
+  private readonly neverRun = new Set<string>();
 
   constructor(
     known: Iterable<string>,
@@ -35,11 +37,16 @@ export class StartedResources {
     this.onChange(resource, isStarted);
   }
 
-  /** @returns the result, marked if it is of a probe that must not count as "stopped" */
+  /** @returns the result, corrected if the agent could not tell whether the resource runs */
   note(request: ResourceAction, outcome: RunResult): RunResult {
     const { resource, action, interval, agent } = request;
     // These end with the daemons.
     if (agent.standard === 'stonith' || isRemoteNode(agent)) return outcome;
+    const isMissing = outcome.status === 'notInstalled';
+    if (action === 'start') this.neverRun[isMissing ? 'add' : 'delete'](resource);
+    // There is nothing to stop, and a failure would get the node fenced.
+    if (action === 'stop' && isMissing && this.neverRun.has(resource) && !this.ids.has(resource))
+      return { ...outcome, status: 'done', exitStatus: Exit.ok, exitReason: '' };
     const isActive = showsActive(request, outcome);
     if (isActive !== undefined) this.set(resource, isActive);
     const isBlind = isProbe(action, interval) && isMasked(outcome.exitStatus, Execution[outcome.status]);

@@ -8,16 +8,18 @@ import { Timeline } from '../../simulator/timeline.js';
 
 type Step = readonly [action: string, exitStatus: number, status?: RunResult['status']];
 
-/** @returns whether the last result is marked */
-function isMarked(steps: readonly Step[], standard = 'ocf'): boolean {
+function lastResult(steps: readonly Step[], standard = 'ocf'): RunResult | undefined {
   const started = new StartedResources([], () => {});
   const agent = { standard, provider: 'test', type: 'db' };
   const request = { resource: 'db', agent, interval: 0, timeout: 0, startDelay: 0, parameters: {}, userData: '' };
   const results = steps.map(([action, exitStatus, status = 'done']) =>
     started.note({ ...request, action }, { status, exitStatus, exitReason: '', output: '' }),
   );
-  return results.at(-1)?.mayBeActive === true;
+  return results.at(-1);
 }
+
+const isMarked = (steps: readonly Step[], standard = 'ocf'): boolean =>
+  lastResult(steps, standard)?.mayBeActive === true;
 
 const START: Step = ['start', 0];
 const BLIND_PROBES: readonly Step[] = [
@@ -61,4 +63,13 @@ t.test('the records last for one boot', async (t) => {
   t.same(filesOf('one').open(), ['db:0', '../web']);
   t.same(filesOf('two').open(), []);
   t.same(system.files.list('/run/started'), []);
+});
+
+t.test('a start whose agent was missing has left nothing to stop', async (t) => {
+  const missing = (action: string): Step => [action, 5, 'notInstalled'];
+  const stopAfter = (...steps: Step[]) => lastResult([...steps, missing('stop')]);
+  t.match(stopAfter(missing('start')), { status: 'done', exitStatus: 0 });
+  t.match(stopAfter(START, ['stop', 0], missing('start'), missing('stop')), { status: 'done', exitStatus: 0 });
+  for (const steps of [[], [START], [START, missing('start')], [missing('start'), START], [['start', 5] as const]])
+    t.match(stopAfter(...steps), { status: 'notInstalled' }, `the stop fails after ${JSON.stringify(steps)}`);
 });
