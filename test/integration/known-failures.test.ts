@@ -21,6 +21,12 @@ const KNOWN_FAILURES: readonly KnownFailure[] = [
     failure: /quorum was lost by epsilon/,
     row: 'a node that you add and start counts for its side at the quorum server',
   },
+  {
+    test: 'simulator/stack',
+    seed: 1340105420,
+    failure: /b is still down, but is not tied to the notify of db/,
+    row: 'its stopped members wait too',
+  },
 ];
 
 const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'limits-reference.md'), 'utf8');
