@@ -84,12 +84,10 @@ async function main(): Promise<number> {
   }
   if (WORKS_ON_PACEMAKER.has(name)) allowPacemaker();
   let isUnstored = false;
-  // The web server must show the error on its page.
-  if (name !== 'metronome-web')
-    onUnstoredChange((message) => {
-      writeAll(2, `${name}: ${message}\n`);
-      isUnstored = true;
-    });
+  onUnstoredChange((message) => {
+    writeAll(2, `${name}: ${message}\n`);
+    isUnstored = true;
+  });
   const status = await runCommand(name, args);
   // crm's status 1 says that nothing has changed.
   if (name === 'crm' && (status === 1 ? hasUncertainChange : status === 0 && isUnstored)) return 3;

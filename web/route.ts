@@ -16,6 +16,7 @@ import type { ChangeRequest } from './change/request.js';
 import type { ClusterFeeds } from './feeds.js';
 import { maskOf } from './mask.js';
 import { failure, json } from './reply.js';
+import { failingAfterUnstored } from './unstored.js';
 
 /** Runs `pcs cluster stop` for a node, with these options. */
 export type Stop = (node: string, options: readonly string[], user: User, host: PcsdHost) => Promise<ProgramResult>;
@@ -66,7 +67,9 @@ export async function respond(
 ): Promise<HttpResponse> {
   const mask = maskOf(request);
   try {
-    const answer = await withClient(access.cib(as, command), (client) => use(mask.watching(client)));
+    const answer = await withClient(access.cib(as, command), (client) =>
+      failingAfterUnstored(() => use(mask.watching(client))),
+    );
     return json(printsData ? answer : maskedData(answer, mask.hide));
   } catch (error) {
     return failureOf(error, mask.hide);

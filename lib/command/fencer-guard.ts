@@ -10,13 +10,19 @@ import { systemClock } from '../os/time/clock.js';
 const READ_TIMEOUT_MS = 5000;
 const USE_FORCE = 'nothing was changed (use --force to override)';
 
-/** A confirmation must work without the CIB, so a node whose state cannot be read does not count. */
+/**
+ * A confirmation must work without a CIB manager, so a node then does not count.
+ * @throws CibError `EPERM` if the CIB manager is too slow, since the node may well be online
+ */
 async function isHealthyMember(env: ClientEnvironment, program: string, target: string): Promise<boolean> {
   const { openLive } = await import('../clients/cib/live.js');
   const { unpack } = await import('../../cib/cluster/unpack.js');
   const { withTimeLimit } = await import('../clients/abort.js');
   const read = () => withClient(openLive(env, program, { command: program }), queryCib);
-  const cib = await withTimeLimit(READ_TIMEOUT_MS, read).catch(ignoreCibError);
+  const cib = await withTimeLimit(READ_TIMEOUT_MS, read).catch((error: unknown) => {
+    if (!(error instanceof CibError && error.code === 'ETIME')) return ignoreCibError(error);
+    throw new CibError('EPERM', `cannot check that ${target} is down: the CIB manager does not answer; ${USE_FORCE}`);
+  });
   const nodes = cib ? unpack(cib, { now: systemClock.now(), noCounts: true }).nodes : [];
   return nodes.some(({ name, online, unclean }) => name.toLowerCase() === target.toLowerCase() && online && !unclean);
 }

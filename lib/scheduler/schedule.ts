@@ -81,16 +81,19 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], corre
   if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected);
   cluster.graph = { ...graph, destinations };
   // Expected results start no transition, so request one.
-  if (cluster.graph.synapses.some(({ action }) => needsSequel(action))) recheckBy(cluster, epoch(cluster) + 1);
+  const actions = graph.synapses.map(({ action }) => action);
+  const fences = actions.some(({ task, pseudo }) => task === 'stonith' && !pseudo);
+  if (actions.some((action) => needsSequel(action, fences))) recheckBy(cluster, epoch(cluster) + 1);
   return cluster;
 }
 
 /**
  * A node can be unfenced once its resources have stopped, a resource can move on once its migration has ended, and a
  * replica can be promoted once the intended primary has started.
+ * @param fences the end of the fencing will start a transition, and a recheck would repeat one that keeps failing
  */
-function needsSequel({ task, pseudo, node, resource }: Action): boolean {
-  if (task === 'start') return !pseudo && resource !== undefined && delaysPromotion(resource);
+function needsSequel({ task, pseudo, node, resource }: Action, fences: boolean): boolean {
+  if (task === 'start') return !fences && !pseudo && resource !== undefined && delaysPromotion(resource);
   if (task === 'stop') return !pseudo && node?.staysFenced === true;
   if (task !== 'migrate_from' || !resource?.migrationTarget) return false;
   return resource.candidates.scores.some((score) => score > resource.assignedScore);

@@ -97,9 +97,9 @@ export class Transitions {
 
   /** The node was fenced, or has shut down. A transition that fences it has planned for that, and may restart it. */
   nodeWentDown(name: string): void {
-    for (const { graph, downNodes } of this.open)
-      if (!graph.synapses.some(({ action }) => action.task === 'stonith' && action.node?.name === name))
-        downNodes.add(name);
+    const fences = ({ action: { task, node, parameters } }: TransitionGraph['synapses'][number]): boolean =>
+      task === 'stonith' && node?.name === name && parameters['CRM_meta_stonith_action'] !== 'on';
+    for (const { graph, downNodes } of this.open) if (!graph.synapses.some(fences)) downNodes.add(name);
   }
 
   /** Ends the current transition, which was aborted, although it is not complete. */

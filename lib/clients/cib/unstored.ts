@@ -35,13 +35,16 @@ export const mayBeInEffect = (error: unknown): boolean =>
 /** Whether a write of this process has failed although it may be in effect. */
 export let hasUncertainChange = false;
 
-let listener: ((message: string) => void) | undefined;
+/** It returns false to let the write fail after all. */
+type Listener = (message: string) => unknown;
+
+let listener: Listener | undefined;
 
 /**
  * Makes an unstored change non-fatal, so that the command can finish and report it afterwards. Otherwise a restart
  * could abort after stopping the resource, and leave it down.
  */
-export function onUnstoredChange(report: (message: string) => void): void {
+export function onUnstoredChange(report: Listener): void {
   listener = report;
 }
 
@@ -49,8 +52,7 @@ export function onUnstoredChange(report: (message: string) => void): void {
 export function continueIfUnstored(error: unknown): Reply {
   const match = error instanceof CibError && error.code === 'cib_save' && VERSION_DETAIL.exec(error.details[0] ?? '');
   hasUncertainChange ||= error instanceof CibError && error.code !== 'ENOTCONN' && mayBeInEffect(error);
-  if (!match || !listener) throw error;
-  listener(error.message);
+  if (!match || !listener || listener(error.message) === false) throw error;
   const version = { adminEpoch: Number(match[1]), epoch: Number(match[2]), numUpdates: Number(match[3]) };
   return { version, unstored: error.message };
 }

@@ -7,7 +7,7 @@ import t from 'tap';
 import { refuseOnline } from '../../../lib/command/fencer-guard.js';
 import { systemClock } from '../../../lib/os/time/clock.js';
 
-t.test('a confirmation does not wait for a CIB manager that hangs', async (t) => {
+t.test('a confirmation needs force while the CIB manager hangs', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'guard-'));
   const PCMK_cib_socket = join(directory, 'cib');
   const server = createServer((socket) => socket.resume()).listen(PCMK_cib_socket);
@@ -20,5 +20,8 @@ t.test('a confirmation does not wait for a CIB manager that hangs', async (t) =>
   });
   // Every time limit ends at once.
   Object.assign(systemClock, { after: (_: number, callback: () => void) => after(0, callback) });
-  await t.resolves(refuseOnline({ PCMK_cib_socket }, 'test', 'n1'));
+  await t.rejects(refuseOnline({ PCMK_cib_socket }, 'test', 'n1'), {
+    code: 'EPERM',
+    message: /does not answer.*--force/,
+  });
 });
