@@ -55,6 +55,8 @@ interface Episode {
 }
 
 const objectsIn = (text: string): string[] => text.match(/(?<=")(?:resource|setting)-\d+(?=\\?")/g) ?? [];
+/** The status is left out, because its notices name the objects that were dropped. */
+const configuredIn = (cib: string): string[] => objectsIn(cib.slice(0, cib.indexOf('</configuration>')));
 const missingFrom = (found: readonly string[], wanted: readonly string[]): string[] =>
   wanted.filter((id) => !found.includes(id));
 
@@ -219,7 +221,7 @@ export class OperatorStory {
     // Only two nodes need to have a change when it is acknowledged.
     await this.timeline.play(SETTLE_MS);
     const current = [...this.running.keys()];
-    const before = objectsIn(await this.query(current[0]!));
+    const before = configuredIn(await this.query(current[0]!));
     const touched = random.shuffle(IDS).slice(0, random.pick([1, 2, 2]));
     const stopsAll = random.chance(0.7);
     for (const id of random.shuffle(current)) if (stopsAll || touched.includes(id)) await this.stop(id, isClean);
@@ -312,9 +314,7 @@ export class OperatorStory {
       .map(({ id }) => id!);
     if (episode.action.startsWith('edit') && episode.keepsRunning && episode.touched.length === 1)
       assert.ok(texts[0]!.includes(TICKET), 'an edit does not replace the status of a running cluster');
-    // A notice names the objects that were dropped.
-    const active = objectsIn(texts[0]!.slice(0, texts[0]!.indexOf('</configuration>')));
-    judge(episode, active, await this.recoverable(notices), notices);
+    judge(episode, configuredIn(texts[0]!), await this.recoverable(notices), notices);
     const dismissals = notices.map((id) => `<dropped_change id="${id}" resolved="dismissed"/>`).join('');
     await this.ask(1, { operation: 'modify', section: 'status', input: parseXml(`<status>${dismissals}</status>`) });
     await this.timeline.play(SETTLE_MS);
