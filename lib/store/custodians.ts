@@ -1,5 +1,6 @@
 /** The file that says which nodes may hold the latest acknowledged change. See docs/design/replication.md. */
 import { type Files, replaceFile } from '../os/fs/files.js';
+import { tryParseJson } from '../os/json.js';
 import { fits } from '../shape/check.js';
 import { listOf, number, object, type ValueOf } from '../shape/shape.js';
 
@@ -23,11 +24,6 @@ export async function writeCustodians(files: Files, directory: string, custodian
 /** @param term the journal's latest; a file of a later one describes a CIB that has been replaced */
 export async function readCustodians(files: Files, directory: string, term: number): Promise<Custodians | undefined> {
   if (!(await files.list(directory)).includes(FILE)) return undefined;
-  const text = (await files.read(`${directory}/${FILE}`)).toString();
-  try {
-    const stored: unknown = JSON.parse(text);
-    return fits(stored, CUSTODIANS) && stored.term <= term ? stored : undefined;
-  } catch {
-    return undefined;
-  }
+  const stored = tryParseJson((await files.read(`${directory}/${FILE}`)).toString());
+  return fits(stored, CUSTODIANS) && stored.term <= term ? stored : undefined;
 }

@@ -1,4 +1,4 @@
-import type { Note } from '../../../cib/operations/request.js';
+import type { CallOptions, Note } from '../../../cib/operations/request.js';
 import { type CibClient, liveSource } from './client.js';
 
 /** Wraps a client, replacing its `call` method and any `others` of its members. */
@@ -25,21 +25,19 @@ export function noting<Client extends CibClient>(client: Client, note: () => Not
   });
 }
 
-/** Wraps a client so that its changes are also accepted in a partition without quorum. */
-export function forced<Client extends CibClient>(client: Client): Client {
+/** Adds options that only a CIB manager reads to each request. */
+function withLiveOptions<Client extends CibClient>(client: Client, options: CallOptions): Client {
   if (!liveSource(client)) return client;
-  return withCall(client, (request) =>
-    client.call({ ...request, options: { ...request.options, withoutQuorum: true } }),
-  );
+  return withCall(client, (request) => client.call({ ...request, options: { ...request.options, ...options } }));
 }
+
+/** Wraps a client so that its changes are also accepted in a partition without quorum. */
+export const forced = <Client extends CibClient>(client: Client): Client =>
+  withLiveOptions(client, { withoutQuorum: true });
 
 /** Wraps a client so that its changes do not wait for the fencing of a lost node. */
 export const urgent = <Client extends CibClient>(client: Client): Client =>
-  liveSource(client)
-    ? withCall(client, (request) =>
-        client.call({ ...request, options: { ...request.options, acceptsProvisional: true } }),
-      )
-    : client;
+  withLiveOptions(client, { acceptsProvisional: true });
 
 /**
  * Makes the partition's changes final, although absent nodes may hold later ones, which are then dropped.
