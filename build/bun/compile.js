@@ -30,9 +30,17 @@ if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile
 const substitutes = {
   name: 'substitutes',
   setup(build) {
-    substituting(['checksum', 'daemon-stream', 'libc', 'md5', 'native', 'socket-listener', 'spawn', 'xmldom']).setup(
-      build,
-    );
+    substituting([
+      'checksum',
+      'daemon-stream',
+      'garbage',
+      'libc',
+      'md5',
+      'native',
+      'socket-listener',
+      'spawn',
+      'xmldom',
+    ]).setup(build);
     build.onLoad({ filter: /\/web\/assets\.ts$/ }, () => ({ contents: assetsModule(), loader: 'js' }));
   },
 };

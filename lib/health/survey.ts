@@ -8,11 +8,12 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
+import { Parts } from '../../cib/cluster/parts.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { Element } from '../../cib/xml/element.js';
+import { scheduleWithLoads } from '../prediction/engine/loads.js';
 import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
 import { savedVotes } from '../protection/read-votes.js';
-import { schedule } from '../scheduler/schedule.js';
 import type { MembershipFacts, NodeFacts, RecordedDuration } from './facts.js';
 
 /** How long operations took, by the CIB's resource history and the nodes' event logs. */
@@ -57,7 +58,8 @@ export interface Survey extends Protection {
 }
 
 export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): Survey {
-  const cluster = schedule(cib, { now });
+  const cluster = scheduleWithLoads(cib, { now });
+  const shared = { cib: new Parts(cib).view([]), run: cluster.run };
   const facts = new Map(nodes.map((each) => [each.node, each]));
   const online = membersOf(cluster).filter((node) => node.online);
   const sbd = new Map(nodes.flatMap((each) => (each.sbd ? [[each.node, each.sbd.setup] as const] : [])));
@@ -67,7 +69,7 @@ export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): 
     cluster,
     facts,
     membership,
-    fencers: new Map(online.map(({ name }) => [name, fencerOn(cluster, name, sbd)])),
+    fencers: new Map(online.map(({ name }) => [name, fencerOn(shared, name, sbd)])),
     rehearsals: new Map(nodes.flatMap(({ node, rehearsal }) => (rehearsal ? [[node, rehearsal] as const] : []))),
     sbd,
     running: new Set(facts.keys()),

@@ -12,8 +12,10 @@ import { governorsOf, outagesIn } from '../../cib/cluster/placement/services.js'
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { isRelocation } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
+import { releaseGarbage } from '../os/garbage.js';
 import { orderingCycles } from '../scheduler/orderings/cycles.js';
 import { constraintOf } from '../services/explain/edit.js';
+import type { ActionTimes } from '../simulation/execute.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
 import { blockageOf, doubleRunCause, type Effects, effectsOf } from './engine/effects.js';
 import { failPermanently, isConfinedTo, Shortcuts } from './engine/parts.js';
@@ -92,9 +94,20 @@ export function* audit(start: Prediction, options: AuditOptions): IterableIterat
   const { timing, isPlain } = options;
   const { failing, isolated, primitives } = subjectsOf(start, options);
   const shortcuts = isPlain ? undefined : Shortcuts.of(start);
-  for (const node of failing)
-    yield nodeFailureOf(start, node, timing, shortcuts?.forLoss(node, options.isAboutOutages));
-  for (const node of isolated) yield isolationOf(start, node, shortcuts?.forIsolation(node));
+  const isolations: Consequence[] = [];
+  // A variable in the generator would keep each prediction, with its scheduler results, in memory during the next.
+  const failNode = (node: Node): Consequence => {
+    const isIsolated = isolated.includes(node);
+    const isolationPart = isIsolated ? shortcuts?.forIsolation(node) : undefined;
+    const loss = lossOf(start, node, isolationPart ?? shortcuts?.forLoss(node, options.isAboutOutages));
+    if (isIsolated) isolations.push(isolationOf(start, node, isolationPart, isPlain ? undefined : loss));
+    return nodeFailureOf(loss, node, timing);
+  };
+  for (const node of failing) {
+    yield failNode(node);
+    releaseGarbage();
+  }
+  yield* isolations;
   const fail = (primitive: Primitive): Prediction => shortcuts?.failure(primitive) ?? failPermanently(start, primitive);
   for (const primitive of primitives) {
     const failure = { kind: 'resource', resource: primitive.id, node: primitive.activeNodes[0]?.name ?? '' } as const;
@@ -104,17 +117,26 @@ export function* audit(start: Prediction, options: AuditOptions): IterableIterat
   }
 }
 
-/** A variable in the generator would keep each prediction, with its scheduler results, in memory during the next. */
-function nodeFailureOf(whole: Prediction, node: Node, timing: Timing | undefined, part?: Prediction): Consequence {
-  const start = part ?? whole;
-  const failNode = (from: Prediction): Prediction => predict(from, [{ kind: 'node-fails', node }]);
-  const prediction = failNode(start);
-  if (part && !isConfinedTo(node, prediction, whole.cluster)) return nodeFailureOf(whole, node, timing);
+/** The prediction of a node's failure, and the whole cluster or the part from which it starts. */
+interface Loss {
+  readonly from: Prediction;
+  readonly prediction: Prediction;
+}
+
+function lossOf(whole: Prediction, node: Node, part?: Prediction): Loss {
+  const from = part ?? whole;
+  const prediction = predict(from, [{ kind: 'node-fails', node }]);
+  return part && !isConfinedTo(node, prediction, whole.cluster) ? lossOf(whole, node) : { from, prediction };
+}
+
+function nodeFailureOf({ from, prediction }: Loss, node: Node, timing: Timing | undefined): Consequence {
+  const replay = (times: ActionTimes): Prediction =>
+    predict({ ...from, times }, [{ kind: 'node-fails', node }], { like: prediction });
   // The membership layer's detection time does not apply to remote and guest nodes.
   const own = timing && (node.kind === 'cluster' ? timing : { ...timing, detectionMs: undefined });
   return {
     ...consequenceOf({ kind: 'node', node: node.name }, prediction),
-    downtime: own ? predictDowntime(prediction, own, (times) => failNode({ ...start, times })) : [],
+    downtime: own ? predictDowntime(prediction, own, replay) : [],
   };
 }
 
@@ -125,16 +147,17 @@ const activePrimitives = (cluster: Cluster): Primitive[] =>
   );
 
 /** Isolates a node, and returns the worst result of the fencing race between the partitions. */
-function isolationOf(start: Prediction, node: Node, part?: Prediction): Consequence {
+function isolationOf(start: Prediction, node: Node, part?: Prediction, loss?: Loss): Consequence {
   const harm = (each: Consequence): number =>
     Number(each.losesAllNodes) +
     Number(isHarmful(each)) +
     each.twice.length +
     outagesIn(each).length -
     each.pinned.length / 2;
-  const situations = isolate(part ?? start, [node.name]);
+  const from = part ?? start;
+  const situations = isolate(from, [node.name], loss?.from === from ? loss.prediction : undefined);
   if (part && !situations.every(({ sides }) => isConfinedTo(node, sides[0], start.cluster)))
-    return isolationOf(start, node);
+    return isolationOf(start, node, undefined, loss);
   const results = situations.map(({ whole, conditions }) => ({
     ...consequenceOf({ kind: 'isolation', node: node.name }, whole),
     ...(conditions.length > 0 && { condition: conditions.join(' and ') }),

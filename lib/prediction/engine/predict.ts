@@ -120,25 +120,33 @@ export function baseline(
   return playUntilIdle(world, cluster, before, isOutdated ? world.schedule() : cluster);
 }
 
-/**
- * @param events happen at the same time
- * @param isFencingPending predicts only what the cluster does before any fencing completes
- */
-export function predict(from: Prediction, events: readonly ClusterEvent[], isFencingPending = false): Prediction {
+interface Variant {
+  /** Predicts only what the cluster does before any fencing completes. */
+  readonly isFencingPending?: boolean;
+  /** A prediction of the same events from the same state. The first transition is taken from it. */
+  readonly like?: Prediction;
+}
+
+/** @param events happen at the same time */
+export function predict(
+  from: Prediction,
+  events: readonly ClusterEvent[],
+  { isFencingPending = false, like }: Variant = {},
+): Prediction {
   const cluster = from.cluster;
   const world = new World(from, cluster.nodes);
   for (const event of events) applyEvent(world, cluster, event);
   world.updateQuorum();
   world.isFencingPending = isFencingPending;
   const dead = [...world.facts.off.keys()].filter((name) => !world.facts.isolated.includes(name));
-  const prediction = playUntilIdle(world, cluster, from.placement, world.schedule());
+  const prediction = playUntilIdle(world, cluster, from.placement, like?.transitions[0]?.cluster ?? world.schedule());
   const fencesLiveNode = prediction.transitions.some(({ fencings }) =>
     fencings.some(({ target }) => !dead.includes(target)),
   );
   if (isFencingPending || !fencesLiveNode) return prediction;
   // A resource that does not require fencing starts while its old node still runs.
-  const early = predict(from, events, true).twice.filter(({ resource }) => !world.twice.has(resource));
-  return { ...prediction, twice: [...prediction.twice, ...early] };
+  const early = predict(from, events, { isFencingPending: true, like: prediction }).twice;
+  return { ...prediction, twice: [...prediction.twice, ...early.filter(({ resource }) => !world.twice.has(resource))] };
 }
 
 export function transitionLimit(world: World, first: Cluster): number {

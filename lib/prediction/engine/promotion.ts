@@ -9,6 +9,7 @@ import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { parseScore } from '../../../cib/number/score.js';
+import { groupBy } from '../../../cib/order/lists.js';
 import { ROLE_TASKS } from './agent-model.js';
 import type { Operation } from './history.js';
 import type { World } from './world.js';
@@ -52,12 +53,19 @@ export function assumeScores({ assumptions }: World, primary: Primitive, loss: '
 export const hasScore = (primitive: Primitive, node: Node): boolean =>
   scoreOf(primitive, node, 'assigned').value !== undefined;
 
+/** The primitives of a cluster by their configured id. Each operation of a transition looks one up. */
+const indexes = new WeakMap<Cluster, ReadonlyMap<string | undefined, Primitive[]>>();
+
 /** A renamed primitive is known by its clone and its agent. */
 function instancesBefore(before: Cluster, primitive: Primitive): Primitive[] {
-  const all = primitivesOf(before);
-  const named = all.filter(({ xml }) => xml.id === primitive.xml.id);
-  if (named.length > 0) return named;
-  return all.filter((each) => cloneOf(each)?.id === cloneOf(primitive)?.id && each.agent.type === primitive.agent.type);
+  const index = indexes.get(before) ?? groupBy(primitivesOf(before), ({ xml }) => xml.id);
+  indexes.set(before, index);
+  return (
+    index.get(primitive.xml.id) ??
+    primitivesOf(before).filter(
+      (each) => cloneOf(each)?.id === cloneOf(primitive)?.id && each.agent.type === primitive.agent.type,
+    )
+  );
 }
 
 /**

@@ -29,6 +29,8 @@ export interface SideEvents {
   readonly from: Prediction;
   readonly members: readonly string[];
   readonly events: readonly ClusterEvent[];
+  /** The prediction if no other partition interferes, if it is known. */
+  readonly alone?: Prediction;
 }
 
 const nodeEvents = (
@@ -37,8 +39,11 @@ const nodeEvents = (
   names: readonly string[],
 ): ClusterEvent[] => from.cluster.nodes.flatMap((node) => (names.includes(node.name) ? { kind, node } : []));
 
-/** Cuts nodes off from all others and from the quorum device. */
-export function isolate(from: Prediction, names: readonly string[]): Situation[] {
+/**
+ * Cuts nodes off from all others and from the quorum device.
+ * @param loss the prediction of their failure, which is what the others see
+ */
+export function isolate(from: Prediction, names: readonly string[], loss?: Prediction): Situation[] {
   const [inside, outside] = [true, false].map((is) => from.members.filter((name) => names.includes(name) === is)) as [
     string[],
     string[],
@@ -48,12 +53,13 @@ export function isolate(from: Prediction, names: readonly string[]): Situation[]
     'remote-isolated',
     names.filter((name) => !inside.includes(name)),
   );
-  return divide(
+  const sides = [outside, inside].filter((side) => side.length > 0);
+  const partitions = divide(from, sides, outside, 'unreachable', remotes);
+  return predictSides(
     from,
-    [outside, inside].filter((side) => side.length > 0),
-    outside,
-    'unreachable',
-    remotes,
+    partitions.map((side) =>
+      loss && remotes.length === 0 && side.members === outside ? { ...side, alone: loss } : side,
+    ),
   );
 }
 
@@ -61,9 +67,9 @@ export function isolate(from: Prediction, names: readonly string[]): Situation[]
 export function split(from: Prediction, sides: readonly (readonly string[])[]): Situation[] {
   const { votes, isDeviceDown } = from.facts.quorum;
   const largest = sides.filter((side) => sides.every((other) => other.length <= side.length));
-  if (votes.device === 0 || largest.length === 1) return divide(from, sides, largest[0]);
+  if (votes.device === 0 || largest.length === 1) return predictSides(from, divide(from, sides, largest[0]));
   return largest.flatMap((chosen) =>
-    divide(from, sides, chosen).map((each) => ({
+    predictSides(from, divide(from, sides, chosen)).map((each) => ({
       ...each,
       conditions: [
         `the quorum device ${isDeviceDown ? 'would vote' : 'votes'} for ${chosen.join(', ')}`,
@@ -79,29 +85,25 @@ function divide(
   withDevice: readonly string[] | undefined,
   withoutDevice: QuorumState['deviceVote'] = 'taken',
   extraEvents: readonly ClusterEvent[] = [],
-): Situation[] {
-  return predictSides(
-    from,
-    sides.map((members) => {
-      const others = from.members.filter((name) => !members.includes(name));
-      const lost = nodeEvents(from, 'node-fails', members === withDevice ? others : [...others, ...from.facts.held]);
-      return {
-        from,
-        members,
-        events: [
-          ...lost,
-          ...extraEvents,
-          { kind: 'quorum', change: { deviceVote: members === withDevice ? 'granted' : withoutDevice } },
-        ],
-      };
-    }),
-  );
+): SideEvents[] {
+  return sides.map((members) => {
+    const others = from.members.filter((name) => !members.includes(name));
+    const lost = nodeEvents(from, 'node-fails', members === withDevice ? others : [...others, ...from.facts.held]);
+    return {
+      from,
+      members,
+      events: [
+        ...lost,
+        ...extraEvents,
+        { kind: 'quorum', change: { deviceVote: members === withDevice ? 'granted' : withoutDevice } },
+      ],
+    };
+  });
 }
 
 interface Side extends SideEvents {
   /** The prediction before any fencing has completed. */
   readonly early: Prediction;
-  /** The prediction if no other partition interferes. */
   readonly alone: Prediction;
 }
 
@@ -120,9 +122,13 @@ function reassignDeviceVote(sides: readonly SideEvents[]): readonly SideEvents[]
 /** @param before the whole cluster */
 export function predictSides(before: Prediction, partitions: readonly SideEvents[]): Situation[] {
   const sides = reassignDeviceVote(partitions).map((side): Side => {
-    const alone = predict(side.from, side.events);
+    const alone = side.alone ?? predict(side.from, side.events);
     const isRace = partitions.length > 1 && alone.transitions.some(({ fencings }) => fencings.length > 0);
-    return { ...side, alone, early: isRace ? predict(side.from, side.events, true) : alone };
+    return {
+      ...side,
+      alone,
+      early: isRace ? predict(side.from, side.events, { isFencingPending: true, like: alone }) : alone,
+    };
   });
   const [only, second] = sides;
   if (only && !second) return [undivided(only.alone)];
