@@ -16,7 +16,8 @@ export function findBelow(cib: Cib, top: Element, name: string, id: string | und
 }
 
 /**
- * The first element below `top` that has the name and all attributes of `search`, ignoring the case of values.
+ * The first element below `top` that has the name and all attributes of `search`. The case of values counts only to
+ * choose among several.
  * @param canRead an unreadable element can match only by its id
  */
 export function findLike(
@@ -27,15 +28,16 @@ export function findLike(
 ): Element | undefined {
   const attributes = search.attributes();
   const testsAttributes = attributes.some(([name]) => name !== 'id');
-  const matches = (element: Element): boolean => {
-    if (element === top || element.name !== search.name || (testsAttributes && !canRead(element))) return false;
-    for (const [name, value] of attributes) {
-      if (!equalIgnoringCase(value, element.get(name))) return false;
-    }
-    return true;
+  const find = (isEqual: typeof equalIgnoringCase): Element | undefined => {
+    const matches = (element: Element): boolean =>
+      element !== top &&
+      element.name === search.name &&
+      (!testsAttributes || canRead(element)) &&
+      attributes.every(([name, value]) => isEqual(value, element.get(name)));
+    if (search.id === undefined) return first(cib, top, matches);
+    return cib.byFoldedId(search.id).find((element) => matches(element) && isWithin(element, top));
   };
-  if (search.id === undefined) return first(cib, top, matches);
-  return cib.byFoldedId(search.id).find((element) => matches(element) && isWithin(element, top));
+  return find(Object.is) ?? find(equalIgnoringCase);
 }
 
 function first(cib: Cib, top: Element, matches: (element: Element) => boolean): Element | undefined {

@@ -22,7 +22,7 @@ type Field = (typeof FIELDS)[number];
 
 /**
  * A `<date_spec>`: each field of the time, in its own zone, must be within its range. Fields after the first mismatch
- * are not validated. As in Pacemaker there is no `nextChange`; the periodic recheck notices changes.
+ * are not validated. As in Pacemaker there is no `nextChange`; see `changesOf`.
  */
 export function evaluateDateSpec(spec: Element, context: RuleContext): Evaluation {
   const parent = spec.parent === null ? 'implied' : (spec.parent.id ?? 'without ID');

@@ -16,20 +16,30 @@ const OPTIONS = new Map<string, SecureContextOptions>([
   ),
 ]);
 
-/** A setting that the TLS library lacks is ignored with a warning: without pcsd, the host cannot be managed. */
+/**
+ * Without pcsd the host cannot be managed, so a setting that the TLS library lacks does not stop it. It then serves only
+ * TLS 1.3, to which the cipher list and the options of older versions do not apply.
+ */
 export function tlsSettings(env: Environment, warn: (text: string) => void): SecureContextOptions {
   const settings = { ...DEFAULT_TLS };
+  const unsupported: string[] = [];
   for (const name of env['PCSD_SSL_OPTIONS']?.match(/[^,\s]+/g) ?? []) {
-    if (!OPTIONS.has(name)) warn(`Ignoring unsupported option '${name}' in PCSD_SSL_OPTIONS`);
+    if (!OPTIONS.has(name)) unsupported.push(`option '${name}' in PCSD_SSL_OPTIONS`);
     Object.assign(settings, OPTIONS.get(name));
   }
   const ciphers = env['PCSD_SSL_CIPHERS'];
-  if (!ciphers) return settings;
+  if (ciphers && !isCipherList(ciphers))
+    unsupported.push(`PCSD_SSL_CIPHERS '${ciphers}' (expected cipher names, separated by colons)`);
+  if (unsupported.length === 0) return { ...settings, ...(ciphers && { ciphers }) };
+  warn(`Serving only TLS 1.3, because of the unsupported ${unsupported.join(' and ')}`);
+  return { minVersion: 'TLSv1.3' };
+}
+
+function isCipherList(ciphers: string): boolean {
   try {
     createSecureContext({ ciphers });
-    return { ...settings, ciphers };
+    return true;
   } catch {
-    warn(`Ignoring unsupported PCSD_SSL_CIPHERS '${ciphers}': expected cipher names, separated by colons`);
-    return settings;
+    return false;
   }
 }

@@ -26,4 +26,4 @@ export {
 export { removedIds } from './workspace/removed-ids.js';
 export { restoreObjects } from './workspace/restore.js';
 export { Workspace } from './workspace/workspace.js';
-export { editable, reapplyEdits } from './workspace/write.js';
+export { editable, reapplyEdits, writeOver } from './workspace/write.js';

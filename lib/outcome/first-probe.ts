@@ -13,7 +13,7 @@ import { runAgent } from '../agents/run.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { controllerNodeName, type Daemons } from '../command/daemons.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
-import type { Edits } from '../editing/workspace.js';
+import { type Edits, writeOver } from '../editing/workspace.js';
 import type { Environment } from '../os/environment.js';
 import { isLab } from '../os/lab.js';
 import { actionAttributes } from '../scheduler/graph/attributes.js';
@@ -31,6 +31,11 @@ export async function probeNewPrimitives(client: CibClient, { base, cib }: Edits
   const added = new Set(configuredPrimitives(cib).map(({ id }) => id));
   for (const { id } of configuredPrimitives(base)) added.delete(id);
   if (added.size === 0) return;
+  // The agents run with the rights of this process, which may exceed those of `CIB_user`.
+  const { version } = await client.call({ operation: 'query', options: { noChildren: true } });
+  await writeOver(client, { cib: base, version }, { cib, renames: [] }, { call: { dryRun: true } }).catch(
+    ignoreCode('old_data', 'diff_failed'),
+  );
   const here = await controllerNodeName(host.daemons('crm'));
   const status = await client.call({ operation: 'query', section: 'status' }).catch(ignoreCode('EACCES', 'ENXIO'));
   if (here === undefined || !status) return;

@@ -1,8 +1,9 @@
 import { isUtf8 } from 'node:buffer';
-import { backUpDamagedTokens, isAllowed, newToken, parseTokens, SUPERUSER, type User } from './access.js';
+import { backUpDamagedTokens, newToken, parseTokens, SUPERUSER, type User } from './access.js';
 import { type Exchange, type HttpResponse, MAX_LOGIN_BYTES } from './exchange.js';
 import { PATHS, type PcsdHost } from './host.js';
 import { groupsOf } from './login.js';
+import { isPermitted } from './restriction.js';
 import { type Form, type Route, runRoute } from './routes/route.js';
 import { ROUTES } from './routes/table.js';
 
@@ -30,7 +31,7 @@ export async function runIfAllowed(
   form: Form,
   user: User,
 ): Promise<HttpResponse> {
-  if (!isAllowed(user, route.needs, host.read(PATHS.settings)?.toString('utf8'))) return FORBIDDEN;
+  if (!(await isPermitted(host, user, route))) return FORBIDDEN;
   host.log('info', `${user.name}: ${path}`);
   return runRoute(route, form, host, user);
 }

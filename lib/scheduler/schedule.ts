@@ -21,6 +21,7 @@ import { applyNodeCriteria } from './assignment/criteria.js';
 import { applyNodeHealth } from './assignment/health.js';
 import { NO_CORRECTIONS, readDestinations } from './assignment/kept.js';
 import { unpackConstraints } from './constraints/constraints.js';
+import { awaitDateSpecs } from './date-specs.js';
 import { listChanges } from './graph/changes.js';
 import { passOverFencedRemotes } from './graph/deferred-moves.js';
 import { decideDestinations } from './graph/destinations.js';
@@ -80,6 +81,7 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], corre
   const { destinations, corrected } = decideDestinations(cluster, graph, corrections);
   if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected);
   cluster.graph = { ...graph, destinations };
+  awaitDateSpecs(cluster);
   // Expected results start no transition, so request one.
   const actions = graph.synapses.map(({ action }) => action);
   const fences = actions.some(({ task, pseudo }) => task === 'stonith' && !pseudo);

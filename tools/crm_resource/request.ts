@@ -95,6 +95,8 @@ export function requestOf(args: Args<Name>): Request {
   const option = given?.name ?? 'list';
   const command = SYNONYMS[option] ?? (option as CommandName);
   if (args.has('expired') && command !== 'clear') throw new Fault('USAGE', '--expired requires --clear or -U');
+  if (new Set(args.values('resource')).size > 1)
+    throw new Fault('USAGE', '--resource takes one resource: run the command once for each');
   const overrides = overridesOf(args);
   const named = args.last('get-parameter', 'set-parameter', 'delete-parameter', 'get-property', 'set-property');
   const level = args.last('validate', 'force-check')?.value;

@@ -22,6 +22,7 @@ type Respond = (result: ProgramResult) => HttpResponse;
 
 const action = (line: (form: Form) => Line, respond: Respond): Route => ({
   needs: 'write',
+  admitsRestricted: true,
   async run(form, host, user) {
     const { words, options = [] } = line(form);
     return respond(await runPcs(host, user, [...options, '--', ...words]));

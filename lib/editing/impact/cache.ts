@@ -42,5 +42,5 @@ const covers = (earlier: ImpactInputs, { edits, at, findsExposures }: ImpactInpu
 
 const keyOf = ({ cib, renames = [], stops }: Edits): string => JSON.stringify([cib.flat, renames, stops]);
 
-/** The scheduler sets no timer for a `date_spec`. */
+/** Pacemaker's scheduler sets no timer for a `date_spec`. */
 const dependsOnTime = (part: Element): boolean => part.name === 'date_expression';

@@ -2,6 +2,7 @@
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { HORIZON_SECONDS } from '../../../cib/rules/changes.js';
 import { tryInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
@@ -10,7 +11,7 @@ import { type Course, courseOf, effectsOfCourse, rescheduled } from './course.js
 import { type Effect, EXPIRY_SETTINGS, RECHECK, type TimedImpact } from './impact.js';
 import { byService } from './services.js';
 import { effectsOf, isInterruption, without } from './summary.js';
-import { HORIZON_SECONDS, ruleTimes } from './time-rules.js';
+import { ruleTimes } from './time-rules.js';
 
 /** The limit on examined times multiplied by resources, for rules and for other timers. */
 const TIME_BUDGET = 2000;

@@ -4,7 +4,7 @@ import { hasNoEffect, isConstraint, isSequential, removeFrom } from '../../../ci
 import { deleteWithDependants } from '../../../cib/references/dependants.js';
 import { referableIds } from '../../../cib/references/tree.js';
 import { clusterOptions, mayBe } from '../../../cib/view/view.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { Element, positionOf } from '../../../cib/xml/element.js';
 import {
   type ConfiguredObject,
   enclosingObject,
@@ -132,6 +132,7 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
   for (const member of members) editor.insert(editor.section('resources'), member);
   const related = RESOURCES_AND_TEMPLATES.has(element.name) || element.name === 'tag' ? constraintsOn(editor, id) : [];
   const goneIds = referableIds(element);
+  if (members.length > 0) passTags(editor, id, idsOf(members), remark);
   editor.detach(element);
   editor.markRemoved(id);
   // As in crmsh, constraints pass to the members of a container, and are deleted only if nothing useful remains.
@@ -151,6 +152,19 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
     else remark(`modified ${describe(constraint)} from ${id} to ${successors.join(' ')}`, constraint);
   }
   dropReferences(editor, goneIds, remark);
+}
+
+/** A container's members take its place in each tag, and so keep the constraints on that tag. */
+function passTags(editor: ConfigurationEditor, container: string, members: readonly string[], remark: Remark): void {
+  for (const reference of editor.referrersOf(container).filter(({ name }) => name === 'obj_ref')) {
+    const tag = objectAt(reference.parent as Element) as ConfiguredObject;
+    const at = positionOf(reference);
+    for (const [place, id] of members.filter((each) => !tag.element.child('obj_ref', each)).entries())
+      editor.insert(tag.element, new Element('obj_ref', { id }), at + place);
+    editor.detach(reference);
+    editor.changed.add(tag.id);
+    remark(`modified ${describe(tag)} from ${container} to ${members.join(' ')}`, tag);
+  }
 }
 
 /**

@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { isAllowed, type User } from '../access.js';
 import { PATHS, type PcsdHost } from '../host.js';
 import { LABELS, USE_FORCE } from '../report-text.js';
+import { isPermitted } from '../restriction.js';
 import { runPcs } from '../routes/route.js';
 import { API_COMMANDS } from './commands.js';
 import { Parameters } from './parameters.js';
@@ -59,7 +60,8 @@ export async function runCommand(
   const command = Object.hasOwn(API_COMMANDS, name) ? API_COMMANDS[name] : undefined;
   if (!command) return undefined;
   const settings = host.read(PATHS.settings)?.toString('utf8');
-  if (!isAllowed(user, command.needs, settings)) return NOT_AUTHORIZED;
+  if (!(await isPermitted(host, user, { needs: command.needs, admitsRestricted: !('run' in command) })))
+    return NOT_AUTHORIZED;
   const parameters = new Parameters(params);
   host.log('info', `${user.name}: ${name}`);
   if ('run' in command) {

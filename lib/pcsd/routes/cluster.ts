@@ -100,7 +100,8 @@ export const CLUSTER_ROUTES: Routes = {
   cluster_disable: { needs: 'write', run: forwardable('disable', disableCluster) },
   cluster_enable: { needs: 'write', run: forwardable('enable', enableCluster) },
   cluster_lock: { needs: 'full', run: clusterLock },
-  cluster_start: { needs: 'write', run: forwardable('start', startCluster) },
+  // A start changes no setting, and interrupts nothing.
+  cluster_start: { needs: 'write', admitsRestricted: true, run: forwardable('start', startCluster) },
   cluster_stop: { needs: 'write', run: forwardable('stop', stop) },
   get_sw_versions: { needs: 'read', run: (_, host) => versions(host) },
   manage_services: { needs: 'write', run: manageServices },

@@ -10,6 +10,8 @@ export type Form = ReadonlyMap<string, string>;
 /** A request under `/remote`. */
 export interface Route {
   readonly needs: AccessLevel;
+  /** A user whom ACLs restrict may use it with `write`, as where they apply to its change. */
+  readonly admitsRestricted?: true;
   /** @param user the caller, whose ACLs apply to programs that access the CIB */
   run(form: Form, host: PcsdHost, user: User): Promise<HttpResponse> | HttpResponse;
 }

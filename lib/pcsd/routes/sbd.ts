@@ -47,6 +47,7 @@ const setAtBoot = (verb: 'enable' | 'disable'): Route => ({
 /** @param value '' removes the property */
 const watchdogTimeout = (value: string): Route => ({
   needs: 'write',
+  admitsRestricted: true,
   async run(_, host, user) {
     const { status } = await runPcs(host, user, ['property', 'set', `stonith-watchdog-timeout=${value}`, '--force']);
     return status === 0 ? ok('OK') : refused('ERROR');

@@ -2,6 +2,7 @@
 import type { Cluster, RunOptions } from '../../../cib/cluster/model/cluster.js';
 import { withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Prediction } from './predict.js';
@@ -23,10 +24,10 @@ export interface Assignment {
 const recorded = new WeakMap<Cluster, Assignment>();
 
 /** As `schedule`. It saves `assignmentOf` a run of its own. */
-export function scheduleWithLoads(cib: Element, run: RunOptions): Cluster {
+export function scheduleWithLoads(cib: Element, run: RunOptions): PresentCluster {
   const assignment = record(cib, run);
   recorded.set(assignment.cluster, assignment);
-  return assignment.cluster;
+  return assignment.cluster as PresentCluster;
 }
 
 export const assignmentOf = ({ cluster, cib, run }: Prediction): Assignment =>

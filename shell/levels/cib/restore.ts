@@ -100,7 +100,8 @@ export const RESTORE = command({
       options,
       'run the command again',
     )(edits);
-    if (!session.previews && !isShadow) await source.markRestored?.();
+    // The rest of a dropped configuration stays available.
+    if (!session.previews && !isShadow && ids.length === 0) await source.markRestored?.();
     if (!version)
       return remarks(`the configuration${part && ` of ${ids.join(', ')}`} is already that of ${source.title}`);
     reportDeadline(session, words);

@@ -53,9 +53,9 @@ async function lastRevision(session: Session): Promise<string> {
       'warning',
       `${revision} is itself an undo, so this redoes the change that it reverted; to go further back, name a revision from \`cib log\``,
     );
-  if (session.previews) return revision;
   // Even with --force, never pick the last change unconfirmed: another user may just have committed a newer one.
   if (session.isOnTerminal && !session.options.force) {
+    if (session.previews) return revision;
     const count = await preview(session, revision, true);
     const subject = count > 1 ? `${count} changes, up to ${revision}` : `change, ${change}`;
     if (await session.ask(`Undo the last ${subject}?`)) return revision;

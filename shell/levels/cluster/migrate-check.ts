@@ -38,9 +38,14 @@ export async function runCheck(session: Session, report: string | undefined, opt
 
 /**
  * Shows the check of a cluster that is about to be migrated. A migration that has begun is not checked again.
- * @throws CibError `ENOTSUP` for an unsupported cluster, unless forced
+ * @throws CibError `ENOTSUP` for an unsupported cluster, or one that needs a review that nobody is asked for, unless forced
  */
-export async function checkFirst(session: Session, { runner, note }: Setup, options: CheckOptions): Promise<void> {
+export async function checkFirst(
+  session: Session,
+  { runner, note }: Setup,
+  options: CheckOptions,
+  isUnasked: boolean,
+): Promise<void> {
   const commands = installedPacemaker([options.directory]);
   const cib = await runningCib(commands);
   if (cib instanceof CibError || readMigrationRecord(cib)) return;
@@ -49,8 +54,17 @@ export async function checkFirst(session: Session, { runner, note }: Setup, opti
     const message = 'metronome does not support this cluster; nothing was changed (`crm --force` migrates anyway)';
     throw new CibError('ENOTSUP', message, {}, checkLines(result));
   }
+  // Otherwise the user reads the findings, and is then asked.
+  if (differs(result) && isUnasked && !session.options.force) {
+    const message = 'metronome would behave differently; nothing was changed (`crm --force` migrates anyway)';
+    throw new CibError('ENOTSUP', message, {}, checkLines(result));
+  }
   note(checkLines(result).join('\n'));
 }
+
+/** An input or node that could not be checked is no evidence of a difference. */
+const differs = ({ inputs, findings }: MigrationCheck): boolean =>
+  inputs.differ > 0 || findings.some(({ code }) => code !== 'unchecked');
 
 async function runningCib(commands: Commands | undefined): Promise<Element | CibError> {
   try {

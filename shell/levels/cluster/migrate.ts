@@ -95,7 +95,7 @@ Afterwards the \`pacemaker\` service starts the selected daemons, also at boot, 
     const metronome = { name: 'metronome', directory };
     const setup = await setupFor(session, { ...options, yes: options.yes || options.status });
     if (options.status) return remarks(...(await migrationStatus(setup, [metronome, pacemaker])));
-    if (!options.back) await checkFirst(session, setup, checkOptions);
+    if (!options.back) await checkFirst(session, setup, checkOptions, options.yes);
     if (!(await setup.confirm('Replace the cluster daemons on all nodes? Resources keep running.'))) return {};
     await migrate(setup, pacemaker, metronome, options.back);
     await session.disconnect();

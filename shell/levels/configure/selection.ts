@@ -65,6 +65,7 @@ function selectBy(
   mustExist = true,
 ): readonly ConfiguredObject[] {
   if (selectors.length === 0) return workspace.objects;
+  checkOperands(selectors);
   let found = new Set<ConfiguredObject>();
   let leftOperand: Set<ConfiguredObject> | undefined;
   for (const selector of selectors) {
@@ -80,6 +81,17 @@ function selectBy(
     leftOperand = undefined;
   }
   return [...found];
+}
+
+const isOperator = (selector: string | undefined): boolean => selector === 'and' || selector === 'or';
+
+/** @throws CibError `EINVAL` if an operator lacks a selector on either side */
+function checkOperands(selectors: readonly string[]): void {
+  for (const [at, selector] of selectors.entries()) {
+    const sides = [selectors[at - 1], selectors[at + 1]];
+    if (isOperator(selector) && sides.some((side) => side === undefined || isOperator(side)))
+      throw new CibError('EINVAL', `'${selector}' needs a selector on each side`);
+  }
 }
 
 function matches(

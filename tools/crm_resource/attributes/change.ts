@@ -1,13 +1,10 @@
 /** `--set-parameter` and `--delete-parameter`. */
 import { topResource } from '../../../cib/cluster/model/relations.js';
-import { guardedRequest } from '../../../cib/patch/guarded.js';
-import { CibError } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { rejectAsOutdated, retrying } from '../../../lib/clients/cib/retry.js';
+import { Element } from '../../../cib/xml/element.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { warnOfInvalidValue } from '../../../lib/command/option-values.js';
 import { editAttributes } from '../../../lib/editing/operations.js';
-import { Configuration } from '../../../lib/editing/workspace.js';
 import { operate, type ResourceJob } from '../job.js';
 import { Fault } from '../report.js';
 
@@ -55,18 +52,14 @@ async function warnOfSideEffects(job: ResourceJob): Promise<void> {
 async function changeElement(job: ResourceJob, name: string, value: string | undefined): Promise<undefined> {
   const { client, resource, report } = job;
   if (name === 'id') throw new Fault('USAGE', "Cannot change the id of a resource: use 'crm configure rename'");
-  await retrying(
-    () => client.call({ operation: 'query' }),
-    async ({ output }) => {
-      const input = new Configuration(output as Element).findResource(resource.xml.id ?? '')?.element.clone();
-      if (!input) throw new CibError('ENXIO');
-      if (value === undefined) input.unset(name);
-      else input.set(name, value);
-      const replace = { operation: 'replace', section: 'resources', input } as const;
-      const guarded = guardedRequest(output?.get('admin_epoch') ?? 0, output?.get('epoch') ?? 0, replace);
-      // The version guard prevents overwriting a concurrent change. Files skip it, so their epochs match Pacemaker's.
-      return () => client.call(client.backend === 'live' ? guarded : replace).catch(rejectAsOutdated);
-    },
+  const { name: kind, id = '' } = resource.originalXml;
+  const path = `/cib/configuration/resources//${kind}[@id=${xpathLiteral(id)}]`;
+  await client.call({ operation: 'query', xpath: path, options: { noChildren: true } });
+  // Only the attribute is written, so a simultaneous change of the resource stays.
+  await client.call(
+    value === undefined
+      ? { operation: 'delete', xpath: `${path}/@*[name()=${xpathLiteral(name)}]` }
+      : { operation: 'modify', section: 'resources', input: new Element(kind, { id, [name]: value }) },
   );
   report.note(value === undefined ? `Deleted attribute: ${name}` : `Set attribute: name=${name} value=${value}`);
 }

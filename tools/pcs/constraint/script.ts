@@ -175,10 +175,8 @@ class Script {
     }
     const pairs = this.pairsOf(constraint);
     if (!pairs) return undefined;
-    if (kind === 'colocation' && !score)
-      this.warnOnTerminal(
-        `Constraint '${id}' has no score, but its command sets INFINITY: add score=0 to its setoptions`,
-      );
+    // The scheduler reads a missing score as 0, but pcs would set INFINITY.
+    if (kind === 'colocation' && !score) pairs.push(['score', '0']);
     return [`${this.prefix(element)} ${kind}`, ...indented([...lines, `setoptions ${shellPairs(pairs)}`])];
   }
 

@@ -257,6 +257,8 @@ t.test('the TLS settings apply, or are reported', async (t) => {
     [{ PCSD_SSL_OPTIONS: 'OP_NO_TLSv1_3' }, 'TLSv1.3', /^TLSv1.2 /],
     [{ PCSD_SSL_CIPHERS: `${cipher}:${cipher.replace('RSA', 'ECDSA')}` }, 'TLSv1.2', /^TLSv1.2 .*CHACHA20/],
     [{ PCSD_SSL_OPTIONS: 'OP_TYPO', PCSD_SSL_CIPHERS: 'TYPO' }, 'TLSv1.3', /'OP_TYPO'.*'TYPO'.*TLSv1.3 /],
+    [{ PCSD_SSL_CIPHERS: 'TYPO' }, 'TLSv1.2', /refused$/],
+    [{ PCSD_SSL_OPTIONS: 'OP_NO_TLSv1.2' }, 'TLSv1.2', /refused$/],
   ];
   for (const [env, maxVersion, result] of rows) {
     const warnings: string[] = [];
