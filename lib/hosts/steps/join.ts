@@ -10,6 +10,8 @@ import type { Step } from '../driver.js';
 import { everywhere } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { wipesNodes } from '../protection/effects.js';
+import { viewsOf } from '../quorum.js';
+import { refuseUnlessForced } from '../refusal.js';
 import { installCertificate } from './certificates.js';
 import { checkVotes, configurationStep } from './configuration.js';
 
@@ -46,13 +48,23 @@ function needsKeyFile(root: Section): boolean {
   return isEncrypted && values('key', 'keyfile').length === 0;
 }
 
+/** The quorum device votes for the larger side of a split, so a new node can take quorum from the side that serves. */
+async function checkDeviceVote(engine: HostEngine, members: readonly string[], root: Section): Promise<void> {
+  if (valuesAt(root, 'quorum.device.model').length === 0) return;
+  const outvoted = [...(await viewsOf(engine, members))].flatMap(([node, { isQuorate }]) => (isQuorate ? [] : node));
+  if (outvoted.length === 0) return;
+  const problem = `There is no quorum on ${outvoted.join(', ')}, so a new node could move the quorum device's vote`;
+  refuseUnlessForced(engine, problem, 'reconnect the nodes first');
+}
+
 /** All steps that can fail on the new node run before the members' expected votes increase. */
 export async function joinSteps(engine: HostEngine, join: NodeJoin): Promise<Step[]> {
   const { node, members, configuration, source, progress } = join;
+  const root = parseDocument(configuration);
   await checkVotes(engine, members, configuration);
+  await checkDeviceVote(engine, members, root);
   const admit = configurationStep(engine, [...members, node], configuration);
   if (progress === 'running') return [admit];
-  const root = parseDocument(configuration);
   const missing = (what: string): CibError => new CibError('ENOENT', `Cannot copy ${what} to ${node}: No such file`);
   const files = await readSharedFiles(source, join.placeOf);
   const { corosyncKey, qdevice } = NODE_PATHS;

@@ -50,6 +50,8 @@ t.test('a dropped configuration is announced until it is restored', async (t) =>
   t.match(await crm('cib redo 0.9.0'), "run 'crm cib restore 0.9.0@node3'");
   t.match(await crm('cib restore 0.9.0 force --dry-run'), /\+ primitive byhand .*passwd="\*+"/s);
   t.equal((await droppedChanges(client)).length, 1);
+  await crm('cib restore 0.9.0 byhand force');
+  t.equal((await droppedChanges(client)).length, 1, 'the rest of it stays available');
   await crm('cib restore 0.9.0 force');
   t.same((await crm('configure show')).match(/byhand|later/g), ['byhand']);
   t.same(await droppedChanges(client), []);

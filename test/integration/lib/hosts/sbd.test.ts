@@ -209,8 +209,16 @@ for (const line of ['sbd configure watchdog-timeout=5', 'pcs stonith sbd device 
 
 t.test('pcs keeps diskless fencing, and waits for the longer timeout', async (t) => {
   const cluster = new SbdCluster([], 10);
-  await cluster.run(`${ENABLE} SBD_WATCHDOG_TIMEOUT=50`, ...ROLLING, ENABLE, ...ROLLING);
+  await cluster.run(`${ENABLE} SBD_WATCHDOG_TIMEOUT=50`, ...ROLLING, `${ENABLE} SBD_WATCHDOG_TIMEOUT=5`, ...ROLLING);
   t.equal(cluster.value('stonith-watchdog-timeout'), '100s');
+});
+
+t.test('pcs keeps the settings that it is not given', async (t) => {
+  const cluster = new SbdCluster(['/dev/a'], 10);
+  cluster.editSettings(/$/, 'SBD_DELAY_START=71\n');
+  await cluster.run(`${ENABLE} device=/dev/a SBD_STARTMODE=clean`);
+  for (const line of ['SBD_DELAY_START=71', 'SBD_WATCHDOG_TIMEOUT=10', 'SBD_STARTMODE=clean', 'SBD_OPTS="-n beta"'])
+    t.match(cluster.settings('beta'), line);
 });
 
 for (const [disks, line, code] of [

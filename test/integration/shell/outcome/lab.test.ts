@@ -71,6 +71,12 @@ t.test('a new resource is refused if the probe that the cluster would run here r
     output: /the probe of odd on node1 reports an invalid configuration: odd\/2 is invalid; nothing was changed/,
   });
   t.equal(await revision(), before);
+  const asReader = await sh(`crm configure role looks read xpath:/cib; crm configure acl_target nobody looks
+    crm configure property enable-acl=true
+    CIB_user=nobody crm --rollback-on-failure configure primitive odd ocf:own:Server params config=invalid
+    crm configure property enable-acl=false`);
+  t.match(asReader.output, /permission denied/i);
+  t.notMatch(asReader.output, 'the probe of odd', 'no agent runs for a user who may not write');
   const elsewhere = 'location away odd resource-discovery=never -inf: node1';
   const ruled = 'params 2: rule #uname eq node2 config=good';
   t.match(await deploy(`primitive odd @base ${ruled}`, elsewhere), { status: 0, output: /is confirmed/ });

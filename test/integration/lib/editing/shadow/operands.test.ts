@@ -76,7 +76,7 @@ t.test('the log lists a change of the schema, and other commands see past it', a
   t.equal(await crm('cib log -n 1'), await crm('cib log 1'));
   const skipped = `skipping ${await last()}, which selected the schema pacemaker-3.9`;
   t.match(await refused('cib undo'), new RegExp(`${skipped}.*the last change is ${before}`, 's'));
-  t.match(await crm('cib undo --dry-run'), skipped);
+  t.match(await refused('cib undo --dry-run'), skipped);
   await crm('configure set pg.meta.priority 2');
   t.notMatch(await refused('cib undo'), 'skipping');
   t.match(await crm('cib log 3'), /~www->web.*\(schema.*~pg/s);
