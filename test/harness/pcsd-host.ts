@@ -32,10 +32,11 @@ export class FakeHost implements PcsdHost {
     if (verb === 'disable') this.enabled.delete(service);
     return { status: 0, output: '' };
   };
-  /** The lock is always free, and a running Corosync is alone. */
+  /** The lock is always free, ACLs are off, and a running Corosync is alone. */
   readonly run: PcsdHost['run'] = async (program, args) => {
     if (args[2] === 'swap-lock') return { status: 0, output: '', stdout: args[4] ?? '' };
     if (args[2] === 'private-directory' || args[2] === 'delete-certificate') return { status: 0, output: '' };
+    if (program === 'crm_attribute') return { status: 0, output: 'false' };
     const reportsVotes = program === 'corosync-quorumtool' && this.running.has('corosync');
     return reportsVotes ? { status: 0, output: ALONE } : { status: 1, output: '' };
   };

@@ -51,9 +51,12 @@ function needsKeyFile(root: Section): boolean {
 /** The quorum device votes for the larger side of a split, so a new node can take quorum from the side that serves. */
 async function checkDeviceVote(engine: HostEngine, members: readonly string[], root: Section): Promise<void> {
   if (valuesAt(root, 'quorum.device.model').length === 0) return;
-  const outvoted = [...(await viewsOf(engine, members))].flatMap(([node, { isQuorate }]) => (isQuorate ? [] : node));
-  if (outvoted.length === 0) return;
-  const problem = `There is no quorum on ${outvoted.join(', ')}, so a new node could move the quorum device's vote`;
+  const views = [...(await viewsOf(engine, members))];
+  const [serving = '', outvoted = ''] = [true, false].map((has) =>
+    views.flatMap(([node, { isQuorate }]) => (isQuorate === has ? node : [])).join(', '),
+  );
+  if (!serving || !outvoted) return;
+  const problem = `The cluster is split, and a new node could move the quorum device's vote from ${serving} to ${outvoted}`;
   refuseUnlessForced(engine, problem, 'reconnect the nodes first');
 }
 

@@ -18,7 +18,6 @@ function stateOf(site: Site): string {
 
 const LINKS = 'LINK ID 0 udp\n\t\tnodeid:   2:\tdisconnected\nLINK ID 1 udp\n\t\tnodeid:   2:\tconnected\n';
 const MORE_VOTES: Layout = { members: NAMES, edit: ['expected_votes: 3', 'expected_votes: 7'] };
-const OUTVOTED: Layout = { members: ['beta', 'gamma'], hasDevice: true, stopped: ['gamma'] };
 const INVALID: Layout = { members: PAIR, edit: ['cluster_name: web', 'version: 3'] };
 
 const program: Program = (argv, _, input) => {
@@ -34,7 +33,6 @@ const REFUSALS: readonly (readonly [string, Layout, RegExp])[] = [
   ['cluster remove -y GAMMA', { members: NAMES, stopped: ['beta'] }, /Stopping gamma would leave host without quorum/],
   ['cluster remove -y -F host', { members: NAMES, stopped: ['beta'] }, /would leave gamma without quorum/],
   ['cluster join -y -c beta', { members: ['beta', 'gamma'], stopped: ['gamma'] }, /would leave beta without quorum/],
-  ['cluster join -y -c beta', OUTVOTED, /no quorum on beta, so a new node could move the quorum device's vote/],
   ['cluster remove -y --qdevice', { members: PAIR, hasDevice: true, stopped: ['beta'] }, /host without quorum/],
   [DEVICE, { members: PAIR, stopped: ['beta'] }, /host without quorum/],
   [`${DEVICE} --qdevice-heuristics /bin/nope`, { members: PAIR }, /\/bin\/nope is not installed/],
@@ -54,7 +52,7 @@ t.test('a refused or failed command leaves the cluster as it was', async (t) => 
   for (const [line, layout, said] of REFUSALS) {
     const site = new Site(directory, layout, { program });
     site.shell.node('arbiter').services.set('corosync-qnetd', { active: true, enabled: true });
-    site.shell.votes.serverAnswers = layout !== OUTVOTED && (layout.hasDevice ?? false);
+    site.shell.votes.serverAnswers = layout.hasDevice ?? false;
     const before = stateOf(site);
     t.match(await site.shell.step(line), { ok: false, said }, line);
     t.same([stateOf(site), site.losses], [before, []], line);

@@ -415,7 +415,7 @@ t.test('a negative stonith-watchdog-timeout is replaced before the nodes get dif
   cluster.editCib('"120s"', '"-1"');
   t.match(await cluster.attempt(`${ENABLE} SBD_WATCHDOG_TIMEOUT=60`), { ok: true });
   t.equal(cluster.value('stonith-watchdog-timeout'), '-1');
-  t.match(await cluster.attempt(ENABLE), { ok: true });
+  t.match(await cluster.attempt(`${ENABLE} SBD_WATCHDOG_TIMEOUT=5`), { ok: true });
   t.equal(cluster.value('stonith-watchdog-timeout'), '120s');
 });
 

@@ -311,3 +311,11 @@ t.test('pcs finds its own node if the host has another name', async (t) => {
   const { code, stderr } = await site.pcs(line, { env: { METRONOME_NODE: undefined } });
   t.equal(code, 0, stderr);
 });
+
+t.test('a join during a split does not move the vote of the quorum device', async (t) => {
+  const cluster = clusterWith(['/dev/a']);
+  await run(cluster, 'pcs quorum device add model net host=arbiter algorithm=lms');
+  cluster.fail('split', 'beta', 'gamma');
+  const add = 'pcs cluster node add delta addr=10.0.0.4 --start --no-watchdog-validation device=/dev/a';
+  t.match(await run(cluster, add), /^refused.*could move the quorum device's vote from beta, gamma to host/s);
+});
