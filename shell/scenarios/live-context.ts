@@ -48,7 +48,7 @@ async function readLogs(session: Session, nodes: readonly string[], from: number
     const defaults = async () => ({
       ...(await defaultReportOptions(session)),
       to,
-      logsOnly: true,
+      only: 'logs' as const,
       single: false,
       without: [],
     });

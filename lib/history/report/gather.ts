@@ -17,7 +17,7 @@ import { readStoredCib } from '../../store/stored.js';
 import type { ReportContext } from '../context.js';
 import { transitionGraph } from '../timeline/graph.js';
 import type { Files } from './files.js';
-import { eventsDenial, MAIN_LOG, partsOf, readExtraFile, readLog } from './logs.js';
+import { eventsDenial, lineTime, MAIN_LOG, MAX_STAMP_BYTES, partsOf, readExtraFile, readLog } from './logs.js';
 import type { GatherOptions } from './request.js';
 import { DEFAULT_TRACE_DIRECTORY, traceDirectoriesIn, tracesIn } from './traces.js';
 
@@ -43,7 +43,11 @@ const COLLECTORS: readonly ((collection: Collection) => Promise<void>)[] = [
   systemInfo,
   systemState,
 ];
-const LOG_COLLECTORS: typeof COLLECTORS = [cluster, logs, events, journal];
+const SELECTIONS: Readonly<Record<NonNullable<GatherOptions['only']>, typeof COLLECTORS>> = {
+  logs: [cluster, logs, events, journal],
+  evidence: [cluster, events, logsBeforeEvents, membership],
+  inputs: [inputs],
+};
 /** Host-wide collectors, which are skipped for lab nodes. */
 const HOST_COLLECTORS: ReadonlySet<(typeof COLLECTORS)[number]> = new Set([journal, sbd, permissions]);
 
@@ -58,7 +62,7 @@ export async function gather(
 ): Promise<Files> {
   const files: Files = new Map();
   const runner = await context.runner();
-  for (const collector of request.logsOnly ? LOG_COLLECTORS : COLLECTORS) {
+  for (const collector of request.only ? SELECTIONS[request.only] : COLLECTORS) {
     if (isLab(context.env) && HOST_COLLECTORS.has(collector)) continue;
     try {
       await collector({ context, runner, request, files, warn });
@@ -102,7 +106,8 @@ async function cluster(collection: Collection): Promise<void> {
     put(collection, 'STOPPED', '');
     return;
   }
-  if (collection.request.logsOnly) return;
+  if ((await context.currentDc()) === context.host) put(collection, 'DC', '');
+  if (collection.request.only) return;
   let state = '';
   for (const [options, title] of VIEWS) {
     const { output, errorOutput } = await context.runTool('crm_mon', options);
@@ -113,7 +118,6 @@ async function cluster(collection: Collection): Promise<void> {
   put(collection, 'configure_show.txt', context.show(parseXml(String(collection.files.get('cib.xml')))));
   const verdict = await context.runTool('crm_verify', ['-V', '-L']);
   put(collection, 'crm_verify.txt', verdict.output + verdict.errorOutput);
-  if ((await context.currentDc()) === context.host) put(collection, 'DC', '');
 }
 
 const OLD_LOG = '/var/log/pacemaker.log';
@@ -160,6 +164,21 @@ async function events(collection: Collection): Promise<void> {
   if (text !== '') put(collection, EVENTS_FILE, text);
 }
 
+/** The text logs add nothing once the event log has begun. */
+async function logsBeforeEvents(collection: Collection): Promise<void> {
+  const { context, request, files } = collection;
+  const first = lineTime(files.get(EVENTS_FILE)?.toString('utf8', 0, MAX_STAMP_BYTES) ?? '', context.now());
+  const earlier = { ...collection, request: { ...request, extra: [], to: first ?? request.to } };
+  await logs(earlier);
+  if (first === undefined && !isLab(context.env)) await journal(earlier);
+}
+
+async function membership(collection: Collection): Promise<void> {
+  const path = configurationFile(collection.context.env);
+  const content = await collection.runner.read(undefined, path);
+  if (content) put(collection, basename(path), content);
+}
+
 async function configuredLog(runner: Runner): Promise<string | undefined> {
   for (const file of ['/etc/sysconfig/pacemaker', '/etc/default/pacemaker']) {
     const text = (await runner.read(undefined, file))?.toString('utf8') ?? '';
@@ -188,8 +207,9 @@ async function journal(collection: Collection): Promise<void> {
 const CONFIGURATIONS = ['/etc/booth/booth.conf', '/etc/drbd.conf', '/etc/os-release'];
 
 async function configurations(collection: Collection): Promise<void> {
-  const { context, runner } = collection;
-  for (const path of [configurationFile(context.env), ...CONFIGURATIONS]) {
+  const { runner } = collection;
+  await membership(collection);
+  for (const path of CONFIGURATIONS) {
     const content = await runner.read(undefined, path);
     if (content) put(collection, basename(path), content);
   }

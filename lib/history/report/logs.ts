@@ -1,4 +1,14 @@
-import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  statSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Runner } from '../../hosts/runner.js';
@@ -14,6 +24,10 @@ const DECOMPRESSORS: Readonly<Record<string, string>> = { '.bz2': 'bzip2', '.xz'
 
 /** The suffix of a rotated log: a number or date, a compression extension, or both. */
 const ROTATED = /^(?:[-._]\d+)*(?:\.(?:gz|bz2|xz|zst))?$/;
+
+/** A line's timestamp is within its first bytes. */
+export const MAX_STAMP_BYTES = 100;
+const CHUNK_BYTES = 256 * 1024;
 
 /** A warning if this user may not read the event log in a directory. */
 export function eventsDenial(directory: string): string | undefined {
@@ -84,22 +98,46 @@ export async function readLog(
 ): Promise<string> {
   let result = '';
   for (const part of partsOf(log, span)) {
-    const { text, problem } = newest && basename(part) === basename(log) ? newest : await readPart(runner, part);
+    const { text, problem } =
+      newest && basename(part) === basename(log) ? newest : await readPart(runner, part, span, now);
     if (problem !== undefined) warn(`When reading file "${part}": ${problem}`);
     result += linesWithin(text, span, now);
   }
   return result;
 }
 
-async function readPart(runner: Runner, path: string): Promise<Part> {
+/** A plain log without the chunks that lie on one side of the span, so that the cost follows the span. */
+function chunksAround(path: string, { from, to }: Span, now: Date): string {
+  const kept: Buffer[] = [];
+  const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
+  const timeAt = (at: number): number => lineTime(chunk.toString('utf8', at, at + MAX_STAMP_BYTES), now) ?? Number.NaN;
+  const descriptor = openSync(path, 'r');
+  try {
+    for (let position = 0; ; ) {
+      const size = readSync(descriptor, chunk, 0, CHUNK_BYTES, position);
+      if (size === 0) return Buffer.concat(kept).toString('utf8');
+      // The last line may be incomplete, so it begins the next chunk.
+      const end = (size === CHUNK_BYTES && chunk.lastIndexOf('\n') + 1) || size;
+      const times = [timeAt(0), timeAt(chunk.lastIndexOf('\n', Math.max(0, end - 2)) + 1)];
+      const isOutside = times.every((time) => time < from) || times.every((time) => time > to);
+      if (!isOutside) kept.push(Buffer.from(chunk.subarray(0, end)));
+      position += end;
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+async function readPart(runner: Runner, path: string, span: Span, now: Date): Promise<Part> {
   const program = DECOMPRESSORS[path.slice(path.lastIndexOf('.'))];
   if (program !== undefined) {
     const { status, stdout: text, stderr } = await runner.run(undefined, [program, '-dc', path]);
     return status === 0 ? { text } : { text, problem: stderr.trim().split('\n')[0] || `${program} failed` };
   }
   try {
-    const content = readFileSync(path);
-    return { text: (path.endsWith('.gz') ? gunzipSync(content) : content).toString('utf8') };
+    return {
+      text: path.endsWith('.gz') ? gunzipSync(readFileSync(path)).toString('utf8') : chunksAround(path, span, now),
+    };
   } catch (error) {
     return { text: '', problem: (error as Error).message };
   }

@@ -48,9 +48,15 @@ export async function collectReport(context: ReportContext, options: ReportOptio
   if (collected.length === 0) throw new CibError('ENXIO', 'could not collect data from any node');
   await hideSecrets(context, files, options);
   describe(context, files, collected, options);
-  addPacemakerLogs(files, collected);
+  if (!options.only) addPacemakerLogs(files, collected);
   await write(files, path, options, context.now().getTime(), await compressor(runner, options));
   return { path, nodes: collected, from: options.from, to: options.to };
+}
+
+/** Adds a node's scheduler inputs of a time range to the directory of a report. */
+export async function collectInputs(context: ReportContext, options: ReportOptions, node: string): Promise<void> {
+  const files = await filesOf(context, await context.runner(options.login), node, { ...options, only: 'inputs' });
+  writeInto(join(options.destination, node), new Map([...files].filter(([name]) => dirname(name) === 'pengine')));
 }
 
 /**
@@ -101,9 +107,9 @@ const MARK = 'REPORT:';
 const WARNING_MARK = 'REPORT WARNING: ';
 
 async function filesOf(context: ReportContext, runner: Runner, node: string, options: ReportOptions): Promise<Files> {
-  const { from, to, extra, without, log, quick, logsOnly, verbose } = options;
+  const { from, to, extra, without, log, quick, only, verbose } = options;
   if (verbose) context.say('info', `Collecting from ${node}`);
-  const part: GatherOptions = { from, to, extra, without, quick, logsOnly, ...(log === undefined ? {} : { log }) };
+  const part: GatherOptions = { from, to, extra, without, quick, only, ...(log === undefined ? {} : { log }) };
   if (node === context.host) return gather(context, part, (text) => context.say('warning', text));
   const { status, stdout, stderr } = await runner.run(node, [
     crmOnPeers(),
@@ -133,9 +139,9 @@ export async function gatherForPeer(
 const isText = (path: string): boolean => !/\.(gz|bz2|xz|zst)$/.test(path);
 
 async function hideSecrets(context: ReportContext, files: Files, { hidden }: ReportOptions): Promise<void> {
+  if (hidden?.length === 0) return;
   const cibs = [...files].filter(([path]) => path.endsWith('/cib.xml')).map(([, content]) => content.toString('utf8'));
   const mask = reportMask(hidden ?? DEFAULT_RULES, cibs, context.env);
-  if (hidden?.length === 0) return;
   if (!hidden) {
     if (!mask.needed) return;
     context.say('warning', 'Some PE/CIB/log files contain possibly sensitive data');
@@ -177,7 +183,7 @@ function describe(
   context: ReportContext,
   files: Files,
   nodes: readonly string[],
-  { call, patterns }: ReportOptions,
+  { call, patterns, only }: ReportOptions,
 ): void {
   const description = `What happened, and what should have happened instead?
 
@@ -191,6 +197,7 @@ Detailed description:
 
 `;
   files.set('description.txt', Buffer.from(description));
+  if (only === 'evidence') return;
   files.set('analysis.txt', Buffer.from(analyse(files, nodes, patterns)));
   const resources = resourcesIn(files, nodes);
   files.set('events.txt', Buffer.from(eventsIn(files, nodes, resources, context.now())));
@@ -240,11 +247,15 @@ async function write(
     }
     if (overwrite && statSync(path, { throwIfNoEntry: false })) rmSync(path, { recursive: true });
     mkdirSync(path, { mode: 0o700 });
-    for (const [file, content] of files) {
-      mkdirSync(dirname(join(path, file)), { recursive: true });
-      writeFileSync(join(path, file), content);
-    }
+    writeInto(path, files);
   } catch (error) {
     throw fromSystemError(error, `${path}: ${(error as Error).message}`);
+  }
+}
+
+function writeInto(directory: string, files: Files): void {
+  for (const [file, content] of files) {
+    mkdirSync(dirname(join(directory, file)), { recursive: true });
+    writeFileSync(join(directory, file), content);
   }
 }

@@ -6,6 +6,9 @@ export interface Span {
   readonly to: number;
 }
 
+/** Adds to a report a node's scheduler inputs of a time range, and the one before it. */
+export type FetchInputs = (node: string, span: Span) => Promise<void>;
+
 /** A collection request. It is sent to other nodes as JSON. */
 export interface GatherOptions extends Span {
   /** Additional files to collect. */
@@ -16,8 +19,10 @@ export interface GatherOptions extends Span {
   readonly log?: string;
   /** Skip the slow steps. */
   readonly quick: boolean;
-  /** Collect only the CIB and the logs. */
-  readonly logsOnly?: boolean | undefined;
+  /**
+   * Collect only the CIB and the logs, only what the analysis of incidents always reads, or only the scheduler's inputs.
+   */
+  readonly only?: 'logs' | 'evidence' | 'inputs' | undefined;
 }
 
 export interface ReportOptions extends GatherOptions {

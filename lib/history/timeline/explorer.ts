@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { clockText } from '../../../cib/time/text.js';
 import { secondOf, type TimeRange } from '../range.js';
+import type { FetchInputs } from '../report/request.js';
 import { type DescribedEvent, type DescribedTimeline, describeTimeline } from './describe.js';
 import { EVENTS, type EventKind, expressions } from './patterns.js';
 import { containerPattern, openReport, type Report } from './report.js';
@@ -23,6 +24,8 @@ export class Explorer {
   session: string | undefined;
   /** For a live report: its start and collection times in milliseconds, and its cache key. */
   live: { readonly from: number; readonly made: number; readonly of: string } | undefined;
+  /** For a report that was collected without its scheduler inputs. */
+  fetchInputs: FetchInputs | undefined;
   private scanned: Promise<Scan> | undefined;
 
   private constructor(readonly report: Report) {}
@@ -38,6 +41,7 @@ export class Explorer {
     view.detail = this.detail;
     view.excluded = this.excluded;
     view.live = this.live;
+    view.fetchInputs = this.fetchInputs;
     view.scanned = this.scanned;
     view.from = since === undefined ? undefined : secondOf(since);
     view.to = until === undefined ? undefined : secondOf(until) + WITHIN_SECOND;

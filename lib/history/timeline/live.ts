@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { CibError, fromSystemError, ignoreCibError } from '../../../cib/result/error.js';
 import { clusterNodes } from '../../hosts/members.js';
 import type { ReportContext } from '../context.js';
-import { collectReport } from '../report/report.js';
+import { collectInputs, collectReport } from '../report/report.js';
 import type { ReportOptions } from '../report/request.js';
 import { Explorer } from './explorer.js';
 import { LIVE } from './report.js';
@@ -15,6 +15,8 @@ export interface LiveReportOptions {
   readonly from?: number | undefined;
   /** Defaults to all nodes. */
   readonly nodes?: readonly string[] | undefined;
+  /** Collect only what the analysis of incidents needs. It fetches each scheduler input when it reads it. */
+  readonly isEvidence?: boolean;
   /** The default report options. */
   defaults(): Promise<ReportOptions>;
 }
@@ -26,9 +28,15 @@ export interface LiveReportOptions {
  */
 export async function openLive(context: ReportContext, cache: string, request: LiveReportOptions): Promise<Explorer> {
   const directory = join(cache, LIVE);
-  const live = await collect(context, directory, request);
+  const { collected, ...live } = await collect(context, directory, request);
   const explorer = Explorer.open(directory, LIVE);
   explorer.live = live;
+  if (request.isEvidence)
+    explorer.fetchInputs = (node, span) =>
+      collectInputs(context, { ...collected, ...span }, node).catch((error: unknown) => {
+        if (!(error instanceof CibError)) throw error;
+        context.say('warning', `cannot read the scheduler inputs of ${node}: ${error.message}`);
+      });
   return explorer;
 }
 
@@ -62,8 +70,8 @@ async function cacheKeyOf(context: ReportContext): Promise<string> {
 async function collect(
   context: ReportContext,
   directory: string,
-  { from, nodes, defaults }: LiveReportOptions,
-): Promise<NonNullable<Explorer['live']>> {
+  { from, nodes, defaults, isEvidence }: LiveReportOptions,
+): Promise<NonNullable<Explorer['live']> & { readonly collected: ReportOptions }> {
   const of = await cacheKeyOf(context);
   context.say('info', 'Retrieving information from cluster nodes, please wait...');
   try {
@@ -74,8 +82,9 @@ async function collect(
   const options = await defaults();
   const made = context.now().getTime();
   const known = nodes ?? (options.nodes.length > 0 ? options.nodes : await clusterNodes(context).catch(ignoreCibError));
-  const request = {
+  const request: ReportOptions = {
     ...options,
+    ...(isEvidence && { only: 'evidence' }),
     ...(from === undefined ? {} : { from }),
     // The local logs are useful even if the cluster's nodes are unknown.
     nodes: known ?? [context.host],
@@ -93,5 +102,5 @@ async function collect(
     // No node is reachable, so fall back to the local logs.
     await collectReport(context, { ...request, nodes: [context.host] });
   }
-  return { from: request.from, made, of };
+  return { from: request.from, made, of, collected: request };
 }

@@ -39,6 +39,12 @@ export interface Scan {
   readonly missing: number;
 }
 
+/** When a transition ran, with fractions of a second. */
+interface Period {
+  readonly from: number;
+  readonly to?: number;
+}
+
 const START =
   /pacemaker-controld.*Processing graph \d+.*derived from (.*\/pe-[^-]+-\d+\.bz2)|pacemaker-schedulerd.*[Tt]ransition \d+.*?([^ ]*\/pe-[^-]+-\d+\.bz2)/;
 const END = /pacemaker-controld.*Transition \d+.*Source=(.*\/pe-[^-]+-\d+\.bz2).:.*(?:Stopped|Complete|Terminated)/;
@@ -50,30 +56,44 @@ export async function scan(report: Report, detail: number): Promise<Scan> {
   const search = searchFor(report, detail);
   const events = new Map<EventKind, Event[]>(EVENTS.map((kind) => [kind, []]));
   const transitions = new Map<string, Transition>();
-  let current: Transition | undefined;
+  const periods = new Map<Transition, Period>();
+  const elsewhere: { readonly time: number; readonly tag: string }[] = [];
+  const timeOf = (text: string): number => stampOf(text, report.collected)?.time ?? Number.NaN;
   for (const [log, { node, lines }] of report.logs.entries()) {
     let next = 0;
+    let current: Transition | undefined;
     for (const [line, text] of lines.entries()) {
       const offset = next;
       next += Buffer.byteLength(text) + 1;
       const begun = START.exec(text);
       if (begun) {
         current = begin(report, transitions, (begun[1] ?? begun[2]) as string, text, node) ?? current;
+        if (current && !periods.has(current)) periods.set(current, { from: timeOf(text) });
         continue;
       }
       const ended = current ? END.exec(text) : null;
       if (ended) finish(report, transitions, ended[1] as string, text);
+      if (ended && current) periods.set(current, { from: periods.get(current)?.from ?? 0, to: timeOf(text) });
       for (const [kind, patterns] of search) {
         for (const pattern of patterns) {
           const match = pattern.exec(text);
           const stamp = match ? stampOf(text, report.collected) : undefined;
           if (!match || !stamp) continue;
           events.get(kind)?.push({ log, line, time: Math.floor(stamp.time), offset });
-          for (const tag of match.slice(1)) if (tag) current?.tags.add(tag.toLowerCase());
+          for (const tag of match.slice(1).flatMap((each) => each?.toLowerCase() || [])) {
+            if (current) current.tags.add(tag);
+            else if (kind === 'resource') elsewhere.push({ time: stamp.time, tag });
+          }
         }
       }
       if (ended) current = undefined;
     }
+  }
+  // Only the DC logs a transition, but every node logs its own actions.
+  const latestFirst = [...periods].sort(([, a], [, b]) => b.from - a.from);
+  for (const { time, tag } of elsewhere) {
+    const [transition, period] = latestFirst.find(([, { from }]) => from <= time) ?? [];
+    if (time <= (period?.to ?? time)) transition?.tags.add(tag);
   }
   // Like crmsh, order the events of one second by file offset.
   for (const list of events.values()) list.sort((a, b) => a.time - b.time || a.offset - b.offset);

@@ -15,15 +15,15 @@ import type { Session } from '../../session.js';
 import { RESOURCE } from '../arguments.js';
 import { secretNames } from '../secrets.js';
 import { clockWarnings } from './events.js';
-import { currentExplorer, explorerIn, refreshLive } from './state.js';
+import { evidenceIn } from './state.js';
 import { requireResources, type Subjects, subjectsIn } from './subjects.js';
 
-async function analyse({ report }: Explorer, session: Session) {
+async function analyse({ report, fetchInputs }: Explorer, session: Session) {
   const [{ readEvidence }, { Analysis }] = await Promise.all([
     import('../../../lib/history/incidents/read/report.js'),
     import('../../../lib/history/incidents/analysis.js'),
   ]);
-  const { evidence, clocks } = await readEvidence(report);
+  const { evidence, clocks } = await readEvidence(report, fetchInputs);
   const missing = evidence.nodesWithoutLog.join(', ');
   const messages: Message[] = clockWarnings(clocks);
   if (missing) messages.push({ level: 'warning', text: `no log of ${missing}: incidents may be missing` });
@@ -52,7 +52,7 @@ export const INCIDENTS = command({
   grammar: withRange(wordsBeforeRange(orAnyName(RESOURCE)), ALL),
   skill: 'administrator',
   async run({ input: words, options, range }, session): Promise<CommandResult<Incident[] | string>> {
-    const explorer = await explorerIn(session, range, currentExplorer);
+    const explorer = await evidenceIn(session, range);
     requireResources(explorer.report, words);
     const { from, to } = explorer;
     const { analysis, messages } = await analyse(explorer, session);
@@ -89,7 +89,7 @@ const RESOURCES_AND_TIME: Grammar<{ words: string[]; time: string | undefined }>
 
 /** Whether a resource has the name of an abbreviated weekday, such as `mon`. */
 const isResourceName = async (session: Session, time = ''): Promise<boolean> =>
-  /^[a-z]{3,4}$/i.test(time) && subjectsIn((await currentExplorer(session)).report, [time]).unknown.length === 0;
+  /^[a-z]{3,4}$/i.test(time) && subjectsIn((await evidenceIn(session, {})).report, [time]).unknown.length === 0;
 
 export const WHY = command({
   name: 'why',
@@ -105,8 +105,7 @@ export const WHY = command({
       ? { words: [...input.words, input.time as string], time: undefined }
       : input;
     const given = time === undefined ? undefined : latestMoment(time, session.now());
-    if (given !== undefined) await refreshLive(session, { from: given - HOUR_MS });
-    const explorer = await currentExplorer(session);
+    const explorer = await evidenceIn(session, {}, given && given - HOUR_MS);
     const { primitives, containers, unknown } = subjectsIn(explorer.report, words);
     const { analysis, messages } = await analyse(explorer, session);
     const until = given ?? 1000 * (explorer.to ?? Number.MAX_SAFE_INTEGER);

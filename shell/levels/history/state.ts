@@ -67,6 +67,7 @@ export async function defaultReportOptions(session: Session): Promise<ReportOpti
 
 /** In the cache, apart from the report that later lines use. */
 const EARLIER_REPORT = '.earlier';
+const EVIDENCE_REPORT = '.evidence';
 const MAX_REPORT_AGE_MS = 60_000;
 const nodes = new WeakMap<Session, readonly string[]>();
 
@@ -120,9 +121,8 @@ export async function explorerIn(session: Session, range: TimeRange, unbounded =
   if (!isBounded(range)) return unbounded(session);
   const selected = hasSource(session) ? await explorerOf(session) : undefined;
   if (selected && !selected.live) return selected.within(range);
-  const now = session.now().getTime();
   const usualFrom = (await defaultReportOptions(session)).from;
-  const from = range.since ?? Math.min(range.until ?? now, now) - (now - usualFrom);
+  const from = await startOf(session, range);
   if (from < (selected?.live?.from ?? usualFrom)) {
     const earlier = (await openLive(session, { from }, EARLIER_REPORT)).within(range);
     earlier.detail = selected?.detail ?? 0;
@@ -131,6 +131,34 @@ export async function explorerIn(session: Session, range: TimeRange, unbounded =
   }
   await currentExplorer(session);
   return (await refreshLive(session, { from })).within(range);
+}
+
+/**
+ * The source for the analysis of incidents. Of the live cluster, that is a report of its own, which lacks the text logs
+ * and scheduler inputs.
+ * @param earliest the latest time at which that report may begin
+ */
+export async function evidenceIn(
+  session: Session,
+  range: TimeRange,
+  earliest = Number.POSITIVE_INFINITY,
+): Promise<Explorer> {
+  const selected = explorers.get(session) ?? (sourceOf(session) === LIVE ? undefined : await explorerOf(session));
+  if (selected && !selected.live) return isBounded(range) ? selected.within(range) : selected;
+  // What happened before the range can explain what happened in it.
+  const from = Math.min(earliest, await startOf(session, range), selected?.live?.from ?? (await startOf(session, {})));
+  const explorer = await openLive(session, { from, isEvidence: true }, EVIDENCE_REPORT);
+  session.mask.addConfiguration('history', () => explorer.report.configuration);
+  if (isBounded(range)) return explorer.within(range);
+  explorer.from = selected?.from;
+  explorer.to = selected?.to;
+  return explorer;
+}
+
+/** Where a live report for a range begins. Without `--since`, it has its usual length. */
+async function startOf(session: Session, { since, until }: TimeRange): Promise<number> {
+  const now = session.now().getTime();
+  return since ?? Math.min(until ?? now, now) - (now - (await defaultReportOptions(session)).from);
 }
 
 async function openSavedSession(session: Session, name: string): Promise<Explorer> {

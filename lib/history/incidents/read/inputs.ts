@@ -1,4 +1,5 @@
 /** The scheduler inputs in a report. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { CibError } from '../../../../cib/result/error.js';
@@ -7,6 +8,7 @@ import { parseDocument } from '../../../../cib/xml/parse.js';
 import { readText } from '../../../os/fs/text.js';
 import { schedule } from '../../../scheduler/schedule.js';
 import type { Input } from '../../../simulation/causes/difference.js';
+import type { FetchInputs, Span } from '../../report/request.js';
 import type { Report } from '../../timeline/report.js';
 import type { Fact, SavedInputs, Transition } from '../evidence.js';
 import { LruCache } from '../lru-cache.js';
@@ -14,6 +16,10 @@ import { LruCache } from '../lru-cache.js';
 const MAX_CACHED_INPUTS = 16;
 /** How many unlogged inputs of each node are searched for the last one before the logs. */
 const MAX_UNLOGGED = 30;
+/** The first fetch takes the inputs within this time of a transition, and each later one four times as many. */
+const FIRST_MARGIN_MS = 2000;
+/** A slow disk can save an input this long after its transition has begun. */
+const SAVING_MS = 10_000;
 
 /** Returns undefined if the file is missing or unreadable. The analysis then reports the gap. */
 export async function readCib(file: string | undefined, now: number): Promise<Input | undefined> {
@@ -41,19 +47,33 @@ function compareVersions(...inputs: readonly [Input, Input]): number {
 export class ReportInputs implements SavedInputs {
   private readonly cache = new LruCache<Transition, Promise<Input | undefined>>(MAX_CACHED_INPUTS);
   private earlier: Promise<Input | undefined> | undefined;
+  private readonly fetched: (Span & { readonly node: string })[] = [];
 
   /** @param begin the time at which the logs begin */
   constructor(
     private readonly report: Report,
     private readonly transitions: readonly Transition[],
     private readonly begin: number,
+    private readonly fetch?: FetchInputs,
   ) {}
 
   of(transition: Transition): Promise<Input | undefined> {
-    return this.cache.get(transition, () => {
+    return this.cache.get(transition, async () => {
+      if (this.isOverwritten(transition)) return undefined;
       const file = join(this.directoryOf(transition.node), basename(transition.input));
-      return readCib(this.isOverwritten(transition) ? undefined : file, transition.at);
+      if (!existsSync(file)) await this.fetchAround(transition);
+      return readCib(file, transition.at);
     });
+  }
+
+  private async fetchAround({ node, time }: Transition): Promise<void> {
+    const at = Date.parse(time);
+    const { fetched } = this;
+    if (fetched.some((span) => span.node === node && span.from <= at && at + SAVING_MS <= span.to)) return;
+    const margin = FIRST_MARGIN_MS * 4 ** fetched.length;
+    const span = { from: at - margin, to: at + SAVING_MS + margin };
+    fetched.push({ node, ...span });
+    await this.fetch?.(node, span);
   }
 
   beforeLogs(): Promise<Input | undefined> {
@@ -80,8 +100,10 @@ export class ReportInputs implements SavedInputs {
   }
 
   private async findEarlier(): Promise<Input | undefined> {
-    const first = this.transitions[0] && (await this.of(this.transitions[0]));
+    const [transition] = this.transitions;
+    const first = transition && (await this.of(transition));
     if (!first) return undefined;
+    await Promise.all(this.report.nodes.map((node) => this.fetch?.(node, { from: this.begin, to: transition.at })));
     let latest: Input | undefined;
     for (const node of this.report.nodes.filter((each) => existsSync(this.directoryOf(each)))) {
       const logged = new Set(this.transitions.flatMap((each) => (each.node === node ? basename(each.input) : [])));

@@ -11,6 +11,7 @@ import { parseDocument as parseCorosync } from '../../../corosync/document.js';
 import { detectionMs } from '../../../hosts/corosync/timing.js';
 import type { Input } from '../../../simulation/causes/difference.js';
 import { lineTime } from '../../report/logs.js';
+import type { FetchInputs } from '../../report/request.js';
 import { clockErrors } from '../../timeline/clocks.js';
 import type { Log, Report } from '../../timeline/report.js';
 import { type Evidence, type Fact, type NodeHost, type Operation, ofKind, type Transition } from '../evidence.js';
@@ -33,11 +34,11 @@ export interface ReportEvidence {
   readonly clocks: ReadonlyMap<string, number>;
 }
 
-export async function readEvidence(report: Report): Promise<ReportEvidence> {
+export async function readEvidence(report: Report, fetchInputs?: FetchInputs): Promise<ReportEvidence> {
   const { logged, clocks, commits, observed } = loggedFacts(report);
   const survivorFacts = survivorsView(logged);
   const transitions = ofKind(survivorFacts, 'transition');
-  const inputs = new ReportInputs(report, transitions, survivorFacts[0]?.at ?? 0);
+  const inputs = new ReportInputs(report, transitions, survivorFacts[0]?.at ?? 0, fetchInputs);
   const current = await readCib(currentCibFile(report), parseLocalTime(report.created) || 0);
   const first = await inputs.initial(survivorFacts);
   const clusters = [first, current].map((input) => input && unpack(input.cib, { now: input.now, validateOnly: true }));
