@@ -67,6 +67,8 @@ export async function runCommand(
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, texts);
   if (!result.failed && effect === 'edits') change.editedLevel = session.level.name;
   change.written = { ...change.written, goals: result.goals };
+  if (result.goals?.length && change.hasCommitted && !session.previews)
+    await (await import('./change/deferred.js')).warnOfDeferred(session, result.goals);
   return result;
 }
 

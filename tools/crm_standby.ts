@@ -74,7 +74,8 @@ export const crmStandby = command({
         return combineResults([await perform({ type: 'forever' })], quiet);
       case 'delete': {
         const outcomes = [await perform({ type: 'forever' }), await perform({ type: 'reboot' })];
-        return { ...combineResults(outcomes, quiet), exit: 'OK' };
+        // Either setting is enough, since only a running node has a transient one.
+        return { ...combineResults(outcomes, quiet), exit: (outcomes[1]?.exit && outcomes[0]?.exit) ?? 'OK' };
       }
       default: {
         const permanent = await perform({ type: 'forever' });

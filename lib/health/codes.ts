@@ -54,6 +54,7 @@ export const CODES = {
   'ordering-cycle': ['takeover', 'error'],
   'transition-stalled': ['takeover', 'error'],
   'recovery-blocked': ['takeover', 'error'],
+  'resource-multi-active': ['takeover', 'error'],
   'resource-failed': ['takeover', 'warning'],
   'resource-down': ['takeover', 'warning'],
   'no-failover': ['takeover', 'warning'],
@@ -69,6 +70,7 @@ export const CODES = {
   'primary-unmonitored': ['advice', 'warning'],
   'colocation-without-effect': ['advice', 'warning'],
   'address-not-colocated': ['advice', 'warning'],
+  'promotion-not-awaited': ['advice', 'warning'],
   'clones-not-interleaved': ['advice', 'warning'],
   'replica-unmonitored': ['advice', 'warning'],
   'clone-follows-single': ['advice', 'warning'],
@@ -87,7 +89,7 @@ export interface HealthFinding {
   readonly check: string;
   readonly state: Severity;
   readonly text: string;
-  /** Absent from the basic checks, which alone decide the exit status without `--strict`. */
+  /** Absent from the basic checks. */
   readonly code?: HealthCode;
   readonly resource?: string;
   /** For `recovery-blocked`: those that would stay down. */

@@ -4,16 +4,33 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf, withinAll } from '../../cib/cluster/model/relations.js';
+import { isReachable } from '../../cib/cluster/placement/instances.js';
 import type { Version } from '../../cib/operations/request.js';
 import { repeated } from '../../cib/order/lists.js';
+import { configuredPrimitives } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Impact } from '../editing/impact.js';
 import { predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
+import {
+  expectationsMetBy,
+  instancesInService,
+  instancesNamed,
+  isMet,
+  type ResourceExpectation,
+} from '../services/presence.js';
+import { willRun } from '../services/wanted.js';
 import type { Goal } from '../waiting/waiting.js';
-import { instancesNamed, pendingActions, resourcesInFlight } from '../waiting/waiting.js';
-import { type Excuse, excuseOfAbsence, excuseOfChange, leftDownBy, newlyWanted, plannedOutages } from './outages.js';
-import { type Need, needsOfState, type Places, placesIn } from './placement.js';
+import { pendingActions, resourcesInFlight } from '../waiting/waiting.js';
+import {
+  type Excuse,
+  excuseOfAbsence,
+  excuseOfChange,
+  lastingExcess,
+  leftDownBy,
+  newlyWanted,
+  plannedOutages,
+} from './outages.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
 import type { ResultLog } from './result-log.js';
@@ -30,6 +47,8 @@ export interface Written {
   readonly goals?: readonly Goal[] | undefined;
   /** The nodes that it stops, restarts or fences. */
   readonly absent?: readonly string[] | undefined;
+  /** The nodes that it starts. */
+  readonly joining?: readonly string[] | undefined;
   /** The primitives that the command's files define, whether or not it has changed them. */
   readonly declared?: readonly string[] | undefined;
 }
@@ -42,8 +61,13 @@ export interface Expectation {
   readonly epoch: number;
   readonly goals: readonly Goal[];
   readonly absent: readonly string[];
+  readonly joining: readonly string[];
   /** What ran before, under its new id. */
-  readonly ran: readonly Need[];
+  readonly ran: readonly ResourceExpectation[];
+  /** Those of them that were neither starting, nor about to stop, nor failing again and again. */
+  readonly worked: ReadonlySet<string>;
+  /** The primitives that the start of a stopped cluster should bring up. */
+  readonly woken: readonly string[];
   /** Whether the change may leave a resource down that it stops. */
   readonly mayStop: Excuse;
   /** The primitives that it may not, and certainly does. */
@@ -85,7 +109,7 @@ export async function expectationOf(
   judged: readonly Goal[],
   now: number,
 ): Promise<Expectation> {
-  const { edits, first = edits, absent = [] } = written;
+  const { edits, first = edits, absent = [], joining = [] } = written;
   const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
   const withState = (some: Edits): Edits =>
     some.hasStatus ? some : { ...some, base: whole(some.base), cib: whole(some.cib) };
@@ -118,21 +142,28 @@ export async function expectationOf(
     ...changed,
     ...probed,
   ]);
+  const renamed = (need: ResourceExpectation): ResourceExpectation => ({ ...need, id: newIds.get(need.id) ?? need.id });
+  const ran = expectationsMetBy(before).filter(
+    ({ id }) => isObservable(before, id, absent) && lastingExcess(before, id).length === 0,
+  );
+  const relapsing = new Set(relapses.map(({ resource }) => resource));
+  const worked = ran.filter((need) => isMet(before, need) && willRun(before, need) && !relapsing.has(need.id));
+  const isColdStart = joining.length > 0 && !before.nodes.some(isReachable);
   return {
     before,
     impact,
     goals,
     absent,
+    joining,
     probed,
     epoch,
     scope,
     busy,
     failing,
     after,
-    ran: needsOfState(observable(before, absent)).map((need) => ({
-      ...need,
-      name: newIds.get(need.name) ?? need.name,
-    })),
+    ran: ran.map(renamed),
+    worked: new Set(worked.map((need) => renamed(need).id)),
+    woken: isColdStart ? configuredPrimitives(before.cib).map(({ id }) => id) : [],
     mayStop: absent.length > 0 ? excuseOfAbsence : excuseOfChange(before, after),
     doomed: new Set(impact && (absent.length > 0 ? leftDownBy(impact) : plannedOutages(before, after, edits, impact))),
     earlierRequests: log.earlierRequests,
@@ -140,13 +171,8 @@ export async function expectationOf(
 }
 
 /** An unmanaged instance on a node that leaves keeps running, but the cluster no longer reports it. */
-function observable(before: Cluster, absent: readonly string[]): Places {
-  const places = [...placesIn(before)].map(
-    ([name, all]) =>
-      [name, all.filter(({ primitive, place }) => primitive.managed || !absent.includes(place.name))] as const,
-  );
-  return new Map(places.filter(([, instances]) => instances.length > 0));
-}
+const isObservable = (before: Cluster, id: string, absent: readonly string[]): boolean =>
+  instancesInService(before, id).some(({ primitive, place }) => primitive.managed || !absent.includes(place.name));
 
 function withNewActions(before: Cluster, after: Cluster): string[] {
   const keyOf = ({ key, node }: Action): string => `${key.replace(/:\d+/, '')} ${node?.name}`;

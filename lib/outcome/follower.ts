@@ -2,17 +2,19 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { runningOperations } from '../../cib/cluster/waits/operations.js';
-import { firstOf, repeated } from '../../cib/order/lists.js';
+import { firstOf } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
 import { overwrittenSince, revisionOf } from '../editing/journal.js';
+import { isMet, started } from '../services/presence.js';
+import { willRun } from '../services/wanted.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../waiting/waiting.js';
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
-import { barredAmong, isExempt, outageLines, toRun, unmet } from './outages.js';
+import { barredAmong, isExempt, isStoppedOnPurpose, type Outage, outageLines, toRun, unmet } from './outages.js';
 import { type ActionResult, MAX_NAMED, type Outcome, shortened } from './outcome.js';
-import { fencedSince, foundByProbes, type Need, placesIn } from './placement.js';
-import { type OperationRecord, recordedFailures, resultOf } from './records.js';
+import { fencedSince, foundByProbes } from './placement.js';
+import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
 import type { ResultLog } from './result-log.js';
 
 /** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */
@@ -43,10 +45,6 @@ export interface Ending {
   /** For how long those must have been over. */
   graceMs(cluster: Cluster): number;
 }
-
-/** A resource whose monitor fails is restarted for ever, so the cluster never becomes idle. */
-export const repeats = (failures: readonly OperationRecord[]): boolean =>
-  repeated(failures.map(({ historyId, node, action }) => `${historyId} ${node} ${action}`)).length > 0;
 
 /** Follows one change until the cluster has finished with it. */
 export class Follower {
@@ -96,9 +94,9 @@ export class Follower {
           return (name) => !(isStillBusy && expected.busy.has(name));
         }
         const { isOwn } = attribute(expected, log.results, cluster);
-        const places = placesIn(cluster);
-        const isUp = (name: string): boolean => places.get(name)?.some(({ state }) => state === 'active') === true;
-        return (name) => isOwn(name) || (declared.has(name) && !isUp(name));
+        const isGoingDown = (id: string): boolean =>
+          expected.worked.has(id) && !willRun(cluster, { id }) && !isStoppedOnPurpose(cluster, toRun(id));
+        return (name) => isOwn(name) || isGoingDown(name) || (declared.has(name) && !isMet(cluster, toRun(name)));
       },
       graceMs: (cluster) => graceOf(judge(expected, log.results, cluster), expected.doomed),
     };
@@ -185,7 +183,7 @@ export class Follower {
     const stillDown = unmet(hasFailed ? [] : earlierFailures.map(({ resource }) => toRun(resource)), cluster);
     return {
       ...this.summary(verdict),
-      ...(outages.length > 0 && { outages: outages.map(({ name }) => name), undo: undefined }),
+      ...(outages.length > 0 && { outages: [...new Set(outages.map(({ id }) => id))], undo: undefined }),
       ...(expected.probed.size > 0 && {
         found: foundByProbes(
           expected.before,
@@ -210,12 +208,12 @@ export class Follower {
   }
 
   /** The resources that the command's files want running, and that are down or have lost their primary. */
-  private declaredOutages(cluster: Cluster): Need[] {
+  private declaredOutages(cluster: Cluster): Outage[] {
     const { declared = [] } = this.written;
     const unpromoted = recordedFailures(cluster)
       .filter(({ action, resource }) => action === 'promote' && declared.includes(resource))
       .map(({ resource }) => resource);
-    const needs = declared.map((name) => ({ name, asPrimary: unpromoted.includes(name) }));
+    const needs = declared.map((name) => started(name, unpromoted.includes(name)));
     return [
       ...unmet(needs, cluster, isExempt),
       ...barredAmong(
@@ -247,11 +245,11 @@ export class Follower {
   ): Pick<Outcome, 'verdict' | 'revision' | 'nodes' | 'actions' | 'undo' | 'fenced'> {
     const { revision } = this;
     const undo = revision && verdict !== 'as-planned' && verdict !== 'elsewhere' && `crm cib undo ${revision}`;
-    const { absent } = this.expected;
+    const nodes = [...this.expected.absent, ...this.expected.joining];
     return {
       verdict,
       revision,
-      ...(absent.length > 0 && { nodes: absent }),
+      ...(nodes.length > 0 && { nodes }),
       actions: [...this.actions],
       ...this.fencings(),
       ...(undo && { undo }),
@@ -297,7 +295,7 @@ function graceOf(
   { failures, unrelated, outages, awaitsAgent, deviations, disturbances }: Judgement,
   doomed: ReadonlySet<string>,
 ): number {
-  if (failures.length > 0 || outages.some(({ name }) => doomed.has(name))) return 0;
+  if (failures.length > 0 || outages.some(({ id }) => doomed.has(id))) return 0;
   if (outages.length > 0 || awaitsAgent) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
   return deviations.length > 0 && disturbances.length === 0 ? REACTION_GRACE_MS : 0;
 }

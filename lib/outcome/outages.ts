@@ -1,32 +1,48 @@
 /** Which resources have to run after a change, and which of those do not. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesIn } from '../../cib/cluster/model/relations.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { findNode } from '../../cib/cluster/nodes.js';
-import { instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { wantedRole } from '../../cib/cluster/placement/services.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { isRelocation } from '../../cib/references/relocation.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Impact } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
+import { excessAmong, excessText } from '../services/account.js';
 import { causeLines, flattened } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
-import { dependsOnAgents, hasRoom, isHeld, startDeferredBy } from '../services/wanted.js';
-import { type Goal, instancesNamed, missedGoal } from '../waiting/waiting.js';
+import {
+  instancesNamed,
+  isMet,
+  nodesByRole,
+  type ResourceExpectation,
+  servingNodes,
+  started,
+} from '../services/presence.js';
+import { dependsOnAgents, hasRoom, isHeld, runsOnlyWithout, startDeferredBy } from '../services/wanted.js';
+import { type Goal, missedGoal } from '../waiting/waiting.js';
 import { MAX_NAMED } from './outcome.js';
-import { type Need, nodesOf, placesIn } from './placement.js';
+
+/** An expectation that is not met. */
+export interface Outage extends ResourceExpectation {
+  /** Such as `not running`. */
+  readonly state: string;
+}
 
 /** Whether a resource may be down, or have no primary. */
-export type Excuse = (cluster: Cluster, need: Need) => boolean;
+export type Excuse = (cluster: Cluster, need: ResourceExpectation) => boolean;
 
 /** Somebody has stopped or deleted the resource, or what it depends on. */
-const isStoppedOnPurpose: Excuse = (cluster, { name, asPrimary }) => {
-  const [primitive] = primitivesIn(instancesNamed(cluster, name));
+export const isStoppedOnPurpose: Excuse = (cluster, { id, role }) => {
+  const [primitive] = primitivesIn(instancesNamed(cluster, id));
   if (!primitive || primitive.removed) return true;
   return (
-    wantedRole(primitive) < (asPrimary ? Role.promoted : Role.started) || startDeferredBy(cluster, name).length > 0
+    wantedRole(primitive) < (role === 'promoted' ? Role.promoted : Role.started) ||
+    startDeferredBy(cluster, id).length > 0
   );
 };
 
@@ -36,7 +52,7 @@ const isUnmanaged = (cluster: Cluster, name: string): boolean =>
 
 /** The configuration wants it down for now. */
 export const isExempt: Excuse = (cluster, need) =>
-  isStoppedOnPurpose(cluster, need) || isUnmanaged(cluster, need.name) || isHeld(cluster, need.name);
+  isStoppedOnPurpose(cluster, need) || isUnmanaged(cluster, need.id) || isHeld(cluster, need.id);
 
 /** For what a change stops. A standby, ban or move asks for that, unless no other node would do anyway. */
 export function excuseOfChange(before: Cluster, after: Cluster): Excuse {
@@ -46,35 +62,49 @@ export function excuseOfChange(before: Cluster, after: Cluster): Excuse {
   ];
   const earlier = new Set(exclusionsOf(before));
   const isEvacuation = exclusionsOf(after).some((each) => !earlier.has(each));
-  return (cluster, need) => isExempt(cluster, need) || (isEvacuation && hasRoom(cluster, need.name));
+  return (cluster, need) => isExempt(cluster, need) || (isEvacuation && hasRoom(cluster, need.id));
 }
 
 /** For what ran on a node that a command takes away. A fence device is no service. */
 export const excuseOfAbsence: Excuse = (cluster, need) =>
   isExempt(cluster, need) ||
-  instancesNamed(cluster, need.name).every((each) => each.fenceDevice) ||
-  flattened(causesOf(cluster, need.name)).some(({ kind }) => kind === 'lock');
+  instancesNamed(cluster, need.id).every((each) => each.fenceDevice) ||
+  flattened(causesOf(cluster, need.id)).some(({ kind }) => kind === 'lock');
+
+/** For what a stopped cluster should start. It may need a node that is still down, but not quorum. */
+export const excuseOfStart: Excuse = (cluster, need) =>
+  isExempt(cluster, need) || runsOnlyWithout(cluster, need.id, ({ kind }) => kind === 'node' || kind === 'lock');
 
 export const leftDownBy = ({ effects }: Impact): string[] =>
   effects.flatMap(({ staysDown, subject }) => (staysDown ? withoutInstance(subject) : []));
 
-export function unmet(needs: readonly Need[], cluster: Cluster, isExcused = isStoppedOnPurpose): Need[] {
-  const places = placesIn(cluster);
-  return needs
-    .filter(({ name, asPrimary }) => nodesOf(places, name, asPrimary).length === 0)
-    .map(({ name }) => ({ name, asPrimary: places.has(name), blockedOn: blockedNodes(cluster, name) }))
-    .filter((need) => !isExcused(cluster, need));
-}
+/** Nothing excuses a resource that is active too often, and that the cluster leaves so. */
+export const unmet = (
+  needs: readonly ResourceExpectation[],
+  cluster: Cluster,
+  isExcused = isStoppedOnPurpose,
+): Outage[] =>
+  needs.flatMap((need) => {
+    const { id } = need;
+    const excess = lastingExcess(cluster, id);
+    if (excess.length > 0) return { ...need, state: excessText(excess) };
+    if (isMet(cluster, need)) return [];
+    const lacking = started(id, isMet(cluster, started(id)));
+    return isExcused(cluster, lacking) ? [] : { ...lacking, state: stateText(cluster, lacking) };
+  });
+
+export const lastingExcess = (cluster: Cluster, id: string): Instance[] =>
+  excessAmong(instancesNamed(cluster, id)).filter((_, __, all) => all.some(({ primitive }) => !primitive.managed));
 
 /** The running resources whose promotion the constraints forbid. An agent may have its reasons to set no score. */
-export const barredAmong = (names: readonly string[], cluster: Cluster): Need[] =>
+export const barredAmong = (ids: readonly string[], cluster: Cluster): Outage[] =>
   unmet(
-    names.map((name) => ({ name, asPrimary: true })),
+    ids.map((id) => started(id, true)),
     cluster,
-    (_, need) => !need.asPrimary || isStoppedOnPurpose(cluster, need) || hasRoom(cluster, need.name),
+    (_, need) => need.role !== 'promoted' || isStoppedOnPurpose(cluster, need) || hasRoom(cluster, need.id),
   );
 
-export const toRun = (name: string): Need => ({ name, asPrimary: false });
+export const toRun = (id: string): ResourceExpectation => started(id);
 
 /**
  * The outages that a plan shows, and that no agent can prevent by setting an attribute.
@@ -90,8 +120,8 @@ export function plannedOutages(
   const startsAgent = effects.some(({ what, to }) => to !== undefined && what !== 'Stop' && what !== 'Demote');
   const stopped = effects
     .filter(({ staysDown }) => staysDown)
-    .map(({ what, subject }) => ({ name: withoutInstance(subject), asPrimary: what !== 'Stop' }))
-    .flatMap((need) => (isExcused(after, need) || causesOf(after, need.name).length === 0 ? [] : need.name));
+    .map(({ what, subject }) => started(withoutInstance(subject), what !== 'Stop'))
+    .flatMap((need) => (isExcused(after, need) || causesOf(after, need.id).length === 0 ? [] : need.id));
   const planned = new Set(effects.map(({ subject }) => withoutInstance(subject)));
   const homeless = newlyWanted(before, after, edits, planned).filter((name) => !hasRoom(after, name));
   return [...new Set([...stopped, ...homeless])].filter((name) => !(startsAgent && dependsOnAgents(after, name)));
@@ -110,13 +140,15 @@ export function newlyWanted(
   const wasWanted = (id: string): boolean =>
     !isStoppedOnPurpose(before, toRun(id)) &&
     !flattened(causesOf(before, id)).some(({ kind }) => kind === 'unfinished');
-  return unmet(unplanned.map(toRun), after, isExempt).flatMap(({ name }) => (wasWanted(formerId(name)) ? [] : name));
+  return unmet(unplanned.map(toRun), after, isExempt).flatMap(({ id }) => (wasWanted(formerId(id)) ? [] : id));
 }
 
 /** How a command has missed its goal. A start that only waits for an operator's next step is deferred. */
 export function missOf(cluster: Cluster, goal: Goal): { text: string; isDeferred: boolean } | undefined {
   const problem = missedGoal(cluster, goal);
   if (problem === undefined) return undefined;
+  // A ban from the last node asks for the stop.
+  if (goal.kind === 'ban' && servingNodes(nodesByRole(cluster, goal.id)).length === 0) return undefined;
   const reasons = goal.kind === 'start' ? startDeferredBy(cluster, goal.id) : [];
   if (reasons.length > 0) return { text: `${problem} yet: ${reasons.join('; ')}`, isDeferred: true };
   const target = goal.kind === 'move' && findNode(cluster, goal.node);
@@ -124,18 +156,16 @@ export function missOf(cluster: Cluster, goal: Goal): { text: string; isDeferred
   return { text: cause ? `${problem}; ${cause}` : problem, isDeferred: false };
 }
 
-const blockedNodes = (cluster: Cluster, name: string): string[] =>
-  instancesNamed(cluster, name)
+function stateText(cluster: Cluster, { id, role }: ResourceExpectation): string {
+  const blockedOn = instancesNamed(cluster, id)
     .flatMap(instancesWithin)
     .flatMap(({ primitive, place }) => (primitive.blocked ? place.name : []));
-
-function stateText({ asPrimary, blockedOn = [] }: Need): string {
   if (blockedOn.length > 0) return `blocked on ${blockedOn.join(', ')}, and may still run`;
-  return asPrimary ? 'not promoted' : 'not running';
+  return role === 'promoted' ? 'not promoted' : 'not running';
 }
 
-export const outageLines = (needs: readonly Need[]): string[] =>
-  [...groupBy(needs, stateText)].map(([state, same]) => {
-    const names = [...new Set(same.map(({ name }) => name))];
-    return `${state}: ${firstOf(names, MAX_NAMED)} (see \`crm resource why ${names[0]}\`)`;
+export const outageLines = (outages: readonly Outage[]): string[] =>
+  [...groupBy(outages, ({ state }) => state)].map(([state, same]) => {
+    const ids = [...new Set(same.map(({ id }) => id))];
+    return `${state}: ${firstOf(ids, MAX_NAMED)} (see \`crm resource why ${ids[0]}\`)`;
   });

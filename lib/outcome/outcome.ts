@@ -38,7 +38,7 @@ export const OUTCOME_OUTPUT = object(
     verdict: oneOf(['as-planned', 'elsewhere', 'failed', 'timed-out', 'unknown']),
     // Absent if the configuration did not change.
     revision: maybe(text('Of the change, as in `cib log`')),
-    nodes: maybe(list('node', text(), 'Those that the command has stopped, restarted or fenced')),
+    nodes: maybe(list('node', text(), 'Those that the command has started, stopped, restarted or fenced')),
     actions: actions('In the order in which they ended'),
     failures: actions('The failures that count against the change'),
     problems: list('problem', text(), 'What does not run, or what the cluster is still waiting for'),

@@ -1,50 +1,36 @@
 /** Compares where resources run with a plan, or with an earlier state. */
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { primitivesOf } from '../../cib/cluster/model/relations.js';
-import { type Instance, instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
+import { instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
 import { BOOT, FENCED_BOOT } from '../../cib/document/boots.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { Effect, Impact } from '../editing/impact.js';
-import { instancesNamed } from '../waiting/waiting.js';
+import {
+  expectationsMetBy,
+  instancesInService,
+  instancesNamed,
+  type ResourceExpectation,
+  started,
+} from '../services/presence.js';
 import type { OperationRecord } from './records.js';
 
-/** The instances that are in service, by configured id. */
-export type Places = ReadonlyMap<string, readonly Instance[]>;
-
-export const placesIn = (cluster: Cluster): Places =>
-  groupBy(primitivesOf(cluster).flatMap(instancesWithin).filter(isInService), ({ primitive }) =>
-    withoutInstance(primitive.id),
-  );
-
-export const nodesOf = (places: Places, name: string, asPrimary: boolean): string[] =>
-  (places.get(name) ?? []).filter(({ isPromoted }) => isPromoted || !asPrimary).map(({ place }) => place.name);
-
-/** A resource has to run on some node, or to have a primary. */
-export interface Need {
-  readonly name: string;
-  readonly asPrimary: boolean;
-  /** If it is unmet: the nodes on which the resource could not be stopped. */
-  readonly blockedOn?: readonly string[];
-}
+const nodesOf = (cluster: Cluster, id: string, asPrimary: boolean): string[] =>
+  instancesInService(cluster, id).flatMap(({ isPromoted, place }) => (isPromoted || !asPrimary ? place.name : []));
 
 const isPromotion = ({ what }: Effect): boolean => what === 'Promote' || what === 'Re-promote';
 
-export const needsOfPlan = ({ effects }: Impact): Need[] =>
+export const needsOfPlan = ({ effects }: Impact): ResourceExpectation[] =>
   effects
     .filter(({ what, to, blocked }) => !blocked && what !== 'Stop' && to !== undefined)
-    .map((effect) => ({ name: withoutInstance(effect.subject), asPrimary: isPromotion(effect) }));
-
-export const needsOfState = (places: Places): Need[] =>
-  [...places].map(([name, instances]) => ({ name, asPrimary: instances.some(({ isPromoted }) => isPromoted) }));
+    .map((effect) => started(withoutInstance(effect.subject), isPromotion(effect)));
 
 /** A line for each planned action that has ended differently. */
-export function deviationsFrom({ effects }: Impact, places: Places, isCompared: (name: string) => boolean): string[] {
+export function deviationsFrom({ effects }: Impact, cluster: Cluster, isCompared: (name: string) => boolean): string[] {
   const planned = groupBy(effects, ({ subject, blocked }) => (blocked ? undefined : withoutInstance(subject)));
   const deviationOf = (name: string, effect: Effect, siblings: readonly Effect[]): string | undefined => {
     const { what, from, to, uncertain } = effect;
     const asPrimary = isPromotion(effect) || what === 'Demote';
-    const nodes = nodesOf(places, name, asPrimary);
+    const nodes = nodesOf(cluster, name, asPrimary);
     const state = asPrimary ? 'promoted' : 'running';
     if (what === 'Stop' || what === 'Demote') {
       const arrivals = siblings.filter((each) => (asPrimary ? isPromotion(each) : each.what !== 'Stop'));
@@ -65,9 +51,10 @@ export function deviationsFrom({ effects }: Impact, places: Places, isCompared: 
 }
 
 /** A line for each resource that runs, or has its primary, on other nodes than before. */
-export const relocations = (before: Places, now: Places, isCompared: (name: string) => boolean): string[] =>
-  needsOfState(before).flatMap(({ name, asPrimary }) => {
-    const [earlier, later] = [before, now].map((places) => nodesOf(places, name, asPrimary).sort().join(', '));
+export const relocations = (before: Cluster, now: Cluster, isCompared: (name: string) => boolean): string[] =>
+  expectationsMetBy(before).flatMap(({ id: name, role }) => {
+    const asPrimary = role === 'promoted';
+    const [earlier, later] = [before, now].map((cluster) => nodesOf(cluster, name, asPrimary).sort().join(', '));
     const hasMoved = isCompared(name) && later !== '' && later !== earlier;
     return hasMoved ? `${name} is now ${asPrimary ? 'promoted' : 'running'} on ${later} instead of ${earlier}` : [];
   });

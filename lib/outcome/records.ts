@@ -5,6 +5,7 @@ import { effectiveExit, historyKey, isMaskedProbe } from '../../cib/cluster/hist
 import { callOf } from '../../cib/cluster/history/order.js';
 import { type EntryRecord, readEntry, resultName } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { repeated } from '../../cib/order/lists.js';
 import { parsePath } from '../../cib/patch/path.js';
 import type { Element } from '../../cib/xml/element.js';
 import { printable } from '../os/logging/printable.js';
@@ -23,6 +24,8 @@ export interface OperationRecord extends ActionResult, Pick<EntryRecord, 'hasEnd
   readonly call: number;
   /** A probe has found that the resource cannot run on this node. That is normal for a node that need not run it. */
   readonly isMasked: boolean;
+  /** It has ended during the change's soak. */
+  readonly isInSoak?: boolean;
 }
 
 export function recordOf(entry: Element, historyId: string, node: string): OperationRecord {
@@ -94,3 +97,7 @@ export const recordedFailures = ({ failedOperations }: Cluster): OperationRecord
   failedOperations
     .map((entry) => recordOf(entry, entry.get('rsc-id') ?? '', entry.get('uname') ?? ''))
     .filter(({ isMasked }) => !isMasked);
+
+/** A resource whose monitor fails is restarted for ever, so the cluster never becomes idle. */
+export const repeats = (failures: readonly OperationRecord[]): boolean =>
+  repeated(failures.map(({ historyId, node, action }) => `${historyId} ${node} ${action}`)).length > 0;

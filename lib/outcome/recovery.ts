@@ -7,13 +7,14 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { findRoute } from '../clients/controller/route.js';
 import { withClient } from '../clients/with-client.js';
+import { expectationsMetBy } from '../services/presence.js';
 import { awaitedLines, WaitTimeout } from '../waiting/waiting.js';
 import { isSpontaneous, loopingIn } from './expectation.js';
-import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS, repeats } from './follower.js';
-import { outageLines, toRun, unmet } from './outages.js';
+import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS } from './follower.js';
+import { lastingExcess, type Outage, outageLines, toRun, unmet } from './outages.js';
 import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
-import { type Need, needsOfState, placesIn, relocations } from './placement.js';
-import { type OperationRecord, recordedFailures, resultOf } from './records.js';
+import { relocations } from './placement.js';
+import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
 
 /** After any other failure, the state of the service is for an operator to judge. */
 const CLEANED_ACTIONS: ReadonlySet<string> = new Set(['start', 'monitor', 'probe']);
@@ -43,10 +44,10 @@ export async function followRecovery(
     log.results
       .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
-  const needs = needsOfState(placesIn(expected.before));
+  const needs = expectationsMetBy(expected.before).filter(({ id }) => lastingExcess(expected.before, id).length === 0);
   if (kept.length > 0) needs.push(...outcome.failures.map(({ resource }) => toRun(resource)));
-  const outagesIn = (cluster: Cluster, isAffected = affected()): Need[] =>
-    unmet(needs, cluster).filter(({ name }) => isAffected(name));
+  const outagesIn = (cluster: Cluster, isAffected = affected()): Outage[] =>
+    unmet(needs, cluster).filter(({ id }) => isAffected(id));
   const wait = (graceMs: (cluster: Cluster) => number): Promise<Cluster> =>
     follower.wait({ givesUp: () => repeats(failures(false)), awaits: affected, graceMs });
   const cleaned: OperationRecord[] = [];
@@ -91,9 +92,9 @@ export async function followRecovery(
 }
 
 /** A resource that was down before the change, and has failed again, has not recovered either. */
-function withFailing(outages: readonly Need[], failures: readonly OperationRecord[], cluster: Cluster): Need[] {
+function withFailing(outages: readonly Outage[], failures: readonly OperationRecord[], cluster: Cluster): Outage[] {
   const names = new Set(failures.map(({ resource }) => resource));
-  for (const { name } of outages) names.delete(name);
+  for (const { id } of outages) names.delete(id);
   return [...outages, ...unmet([...names].map(toRun), cluster)];
 }
 
@@ -104,7 +105,7 @@ function remainsOf(
   caused: OperationRecord[],
   isAffected: (name: string) => boolean,
 ): string[] {
-  const moves = relocations(placesIn(before), placesIn(cluster), isAffected);
+  const moves = relocations(before, cluster, isAffected);
   const left = recordedFailures(cluster).filter(({ key }) => caused.some((each) => each.key === key));
   return [
     ...shortened(moves),

@@ -15,6 +15,8 @@ export class ResultLog {
   /** The requests that precede the log. */
   readonly earlierRequests: ReadonlySet<string>;
   onResult: ((result: OperationRecord) => void) | undefined;
+  /** Marks the later results. */
+  isInSoak = false;
   private readonly known: Set<string>;
 
   /** @param before the whole CIB at the start */
@@ -68,7 +70,7 @@ export class ResultLog {
       this.known.add(record.key);
       this.transitions.add(record.transition);
       if (!record.hasEnded) continue;
-      this.results.push(record);
+      this.results.push(this.isInSoak ? { ...record, isInSoak: true } : record);
       this.onResult?.(record);
     }
   }

@@ -101,6 +101,7 @@ export async function soak(follower: Follower, checks: Checks, trial?: TrialLimi
     if (end === undefined) {
       if (!hasPassed) checkedAt = now();
       if (!hasPassed && soakMs > 0) checks.onSoak?.();
+      log.isInSoak = soakMs > 0;
       hasPassed = true;
       return watchedMs >= soakMs || 'poll';
     }

@@ -34,7 +34,7 @@ function overruled({ outages: _, ...outcome }: Outcome, verdict: Outcome['verdic
   return { ...outcome, verdict, problems: [problem, ...outcome.problems], undo };
 }
 
-/** A resource of the command's files that fails during the soak has an outage, although the change did not cause it. */
+/** A resource of the command's files that was failing before, and fails during the soak, has an outage of its own. */
 function withRelapses(outcome: Outcome, declared: readonly string[] = []): Outcome {
   const failures = outcome.unrelatedFailures.filter(({ resource }) => declared.includes(resource));
   if (failures.length === 0) return outcome;

@@ -6,13 +6,14 @@ import { configuredIdOf, nodesOf } from '../../cib/cluster/placement/services.js
 import { doubleRunTexts } from '../prediction/engine/effects.js';
 import type { PlayedTransition } from '../prediction/engine/play.js';
 import { doubleRunsIn } from '../prediction/engine/strays.js';
+import { meets } from '../services/presence.js';
 import { clusterFailure } from './cluster-state.js';
 import {
   doubtfulIn,
-  instancesIn,
   nodeNames,
   type Progress,
   placesOf,
+  presenceIn,
   type Scene,
   servicesNamed,
   stateText,
@@ -84,11 +85,9 @@ export function checkState(scene: Scene, expectation: StateExpectation): void {
 function checkPlacement(scene: Scene, expectation: PlacementExpectation): void {
   const { id, role } = expectation.resource;
   if (expectation.kind === 'stopped') {
-    const named = expectation.node && nodeNames(scene, expectation.node);
-    const active = servicesNamed(scene, id).find((service) =>
-      [...instancesIn(scene, service, role), ...doubtfulIn(scene, service, role)].some(
-        ({ node }) => named?.includes(node) ?? true,
-      ),
+    const nodes = expectation.node ? nodeNames(scene, expectation.node) : [undefined];
+    const active = servicesNamed(scene, id).find(
+      (service) => !nodes.every((node) => meets(presenceIn(scene, service), { kind: 'stopped', role, node })),
     );
     if (active !== undefined) throw new StepFailure(stateText(scene, active), active);
     return;
@@ -115,9 +114,13 @@ function violationOf(
   const possible = [...nodes, ...nodesOf(doubtfulIn(scene, service, role))];
   switch (condition.kind) {
     case 'on':
-      return nodeNames(scene, condition.node).every((node) => nodes.includes(node)) ? undefined : state;
-    case 'not-on':
-      return nodeNames(scene, condition.node).some((node) => possible.includes(node)) ? state : undefined;
+    case 'not-on': {
+      const kind = condition.kind === 'on' ? 'started' : 'stopped';
+      const presence = presenceIn(scene, service);
+      return nodeNames(scene, condition.node).every((node) => meets(presence, { kind, role, node }))
+        ? undefined
+        : state;
+    }
     case 'instances':
       return nodes.length === condition.count && possible.length === condition.count ? undefined : state;
     case 'with':

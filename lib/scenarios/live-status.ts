@@ -7,7 +7,7 @@ import type { Daemons } from '../command/daemons.js';
 import { isRecurring } from '../scheduler/orderings/remote.js';
 import { schedule } from '../scheduler/schedule.js';
 import { nodesOutOfSight } from '../services/account.js';
-import { presentFailure, presentScene } from './present.js';
+import { presentFailure } from './present.js';
 import { nodeNames, servicesNamed } from './progress.js';
 import type { StateExpectation } from './scenario.js';
 import { StepFailure } from './step-failure.js';
@@ -40,7 +40,7 @@ export function liveFailure(cluster: Cluster, expectation: StateExpectation): St
 /** An empty history shows neither instances nor failures. */
 function unknownState(cluster: Cluster, expectation: StateExpectation): StepFailure | undefined {
   if (expectation.kind !== 'stopped' && expectation.kind !== 'no-failures') return undefined;
-  const scene = presentScene(cluster);
+  const scene = { current: { cluster } };
   const names = expectation.node && nodeNames(scene, expectation.node);
   const services = expectation.resource && servicesNamed(scene, expectation.resource.id);
   const isMeant = (name: string): boolean => names?.includes(name) ?? true;

@@ -1,11 +1,8 @@
 /** Checks an expectation against a cluster as it is now, instead of a predicted one. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
-import { placementOf } from '../../cib/cluster/placement/services.js';
 import { CibError, throwAll } from '../../cib/result/error.js';
 import { checkState } from './expectations.js';
 import { nameProblems } from './names.js';
-import type { Scene } from './progress.js';
 import type { StateExpectation } from './scenario.js';
 import { StepFailure } from './step-failure.js';
 
@@ -17,19 +14,10 @@ import { StepFailure } from './step-failure.js';
 export function presentFailure(cluster: Cluster, expectation: StateExpectation): StepFailure | undefined {
   throwAll([...nameProblems({ expectation }, cluster)].map((text) => new CibError('ENXIO', text)));
   try {
-    checkState(presentScene(cluster), expectation);
+    checkState({ current: { cluster } }, expectation);
     return undefined;
   } catch (error) {
     if (error instanceof StepFailure) return error;
     throw error;
   }
-}
-
-export function presentScene(cluster: Cluster): Scene {
-  const placementWith = (isIncluded: (instance: Instance) => boolean) =>
-    placementOf(cluster, (primitive) => instancesWithin(primitive).filter(isIncluded));
-  const placement = placementWith(({ state }) => state === 'active');
-  const doubtful = placementWith(({ state }) => state !== 'active');
-  const current = { cluster, placement, doubtful: () => doubtful };
-  return { current, each: undefined, that: [] };
 }

@@ -2,27 +2,32 @@
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Instance } from '../../cib/cluster/placement/instances.js';
 import { configuredIdOf, nodesOf } from '../../cib/cluster/placement/services.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { hostsOf } from '../health/survey.js';
 import type { Prediction } from '../prediction/engine/predict.js';
 import type { Situation } from '../prediction/engine/split.js';
+import { doubtfulAs, type Presence, presenceOf, workingAs } from '../services/presence.js';
 import { primitivesNamed } from './names.js';
 import { type NodeReference, type ResourceReference, referenceText } from './scenario.js';
 import { StepFailure } from './step-failure.js';
 
 /** One state of a cluster, which is either predicted or real. */
 export interface Scene {
-  readonly current: { readonly cluster: Cluster } & Pick<Prediction, 'placement' | 'doubtful'> &
-    Partial<Pick<Prediction, 'facts' | 'members'>>;
+  readonly current: { readonly cluster: Cluster } & Partial<
+    Pick<Prediction, 'placement' | 'doubtful' | 'facts' | 'members'>
+  >;
   /** The current values of `each node` and `that node`. */
-  readonly each: string | undefined;
-  readonly that: readonly string[];
+  readonly each?: string | undefined;
+  readonly that?: readonly string[];
 }
 
 export interface Progress extends Scene {
   readonly current: Prediction;
+  readonly each: string | undefined;
+  readonly that: readonly string[];
   readonly situation: Situation;
   /** One prediction per event so far. Before the first event, this holds the baseline. */
   readonly predictions: readonly Prediction[];
@@ -32,12 +37,19 @@ export const servicesNamed = ({ current }: Scene, id: string): string[] => [
   ...new Set(primitivesNamed(current.cluster, id).flatMap((each) => configuredIdOf(each) ?? [])),
 ];
 
-export const instancesIn = ({ current }: Scene, service: string, role: ResourceReference['role']): Instance[] =>
-  (current.placement.get(service) ?? []).filter(({ isPromoted }) => !role || isPromoted === (role === 'promoted'));
+/** A prediction also knows the instances that the cluster cannot see. */
+export function presenceIn({ current: { cluster, placement, doubtful } }: Scene, service: string): Presence {
+  if (placement) return { working: placement.get(service) ?? [], doubtful: doubtful?.().get(service) ?? [] };
+  return presenceOf(primitivesOf(cluster).filter((each) => !each.removed && configuredIdOf(each) === service));
+}
 
-/** The instances that may be active in a role. They satisfy neither `started` nor `stopped`. */
-export const doubtfulIn = ({ current }: Scene, service: string, role?: ResourceReference['role']): Instance[] =>
-  (current.doubtful().get(service) ?? []).filter(({ isPromoted }) => role !== 'promoted' || isPromoted);
+const byNode = (instances: Instance[]): Instance[] => instances.sort((a, b) => (a.node < b.node ? -1 : 1));
+
+export const instancesIn = (scene: Scene, service: string, role: ResourceReference['role']): Instance[] =>
+  byNode(workingAs(presenceIn(scene, service), role));
+
+export const doubtfulIn = (scene: Scene, service: string, role?: ResourceReference['role']): Instance[] =>
+  byNode(doubtfulAs(presenceIn(scene, service), role));
 
 /** For example `db is promoted on n1, and started on n2, n3`. */
 export function stateText(scene: Scene, service: string): string {
@@ -86,7 +98,7 @@ export function nodeNames(scene: Scene, reference: NodeReference): readonly stri
     case 'all':
       return hostsOf(scene.current.cluster).map(({ name }) => name);
     case 'that':
-      if (scene.that.length === 0) throw new StepFailure("'that node' needs an earlier event on a node");
+      if (!scene.that?.length) throw new StepFailure("'that node' needs an earlier event on a node");
       return scene.that;
     case 'host': {
       const nodes = [...new Set(placesOf(scene, reference.resource).flatMap((place) => place.nodes))];

@@ -2,6 +2,7 @@
  * The state of a service, for every view. `causesOf` gives the causes of what it lacks; they are apart only because they
  * cost a scheduler run.
  */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { cloneOf, primitivesIn } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
@@ -11,6 +12,7 @@ import { configuredIdOf, governorsOf, promotedOf, wantedRole } from '../../cib/c
 import { holdOn } from '../../cib/cluster/waits/holds.js';
 import { isRemovalHold } from '../../cib/merge/holds.js';
 import { groupBy } from '../../cib/order/lists.js';
+import { excessOf } from './excess.js';
 import { bansOn, thresholdNodes } from './holds.js';
 import { gapsOf, missingNeeds } from './needs.js';
 import type { ServiceState } from './states.js';
@@ -22,6 +24,8 @@ export interface Account {
   readonly down: readonly string[];
   /** Those that work, and should have a promoted instance, but have none. */
   readonly unpromoted: readonly string[];
+  /** The instances of the members that are active, or promoted, too often. */
+  readonly excess: readonly Instance[];
   /** The dependencies that are stopped, not promoted, or missing on a node. */
   readonly needs: readonly string[];
   /** The nodes on which it may be running unseen. */
@@ -30,6 +34,9 @@ export interface Account {
 
 export const nodeNames = (instances: readonly Instance[]): string[] =>
   [...new Set(instances.map(({ node }) => node))].sort();
+
+export const excessText = (excess: readonly Instance[]): string =>
+  `${excess.every(({ isPromoted }) => isPromoted) ? 'promoted' : 'active'} on ${nodeNames(excess).join(', ')} at once`;
 
 /** @param copies one resource or all its instances in a clone, with the cluster's constraints unpacked */
 export function accountOf(copies: readonly Resource[]): Account {
@@ -40,9 +47,11 @@ export function accountOf(copies: readonly Resource[]): Account {
     members.flatMap(([id, same]) => (lack(same) ? id : []));
   const down = having((same) => workingOf(same).length === 0 && roleWantedOf(same) !== Role.stopped);
   const unpromoted = having(lacksPrimary);
-  const facts = { instances, down, unpromoted, needs: [], unseen: [] };
+  const excess = members.flatMap(([, same]) => excessAmong(same));
+  const facts = { instances, down, unpromoted, excess, needs: [], unseen: [] };
   const states = new Set(instances.map(({ state }) => state));
   const lost = nodeNames(instances.filter(({ state }) => state === 'unreachable'));
+  if (excess.length > 0) return { ...facts, state: 'multi-active', unseen: lost };
   if (states.has('failed')) return { ...facts, state: 'failed', unseen: lost };
   if (lost.length > 0) return { ...facts, state: 'unreachable', unseen: lost };
   if (states.has('changing') || states.has('stopping')) return { ...facts, state: 'changing' };
@@ -75,6 +84,14 @@ const works = ({ state, primitive }: Instance): boolean =>
 
 /** @param same a primitive, or all its instances in a clone */
 const workingOf = (same: readonly Primitive[]): Instance[] => same.flatMap(instancesWithin).filter(works);
+
+/** During a live migration, the status lists both nodes. */
+export const excessAmong = (same: readonly Resource[]): readonly Instance[] =>
+  excessOf(
+    same
+      .flatMap(instancesWithin)
+      .filter(({ state, primitive, place }) => state === 'active' && place !== primitive.migrationTarget),
+  );
 
 /** What a restart holds is wanted, unlike what an operator has stopped. */
 function roleWantedOf([first]: readonly Primitive[]): Role {

@@ -1,5 +1,6 @@
 /** Worst first. */
 export const SERVICE_STATES = [
+  'multi-active',
   'failed',
   'unreachable',
   'unknown',

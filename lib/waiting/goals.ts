@@ -1,24 +1,28 @@
 /** The goal of a command, and whether the cluster has reached it. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { bundleOf, cloneOf, primitivesIn, primitivesOf } from '../../cib/cluster/model/relations.js';
+import { bundleOf, primitivesIn, primitivesOf } from '../../cib/cluster/model/relations.js';
 import { Role } from '../../cib/cluster/model/role.js';
-import { decisiveParts, type Instance, instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
+import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { targetRole } from '../../cib/cluster/target-role.js';
-import { activeResources, instancesNamed } from './state.js';
-
-/** The nodes on which a resource is in service, sorted by name. */
-export interface Placement {
-  readonly started: readonly string[];
-  readonly promoted: readonly string[];
-  readonly unpromoted: readonly string[];
-}
+import {
+  instancesNamed,
+  isMet,
+  isRunning,
+  isSamePlacement,
+  meets,
+  type NodesByRole,
+  nodesByRole,
+  presenceOf,
+  servingNodes,
+  started,
+} from '../services/presence.js';
 
 export interface MoveGoal {
   readonly kind: 'move' | 'ban';
   readonly id: string;
   readonly node: string | undefined;
-  readonly before: Placement;
+  readonly before: NodesByRole;
 }
 
 export type Goal =
@@ -26,47 +30,28 @@ export type Goal =
   | { readonly kind: 'standby'; readonly node: string }
   | MoveGoal;
 
-/** Until its first monitor, an instance of a promotable clone is recorded as started. */
-function roleOf({ primitive, isPromoted }: Instance): keyof Placement {
-  if (isPromoted) return 'promoted';
-  return cloneOf(primitive)?.promotable ? 'unpromoted' : 'started';
-}
-
-export function placementOf(cluster: Cluster, id: string): Placement {
-  const instances = instancesNamed(cluster, id).flatMap(decisiveParts).flatMap(instancesWithin).filter(isInService);
-  const nodesOf = (role: keyof Placement): string[] =>
-    [...new Set(instances.filter((instance) => roleOf(instance) === role).map(({ place }) => place.name))].sort();
-  return { started: nodesOf('started'), promoted: nodesOf('promoted'), unpromoted: nodesOf('unpromoted') };
-}
-
-/** The nodes that provide the service. */
-export const servingNodes = ({ started, promoted }: Placement): string[] => [...started, ...promoted];
-
-export const isRunning = (placement: Placement): boolean => Object.values(placement).flat().length > 0;
-
-export const isSamePlacement = (a: Placement, b: Placement): boolean => JSON.stringify(a) === JSON.stringify(b);
-
 /** @returns a description of the mismatch, or undefined if the goal is reached */
 export function missedGoal(cluster: Cluster, goal: Goal): string | undefined {
   switch (goal.kind) {
     case 'start': {
-      const stopped = enabledParts(cluster, goal.id).filter((id) => !isRunning(placementOf(cluster, id)));
+      const stopped = enabledParts(cluster, goal.id).filter((id) => !isMet(cluster, started(id)));
       return stopped.length > 0 ? `${stopped.join(', ')} did not start` : undefined;
     }
     case 'stop': {
-      const presence = activeResources(cluster).get(goal.id);
-      return presence && `${goal.id} did not stop on ${[...presence.nodes].join(', ')}`;
+      if (isMet(cluster, { id: goal.id, kind: 'stopped' })) return undefined;
+      const instances = instancesNamed(cluster, goal.id).flatMap(instancesWithin);
+      return `${goal.id} did not stop on ${[...new Set(instances.map(({ place }) => place.name))].join(', ')}`;
     }
     case 'promote':
-      return placementOf(cluster, goal.id).promoted.length === 0 ? `${goal.id} was not promoted` : undefined;
-    case 'demote': {
-      const instances = instancesNamed(cluster, goal.id).flatMap(instancesWithin);
-      return instances.some(({ isPromoted }) => isPromoted) ? `${goal.id} was not demoted` : undefined;
-    }
+      return isMet(cluster, started(goal.id, true)) ? undefined : `${goal.id} was not promoted`;
+    case 'demote':
+      return isMet(cluster, { id: goal.id, kind: 'stopped', role: 'promoted' })
+        ? undefined
+        : `${goal.id} was not demoted`;
     case 'standby':
       return missedStandby(cluster, goal.node);
     default:
-      return missedMove(goal, placementOf(cluster, goal.id));
+      return missedMove(goal, nodesByRole(cluster, goal.id));
   }
 }
 
@@ -84,11 +69,11 @@ function enabledParts(cluster: Cluster, id: string): string[] {
 function missedStandby(cluster: Cluster, node: string): string | undefined {
   const left = primitivesOf(cluster)
     .filter(({ managed, blocked, failed }) => managed || (blocked && failed))
-    .filter((primitive) => instancesWithin(primitive).some(({ place }) => place.name === node));
+    .filter((primitive) => !meets(presenceOf([primitive]), { kind: 'stopped', node }));
   return left.length > 0 ? `${left.map(({ xml }) => xml.id).join(', ')} did not stop on ${node}` : undefined;
 }
 
-function missedMove({ kind, id, node, before }: MoveGoal, after: Placement): string | undefined {
+function missedMove({ kind, id, node, before }: MoveGoal, after: NodesByRole): string | undefined {
   const serving = servingNodes(after);
   const place = `${id} is ${after.promoted.length > 0 ? 'promoted' : 'running'} on ${serving.join(', ') || 'no node'}`;
   const isThere = (name: string): boolean => serving.some((each) => each.toLowerCase() === name.toLowerCase());

@@ -14,7 +14,7 @@ import { waitLines, waitSummary } from '../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../cib/cluster/waits/waits.js';
 import type { Element } from '../../cib/xml/element.js';
 import { waitingText } from '../os/progress.js';
-import { instancesNamed } from './state.js';
+import { instancesNamed } from '../services/presence.js';
 
 /** Whether a scheduled cluster has nothing more to do, and nothing is under way. */
 export const isSettled = (cluster: Cluster): boolean =>

@@ -8,7 +8,7 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { queryCib, requireVisibleRoot } from '../clients/cib/find.js';
-import { namesakes } from './resource-lookup.js';
+import { instancesNamed } from '../services/presence.js';
 
 /** The CIB, and the cluster that it describes. */
 export const currentState = async (client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> =>
@@ -48,10 +48,6 @@ function presenceOf(copies: readonly Resource[]): Presence {
     isUnmanaged: instances.some(({ primitive }) => !primitive.managed),
   };
 }
-
-/** The resource with a configured id, or its instances if it is in a clone or bundle. */
-export const instancesNamed = (cluster: Cluster, id: string): Resource[] =>
-  namesakes(cluster, id).filter(({ xml }) => xml.id === id);
 
 /** The resources with these configured ids, and everything in them. */
 export function partsOf(cluster: Cluster, ids: readonly string[]): Resource[] {

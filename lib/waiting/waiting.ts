@@ -9,5 +9,5 @@ export {
 } from './pending.js';
 export { type Phase, phaseTimeout } from './phase-timeout.js';
 export { lookup, type Match } from './resource-lookup.js';
-export { activeResources, currentState, instancesNamed, stateIn, unmanagedPart } from './state.js';
+export { activeResources, currentState, stateIn, unmanagedPart } from './state.js';
 export { DEFAULT_TIMEOUT_MS, NoDc, Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from './wait.js';

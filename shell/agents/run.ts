@@ -8,7 +8,7 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { type AgentCall, runAgent } from '../../lib/agents/run.js';
 import { runThroughShell } from '../../lib/agents/shell-run.js';
 import { isLabCopy } from '../../lib/os/lab.js';
-import { instancesNamed } from '../../lib/waiting/waiting.js';
+import { instancesNamed } from '../../lib/services/presence.js';
 import type { Message } from '../level.js';
 import type { Session } from '../session.js';
 

@@ -42,7 +42,7 @@ export async function conclude(session: Session, line: LineResult): Promise<Line
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     report(session, error);
-    return failed(change.written?.version && reportingOf(session) === 'follow' ? EXIT_FAILED_CHANGE : 1);
+    return failed(change.written?.version && reportingOf(session) !== 'prompt' ? EXIT_FAILED_CHANGE : 1);
   }
 }
 
@@ -50,11 +50,11 @@ export async function conclude(session: Session, line: LineResult): Promise<Line
 async function reportOn(session: Session, change: LineChange): Promise<number> {
   const reporting = reportingOf(session);
   if (reporting === 'prompt') await followAtPrompt(session, change).catch(ignoreCibError);
-  if (reporting === 'wait') return (await waitAndWarn(session, change)) ? 0 : 1;
+  if (reporting === 'wait') return (await waitAndJudge(session, change)) ? 0 : EXIT_FAILED_CHANGE;
   if (reporting !== 'follow') return 0;
   await openLog(session);
   if (!isSuccess(await followToEnd(session, change, change.log as ResultLog))) return EXIT_FAILED_CHANGE;
-  return !session.options.wait || (await awaitGoals(session, change.written?.goals)) ? 0 : 1;
+  return !session.options.wait || (await awaitGoals(session, change.written?.goals)) ? 0 : EXIT_FAILED_CHANGE;
 }
 
 /**
@@ -120,15 +120,20 @@ async function follow(
   return outcome;
 }
 
-/** The verdict does not affect the exit status, or how long the wait takes. */
-async function waitAndWarn(session: Session, { log, written = {} }: LineChange): Promise<boolean> {
+/** Waits until the whole cluster is idle. @returns whether the change has worked, and has reached its goals */
+async function waitAndJudge(session: Session, { log, written = {} }: LineChange): Promise<boolean> {
   // `awaitGoals` reports the goals.
   const follower =
     log && (await Follower.of(log, written, await followerContext(session, log), []).catch(ignoreCibError));
-  return awaitGoals(session, written.goals, async (cluster, isTimeout) => {
-    const outcome = await follower?.outcomeAt(cluster, isTimeout);
-    if (!outcome) return;
+  let isGood = true;
+  const hasReached = await awaitGoals(session, written.goals, async (cluster, isTimeout) => {
+    if (!follower) return;
+    let outcome = await follower.outcomeAt(cluster, isTimeout);
+    // An agent may still set the attribute or score that a start needs.
+    if (outcome.verdict === 'failed' && outcome.failures.length === 0 && !isTimeout) outcome = await follower.follow();
+    isGood = isSuccess(outcome);
     session.answer?.attach('outcome', outcome, OUTCOME_OUTPUT);
-    if (outcome.verdict !== 'as-planned') session.say('warning', verdictLines(outcome).join('\n'));
+    if (outcome.verdict !== 'as-planned') session.say(isGood ? 'warning' : 'error', verdictLines(outcome).join('\n'));
   });
+  return hasReached && isGood;
 }

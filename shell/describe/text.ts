@@ -99,7 +99,7 @@ const stateText = ({ id, kind, state, nodes, promoted, dc }: Description): strin
     joined(' on ', state, nodes.join(', ')),
     promoted.length > 0 && `promoted on ${promoted.join(', ')}`,
     dc && 'DC',
-    ['failed', 'unknown', 'down', 'degraded'].includes(state) &&
+    ['multi-active', 'failed', 'unknown', 'down', 'degraded'].includes(state) &&
       `see \`${kind === 'tag' || kind === 'template' ? 'get services' : 'resource why'} ${id}\``,
   );
 

@@ -19,7 +19,8 @@ import type { Edits } from '../../lib/editing/workspace.js';
 import { shellLine } from '../../lib/os/processes/shell-line.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
 import { explain } from '../../lib/services/explain/explain.js';
-import { instancesNamed, missedGoal, placementOf, waitForIdle } from '../../lib/waiting/waiting.js';
+import { instancesNamed, nodesByRole } from '../../lib/services/presence.js';
+import { missedGoal, waitForIdle } from '../../lib/waiting/waiting.js';
 import { operationSettings, type Requester, waiterOf } from './review.js';
 
 type Move = Parameters<typeof checkMove>[0];
@@ -39,7 +40,7 @@ export async function blockedMoves(client: CibClient, { base, cib }: Edits, now:
     const locations = instancesNamed(scheduled, id).flatMap((each) => each.locations);
     const node = locations.find((each) => each.id.startsWith(MOVE_PREFIX))?.nodes[0]?.node.name;
     if (node === undefined) return [];
-    if (missedGoal(settled, { kind: 'move', id, node, before: placementOf(scheduled, id) }) === undefined) return [];
+    if (missedGoal(settled, { kind: 'move', id, node, before: nodesByRole(scheduled, id) }) === undefined) return [];
     const { causes, obstacles } = explain(scheduled, id, node, { remedy: false });
     const reasons = causes.length > 0 ? causes : obstacles.map(({ text }) => text);
     return [`${id} would not move to ${node}`, reasons.join('; ')].filter(Boolean).join(': ');

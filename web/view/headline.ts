@@ -99,7 +99,7 @@ const isBrokenByFailure = (service: ServiceView): boolean =>
 
 const lostText = (nodes: readonly string[]): string => `${nodes.join(', ')} ${nodes.length > 1 ? 'were' : 'was'} lost`;
 
-const OUTAGES = ['down', 'failed', 'unreachable', 'degraded', 'unknown'];
+const OUTAGES = ['multi-active', 'down', 'failed', 'unreachable', 'degraded', 'unknown'];
 
 const fenceDevicesOf = ({ resources }: ClusterView): Set<string> =>
   new Set(resources.filter(({ agent }) => isFenceAgent(agent)).map(({ id }) => id));

@@ -32,6 +32,7 @@ function withLabels(rows: readonly ResourceView[], cib: Element): ResourceView[]
 }
 
 const STATES: Readonly<Record<ServiceState, ResourceState>> = {
+  'multi-active': 'failed',
   failed: 'failed',
   unreachable: 'unknown',
   unknown: 'unknown',

@@ -6,7 +6,7 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import type { TextMask } from '../../cib/options/secret-text.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
-import { accountOf } from '../../lib/services/account.js';
+import { accountOf, excessText } from '../../lib/services/account.js';
 import { causeLines } from '../../lib/services/cause.js';
 import { causesOf } from '../../lib/services/causes.js';
 import { hasSubject, holdsInColumn, summarisedHolds } from '../../lib/services/hold.js';
@@ -74,7 +74,8 @@ function causeOf(
   scheduled: Cluster | undefined,
 ): string {
   const service = cluster.resourcesById.get(id);
-  const { state, down, unpromoted, needs, unseen } = accountOf(service ? [service] : []);
+  const { state, down, unpromoted, excess, needs, unseen } = accountOf(service ? [service] : []);
+  if (state === 'multi-active') return excessText(excess);
   if (state === 'unreachable') return `${unseen.join(', ')} is unreachable`;
   if (state === 'unknown') return `it may be running on ${unseen.join(' or ')}`;
   const isByFailure = state === 'failed' || activity === 'recovering' || hasSubject(holdsInColumn(holds), 'threshold');

@@ -35,6 +35,7 @@ export interface Advice {
     | 'primary-unmonitored'
     | 'colocation-without-effect'
     | 'address-not-colocated'
+    | 'promotion-not-awaited'
     | 'clones-not-interleaved'
     | 'replica-unmonitored'
     | 'clone-follows-single'
@@ -58,6 +59,7 @@ export async function adviceOn(cib: Element, ignored: readonly string[], now: nu
     confinedClones,
     ineffectiveColocations,
     uncolocatedAddresses,
+    unawaitedPromotions,
     uninterleavedClones,
     unusedPings,
   ]
@@ -210,8 +212,7 @@ function* uncolocatedAddresses(cluster: Cluster): Iterable<Advice> {
     const hasAddress = [...within(thenResource)].some(
       (each) => isPrimitive(each) && ADDRESS_AGENTS.has(each.agent.type),
     );
-    if (!/(?:^|_)promoted?(?:_0)?$/.test(firstTask) || !hasAddress || !['primitive', 'group'].includes(top.xml.name))
-      continue;
+    if (!isPromotionTask(firstTask) || !hasAddress || !['primitive', 'group'].includes(top.xml.name)) continue;
     if (followsRole(cluster, top, topResource(firstResource)) || !canFollow(top, topResource(firstResource))) continue;
     const resource = idOf(top);
     const clone = idOf(topResource(firstResource));
@@ -222,6 +223,30 @@ function* uncolocatedAddresses(cluster: Cluster): Iterable<Advice> {
       text: `${resource} starts after the promotion of ${clone} (${constraint}), but is not colocated with that role, so the address can lead to a replica`,
       fix: crm('configure', 'colocation', id, 'inf:', resource, `${clone}:Promoted`),
     };
+  }
+}
+
+const isPromotionTask = (task: string): boolean => /(?:^|_)promoted?(?:_0)?$/.test(task);
+
+/** The resource starts on the node that will be promoted, as soon as the clone has started there. */
+function* unawaitedPromotions(cluster: Cluster): Iterable<Advice> {
+  const orders = startOrders(cluster);
+  for (const { id, dependent, dependentRole, primary, primaryRole, score } of cluster.colocations) {
+    const [top, clone] = [dependent, primary].map(topResource) as [Resource, Resource];
+    if (score < INFINITY_SCORE || primaryRole !== Role.promoted || dependentRole === Role.promoted) continue;
+    const onClone = orders.filter(({ firstResource }) => topResource(firstResource) === clone);
+    const wrong = onClone.find(({ thenResource }) => topResource(thenResource) === top);
+    // It may wait for the promotion through another resource.
+    const waiting = new Set(
+      onClone.flatMap((each) => (isPromotionTask(each.firstTask) ? topResource(each.thenResource) : [])),
+    );
+    for (const first of waiting)
+      for (const each of orders)
+        if (topResource(each.firstResource) === first) waiting.add(topResource(each.thenResource));
+    if (!wrong || waiting.has(top) || !isPromotable(clone)) continue;
+    const resource = idOf(top);
+    const text = `${resource} runs with the promoted instance of ${idOf(clone)} (${id}), but waits only for its start, so it can start before the promotion: write \`${idOf(clone)}:promote ${resource}:start\` in order ${wrong.constraint}`;
+    yield { code: 'promotion-not-awaited', resource, text };
   }
 }
 

@@ -9,8 +9,8 @@ import { ignoreCibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../../scheduler/schedule.js';
+import { instancesNamed } from '../../services/presence.js';
 import { busyAmong } from '../../waiting/pending.js';
-import { instancesNamed } from '../../waiting/state.js';
 
 /**
  * The given resources that would be stopped as orphans, unordered relative to their dependants or new names.

@@ -6,7 +6,7 @@ import type { Version } from '../../../cib/operations/request.js';
 import { versionOf } from '../../../cib/patch/patchset.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { placementOf } from '../../waiting/goals.js';
+import { nodesByRole } from '../../services/presence.js';
 import type { Phase } from '../../waiting/phase-timeout.js';
 import { activeResources, currentState, stateIn } from '../../waiting/state.js';
 import type { Impact } from '../impact/impact.js';
@@ -38,7 +38,7 @@ export interface RestartPlan extends RestartRequest {
 
 export const purposeOf = ({ placesAnew }: RestartRequest): HoldPurpose => (placesAnew ? 'bounce' : 'restart');
 
-export const primariesOf = (cluster: Cluster, id: string): number => placementOf(cluster, id).promoted.length;
+export const primariesOf = (cluster: Cluster, id: string): number => nodesByRole(cluster, id).promoted.length;
 
 export const promotableIn = ({ resources }: Cluster): string[] =>
   resources.filter((top) => [...within(top)].some(({ promotable }) => promotable)).map(({ id }) => id);

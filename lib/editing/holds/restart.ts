@@ -9,10 +9,10 @@ import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { type Placement, placementOf } from '../../waiting/goals.js';
+import { instancesNamed, type NodesByRole, nodesByRole } from '../../services/presence.js';
 import { busyAmong, historyOf } from '../../waiting/pending.js';
 import type { Phase } from '../../waiting/phase-timeout.js';
-import { activeResources, instancesNamed, partsOf } from '../../waiting/state.js';
+import { activeResources, partsOf } from '../../waiting/state.js';
 import { type Waiter, WaitTimeout, waitForIdle, waitUntil } from '../../waiting/wait.js';
 import { delaysRestart } from '../impact/awaited.js';
 import { holdersIn } from './held.js';
@@ -120,7 +120,7 @@ const idsIn = ({ ids, before }: RestartPlan, cluster: Cluster): string[] =>
 function notStopped(plan: RestartPlan, cluster: Cluster): string[] {
   const { on } = plan;
   const ids = idsIn(plan, cluster);
-  if (on?.promoted) return ids.filter((id) => placementOf(cluster, id).promoted.includes(on.node));
+  if (on?.promoted) return ids.filter((id) => nodesByRole(cluster, id).promoted.includes(on.node));
   const active = activeResources(cluster);
   return ids.filter((id) => (on ? active.get(id)?.nodes.has(on.node) : active.has(id)));
 }
@@ -156,14 +156,14 @@ const notPromoted = ({ affected, before }: RestartPlan, cluster: Cluster): strin
 function displaced({ affected, before }: RestartPlan, after: Cluster): string[] {
   const services = new Set(partsOf(before, affected).map((part) => outermost(part).id));
   return [...services].flatMap((id) => {
-    const then = placementOf(before, id);
-    const now = placementOf(after, id);
+    const then = nodesByRole(before, id);
+    const now = nodesByRole(after, id);
     const moved = (verb: string, from: readonly string[], to: readonly string[]): string[] => {
       const left = from.filter((node) => !to.includes(node)).join(', ');
       const reached = to.filter((node) => !from.includes(node)).join(', ');
       return left && reached ? [`${id} ${verb} on ${reached} instead of ${left}`] : [];
     };
-    const nodesOf = (placement: Placement): string[] => Object.values(placement).flat();
+    const nodesOf = (placement: NodesByRole): string[] => Object.values(placement).flat();
     return [...moved('came back', nodesOf(then), nodesOf(now)), ...moved('was promoted', then.promoted, now.promoted)];
   });
 }

@@ -5,7 +5,8 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { isSamePlacement, type MoveGoal, missedGoal, placementOf, servingNodes } from '../../waiting/goals.js';
+import { isSamePlacement, nodesByRole, servingNodes } from '../../services/presence.js';
+import { type MoveGoal, missedGoal } from '../../waiting/goals.js';
 import { busyAmong } from '../../waiting/pending.js';
 import { currentState, partsOf, unmanagedPart } from '../../waiting/state.js';
 import type { CommitEdits, Edits } from '../workspace/merge.js';
@@ -48,7 +49,7 @@ export interface CheckedMove extends Edits {
  */
 export async function checkMove(move: MoveAndClear, state: State): Promise<CheckedMove> {
   const { id, node, strict } = move;
-  const goal: MoveGoal = { kind: 'move', id, node, before: placementOf(state.cluster, id) };
+  const goal: MoveGoal = { kind: 'move', id, node, before: nodesByRole(state.cluster, id) };
   if (unmanagedPart(state.cluster, id) !== undefined) throw new MoveRefused('unmanaged');
   if (servingNodes(goal.before).length === 0) throw new MoveRefused('not-running');
   const { cib, relocated } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
@@ -93,7 +94,7 @@ async function clearedCib(
   // Agents change promotion scores after a switchover, so a simulation cannot predict whether the primary stays.
   if (!move.strict && goal.before.promoted.length > 0) return cleared;
   const { cluster } = await foreseen(move, cleared.cib);
-  return isSamePlacement(placementOf(moved.cluster, goal.id), placementOf(cluster, goal.id)) ? cleared : undefined;
+  return isSamePlacement(nodesByRole(moved.cluster, goal.id), nodesByRole(cluster, goal.id)) ? cleared : undefined;
 }
 
 const foreseen = async ({ client, now }: MoveAndClear, cib: Element): Promise<State> =>

@@ -6,7 +6,7 @@ import { nodeOfLocation } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type Placement, placementOf } from '../../waiting/goals.js';
+import { type NodesByRole, nodesByRole } from '../../services/presence.js';
 import { withStatus } from '../impact/edits.js';
 import { nodeNamedIn, resourceNamed } from '../operations/named.js';
 import { Configuration } from '../workspace/configuration.js';
@@ -24,7 +24,7 @@ export interface Relocation extends RelocationOptions {
 export interface Relocated extends RelocationPlan {
   /** Ids of the constraints that were removed. */
   readonly removed: readonly string[];
-  readonly before: Placement;
+  readonly before: NodesByRole;
 }
 
 export interface Relocations {
@@ -56,7 +56,7 @@ export async function relocateAll(
     for (const request of plan.requests)
       await perform(copy, { ...request, options: { noModificationTime: true } }, { now: now.getTime() });
     const removed = removedConstraints(before, copy.root);
-    relocated.push({ ...plan, removed, before: placementOf(cluster, id) });
+    relocated.push({ ...plan, removed, before: nodesByRole(cluster, id) });
   }
   return { relocated, cib: withStatus(copy.root, base.child('status')) };
 }

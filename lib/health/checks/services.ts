@@ -3,7 +3,7 @@ import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
 import type { Prediction } from '../../prediction/engine/predict.js';
 import { serviceFaults } from '../../prediction/outages.js';
 import { crm } from '../../protection/fixes.js';
-import { nodeNames, nodesOutOfSight } from '../../services/account.js';
+import { excessText, nodeNames, nodesOutOfSight } from '../../services/account.js';
 import { finding, type HealthCode, type HealthFinding } from '../codes.js';
 
 /** @param idle the baseline of that cluster */
@@ -11,7 +11,8 @@ export function* checkServices(cluster: PresentCluster, idle: Prediction): Itera
   const { accounts, present, unknown, coming } = serviceFaults(cluster, idle);
   const about = (code: HealthCode, resource: string, problem: string): HealthFinding =>
     finding(code, `${resource} ${problem}`, { resource, inspect: crm('resource', 'why', resource) });
-  for (const [resource, { instances }] of accounts) {
+  for (const [resource, { instances, excess }] of accounts) {
+    if (excess.length > 0) yield about('resource-multi-active', resource, `is ${excessText(excess)}`);
     const failed = nodeNames(instances.filter(({ state }) => state === 'failed'));
     if (failed.length > 0) yield about('resource-failed', resource, `has failed on ${failed.join(', ')}`);
   }

@@ -1,10 +1,12 @@
 /** Tracks strays (instances that run without the cluster's knowledge), and detects multiply active resources. */
+
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { hostOf, type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
-import { type Placement, promotedOf, servesClients } from '../../../cib/cluster/placement/services.js';
+import { type Placement, promotedOf } from '../../../cib/cluster/placement/services.js';
+import { excessOf } from '../../services/excess.js';
 import { instanceKey, machineOf, type World } from './world.js';
 
 /** Records a node's instances as strays, when the cluster loses contact with a node that keeps running. */
@@ -65,17 +67,4 @@ export function doubleRunsIn(placement: Placement): DoubleRun[] {
     const nodes = excessOf(instances).map(({ node }) => node);
     return nodes.length > 0 ? { resource, nodes } : [];
   });
-}
-
-function excessOf(instances: readonly Instance[]): readonly Instance[] {
-  const [first, second] = instances;
-  if (!first || !second || !servesClients(first.primitive)) return [];
-  const clone = cloneOf(first.primitive);
-  const promoted = promotedOf(instances);
-  if (clone && promoted.length > Math.max(1, clone.promotedMax)) return promoted;
-  if (clone && !first.primitive.unique) return instances.length > clone.cloneMax ? instances : [];
-  if (!clone && !bundleOf(first.primitive)) return instances;
-  return instances.filter((each) =>
-    instances.some((other) => other !== each && other.primitive.id === each.primitive.id),
-  );
 }

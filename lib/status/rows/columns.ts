@@ -24,7 +24,7 @@ interface ServiceFacts {
 /** For people. An activity replaces the state, unless that is a failure. */
 export function shownState({ state, activity }: ServiceFacts, holds: readonly string[]): string {
   if (!activity) return state === 'running' && hasSubject(holds, 'stop') ? PARTLY_STOPPED : state;
-  return state === 'failed' || state === 'unreachable' ? `${state}, ${activity}` : activity;
+  return ['multi-active', 'failed', 'unreachable'].includes(state) ? `${state}, ${activity}` : activity;
 }
 
 /** It runs as configured, but a member is disabled. */

@@ -14,7 +14,7 @@ const OPTIONS = {
   local: { flags: ['-l', '--local'], summary: 'check this node only' },
   fix: { flags: ['-f', '--fix'], summary: 'enable pacemaker at boot where it is disabled' },
   drill: { flags: ['--drill'], summary: 'run validate-all for each resource on each node that may take it over' },
-  strict: { flags: ['--strict'], summary: 'fail on any warning or error' },
+  strict: { flags: ['--strict'], summary: 'fail on a warning too' },
   cibOnly: { flags: ['--cib-only'], summary: 'contact no node and no fence device' },
   facts: { flags: ['--facts'], value: 'NAME', summary: 'print the raw facts of this node, named NAME (internal)' },
 } as const satisfies OptionTable;
@@ -24,7 +24,7 @@ const COMPONENTS = ['hawk2', 'sbd', 'sles16'];
 export const HEALTH = command({
   name: 'health',
   summary: 'Check that the cluster is ready to fail over',
-  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict. On a terminal, it folds members into their service; \`health | cat\` lists them all.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.`,
+  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets. On a terminal, it folds members into their service; \`health | cat\` lists them all.\n\nAn error fails the command, and with --strict a warning does too.\n\nWith sbd, it checks only SBD's service, settings and timeouts.`,
   examples: ['health', 'health --strict', 'health --local', 'health --drill'],
   effect: ({ options }) => (options.fix ? 'acts' : 'inspects'),
   grammar: withOptions(OPTIONS, oneWordOf('<component>', COMPONENTS)),
@@ -49,10 +49,8 @@ export const HEALTH = command({
     const sbdSetup = sbd && !options.cibOnly ? await sbd.checkSbdSetup(session, options.local) : [];
     const report = await healthReport(session, { ...options, progress });
     const value = sbd ? [...sbdSetup, ...report.filter(sbd.concernsSbd)] : report;
-    const failed = value.some(({ check, state, code, requested }) =>
-      options.strict
-        ? state !== 'ok' && !requested && check !== 'advice'
-        : state === 'error' && (!code || sbd !== undefined),
+    const failed = value.some(({ check, state, requested }) =>
+      options.strict ? state !== 'ok' && !requested && check !== 'advice' : state === 'error',
     );
     return { value: await fitted(session, value), failed };
   },

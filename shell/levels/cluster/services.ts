@@ -223,15 +223,15 @@ const bootSettingCommand = (name: 'enable' | 'disable', summary: string, extra: 
 export const START = command({
   name: 'start',
   summary: 'Start the cluster on nodes',
-  help: 'Defaults to the local node.',
+  help: 'Defaults to the local node. `crm --follow` waits until the nodes have joined and the cluster is idle, and gives a verdict.',
   examples: ['start', 'start --all', 'start alpha beta'],
   effect: hostEffect,
   grammar: nodeChoice(),
   skill: 'administrator',
-  run: onNodes((run, { options }) => {
-    if (options.follow && !run.setup.isDryRun)
-      run.setup.warn('there will be no verdict: a start has no plan; to wait, run `crm cluster wait_for_startup`');
-    return start(run);
+  run: onNodes(async (run, session) => {
+    if (!session.options.follow || run.setup.isDryRun) return start(run);
+    const { followingStart } = await import('./start-verdict.js');
+    await followingStart(session, run.setup, run.nodes, () => start(run).then(() => !run.result.failed));
   }),
 });
 

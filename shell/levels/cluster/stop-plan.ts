@@ -3,6 +3,7 @@
 import { isReachable } from '../../../cib/cluster/placement/instances.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import type { NodeCommand, NodePlan } from '../../../lib/editing/impact.js';
@@ -81,7 +82,12 @@ export async function followingStop(
   if (isLocal) change.log = await ResultLog.open(new ClusterAccess(setup).client(), plan.present.cib);
   const hasWorked = await followingNodes(session, plan, act);
   if (!hasWorked || kind !== 'restart' || !change.log) return;
-  await waitUntil(change.log.client, await waiterOf(session), async (read) =>
-    membersOf(await read()).every((node) => !plan.nodes.includes(node.name) || isReachable(node)),
-  );
+  await waitForJoin(session, change.log.client, plan.nodes);
+}
+
+export async function waitForJoin(session: Session, client: CibClient, nodes: readonly string[]): Promise<void> {
+  await waitUntil(client, await waiterOf(session), async (read) => {
+    const members = membersOf(await read());
+    return nodes.every((name) => isReachable(members.find((node) => node.name === name)));
+  });
 }

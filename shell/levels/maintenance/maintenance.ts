@@ -105,7 +105,8 @@ async function checkInMaintenance(session: Session, cib: Element, id: string): P
 async function liveState(session: Session, id: string): Promise<{ nodes: string[]; instances: number } | undefined> {
   const client = await session.cib();
   if (client.backend !== 'live' || session.options.force) return undefined;
-  const { activeResources, currentState, instancesNamed } = await import('../../../lib/waiting/waiting.js');
+  const { activeResources, currentState } = await import('../../../lib/waiting/waiting.js');
+  const { instancesNamed } = await import('../../../lib/services/presence.js');
   const { cluster } = await currentState(client, session.now());
   return { nodes: [...(activeResources(cluster).get(id)?.nodes ?? [])], instances: instancesNamed(cluster, id).length };
 }

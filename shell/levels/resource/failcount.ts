@@ -115,7 +115,8 @@ export const FAILCOUNT = command({
 });
 
 async function showCounts(session: Session, ids: readonly string[]): Promise<Result> {
-  const [{ currentState, instancesNamed }, { failures }] = await Promise.all([
+  const [{ instancesNamed }, { currentState }, { failures }] = await Promise.all([
+    import('../../../lib/services/presence.js'),
     import('../../../lib/waiting/waiting.js'),
     import('../../../cib/cluster/failcounts.js'),
   ]);

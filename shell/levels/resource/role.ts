@@ -1,6 +1,5 @@
 import { resourceView } from '../../../cib/view/view.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
-import { reportingOf } from '../../change/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { rejection } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -16,7 +15,7 @@ async function startOrStop(session: Session, words: readonly string[], kind: 'st
   if (!(await setMeta(session, words, 'target-role', kind === 'start' ? 'Started' : 'Stopped')))
     return { failed: true };
   // If edits were already staged, this change is staged too, so there is nothing to wait for.
-  if (!reportingOf(session) || session.openWorkspace?.isChanged) return {};
+  if (!session.change.hasCommitted || session.openWorkspace?.isChanged) return {};
   const workspace = await session.workspace();
   return { goals: selectResources(workspace, words, 'templates').map((id) => ({ kind, id })) };
 }

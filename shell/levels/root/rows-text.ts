@@ -21,7 +21,7 @@ export const tabSeparated = (columns: readonly string[], rows: Rows, hasHeader: 
     ),
   );
 
-const ALARMING_STATE = /^(?:failed|unreachable|unknown|unclean|down|degraded)\b/;
+const ALARMING_STATE = /^(?:multi-active|failed|unreachable|unknown|unclean|down|degraded)\b/;
 
 type Terminal = Pick<Console, 'paint' | 'columns'>;
 

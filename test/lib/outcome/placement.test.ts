@@ -1,6 +1,6 @@
 import t from 'tap';
 import type { Effect } from '../../../lib/editing/impact.js';
-import { deviationsFrom, placesIn } from '../../../lib/outcome/placement.js';
+import { deviationsFrom } from '../../../lib/outcome/placement.js';
 import { primitive } from '../../harness/cib.js';
 import { unpacked } from '../scheduler/placed.js';
 
@@ -14,8 +14,8 @@ function deviations(node: string, more: Partial<Effect>): string[] {
     interrupts: true,
     ...more,
   } as Effect;
-  const places = placesIn(unpacked({ resources: primitive('a'), active: { a: node } }));
-  return deviationsFrom({ effects: [move], interrupts: true, unknown: 'a doubt' }, places, () => true);
+  const cluster = unpacked({ resources: primitive('a'), active: { a: node } });
+  return deviationsFrom({ effects: [move], interrupts: true, unknown: 'a doubt' }, cluster, () => true);
 }
 
 t.test('the verdict names any other node than the planned one', async (t) => {

@@ -3,7 +3,8 @@ import t from 'tap';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { type Goal, missedGoal, placementOf } from '../../../lib/waiting/goals.js';
+import { nodesByRole } from '../../../lib/services/presence.js';
+import { type Goal, missedGoal } from '../../../lib/waiting/goals.js';
 import { hasActionInFlight, isSettled } from '../../../lib/waiting/pending.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
@@ -21,7 +22,7 @@ const steppedIn = (directory: string) =>
 t.test('goals', async (t) => {
   const cluster = unpack(steppedIn(t.testdir()).root.clone(), { now: 2e12, noCounts: true });
   const on = (...started: string[]) => ({ started, promoted: [], unpromoted: [] });
-  t.same(placementOf(cluster, 'p'), { started: [], promoted: ['n1'], unpromoted: ['n2'] });
+  t.same(nodesByRole(cluster, 'p'), { started: [], promoted: ['n1'], unpromoted: ['n2'] });
   const CASES: [Goal, string | undefined][] = [
     [{ kind: 'start', id: 'a' }, undefined],
     [{ kind: 'start', id: 'off' }, 'off did not start'],

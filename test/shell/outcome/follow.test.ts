@@ -11,7 +11,7 @@ t.test('--follow prints the plan, each action and the verdict', async (t) => {
 
 for (const [option, status] of [
   ['--follow', 3],
-  ['-w', 0],
+  ['-w', 3],
 ] as const) {
   t.test(`${option} reports a failure, and exits with ${status}`, async (t) => {
     const cluster = shop(t);

@@ -1,5 +1,6 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Goal, Placement } from '../../../lib/waiting/waiting.js';
+import type { NodesByRole } from '../../../lib/services/presence.js';
+import type { Goal } from '../../../lib/waiting/waiting.js';
 import { WAIT_DEPRECATED } from '../output/messages.js';
 import { listed, plural } from '../output/text.js';
 import { secondsIn } from '../validation/values.js';
@@ -33,9 +34,9 @@ export function prepareWait(context: PcsContext, isDeprecated = true): Wait {
     async done(resources = [], running) {
       if (running === false) return this.reached(resources.map((id) => ({ kind: 'stop', id })));
       const cluster = await waitUntilIdle(context, waitSeconds(context));
-      const { isRunning, placementOf } = await import('../../../lib/waiting/waiting.js');
+      const { isRunning, nodesByRole } = await import('../../../lib/services/presence.js');
       for (const id of resources) {
-        const placement = placementOf(cluster, id);
+        const placement = nodesByRole(cluster, id);
         reports[running && !isRunning(placement) ? 'error' : 'info'](placementText(id, placement));
       }
       reports.check();
@@ -68,14 +69,15 @@ function parseTimeout(text = ''): number {
  * @throws Refused if a goal was missed
  */
 export async function reportGoals({ reports }: PcsContext, cluster: Cluster, goals: readonly Goal[]): Promise<void> {
-  const { isRunning, missedGoal, placementOf } = await import('../../../lib/waiting/waiting.js');
+  const { missedGoal } = await import('../../../lib/waiting/waiting.js');
+  const { isRunning, nodesByRole } = await import('../../../lib/services/presence.js');
   for (const goal of goals) {
     const problem = missedGoal(cluster, goal);
     if (goal.kind === 'standby') {
       if (problem !== undefined) reports.error(problem);
       continue;
     }
-    const placement = placementOf(cluster, goal.id);
+    const placement = nodesByRole(cluster, goal.id);
     if (problem === undefined) reports.info(placementText(goal.id, placement));
     // A resource whose stop has failed has no placement.
     else reports.error(goal.kind === 'stop' && !isRunning(placement) ? problem : placementText(goal.id, placement));
@@ -110,7 +112,7 @@ export async function waitNow([time, ...others]: readonly string[], context: Pcs
   await waitUntilIdle(context, parseTimeout(time));
 }
 
-function placementText(id: string, { promoted, started, unpromoted }: Placement): string {
+function placementText(id: string, { promoted, started, unpromoted }: NodesByRole): string {
   const roles = Object.entries({ promoted, running: started, unpromoted })
     .filter(([, nodes]) => nodes.length > 0)
     .map(([role, nodes]) => `${role} on ${plural(nodes, 'node')} ${listed(nodes)}`);

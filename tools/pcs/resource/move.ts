@@ -14,7 +14,8 @@ import {
   relocateAll,
 } from '../../../lib/editing/operations.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
-import { currentState, type Placement } from '../../../lib/waiting/waiting.js';
+import type { NodesByRole } from '../../../lib/services/presence.js';
+import { currentState } from '../../../lib/waiting/waiting.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -101,7 +102,7 @@ async function applyRelocation(
   context: PcsContext,
   action: Action,
   { id, node, lifetime }: Target,
-): Promise<Placement> {
+): Promise<NodesByRole> {
   const relocation = {
     action,
     id,

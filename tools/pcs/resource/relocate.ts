@@ -6,7 +6,8 @@ import { Element } from '../../../cib/xml/element.js';
 import { foresee } from '../../../lib/editing/holds.js';
 import { withStatus } from '../../../lib/editing/impact.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
-import { currentState, placementOf } from '../../../lib/waiting/waiting.js';
+import { nodesByRole } from '../../../lib/services/presence.js';
+import { currentState } from '../../../lib/waiting/waiting.js';
 import { type Noun, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { waitUntilIdle } from '../cli/wait.js';
@@ -64,7 +65,7 @@ async function destinations(context: PcsContext, ids: readonly string[]): Promis
 }
 
 function placesOf(cluster: Cluster, id: string): Destination[] {
-  const { promoted, started, unpromoted } = placementOf(cluster, id);
+  const { promoted, started, unpromoted } = nodesByRole(cluster, id);
   // A constraint places a bundle by its hosts, not by the guest nodes inside its containers.
   const hostOf = (name: string): string => {
     const container = cluster.nodes.find((node) => node.name === name)?.remote?.container;

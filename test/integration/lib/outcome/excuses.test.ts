@@ -8,8 +8,8 @@ import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { excuseOfChange, unmet } from '../../../../lib/outcome/outages.js';
-import { needsOfState, placesIn } from '../../../../lib/outcome/placement.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
+import { expectationsMetBy } from '../../../../lib/services/presence.js';
 import { SimulatedCluster } from '../../../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../../../lib/simulation/transition.js';
 import { CONFORMANCE } from '../../../harness/repository.js';
@@ -80,13 +80,16 @@ t.test('outages', { skip: !existsSync(INPUTS) && 'needs `npm run scheduler-cases
     const cib = text.length < MAX_BYTES && (await read(text).catch(ignoreCibError));
     const before = cib && settled(cib);
     if (!before) continue;
-    const ran = needsOfState(placesIn(before));
+    const ran = expectationsMetBy(before);
     const play = (edit: (configuration: Element) => unknown) => {
       const changed = cib.clone();
       edit(changed.child('configuration') as Element);
       const isExcused = excuseOfChange(before, schedule(changed.clone(), { now: NOW }));
       const end = settled(changed);
-      return { stops: end && placesIn(end).size < ran.length, fails: end && unmet(ran, end, isExcused).length > 0 };
+      return {
+        stops: end && expectationsMetBy(end).length < ran.length,
+        fails: end && unmet(ran, end, isExcused).length > 0,
+      };
     };
     const expectExcused = (name: string, edit: (configuration: Element) => unknown) =>
       play(edit).fails && blamed.push(`${file} ${name}`);

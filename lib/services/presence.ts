@@ -1,0 +1,104 @@
+/** Where a resource runs, and whether that is as expected. Goals, verdicts and `crm expect` all ask here. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { cloneOf, primitivesOf, withinAll } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { decisiveParts, type Instance, instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
+import { groupBy } from '../../cib/order/lists.js';
+import { memoized } from '../../cib/order/memo.js';
+
+export interface Presence {
+  readonly working: readonly Instance[];
+  /** The instances that may be active. They count neither as started nor as stopped. */
+  readonly doubtful: readonly Instance[];
+}
+
+export interface Expected {
+  readonly kind: 'started' | 'stopped';
+  readonly role?: 'promoted' | 'unpromoted' | undefined;
+  /** Without one, a resource is started on any node, and stopped on all. */
+  readonly node?: string | undefined;
+}
+
+export interface ResourceExpectation extends Expected {
+  readonly id: string;
+}
+
+const copiesById = memoized(({ resources }: Cluster) => groupBy(withinAll(resources), ({ xml }) => xml.id));
+
+/** The resource with a configured id, or its instances if it is in a clone or bundle. */
+export const instancesNamed = (cluster: Cluster, id: string): Resource[] => [...(copiesById(cluster).get(id) ?? [])];
+
+export function presenceOf(resources: readonly Resource[]): Presence {
+  const instances = resources.flatMap(instancesWithin);
+  return {
+    working: instances.filter(({ state }) => state === 'active'),
+    doubtful: instances.filter(({ state }) => state !== 'active'),
+  };
+}
+
+export const workingAs = ({ working }: Presence, role: Expected['role']): Instance[] =>
+  working.filter(({ isPromoted }) => !role || isPromoted === (role === 'promoted'));
+
+export const doubtfulAs = ({ doubtful }: Presence, role: Expected['role']): Instance[] =>
+  doubtful.filter(({ isPromoted }) => role !== 'promoted' || isPromoted);
+
+export function meets(presence: Presence, { kind, role, node }: Expected): boolean {
+  const isThere = (instance: Instance): boolean => node === undefined || instance.node === node;
+  const isStarted = workingAs(presence, role).some(isThere);
+  return kind === 'started' ? isStarted : !isStarted && !doubtfulAs(presence, role).some(isThere);
+}
+
+/** A group is started once its last member is, and stopped once all are. */
+export function isMet(cluster: Cluster, expectation: ResourceExpectation): boolean {
+  const copies = instancesNamed(cluster, expectation.id);
+  return meets(presenceOf(expectation.kind === 'started' ? copies.flatMap(decisiveParts) : copies), expectation);
+}
+
+/** The instances that run, or will once their pending action has ended. */
+export const instancesInService = (cluster: Cluster, id: string): Instance[] =>
+  instancesNamed(cluster, id).flatMap(decisiveParts).flatMap(instancesWithin).filter(isInService);
+
+/** What a state fulfils: each primitive in service is started, or promoted. */
+export const expectationsMetBy = (cluster: Cluster): ResourceExpectation[] =>
+  [...new Set(primitivesOf(cluster).flatMap(({ xml }) => xml.id ?? []))].flatMap((id) => {
+    const instances = instancesInService(cluster, id);
+    return instances.length === 0
+      ? []
+      : started(
+          id,
+          instances.some(({ isPromoted }) => isPromoted),
+        );
+  });
+
+export const started = (id: string, asPrimary = false): ResourceExpectation => ({
+  id,
+  kind: 'started',
+  ...(asPrimary && { role: 'promoted' }),
+});
+
+/** The nodes on which a resource is in service, sorted by name. */
+export interface NodesByRole {
+  readonly started: readonly string[];
+  readonly promoted: readonly string[];
+  readonly unpromoted: readonly string[];
+}
+
+/** Until its first monitor, an instance of a promotable clone is recorded as started. */
+function roleOf({ primitive, isPromoted }: Instance): keyof NodesByRole {
+  if (isPromoted) return 'promoted';
+  return cloneOf(primitive)?.promotable ? 'unpromoted' : 'started';
+}
+
+export function nodesByRole(cluster: Cluster, id: string): NodesByRole {
+  const instances = instancesInService(cluster, id);
+  const nodesOf = (role: keyof NodesByRole): string[] =>
+    [...new Set(instances.filter((instance) => roleOf(instance) === role).map(({ place }) => place.name))].sort();
+  return { started: nodesOf('started'), promoted: nodesOf('promoted'), unpromoted: nodesOf('unpromoted') };
+}
+
+/** The nodes that provide the service. */
+export const servingNodes = (nodes: NodesByRole): string[] => [...nodes.started, ...nodes.promoted];
+
+export const isRunning = (nodes: NodesByRole): boolean => Object.values(nodes).flat().length > 0;
+
+export const isSamePlacement = (a: NodesByRole, b: NodesByRole): boolean => JSON.stringify(a) === JSON.stringify(b);
