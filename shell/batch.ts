@@ -1,5 +1,6 @@
 import { fromFileError } from '../cib/result/error.js';
 import { readPlainText, STANDARD_INPUT } from '../lib/os/fs/text.js';
+import type { Reason } from './answer/reason.js';
 import { onlyReports } from './effect.js';
 import { type LogicalLine, logicalLines } from './grammar/words.js';
 import { maskLine } from './line-mask.js';
@@ -14,13 +15,32 @@ import { scriptEcho } from './transcript.js';
 const EXIT_UNREADABLE = 2;
 
 /**
- * Run the commands of a file or of standard input, continuing after errors. Edits that are still staged at the end are
- * committed, unless their `commit` failed. After a failed switch to a shadow copy, it stops at the first change.
- * @returns 0 on success, 1 if a command failed, 2 if the file cannot be read, 3 after a followed change that failed
+ * Run the commands of a file or of standard input, and commit the edits that are still staged at the end. The first
+ * error ends the script, and discards them.
+ *
+ * With `--keep-going`, only a followed change that has failed ends it, or any change after a failed switch to a shadow copy.
+ * @returns 0 on success, 1 if a command failed, 2 if the file cannot be read, 3 after a change that has failed
  */
 export async function runScript(session: Session, file: string | undefined): Promise<number> {
-  const parts = scriptParts(file ?? STANDARD_INPUT);
-  const state: ScriptState = { ok: true, isOnWrongCib: false };
+  let parts: AsyncIterator<ScriptPart> | Iterator<ScriptPart> = scriptParts(file ?? STANDARD_INPUT);
+  if (session.options.ifPlan !== undefined && !session.previews) {
+    const all: ScriptPart[] = [];
+    try {
+      for (let next = await parts.next(); !next.done; next = await parts.next()) all.push(next.value);
+    } catch (error) {
+      return reportUnreadable(session, file, error);
+    }
+    const count = await (await import('./script-commits.js')).countCommits(session, all);
+    if (count > 1)
+      return refuse(
+        session,
+        `crm --file ${file ?? '-'}`,
+        `--if-plan admits one commit, but the script has ${count}; nothing was changed`,
+        'conflict',
+      );
+    parts = all.values();
+  }
+  const state: ScriptState = { status: 0, isOnWrongCib: false, hasCommitted: false };
   for (;;) {
     let next: IteratorResult<ScriptPart>;
     try {
@@ -28,15 +48,17 @@ export async function runScript(session: Session, file: string | undefined): Pro
     } catch (error) {
       return reportUnreadable(session, file, error);
     }
-    if (next.done) return (await leaveAll(session)).status || (state.ok ? 0 : 1);
+    if (next.done) return Math.max((await leaveAll(session)).status, state.status);
     const status = await runPart(session, next.value, state);
     if (status !== undefined) return status;
   }
 }
 
 interface ScriptState {
-  ok: boolean;
+  /** That of its worst line. */
+  status: number;
   isOnWrongCib: boolean;
+  hasCommitted: boolean;
 }
 
 /** @returns the exit status, if the script ends here */
@@ -52,13 +74,34 @@ async function runPart(session: Session, part: ScriptPart, state: ScriptState): 
     // A line that only shows help has started no command.
     if (SWITCHES_CIB.test(session.command) && (!result.ok || session.change.effect))
       state.isOnWrongCib = !result.ok && session.cibName === 'live';
-    // Later lines may build on the change.
-    if (result.isFailedChange) return result.status;
-    state.ok &&= result.ok;
-    if (result.quits) return state.ok ? result.status : 1;
+    const status = result.isFailedChange ? result.status : 1;
+    // Later lines may build on a change that was followed.
+    if ((result.isFailedChange && result.wasFollowed) || (!result.ok && !session.options.keepGoing)) {
+      const isLast = part.lines.findLast(({ text }) => !/^\s*(#|$)/.test(text)) === line;
+      await abandon(session, isLast, state);
+      return status;
+    }
+    state.hasCommitted ||= session.change.hasCommitted === true;
+    if (!result.ok) state.status = Math.max(state.status, status);
+    if (result.quits) return Math.max(state.status, result.status);
   }
   echo(Number.POSITIVE_INFINITY);
   return undefined;
+}
+
+/** Discards the staged edits, and says what the error has cost. */
+async function abandon(session: Session, isLast: boolean, { hasCommitted }: ScriptState): Promise<void> {
+  const hasEdits = session.openWorkspace?.isChanged === true;
+  session.dropWorkspace();
+  if (isLast && !hasEdits && !hasCommitted) return;
+  const facts = [
+    ...(hasEdits ? ['its staged edits were discarded'] : []),
+    ...(hasCommitted ? ['its earlier commits stay'] : []),
+  ];
+  const text = ['the script has stopped', ...facts].join('; ');
+  // The failed line has printed the last document.
+  if (session.options.format === 'text') session.say('error', text);
+  else session.narrate(`${text}\n`);
 }
 
 async function warnOfMisjoins(session: Session, logical: LogicalLine, { linesBefore }: ScriptPart): Promise<void> {
@@ -97,9 +140,14 @@ async function isHarmless(session: Session, line: string): Promise<boolean> {
 
 async function stopOnWrongCib(session: Session, line: string): Promise<number> {
   const masked = maskLine(session, await targetOf(session.level, line));
-  const { status } = await runImplicit(session, `crm ${masked()}`, async () => {
-    session.answer?.failWith('refused');
-    session.say('error', 'script stopped: the switch to a shadow copy failed, so this line would act on the live CIB');
+  const problem = 'script stopped: the switch to a shadow copy failed, so this line would act on the live CIB';
+  return refuse(session, `crm ${masked()}`, problem, 'refused');
+}
+
+async function refuse(session: Session, request: string, problem: string, reason: Reason): Promise<number> {
+  const { status } = await runImplicit(session, request, async () => {
+    session.answer?.failWith(reason);
+    session.say('error', problem);
     return { ok: false, status: 1 };
   });
   return status;

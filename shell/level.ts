@@ -148,3 +148,7 @@ export const effectOf = <Input>({ effect }: Command<Input>, input: Input): Effec
 export const command = <Input, Value extends ValueOf<Output> | string, Output extends Shape = Shape>(
   entry: Command<Input, Value> & { readonly output?: Output },
 ): Command<Input, Value> => entry;
+
+/** Whether a dry run of the command can have a plan as its result. */
+export const mayEdit = ({ effect }: Pick<Command, 'effect'>): boolean =>
+  effect === 'edits' || typeof effect === 'function';

@@ -33,3 +33,6 @@ export const unconfirmed = ({ canAsk, command }: Session): CommandResult<never> 
   canAsk ? rejection('refused') : rejection('refused', `${command}: confirmation required: use --force`);
 
 export const linesText = (lines: readonly unknown[]): string => lines.map((line) => `${line}\n`).join('');
+
+/** The line belongs to a script that its error would end. There, deleting what is already absent is no error. */
+export const stopsAtErrors = ({ line, options }: Session): boolean => line > 0 && !options.keepGoing;

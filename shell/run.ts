@@ -26,8 +26,10 @@ export interface LineResult {
   readonly ok: boolean;
   /** The exit status if this is the only command. */
   readonly status: number;
-  /** A followed change was written, but did not work. */
+  /** A change was written, but did not work. */
   readonly isFailedChange?: boolean;
+  /** That is the verdict of `--follow`, and not of `--wait`. */
+  readonly wasFollowed?: boolean;
   /** The shell exits. */
   readonly quits?: boolean | undefined;
 }

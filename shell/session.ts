@@ -39,6 +39,8 @@ export interface ShellOptions {
   readonly dryRun?: boolean;
   /** Wait until the cluster is idle after a change. */
   readonly wait: boolean;
+  /** A script continues after an error. */
+  readonly keepGoing?: boolean;
   /** Print the actions that a change causes, and a verdict. */
   readonly follow?: boolean;
   readonly rollbackOnFailure?: boolean;
@@ -125,6 +127,8 @@ export class Session implements SetupContext {
   private client: Promise<CibClient> | undefined;
   /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
   readonly onCommit = new Map<string, () => void>();
+  /** The ids of the staged `primitive` statements, whose operations the commit completes. */
+  typedPrimitives = new Set<string>();
   private space: Workspace | undefined;
   private lastConflict: StagedConflict | undefined;
   private pendingRebase: Promise<unknown> = Promise.resolve();
@@ -261,11 +265,12 @@ export class Session implements SetupContext {
    */
   async applyPreferences(): Promise<void> {
     const preferences = await this.preferences();
-    const { force, wait, debug } = this.given;
+    const { force, wait, keepGoing, debug } = this.given;
     this.options = {
       ...this.given,
       force: force || preferences.isOn('core.force'),
       wait: wait || preferences.isOn('core.wait'),
+      keepGoing: keepGoing === true || preferences.isOn('core.keep_going'),
       debug: debug === true || preferences.isOn('core.debug'),
     };
     this.console.style?.(preferences.get('color.style'), (what) => preferences.get(`color.${what}`));
@@ -338,6 +343,18 @@ export class Session implements SetupContext {
     return rebased;
   }
 
+  /** Completes the operations of the typed primitives, as a commit does. */
+  async completeStaged(): Promise<void> {
+    if (this.space && this.typedPrimitives.size > 0)
+      await (await import('./agents/safe-operations.js')).addSafeOperations(this, this.space);
+  }
+
+  /** The same on a copy, for a preview. */
+  async completed(staged: Workspace): Promise<Workspace> {
+    if (this.typedPrimitives.size === 0) return staged;
+    return (await import('./agents/safe-operations.js')).withSafeOperations(this, staged);
+  }
+
   /** The conflict that keeps the staged edits from being rebased, if there is one. */
   get conflict(): StagedConflict | undefined {
     return this.lastConflict?.workspace === this.space ? this.lastConflict : undefined;
@@ -389,6 +406,7 @@ export class Session implements SetupContext {
 
   dropWorkspace(): void {
     this.onCommit.clear();
+    this.typedPrimitives = new Set();
     this.space = undefined;
     this.commitWithheld = undefined;
   }
@@ -401,7 +419,7 @@ export class Session implements SetupContext {
     const before = this.env['CIB_shadow'];
     await this.pendingRebase;
     const edits = this.space?.isChanged ? this.space : undefined;
-    const { commitWithheld } = this;
+    const { commitWithheld, typedPrimitives } = this;
     await this.switchTo(name);
     if (!edits) return;
     try {
@@ -413,6 +431,7 @@ export class Session implements SetupContext {
       throw error;
     } finally {
       this.commitWithheld = commitWithheld;
+      this.typedPrimitives = typedPrimitives;
     }
   }
 

@@ -52,6 +52,19 @@ function advisedOperation({ name, advice }: Action): Element {
   return op;
 }
 
+/** One monitor for every role but the promoted one, and one for that. The cluster tells them apart by their intervals. */
+export function advisedMonitors(metadata: AgentMetadata): { interval: string; role?: 'Promoted' }[] {
+  const all = metadata.actions.filter(({ name }) => name === 'monitor').map(advisedOperation);
+  const intervalOf = (op: Element | undefined): string =>
+    tryInterval(op?.get('interval') ?? '0') ? (op?.get('interval') as string) : DEFAULT_INTERVAL;
+  const interval = intervalOf(all.find((op) => !['Promoted', 'Stopped'].includes(op.get('role') ?? '')));
+  if (all.length === 0 || !isPromotable(metadata)) return all.length === 0 ? [] : [{ interval }];
+  const promoted = intervalOf(all.find((op) => op.get('role') === 'Promoted') ?? all[0]);
+  const intervalMs = tryInterval(interval) ?? 0;
+  const distinct = tryInterval(promoted) === intervalMs ? `${Math.floor(intervalMs / 1000) + 1}s` : promoted;
+  return [{ interval }, { interval: distinct, role: 'Promoted' }];
+}
+
 const operationsOf = (resource: Element | undefined): Element[] => resource?.child('operations')?.elements('op') ?? [];
 const roleOf = (op: Element): string => currentRole(op.get('role') ?? '');
 const timingOf = (op: Element): string => `${op.get('name')} ${tryInterval(op.get('interval') ?? '0')}`;

@@ -1,5 +1,5 @@
 import { OUTCOME_OUTPUT } from '../../lib/outcome/outcome.js';
-import type { Shape } from '../../lib/shape/shape.js';
+import { either, type Shape } from '../../lib/shape/shape.js';
 import { PREVIEW } from '../plan/preview.js';
 import { REASONS } from './reason.js';
 
@@ -12,7 +12,9 @@ const DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 export const schemaId = (command: string): string => `urn:metronome:crm:${command.replaceAll(' ', ':')}`;
 
 /** The schema of the document that a command prints under `-o json`. */
-export function documentSchema(command: string, summary: string, output: Shape | undefined): JsonSchema {
+export function documentSchema(command: string, summary: string, own: Shape | undefined, mayEdit = false): JsonSchema {
+  const preview = { ...PREVIEW.output, about: 'The plan of a dry run' };
+  const output = mayEdit ? (own ? either(own, preview) : preview) : own;
   const definitions: Record<string, JsonSchema> = {};
   const result = output && schemaOf(output, definitions);
   return {

@@ -33,6 +33,7 @@ export async function conclude(session: Session, line: LineResult): Promise<Line
     ok: false,
     status,
     isFailedChange: status === EXIT_FAILED_CHANGE,
+    wasFollowed: reportingOf(session) === 'follow',
   });
   try {
     // A trial has to end, even if its command failed afterwards.

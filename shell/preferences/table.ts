@@ -2,7 +2,7 @@ import { type NodeDirectories, nodeDirectories } from '../../lib/os/fs/directori
 import { EDITOR_VARIABLES } from '../../lib/os/processes/user-command.js';
 import type { Preference } from './preference.js';
 
-/** Every option a user can set, with crmsh's names and defaults. */
+/** Every option a user can set, with crmsh's names and defaults where it has the option. */
 
 const string = (name: string, value: string, summary: string): Preference => ({ name, kind: 'string', value, summary });
 const flag = (name: string, value: 'yes' | 'no', summary: string): Preference => ({
@@ -82,6 +82,7 @@ const CORE: readonly Preference[] = [
   choice('core.check_frequency', 'always', ['always', 'on-verify', 'never'], 'when semantic checks run'),
   choice('core.check_mode', 'strict', ['strict', 'relaxed'], 'whether a failed semantic check is an error'),
   flag('core.wait', 'no', 'wait for the transition to complete after a change'),
+  flag('core.keep_going', 'no', 'always behave as with --keep-going'),
   { name: 'core.idle_timeout', kind: 'seconds', value: '3600', summary: 'seconds to wait for the cluster at most' },
   choice('core.delete_running', 'stop', ['stop', 'refuse'], 'how a commit deletes or renames a running resource'),
   flag('core.add_quotes', 'yes', 'quote command-line arguments that contain spaces'),
@@ -95,7 +96,8 @@ const CORE: readonly Preference[] = [
   string('core.report_tool_options', '', 'options given to report by history'),
   string('core.lock_timeout', '120', 'seconds that cluster join waits for the cluster lock'),
   flag('core.no_ssh', 'no', 'never connect to other nodes'),
-  flag('core.has_ra_advised_op', 'no', 'add advised operations to new resources'),
+  flag('core.safe_operations', 'yes', 'give a new primitive the advised monitor and timeouts that it lacks'),
+  flag('core.has_ra_advised_op', 'no', 'add all advised operations to new resources, instead of safe_operations'),
   flag('core.has_fa_advised_op', 'no', 'add advised operations to new fence devices, with has_ra_advised_op'),
   flag('core.OCF_1_1_SUPPORT', 'no', 'write roles as Promoted and Unpromoted'),
   string('core.ignore_advice', '', 'advice that verify and health leave out, as CODE or CODE:RESOURCE'),

@@ -13,7 +13,7 @@ import type { Resource } from '../model/resource.js';
 import { configuredOperations, isRecurringMonitor, type OperationConfig } from './config.js';
 import { validateOnFail } from './on-fail.js';
 
-const DEFAULT_TIMEOUT_MS = 20_000;
+export const DEFAULT_TIMEOUT_MS = 20_000;
 const INT_MAX = 2_147_483_647;
 
 /**

@@ -1,10 +1,12 @@
+import { existsSync } from 'node:fs';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { shadowFile } from '../../../lib/clients/cib/shadow.js';
 import { Branch } from '../../../lib/editing/shadow.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
-import { remarks } from '../../result.js';
+import { remarks, stopsAtErrors } from '../../result.js';
 import type { Session } from '../../session.js';
 import { forceOption } from '../shared-options.js';
 import {
@@ -125,6 +127,8 @@ export const DELETE = command({
   grammar: word(SHADOW),
   async run(name, session) {
     if (session.env['CIB_shadow'] === checkName(name)) throw new CibError('EBUSY', `${name} shadow CIB is in use`);
+    if (stopsAtErrors(session) && !existsSync(shadowFile(name, session.env)))
+      return { messages: [{ level: 'warning', text: `${name}: no such shadow CIB` }] };
     requireShadow(name, session);
     await confirmDiscard(session, name);
     await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);

@@ -9,7 +9,7 @@ import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { command, type Message } from '../../level.js';
-import { rejection } from '../../result.js';
+import { rejection, stopsAtErrors } from '../../result.js';
 import { isSelector, objectsOf, resourceIds, SELECTOR_SYNTAX } from '../selector.js';
 import { SELECTOR } from './selection.js';
 
@@ -48,7 +48,7 @@ export const DELETE = command({
   name: 'delete',
   aliases: ['rm'],
   summary: 'Delete objects',
-  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults; a pattern selects no template. `delete --force "blog*"` ignores the pattern, with a warning: add --recursive.\n\nA fencing level is deleted with its last device. The other levels keep their indexes, and `show` prints levels with gaps as XML. To avoid a gap, first use `modgroup fencing_topology remove`.\n\nThe commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
+  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults; a pattern selects no template. `delete --force "blog*"` ignores the pattern, with a warning: add --recursive.\n\nA fencing level is deleted with its last device. The other levels keep their indexes, and `show` prints levels with gaps as XML. To avoid a gap, first use `modgroup fencing_topology remove`.\n\nThe commit first stops a running resource and its dependants. In a script, a missing object only gets a warning. With --force, it is ignored, and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --recursive web', 'delete --force vip web'],
   effect: 'edits',
   grammar: optionsAnd(OPTIONS, many(word(ID), 1)),
@@ -71,8 +71,9 @@ export const DELETE = command({
     const ids = force ? names : names.map((name) => noteActualId(session, name, workspace.actualId(name)));
     const known = ids.filter((id) => workspace.find(id));
     const unknown = ids.filter((id) => !workspace.find(id));
-    if (!force && unknown.length > 0)
-      return rejection('not-found', ...unknown.map((id) => `object ${id} does not exist`));
+    const absences = force ? [] : unknown.map((id) => `object ${id} does not exist`);
+    if (absences.length > 0 && !stopsAtErrors(session)) return rejection('not-found', ...absences);
+    for (const text of absences) session.say('warning', text);
     if (known.length === 0) return { acceptsInterruption: force };
     const messages: Message[] = [];
     const { remove, removeLoneSets, removeWithMembers } = await import('../../../lib/editing/edits.js');

@@ -90,10 +90,18 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
     async run(draft: Statement, session: Session) {
       if (kind === MASTER) session.say('warning', `"ms" is deprecated. Please use "clone ${asClone(draft.words)}"`);
       await completeObject(draft.element, session, await session.workspace());
-      return putDraft(draft, session);
+      await putDraft(draft, session);
+      if (draft.element.name === 'primitive' && (await wantsSafeOperations(session)))
+        session.typedPrimitives.add(draft.element.id ?? '');
+      return undefined;
     },
   });
 });
+
+async function wantsSafeOperations(session: Session): Promise<boolean> {
+  const preferences = await session.preferences();
+  return preferences.isOn('core.safe_operations') && !preferences.isOn('core.has_ra_advised_op');
+}
 
 const asClone = (words: readonly string[]): string =>
   [...words, ...(words.includes('meta') ? [] : ['meta']), 'promotable=true'].join(' ');

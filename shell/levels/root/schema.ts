@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { anything, either, list, object, text } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
-import { type Command, command, isLevel, type Level } from '../../level.js';
+import { type Command, command, isLevel, type Level, mayEdit } from '../../level.js';
 import { allEntries } from '../../lookup.js';
 import type { Session } from '../../session.js';
 import { loadTables, table } from '../../terminal/table.js';
@@ -33,7 +33,7 @@ async function schemaFor(words: readonly string[], session: Session): Promise<un
   const { command } = found;
   if (isText) return commandText(command, path);
   const { documentSchema } = await import('../../answer/schema.js');
-  return documentSchema(path, command.summary, command.output);
+  return documentSchema(path, command.summary, command.output, mayEdit(command));
 }
 
 async function catalogue(commands: readonly QualifiedCommand[]) {

@@ -3,6 +3,7 @@ import { documentSchema } from '../../../shell/answer/schema.js';
 import { splitWords } from '../../../shell/grammar/words.js';
 import { resolve } from '../../../shell/help.js';
 import type { Command } from '../../../shell/level.js';
+import { mayEdit } from '../../../shell/level.js';
 import { ROOT } from '../../../shell/levels/root/root.js';
 
 /** What a command prints under `-o json`. */
@@ -35,7 +36,8 @@ const validators = new Map<string, ValidateFunction>();
 
 /** What is wrong with a document by the schema of its command: nothing, if all is well. */
 export function problemsOf(document: unknown, { path, command }: Placed): unknown[] {
-  const validate = validators.get(path) ?? ajv.compile(documentSchema(path, command.summary, command.output));
+  const validate =
+    validators.get(path) ?? ajv.compile(documentSchema(path, command.summary, command.output, mayEdit(command)));
   validators.set(path, validate);
   return validate(document) ? [] : (validate.errors ?? []);
 }

@@ -16,6 +16,8 @@ from common import Results, diff, run_suite, without_spaces
 TESTS = Path("crmsh/test").resolve()
 CASES = TESTS / "testcases"
 CRM_CONF = Path("/etc/crm/crm.conf")
+# crmsh continues a script after an error, and stores a primitive as it is typed.
+LIKE_CRMSH = "[core]\nkeep_going = yes\nsafe_operations = no\n"
 # Our crm reads these installed files, and the expected output comes from newer versions than Debian 12's.
 NEWER_FILES = {
     "crmsh/scripts": "/usr/share/crmsh/scripts",
@@ -62,7 +64,7 @@ def expected_output(case: str) -> str:
 
 def actual_output(case: str) -> str:
     # The expected output presumes these options.
-    CRM_CONF.write_text("[core]\nhas_ra_advised_op = yes\nhas_fa_advised_op = yes\n")
+    CRM_CONF.write_text(f"{LIKE_CRMSH}has_ra_advised_op = yes\nhas_fa_advised_op = yes\n")
     if (setup := CASES / f"{case}.pre").exists():
         run(setup)
     output = re.sub(r"<cib[^>]*>", "<cib>", run("bash", "-c", ENGINE, stdin=(CASES / case).read_text()).stdout)
@@ -125,7 +127,7 @@ def compare_cibs(expected: str, actual: str) -> str | None:
 
 
 def run_cib_test(name: str) -> str | None:
-    CRM_CONF.write_text("")
+    CRM_CONF.write_text(LIKE_CRMSH)
     cib = shutil.copyfile(TESTS / "cibtests/shadow.base", Path.home() / "cib.xml")
     os.environ["CIB_file"] = str(cib)
     crm = run("crm", stdin=(TESTS / f"{name}.input").read_text())
