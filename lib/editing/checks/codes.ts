@@ -139,7 +139,7 @@ export const CODES = {
   'primary-unmonitored': ['note', 'A promotable resource has no monitor for the promoted role.'],
   'colocation-without-effect': ['note', 'A colocation names a role of a resource that is not promotable.'],
   'address-not-colocated': ['note', 'An address starts after a promotion, but is not colocated with that role.'],
-  'promotion-not-awaited': ['advice', 'A resource follows the promoted instance, but does not wait for its promotion.'],
+  'promotion-not-awaited': ['note', 'A resource follows the promoted instance, but does not wait for its promotion.'],
   'clones-not-interleaved': ['note', 'Ordered clones lack `interleave`, so one restart affects all nodes.'],
   'replica-unmonitored': ['note', 'A promotable resource has a monitor for the promoted role only.'],
   'clone-follows-single': ['note', 'A clone must run with a resource that is not cloned, so it runs on one node.'],

@@ -100,7 +100,7 @@ export const COLUMNS = {
     id: text('The top-level resource'),
     state: oneOf(
       SERVICE_STATES,
-      'unknown: this partition has no quorum, and it may run in another; down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured',
+      'multi-active: it is active, or promoted, on more nodes than allowed; unknown: this partition has no quorum, and it may run in another; down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured',
     ),
     nodes: orNull(text('Where it is active, separated by commas')),
     promoted: orNull(text('Where it is promoted')),

@@ -25,7 +25,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
   primitive: {
     summary: 'Define a primitive resource',
     usage: `<id> {[<class>:[<provider>:]]<type>|@<template>} [description=<text>]\n  [[params] <list>] [meta <list>] [utilization <list>]\n  [operations {$id=<id>|$id-ref=<id>}]\n  [op <operation> [<attribute>=<value> ...] [op_params <list>] [op_meta <list>] ...]\n  ${SETS}`,
-    help: 'A service that one agent starts, stops and monitors. `params` go to the agent (see `ra info`), and `meta` attributes to the cluster. The class defaults to ocf, and the provider is detected. Unrecognized operation options are passed to the agent.\n\nWithout `op monitor`, a failure goes unnoticed. A stop that exceeds its timeout gets the node fenced.',
+    help: 'A service that one agent starts, stops and monitors. `params` go to the agent (see `ra info`), and `meta` attributes to the cluster. The class defaults to ocf, and the provider is detected. Unrecognized operation options are passed to the agent.\n\nThe commit adds the monitor that the agent advises if the primitive has none, and an advised timeout where the default is shorter. To have no monitor, write `op monitor enabled=false`. A stop that exceeds its timeout gets the node fenced.',
     examples: [
       'primitive vip IPaddr2 ip=192.168.1.10 op monitor interval=10s',
       'primitive web1 @web params port=8080',

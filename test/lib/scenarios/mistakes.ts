@@ -30,6 +30,12 @@ export const MISTAKES: [code: string, statements: string, scenario: string, corr
     'ban db:Promoted from node3\nexpect ip started with db:Promoted',
   ],
   [
+    'promotion-not-awaited',
+    `${DATABASE}\n${service('fs')}\ncolocation c inf: fs dbs:Promoted\norder o Mandatory: dbs:start fs:start`,
+    'fail node of fs\nexpect start of fs after promote of dbs',
+    `configure filter "sed s/dbs:start/dbs:promote/" o`,
+  ],
+  [
     'clones-not-interleaved',
     `${service('a')}\n${service('b')}\nclone as a\nclone bs b\norder o Mandatory: as bs`,
     'fail monitor of a on node1\nexpect b not restarted on node2',
