@@ -8,7 +8,7 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { operationWaits } from '../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../cib/cluster/waits/wait.js';
 import { instancesInService, type ResourceExpectation } from '../services/presence.js';
-import { dependsOnAgents } from '../services/wanted.js';
+import { awaitsTime, dependsOnAgents } from '../services/wanted.js';
 import type { Goal } from '../waiting/waiting.js';
 import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
 import { isAsWritten, isDueToOthers, isRedefined, isReturning, isWithdrawn } from './others.js';
@@ -122,6 +122,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
     (_, need) =>
       isAskedFor(cluster, need) ||
       isDueToOthers(expected, cluster, need) ||
+      awaitsTime(cluster, need.id) ||
       (!isOwn(need.id) && isReturning(results, cluster, need));
   const outages = [
     ...unmet(promised, cluster, unless(isStoppedOnPurpose)),

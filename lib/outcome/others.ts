@@ -8,7 +8,7 @@ import { type Element, equal } from '../../cib/xml/element.js';
 import { schedule } from '../scheduler/schedule.js';
 import { type Cause, NODE_STATES } from '../services/cause.js';
 import { instancesNamed, type ResourceExpectation, started } from '../services/presence.js';
-import { awaitsTime, runsOnlyWithout, willRun } from '../services/wanted.js';
+import { runsOnlyWithout, willRun } from '../services/wanted.js';
 import type { Expectation } from './expectation.js';
 import { isStoppedOnPurpose } from './outages.js';
 import { fencedSince } from './placement.js';
@@ -60,7 +60,7 @@ export function isDueToOthers(expected: Expectation, cluster: Cluster, need: Res
     kind === 'failure'
       ? !expected.scope.has(resource) && isRedefined(expected, cluster, resource)
       : NODE_STATES.includes(kind) && node !== undefined && wasTakenAway(expected, cluster, node);
-  if (runsOnlyWithout(cluster, need.id, isForeign) || awaitsTime(cluster, need.id)) return true;
+  if (runsOnlyWithout(cluster, need.id, isForeign)) return true;
   return (
     !isAsWritten(expected, cluster) && !willRun(cluster, need) && willRun(withoutLaterCommits(expected, cluster), need)
   );

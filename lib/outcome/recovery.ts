@@ -30,7 +30,17 @@ export async function followRecovery(
   onCleaned?: () => Promise<void>,
 ): Promise<TrialEnd> {
   const { log, expected } = follower;
-  const own = new Set([...expected.scope, ...outcome.failures.map(({ resource }) => resource)]);
+  // Nothing shows that the change has caused their failures, so those are not cleaned up.
+  const bystanders = new Set(
+    outcome.failures
+      .map(({ resource }) => resource)
+      .filter((id) => !expected.scope.has(id))
+      .filter((id) => log.results.some((each) => each.failed && each.resource === id && isSpontaneous(expected, each))),
+  );
+  const own = new Set([
+    ...expected.scope,
+    ...outcome.failures.flatMap(({ resource }) => (bystanders.has(resource) ? [] : resource)),
+  ]);
   // A failure also moves the resources that depend on it.
   const affected = (): ((name: string) => boolean) => {
     const moved = new Set(follower.actions.map(({ resource }) => resource));
@@ -74,6 +84,7 @@ export async function followRecovery(
       return outagesIn(now).length === 0 ? 0 : isExplained ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
     });
     problems.push(...outageLines(withFailing(outagesIn(cluster), failures(false), cluster)));
+    problems.push(...outageLines(await stillDownAmong(follower, bystanders)));
     remarks.push(...remainsOf(expected.before, cluster, failures(true), affected()));
   } catch (error) {
     problems.push(...linesOf(error));
@@ -89,6 +100,19 @@ export async function followRecovery(
     ...follower.fencings(),
     problems: [...remarks, ...problems],
   };
+}
+
+/** Waits until the cluster has recovered these resources, or one has failed twice more. */
+async function stillDownAmong(follower: Follower, ids: ReadonlySet<string>): Promise<Outage[]> {
+  if (ids.size === 0) return [];
+  const { results } = follower.log;
+  const known = results.length;
+  const cluster = await follower.wait({
+    givesUp: () => repeats(results.slice(known).filter(({ failed, resource }) => failed && ids.has(resource))),
+    awaits: () => (id) => ids.has(id),
+    graceMs: () => 0,
+  });
+  return unmet([...ids].map(toRun), cluster);
 }
 
 /** A resource that was down before the change, and has failed again, has not recovered either. */

@@ -21,9 +21,9 @@ const isForPrimary = (role: string | undefined): boolean => currentRole(role ?? 
 
 /** The added monitors that a monitor for this role replaces. */
 export const addedMonitors = (primitive: Element, role: string | undefined): Element[] =>
-  (primitive.child('operations')?.elements('op') ?? []).filter(
-    (op) => isAdded(op) && role !== 'Stopped' && isForPrimary(op.get('role')) === isForPrimary(role),
-  );
+  resourceView(primitive)
+    .operations.flatMap(({ element, isOwn }) => (isOwn ? element : []))
+    .filter((op) => isAdded(op) && role !== 'Stopped' && isForPrimary(op.get('role')) === isForPrimary(role));
 
 /** Completes the staged edits for their commit. */
 export async function addSafeOperations(session: Session, workspace: Workspace): Promise<void> {

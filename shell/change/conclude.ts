@@ -121,7 +121,10 @@ async function follow(
   return outcome;
 }
 
-/** Waits until the whole cluster is idle. @returns whether the change has worked, and has reached its goals */
+/**
+ * Waits until the whole cluster is idle.
+ * @returns whether the change has worked, and has reached its goals
+ */
 async function waitAndJudge(session: Session, { log, written = {} }: LineChange): Promise<boolean> {
   // `awaitGoals` reports the goals.
   const follower =

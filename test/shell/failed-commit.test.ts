@@ -4,8 +4,12 @@ import t from 'tap';
 import { runScript } from '../../shell/batch.js';
 import { type BenchOptions, bench, SMALL } from './harness.js';
 
+/** With --keep-going, since a failed commit would otherwise end it. */
 async function script(directory: string, lines: readonly string[], options?: BenchOptions) {
-  const { session, saved, output } = bench(directory, options);
+  const { session, saved, output } = bench(directory, {
+    ...options,
+    options: { ...options?.options, keepGoing: true },
+  });
   const file = join(directory, 'script');
   writeFileSync(file, ['configure', 'primitive risky Dummy', ...lines].join('\n'));
   return { status: await runScript(session, file), saved: saved(), output: output() };

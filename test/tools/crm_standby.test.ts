@@ -35,7 +35,7 @@ t.test('a node goes into standby mode and comes out of it', async (t) => {
 t.test('usage errors', async (t) => {
   const unknown = 'crm_attribute: Could not map name=three to a UUID\n';
   t.same(await run('-N three -G'), { code: 105, stdout: '', stderr: unknown });
-  t.same(await run('-N three -D'), { code: 0, stdout: '', stderr: unknown + unknown });
+  t.same(await run('-N three -D'), { code: 105, stdout: '', stderr: unknown + unknown });
   const cases: [string, string][] = [
     ['--nope', "crm_standby: unrecognized option '--nope'\n"],
     ['-x', "crm_standby: invalid option -- 'x'\n"],

@@ -75,7 +75,7 @@ t.test('a script: a document for each command, a line each', async (t) => {
   const directory = t.testdir({
     script: 'configure\nproperty batch-limit=7\n# a comment\n\nshow cib-bootstrap-options\ndelete nope\n',
   });
-  const { session, stdout, saved } = bench(directory, JSON_FORMAT);
+  const { session, stdout, saved } = bench(directory, { options: { format: 'json', keepGoing: true } });
   t.equal(await runScript(session, join(directory, 'script')), 1);
   const documents = documentsIn(stdout());
   t.same(
@@ -156,5 +156,5 @@ t.test('schema', async (t) => {
   await run('schema conf del');
   const { result } = JSON.parse(stdout());
   t.equal(result.$id, 'urn:metronome:crm:configure:delete', 'by the beginnings of names');
-  t.notOk('result' in result.properties, 'it shows nothing');
+  t.equal(result.properties.result.description, 'The plan of a dry run', 'it shows nothing else');
 });

@@ -76,11 +76,11 @@ t.test('a single command is committed at once', async (t) => {
   t.match(saved(), /<primitive id="d"/);
 });
 
-t.test('a script runs to its end and commits', async (t) => {
+t.test('with --keep-going, a script runs to its end and commits', async (t) => {
   const directory = t.testdir({
     script: '# a comment\nconfigure\nprimitive a Dummy \\\n  params state=x\nnonsense\nprimitive b Dummy\n',
   });
-  const { session, output, saved } = bench(directory);
+  const { session, output, saved } = bench(directory, { options: { keepGoing: true } });
   t.equal(await runScript(session, join(directory, 'script')), 1);
   t.equal(output(), 'ERROR: 5: configure.nonsense: No such command\n');
   t.match(saved(), /id="a-instance_attributes-state"/);

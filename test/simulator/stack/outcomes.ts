@@ -111,8 +111,10 @@ class OutcomeRun extends Shop {
     const keyOf = ({ action, resource, node }: Outcome['actions'][number]): string => `${action} ${resource} ${node}`;
     // A node that loses its power may not have reported its last result.
     const reported = this.failed.filter((key) => key.includes(` ${id} `) && !key.endsWith(` ${this.lost}`));
+    // `other` worked before. It counts only if a recovery has not helped.
+    const keepsFailing = this.failed.filter((key) => key.includes(' other ')).length > 1;
     for (const key of failures.map(keyOf))
-      assert(this.failed.includes(key) && !key.includes(' other '), `${key} is counted`);
+      assert(this.failed.includes(key) && (keepsFailing || !key.includes(' other ')), `${key} is counted`);
     for (const key of [...actions, ...(trial?.actions ?? [])].map(keyOf))
       assert(this.ran.includes(key) || key.includes(' fence '), `${key} did not run`);
     assert.equal(verdict === 'failed', reported.length + failures.length > 0);
@@ -147,7 +149,8 @@ class OutcomeRun extends Shop {
       assert(this.failed.filter((key) => key.includes(` ${story.id} `)).length > 1, 'it did not fail again');
       return;
     }
-    assert(trial?.recovered, 'no recovery');
+    const isOnlyOther = trial?.problems.every((line) => line.startsWith('not running: other '));
+    assert(trial?.recovered || (isOnlyOther && this.failed.some((key) => key.includes(' other '))), 'no recovery');
     for (const id of SERVICES) assert.equal(this.site.reality.places(id).length, 1, `${id} does not run`);
     assert.doesNotMatch(cib, /fail-count-(?!other)/);
   }

@@ -105,7 +105,12 @@ class SuccessRun extends TrialShop {
       ...(hazard === "colleague's ban" ? [banOfOther('theirs', 'attribute="#uname" operation="defined"')] : []),
     ];
     if (random.chance(0.6)) {
-      requests.push(random.pick([this.setOnNodes('rack', 4), merge('crm_config', pairs('cluster_property_set', 'o', { site: 'a' }))]));
+      requests.push(
+        random.pick([
+          this.setOnNodes('rack', 4),
+          merge('crm_config', pairs('cluster_property_set', 'o', { site: 'a' })),
+        ]),
+      );
       this.facts.push('unrelated commit');
     }
     let startedAt = Number.POSITIVE_INFINITY;
@@ -115,7 +120,8 @@ class SuccessRun extends TrialShop {
       for (const request of requests.splice(0)) void site.change(site.dc, request);
     };
     site.fault = (_, { resource, interval }) => {
-      const fails = hazard === 'monitor' && resource === 'other' && interval > 0 && site.timeline.now > startedAt + SOAK_MS / 2;
+      const fails =
+        hazard === 'monitor' && resource === 'other' && interval > 0 && site.timeline.now > startedAt + SOAK_MS / 2;
       if (fails) this.monitorFailures++;
       return fails;
     };
@@ -149,7 +155,10 @@ class SuccessRun extends TrialShop {
     const soakMs = hazard === 'monitor' || hazard === 'attribute' || random.chance(0.5) ? SOAK_MS : 0;
     const mode = random.pick(['follow', 'rollbackOnFailure', ...(soakMs > 0 ? [] : ['wait'])]);
     const { status, outcome } = await this.crm(`configure load update ${file}`, { [mode]: true, soakMs });
-    this.transcript.push(`${hazard}; ${facts.join(', ')}; ${mode}; soak ${soakMs}`, JSON.stringify({ status, outcome }));
+    this.transcript.push(
+      `${hazard}; ${facts.join(', ')}; ${mode}; soak ${soakMs}`,
+      JSON.stringify({ status, outcome }),
+    );
     if (status.code === 0) await this.checkSuccess();
     else assert(HAZARDS.indexOf(hazard) < 4, 'a harmless change has failed');
     if (outcome?.trial?.state === 'rolled-back' && hazard !== 'attribute')

@@ -70,7 +70,10 @@ t.test('shutdown-lock asks for the outage', async (t) => {
   const release = await sh('crm --follow resource refresh web node3');
   t.match(release, { status: 0, output: /start +web on node2: ok/ });
   t.notMatch(release.output, /is locked/);
-  t.match(await sh('crm --follow cluster start node3'), { status: 0, output: /no verdict/ });
+  t.match(await sh('crm --follow cluster start node3'), {
+    status: 0,
+    output: /start +ledger on node3: ok.*went as planned/s,
+  });
   await restore();
 });
 

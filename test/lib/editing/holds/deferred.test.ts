@@ -35,5 +35,5 @@ const directory = t.testdir();
 for (const [constraints, output, failing = ''] of CASES) {
   const cluster = new SteppedCluster(directory, onlineCib({ resources: RESOURCES, constraints }));
   cluster.failing.add(failing);
-  t.match(await cluster.run('crm -w resource start g'), { status: output === FAILS ? 1 : 0, output }, constraints);
+  t.match(await cluster.run('crm -w resource start g'), { status: output === FAILS ? 3 : 0, output }, constraints);
 }

@@ -30,7 +30,8 @@ t.test('a monitor without an interval keeps a stored default', async (t) => {
   for (const [agent, stored, stated, intervals] of CASES) {
     const { run, result, saved } = bench(directory, { options: { force: true } });
     const title = `${agent}: '${stated}' over '${stored}'`;
-    t.ok(await run(`configure primitive p ocf:test:${agent} ${stored}`));
+    writeFileSync(file, `primitive p ocf:test:${agent} ${stored}\n`);
+    t.ok(await run(`configure load update ${file}`));
     const before = saved();
     writeFileSync(file, `primitive p ocf:test:${agent} ${stated}\n`);
     await run(`configure apply ${file} p --plan`);

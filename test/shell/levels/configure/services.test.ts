@@ -8,7 +8,15 @@ import { clusterBench, installAgent } from '../cluster.js';
 async function configuring(t: Test, setup: string): Promise<Bench> {
   const directory = t.testdir();
   installAgent(directory);
-  const on = clusterBench(directory, { options: { force: true } });
+  const on = clusterBench(directory, {
+    options: {
+      force: true,
+      settings: [
+        ['core.ignore_missing_metadata', 'yes'],
+        ['core.safe_operations', 'no'],
+      ],
+    },
+  });
   for (const line of ['configure', ...setup.split('; ')]) t.ok(await on.run(line), `${line}: ${on.output()}`);
   return on;
 }
