@@ -176,6 +176,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       this.log('notice', `Lost attribute writer ${this.writer.name}`);
       this.writer.appoint(this.sync.inSync[0], now);
     }
+    // The writer of another partition may have reached the merged CIB, and no merge of the values follows.
+    if (left.some((member) => !inSync.some((each) => memberKey(each) === memberKey(member)))) this.writer.writeAll(now);
     if (isSender) this.contribute(now);
     this.writer.watch.restart(now);
     this.declareLost();
