@@ -61,6 +61,8 @@ export function isDueToOthers(expected: Expectation, cluster: Cluster, need: Res
       ? !expected.scope.has(resource) && isRedefined(expected, cluster, resource)
       : NODE_STATES.includes(kind) && node !== undefined && wasTakenAway(expected, cluster, node);
   if (runsOnlyWithout(cluster, need.id, isForeign)) return true;
+  // The change is untested until maintenance mode has ended.
+  if (expected.scope.has(need.id) && instancesNamed(cluster, need.id).some(({ managed }) => !managed)) return false;
   return (
     !isAsWritten(expected, cluster) && !willRun(cluster, need) && willRun(withoutLaterCommits(expected, cluster), need)
   );

@@ -30,13 +30,7 @@ export async function followRecovery(
   onCleaned?: () => Promise<void>,
 ): Promise<TrialEnd> {
   const { log, expected } = follower;
-  // Nothing shows that the change has caused their failures, so those are not cleaned up.
-  const bystanders = new Set(
-    outcome.failures
-      .map(({ resource }) => resource)
-      .filter((id) => !expected.scope.has(id))
-      .filter((id) => log.results.some((each) => each.failed && each.resource === id && isSpontaneous(expected, each))),
-  );
+  const bystanders = bystandersOf(follower, outcome);
   const own = new Set([
     ...expected.scope,
     ...outcome.failures.flatMap(({ resource }) => (bystanders.has(resource) ? [] : resource)),
@@ -100,6 +94,15 @@ export async function followRecovery(
     ...follower.fencings(),
     problems: [...remarks, ...problems],
   };
+}
+
+/** The failed resources that the change did not touch. Nothing shows that it caused their failures, so those stay. */
+function bystandersOf({ log, expected }: Follower, { failures }: Outcome): Set<string> {
+  const counted = new Set(failures.map(({ resource }) => resource));
+  const spontaneous = log.results.filter((each) => each.failed && isSpontaneous(expected, each));
+  return new Set(
+    spontaneous.map(({ resource }) => resource).filter((id) => counted.has(id) && !expected.scope.has(id)),
+  );
 }
 
 /** Waits until the cluster has recovered these resources, or one has failed twice more. */

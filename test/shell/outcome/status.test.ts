@@ -1,7 +1,10 @@
 /** The exit status and the warnings say what became of a request. */
+
 import t from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
+import { serialize } from '../../../cib/xml/serialize.js';
 import type { SteppedCluster } from '../../harness/stepped-cluster.js';
+import { bench } from '../harness.js';
 import { shop } from './cluster.js';
 
 for (const option of ['-w', '--follow'])
@@ -68,9 +71,8 @@ t.test('a resource that is active twice has a state of its own, and is an error 
   await cluster.run('crm -w resource meta other set multiple-active block');
   findTwice(cluster);
   t.match((await cluster.run('crm get services other')).output, /^other\tmulti-active\tn1,n2/);
-  t.match(await cluster.run('crm cluster health --cib-only'), {
-    status: 1,
-    output: /ERROR .*other is active on n1, n2 at once \[resource-multi-active\]/,
-  });
+  const { run, output } = bench(t.testdirName, { cib: serialize(cluster.root) });
+  t.notOk(await run('cluster health --cib-only'));
+  t.match(output(), /ERROR .*other is active on n1, n2 at once \[resource-multi-active\]/);
   t.match(await cluster.run('crm --follow configure set db.params.fake 1'), { status: 0 }, 'it did not work before');
 });
