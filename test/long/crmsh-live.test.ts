@@ -35,8 +35,8 @@ const CASES: Readonly<Record<string, string>> = {
   'stop a tag': 'r stop both; no on b',
   'stop by a glob pattern': "r stop 'm*'; no on m1",
   'stop a cloned primitive': 'r stop d; no on c',
-  'a failed stop does not swallow later commands':
-    "printf 'resource stop a nope\\nresource stop b\\n' | crm -w || :; no on b; on a",
+  'with --keep-going, later commands run after a failed stop':
+    "printf 'resource stop a nope\\nresource stop b\\n' | crm -w --keep-going || :; no on b; on a",
   'restart a running resource': 'r restart a; has "stop a.*start a" cat $T/log',
   'restart a stopped resource': 'r stop a; r restart a; on a',
   'restart a tag': 'r restart both; has "start b" cat $T/log',

@@ -28,7 +28,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.run('node1', 'crm configure location home shop 100: node1');
     await hosts.run('node1', 'crm configure property fencing-race-delay=0');
     await expectAndFix(t, hosts, 'fencing-race');
-    t.comment(await hosts.run('node1', 'crm cluster health'));
+    t.comment(await hosts.run('node1', 'crm cluster health || true'));
   },
 
   async 'faults on the other node, and their fixes'(t, hosts) {
@@ -108,7 +108,7 @@ const STAGES: Record<string, Stage> = {
   async 'the drill reaches the other node through pcsd'(t, hosts) {
     await hosts.run('node1', 'ln -s /usr/bin/sleep /usr/local/bin/app');
     await hosts.run('node1', 'pcs resource create app ocf:heartbeat:anything binfile=/usr/local/bin/app --disabled');
-    const drilled = findingsIn(await hosts.run('node1', 'crm_resource --wait; crm -o json cluster health --drill'));
+    const drilled = findingsIn(await hosts.run('node1', 'crm_resource --wait; crm -o json cluster health --drill || true'));
     t.same(
       drilled.filter(({ code }) => code?.startsWith('drill')).map(({ node, code }) => `${node} ${code}`),
       ['node1 drill-passed', 'node2 drill-failed'],

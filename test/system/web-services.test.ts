@@ -127,7 +127,8 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
   });
 
   await t.test('the health check has a cell for each service and failed node', async (t) => {
-    await must('crm configure location not-1 backup -inf: node1; crm -w configure location not-2 backup -inf: node2');
+    await must('crm configure location not-1 backup -inf: node1; crm configure location not-2 backup -inf: node2');
+    await must('crm_resource --wait');
     await page.getByRole('link', { name: 'Health' }).click();
     await page.getByRole('button', { name: 'Run full check' }).click();
     await page.getByText('node2: pacemaker is active').waitFor();

@@ -136,7 +136,8 @@ const STAGES: Record<string, Stage> = {
     await hosts.run('node1', 'crm_attribute -n enable-acl -D');
   },
   async 'the health check reaches all nodes'(t, hosts) {
-    const output = await hosts.run('node1', 'mcrm cluster health');
+    const { status, output } = await hosts.attempt('node1', 'mcrm cluster health');
+    t.equal(status, 1, 'fencing is off');
     for (const node of hosts.names) t.match(output, `OK      ${node}: pacemaker is active`);
     t.match(output, '[fencing-disabled]');
   },

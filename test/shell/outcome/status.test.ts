@@ -71,7 +71,7 @@ t.test('a resource that is active twice has a state of its own, and is an error 
   await cluster.run('crm -w resource meta other set multiple-active block');
   findTwice(cluster);
   t.match((await cluster.run('crm get services other')).output, /^other\tmulti-active\tn1,n2/);
-  const { run, output } = bench(t.testdirName, { cib: serialize(cluster.root) });
+  const { run, output } = bench(t.testdirName, { cib: serialize(cluster.root), now: 1e12 });
   t.notOk(await run('cluster health --cib-only'));
   t.match(output(), /ERROR .*other is active on n1, n2 at once \[resource-multi-active\]/);
   t.match(await cluster.run('crm --follow configure set db.params.fake 1'), { status: 0 }, 'it did not work before');

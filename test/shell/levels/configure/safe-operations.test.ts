@@ -29,7 +29,7 @@ for (const [script, operations, id] of [
   [`${LONG}; ${X}; commit; monitor x 7s`, ['monitor 11s Promoted', 'monitor 7s']],
   [`${LONG}; ${X}; commit; monitor x 10s; monitor x 60s`, ['monitor 11s Promoted', 'monitor 10s', 'monitor 60s']],
   [`${LONG}; ${X}; commit; monitor x:Promoted 7s`, ['monitor 10s', 'monitor 7s Promoted']],
-  [`${LONG}; ${X}; plan; changes; monitor x 7s`, ['monitor 7s']],
+  [`${LONG}; ${X}; plan; diff; monitor x 7s`, ['monitor 7s']],
   [`${LONG}; ${X}; rename x y`, MONITORS, 'y'],
   [`${LONG}; ${X}; copy x y y.params.ip=8`, MONITORS, 'y'],
   [`${LONG}; rsc_template base Thing op monitor interval=3s; primitive x @base params ip=9`, []],
