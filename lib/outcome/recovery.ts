@@ -7,13 +7,14 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { findRoute } from '../clients/controller/route.js';
 import { withClient } from '../clients/with-client.js';
+import { expectationsMetBy } from '../services/presence.js';
 import { awaitedLines, WaitTimeout } from '../waiting/waiting.js';
 import { isSpontaneous, loopingIn } from './expectation.js';
-import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS, repeats } from './follower.js';
-import { outageLines, toRun, unmet } from './outages.js';
+import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS } from './follower.js';
+import { lastingExcess, type Outage, outageLines, toRun, unmet } from './outages.js';
 import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
-import { type Need, needsOfState, placesIn, relocations } from './placement.js';
-import { type OperationRecord, recordedFailures, resultOf } from './records.js';
+import { relocations } from './placement.js';
+import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
 
 /** After any other failure, the state of the service is for an operator to judge. */
 const CLEANED_ACTIONS: ReadonlySet<string> = new Set(['start', 'monitor', 'probe']);
@@ -29,7 +30,11 @@ export async function followRecovery(
   onCleaned?: () => Promise<void>,
 ): Promise<TrialEnd> {
   const { log, expected } = follower;
-  const own = new Set([...expected.scope, ...outcome.failures.map(({ resource }) => resource)]);
+  const bystanders = bystandersOf(follower, outcome);
+  const own = new Set([
+    ...expected.scope,
+    ...outcome.failures.flatMap(({ resource }) => (bystanders.has(resource) ? [] : resource)),
+  ]);
   // A failure also moves the resources that depend on it.
   const affected = (): ((name: string) => boolean) => {
     const moved = new Set(follower.actions.map(({ resource }) => resource));
@@ -43,10 +48,10 @@ export async function followRecovery(
     log.results
       .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
-  const needs = needsOfState(placesIn(expected.before));
+  const needs = expectationsMetBy(expected.before).filter(({ id }) => lastingExcess(expected.before, id).length === 0);
   if (kept.length > 0) needs.push(...outcome.failures.map(({ resource }) => toRun(resource)));
-  const outagesIn = (cluster: Cluster, isAffected = affected()): Need[] =>
-    unmet(needs, cluster).filter(({ name }) => isAffected(name));
+  const outagesIn = (cluster: Cluster, isAffected = affected()): Outage[] =>
+    unmet(needs, cluster).filter(({ id }) => isAffected(id));
   const wait = (graceMs: (cluster: Cluster) => number): Promise<Cluster> =>
     follower.wait({ givesUp: () => repeats(failures(false)), awaits: affected, graceMs });
   const cleaned: OperationRecord[] = [];
@@ -73,6 +78,7 @@ export async function followRecovery(
       return outagesIn(now).length === 0 ? 0 : isExplained ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
     });
     problems.push(...outageLines(withFailing(outagesIn(cluster), failures(false), cluster)));
+    problems.push(...outageLines(await stillDownAmong(follower, bystanders)));
     remarks.push(...remainsOf(expected.before, cluster, failures(true), affected()));
   } catch (error) {
     problems.push(...linesOf(error));
@@ -90,10 +96,32 @@ export async function followRecovery(
   };
 }
 
+/** The failed resources that the change did not touch. Nothing shows that it caused their failures, so those stay. */
+function bystandersOf({ log, expected }: Follower, { failures }: Outcome): Set<string> {
+  const counted = new Set(failures.map(({ resource }) => resource));
+  const spontaneous = log.results.filter((each) => each.failed && isSpontaneous(expected, each));
+  return new Set(
+    spontaneous.map(({ resource }) => resource).filter((id) => counted.has(id) && !expected.scope.has(id)),
+  );
+}
+
+/** Waits until the cluster has recovered these resources, or one has failed twice more. */
+async function stillDownAmong(follower: Follower, ids: ReadonlySet<string>): Promise<Outage[]> {
+  if (ids.size === 0) return [];
+  const { results } = follower.log;
+  const known = results.length;
+  const cluster = await follower.wait({
+    givesUp: () => repeats(results.slice(known).filter(({ failed, resource }) => failed && ids.has(resource))),
+    awaits: () => (id) => ids.has(id),
+    graceMs: () => 0,
+  });
+  return unmet([...ids].map(toRun), cluster);
+}
+
 /** A resource that was down before the change, and has failed again, has not recovered either. */
-function withFailing(outages: readonly Need[], failures: readonly OperationRecord[], cluster: Cluster): Need[] {
+function withFailing(outages: readonly Outage[], failures: readonly OperationRecord[], cluster: Cluster): Outage[] {
   const names = new Set(failures.map(({ resource }) => resource));
-  for (const { name } of outages) names.delete(name);
+  for (const { id } of outages) names.delete(id);
   return [...outages, ...unmet([...names].map(toRun), cluster)];
 }
 
@@ -104,7 +132,7 @@ function remainsOf(
   caused: OperationRecord[],
   isAffected: (name: string) => boolean,
 ): string[] {
-  const moves = relocations(placesIn(before), placesIn(cluster), isAffected);
+  const moves = relocations(before, cluster, isAffected);
   const left = recordedFailures(cluster).filter(({ key }) => caused.some((each) => each.key === key));
   return [
     ...shortened(moves),

@@ -24,7 +24,7 @@ interface ServiceFacts {
 /** For people. An activity replaces the state, unless that is a failure. */
 export function shownState({ state, activity }: ServiceFacts, holds: readonly string[]): string {
   if (!activity) return state === 'running' && hasSubject(holds, 'stop') ? PARTLY_STOPPED : state;
-  return state === 'failed' || state === 'unreachable' ? `${state}, ${activity}` : activity;
+  return ['multi-active', 'failed', 'unreachable'].includes(state) ? `${state}, ${activity}` : activity;
 }
 
 /** It runs as configured, but a member is disabled. */
@@ -100,7 +100,7 @@ export const COLUMNS = {
     id: text('The top-level resource'),
     state: oneOf(
       SERVICE_STATES,
-      'unknown: this partition has no quorum, and it may run in another; down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured',
+      'multi-active: it is active, or promoted, on more nodes than allowed; unknown: this partition has no quorum, and it may run in another; down: it should run, but does not; degraded: it lacks a member, a promoted instance, or an instance that its failures or a dependency keep off a node; stopped: as configured',
     ),
     nodes: orNull(text('Where it is active, separated by commas')),
     promoted: orNull(text('Where it is promoted')),
