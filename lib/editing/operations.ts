@@ -5,6 +5,14 @@ export { endOf, InvalidLifetime } from './locations/lifetime.js';
 export { type CheckedMove, checkMove, clearMove, type MoveObstacle, MoveRefused } from './locations/move-and-clear.js';
 export { NodeRequired, planBan, planClear, planMove, type RelocationPlan, type State } from './locations/plan.js';
 export {
+  constraintsFor,
+  isAt,
+  type PreferredPlace,
+  placingConstraints,
+  preferredPlaces,
+  withStickiness,
+} from './locations/preferred.js';
+export {
   type Relocated,
   type Relocation,
   type Relocations,

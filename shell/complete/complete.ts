@@ -125,9 +125,10 @@ async function argumentsAfter(
   const sources = await completionSources(session, argumentWords(session, entry, words));
   const expectations = expectedAfter(session, entry, words, partial.startsWith('-'));
   const found = await Promise.all(expectations.map(({ find }) => find?.(sources, partial).catch(ignoreCibError)));
+  // What the state says of a word replaces its usual description and rank.
   const all = [
-    ...expectations.flatMap(({ complete }) => complete?.(sources, partial) ?? []),
     ...found.flatMap((each) => each ?? []),
+    ...expectations.flatMap(({ complete }) => complete?.(sources, partial) ?? []),
   ];
   // After `--all`, offer neither node names nor a second `--all`.
   const candidates = words.some(({ text }) => text === '--all')

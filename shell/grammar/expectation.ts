@@ -44,6 +44,10 @@ export const except = (expectation: Expectation, given: readonly string[]): Expe
   ...expectation,
   complete: (sources, partial) =>
     expectation.complete?.(sources, partial).filter(({ text }) => !given.includes(text)) ?? [],
+  ...(expectation.find && {
+    find: async (sources, partial) =>
+      (await expectation.find?.(sources, partial))?.filter(({ text }) => !given.includes(text)) ?? [],
+  }),
 });
 
 /** The completions are only suggestions: the name may be new, or that of a deleted object. */

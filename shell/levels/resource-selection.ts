@@ -46,11 +46,15 @@ interface Syntax {
   readonly expectation?: Expectation;
 }
 
-const unlessEnded = (expectation: Expectation, words: readonly string[], isAfter: Syntax['isAfter']): Expectation => ({
-  ...expectation,
-  complete: (sources, partial) =>
-    words.slice(1).some((text) => isAfter?.(text, sources)) ? [] : (expectation.complete?.(sources, partial) ?? []),
-});
+function unlessEnded(expectation: Expectation, words: readonly string[], isAfter: Syntax['isAfter']): Expectation {
+  const { complete, find } = expectation;
+  const hasEnded = (sources: CompletionSources): boolean => words.slice(1).some((text) => isAfter?.(text, sources));
+  return {
+    ...expectation,
+    complete: (sources, partial) => (hasEnded(sources) ? [] : (complete?.(sources, partial) ?? [])),
+    ...(find && { find: async (sources, partial) => (hasEnded(sources) ? [] : find(sources, partial)) }),
+  };
+}
 
 export const isNodeIn = (text: string, sources: CompletionSources): boolean => sources.nodes().includes(text);
 

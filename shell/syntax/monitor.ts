@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { sameInterval } from '../../lib/editing/objects.js';
-import { type Expectation, free, fromSources } from '../grammar/expectation.js';
+import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import { canonical, type Vocabulary } from './vocabulary.js';
 
@@ -13,7 +13,15 @@ export interface Monitor {
   readonly timeout?: string;
 }
 
-const RESOURCE = fromSources('<resource>[:<role>]', (sources) => sources.ids('primitive'));
+const resourceWith = (roles: readonly string[]): Expectation => ({
+  title: '<resource>[:<role>]',
+  complete(sources, partial) {
+    const [id, role] = partial.split(':');
+    return (role === undefined ? sources.ids('primitive') : roles.map((each) => `${id}:${each}`)).map((text) => ({
+      text,
+    }));
+  },
+});
 const INTERVAL = free('<interval>[:<timeout>]');
 
 function readColonPair(reader: Reader, expectation: Expectation): [string, string | undefined] {
@@ -23,7 +31,7 @@ function readColonPair(reader: Reader, expectation: Expectation): [string, strin
 }
 
 export function readMonitor(reader: Reader, { roles }: Pick<Vocabulary, 'roles'>): Monitor {
-  const [resource, given] = readColonPair(reader, RESOURCE);
+  const [resource, given] = readColonPair(reader, resourceWith(roles));
   const role = given === undefined ? undefined : canonical(given, roles);
   if (given !== undefined && role === undefined) reader.fail(`Invalid role '${given}' for resource '${resource}'`);
   const [interval, timeout] = readColonPair(reader, INTERVAL);

@@ -18,6 +18,7 @@ import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import { queryingCluster, queryingDaemons } from '../connection.js';
 import type { Session } from '../session.js';
 import { ForeignChanges } from './foreign-changes.js';
+import { OutageCounter } from './outages.js';
 import { type ClusterFacts, fencingText, rollbackText } from './prompt.js';
 
 export interface Listener {
@@ -33,7 +34,8 @@ const RECONNECT_MS = 3000;
 const PROMPT_WAIT_MS = 150;
 
 export class Observer {
-  facts: ClusterFacts = {};
+  private queried: ClusterFacts = {};
+  private readonly counter: OutageCounter;
   /** Changes are announced only at the prompt: during a command, they may come from this session's own commit. */
   private isAtPrompt = false;
   private client: LiveClient | undefined;
@@ -51,7 +53,13 @@ export class Observer {
   constructor(
     private readonly session: Session,
     private readonly listener: Listener,
-  ) {}
+  ) {
+    this.counter = new OutageCounter(session.env, () => listener.changed());
+  }
+
+  get facts(): ClusterFacts {
+    return { ...this.queried, outages: this.client && this.counter.outages };
+  }
 
   /** Refreshes the state. The last command may have changed it, or staged an object that another client has changed. */
   async beforePrompt(): Promise<void> {
@@ -63,6 +71,7 @@ export class Observer {
     });
     await Promise.race([this.update(), timeout]);
     clearTimeout(timer);
+    if (this.client && !this.isSubscribed) this.counter.expire();
     this.isAtPrompt = true;
     this.announceForeign();
   }
@@ -74,6 +83,7 @@ export class Observer {
   close(): void {
     this.isClosed = true;
     clearTimeout(this.timer);
+    this.counter.close();
     this.fencer?.close();
     void this.client?.close();
   }
@@ -115,8 +125,8 @@ export class Observer {
   }
 
   private applyFacts(facts: ClusterFacts): void {
-    const before = this.facts;
-    this.facts = facts;
+    const before = this.queried;
+    this.queried = facts;
     this.lastTrial = facts.trial ?? this.lastTrial;
     for (const failure of facts.failedRollbacks ?? []) {
       if (before.failedRollbacks?.every(({ id }) => id !== failure.id)) this.listener.announce(failureText(failure));
@@ -144,6 +154,7 @@ export class Observer {
     // Quorum is an attribute of the root, so the subscription cannot be filtered.
     this.isSubscribed =
       (await client.subscribe((change) => this.handleNotification(change)).catch(ignoreCibError)) !== undefined;
+    this.counter.expire();
     return client;
   }
 
@@ -163,6 +174,7 @@ export class Observer {
 
   private handleNotification(change: Notification): void {
     const { patch, user, client, isTakeover } = change;
+    this.counter.expire();
     if (!isTakeover && !patch.elements('change').some(concernsPrompt)) return;
     const isRollback = client === ROLLBACK && user === 'root';
     if (isRollback) this.listener.announce(rollbackText(this.lastTrial));

@@ -6,6 +6,7 @@ import { secondsLeft } from '../../cib/time/left.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { Paint } from '../syntax/paint.js';
 import { placeAfter } from './editor/width.js';
+import type { Outages } from './outages.js';
 
 /** The known state of the running cluster. */
 export interface ClusterFacts {
@@ -13,6 +14,7 @@ export interface ClusterFacts {
   readonly isLost?: boolean;
   readonly lacksQuorum?: boolean;
   readonly isInMaintenance?: boolean;
+  readonly outages?: Outages | undefined;
   readonly trial?: Trial | undefined;
   readonly failedRollbacks?: readonly FailedRollback[];
 }
@@ -32,7 +34,7 @@ export interface PromptState extends ClusterFacts {
 const MIN_TYPING_COLUMNS = 24;
 
 export function promptText(state: PromptState, columns: number, { state: { info, warn, error } }: Paint): string {
-  const { place, stagedEdits, trial, now } = state;
+  const { place, stagedEdits, outages, trial, now } = state;
   const indicators = [
     state.isShadow && info('shadow'),
     stagedEdits > 0 && info(`${stagedEdits} staged`),
@@ -41,6 +43,8 @@ export function promptText(state: PromptState, columns: number, { state: { info,
     state.failedRollbacks?.length && error('rollback failed'),
     state.isLost && error('disconnected'),
     state.lacksQuorum && error('no quorum'),
+    outages?.down && error(`${outages.down} down`),
+    outages?.failed && error(`${outages.failed} failed`),
     state.isInMaintenance && warn('maintenance mode'),
   ].filter(Boolean);
   if (indicators.length === 0) return place;

@@ -52,6 +52,7 @@ async function routeOfCommand(session: Session, line: string, isResource?: IsRes
   const root = stack[0] as Level;
   const [first, second] = scanWords(line);
   if (!first || first.text.startsWith('#')) return here;
+  if (await isNodeCommand(root, first.text, second?.text)) return routeOfCommand(session, `crm ${line}`, isResource);
   const isAbsolute = first.text === 'crm' && second !== undefined;
   // A whole name beats an abbreviation: `ra` is the level, though `resource` has `restart`.
   const isTopLevel = isAbsolute || root.entries.some((entry) => entry.name === first.text && !('later' in entry));
@@ -107,6 +108,12 @@ async function routeOfCommand(session: Session, line: string, isResource?: IsRes
     entries.some((entry) => isLevel(entry) && entry.name === levels[0]?.name),
   );
   return { ...at(Math.max(0, parent) + 1, absolute), ...routeDetails };
+}
+
+/** In `configure`, `node` also begins a statement. No node is named like a command. */
+async function isNodeCommand(root: Level, first: string, second: string | undefined): Promise<boolean> {
+  const entry = first === 'node' && second !== undefined ? entryOf(root, first) : undefined;
+  return entry !== undefined && isLevel(entry) && (await entry.load()).entries.some(({ name }) => name === second);
 }
 
 /** Run a line by its route. Afterwards the session is where it was, unless the line names a level. */

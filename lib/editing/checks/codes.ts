@@ -22,7 +22,6 @@ export const CODES = {
     'note',
     "Files without a property or fence device are checked as a part of the snapshot's configuration.",
   ],
-  'node-named-as-command': ['error', 'At the prompt, a line such as `node standby n1` would define a node.'],
 
   // The schema
   'schema-unknown': ['warning', '`validate-with` names no known schema, so the CIB cannot be validated.'],

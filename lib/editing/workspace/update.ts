@@ -77,9 +77,15 @@ export interface UpdateOptions {
   readonly onDangling?: OnForceable;
 }
 
-/** Enter a typed statement. It may be called inside `Workspace.editInPlace`. */
-export const define = (editor: ConfigurationEditor, draft: DraftObject, warn?: Remark): Updated =>
-  updateThrough(editor, [{ ...draft, line: 0, isUnchanged: false }], [], { method: 'define', warn });
+/**
+ * Enter a typed statement. It may be called inside `Workspace.editInPlace`.
+ * @param replaces an existing object
+ */
+export const define = (editor: ConfigurationEditor, draft: DraftObject, warn?: Remark, replaces = false): Updated =>
+  updateThrough(editor, [{ ...draft, line: 0, isUnchanged: false }], [], {
+    method: replaces ? 'replace' : 'define',
+    warn,
+  });
 
 /** As `update`, inside an edit. Every statement enters the configuration here. */
 export function updateThrough(

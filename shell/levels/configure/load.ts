@@ -10,6 +10,7 @@ import { command } from '../../level.js';
 import { updateKeepingState } from '../../plan/declare.js';
 import { clusterState, hasMaintained, keepMaintained, knownState } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
+import { isXml } from '../../source/entries.js';
 import type { SourceText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
 import { readSources, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
@@ -36,7 +37,7 @@ export const LOAD = command({
   name: 'load',
   summary: 'Load a configuration from a file',
   help:
-    'The file contains crm syntax, or XML after `xml`; - is standard input, and HTTP(S) URLs are accepted. ' +
+    'The file contains crm syntax or XML; - is standard input, and HTTP(S) URLs are accepted. ' +
     '`update` adds and modifies objects. `push` and `replace` also delete the objects and options missing from the file, except nodes ' +
     'and the properties that the cluster writes. Both refuse a file without statements, ' +
     'unless crm runs with --force.\n\n' +
@@ -54,7 +55,7 @@ export const LOAD = command({
       if (!(await session.ask('This operation will erase all changes. Do you want to proceed?')))
         return { failed: true, reason: 'refused' };
     }
-    await stage(session, workspace, load, text);
+    await stage(session, workspace, { ...load, xml: load.xml || isXml({ file, text }) }, text);
     return undefined;
   },
 });

@@ -3,13 +3,11 @@ import {
   type CheckFinding,
   checkObjects,
   checkTypos,
-  finding,
   retiredOptions,
   schemaFaults,
   withHint,
   withoutRepeats,
 } from '../../../lib/editing/checks.js';
-import { type ConfiguredObject, NODE } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { checkSettings } from '../../change/settings.js';
 import type { Session } from '../../session.js';
@@ -60,20 +58,5 @@ async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlyS
     ...invalid,
     ...(await checkObjects({ workspace, objects, settings, isLocal })),
     ...objects.flatMap(checkTypos).map((typo) => ({ ...typo, level: 'error' as const })),
-    ...(isLocal ? [] : await Promise.all(objects.map(checkNodeNamedAsCommand))).flat(),
-  ];
-}
-
-/** In `configure`, `node standby n1` defines a node named standby. */
-export async function checkNodeNamedAsCommand({ kind, element }: ConfiguredObject): Promise<CheckFinding[]> {
-  if (kind !== NODE) return [];
-  const name = element.get('uname');
-  const { NODE: level } = await import('../node/node.js');
-  if (element.id !== name || !level.entries.some((entry) => entry.name === name)) return [];
-  return [
-    {
-      ...finding('node-named-as-command', `this defines a node named ${name}`),
-      hint: `for the command, type \`crm node ${name}\``,
-    },
   ];
 }

@@ -89,7 +89,7 @@ function addToGroup(
   const isMove = parent === container;
   if (isMove && !place) {
     const hint = 'to move it, add `after` or `before` and another member';
-    throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}: ${hint}`);
+    throw new CibError('EINVAL', `child ${primitive} listed more than once in group ${group}: ${hint}`);
   }
   if (!isMove && parent?.name !== 'resources') {
     const hint = releaseAdvice(member.element);

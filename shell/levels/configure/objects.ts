@@ -5,7 +5,7 @@ import { overridesOfSet } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { define } from '../../../lib/editing/edits.js';
 import { type DraftObject, isOptions, MASTER, PROPERTY } from '../../../lib/editing/objects.js';
-import { type ConfigurationEditor, existingOf, type Workspace } from '../../../lib/editing/workspace.js';
+import { Configuration, type ConfigurationEditor, existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { completeObject } from '../../agents/complete.js';
 import { type Grammar, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
@@ -110,8 +110,9 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
   const workspace = await session.workspace();
   checkSupport(draft, workspace);
   const cleared = await conflictingMaintenance(draft, session, workspace);
+  const isRetyped = session.editor?.wasPasted === false && isOnlyStaged(draft, workspace);
   const enter = (editor: ConfigurationEditor): readonly string[] => {
-    const { changed, remarks } = define(editor, draft, (text) => session.say('warning', text));
+    const { changed, remarks } = define(editor, draft, (text) => session.say('warning', text), isRetyped);
     for (const text of remarks) session.say('info', text);
     const set = isOptions(draft.kind) && existingOf(editor, draft)?.element;
     const pairs = draft.element.elements('nvpair');
@@ -120,7 +121,15 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
     return changed;
   };
   workspace.editInPlace((editor) => [...clearRedundant(editor, cleared), ...enter(editor)]);
+  if (isRetyped) session.say('info', `this replaces the staged ${draft.kind.name} ${draft.element.id}`);
   return undefined;
+}
+
+/** A statement adds to an option set or a node, so those need no replacement. */
+function isOnlyStaged(draft: DraftObject, workspace: Workspace): boolean {
+  const staged = isOptions(draft.kind) || draft.kind.name === 'node' ? undefined : existingOf(workspace, draft);
+  if (staged?.kind !== draft.kind || workspace.renames.some(([, after]) => after === staged.id)) return false;
+  return existingOf(new Configuration(workspace.base), draft) === undefined;
 }
 
 /** Together, these schemas cover every object kind that was ever added or removed. */

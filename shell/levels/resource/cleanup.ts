@@ -7,8 +7,9 @@ import { literal } from '../../grammar/expectation.js';
 import { type Command, type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { selectedOn, selectionAndNode } from '../resource-selection.js';
+import { FAILED_FIRST } from './relevant.js';
 
-const SELECTION = selectionAndNode({ isOptional: true });
+const SELECTION = selectionAndNode({ isOptional: true, expectation: FAILED_FIRST });
 
 const TARGETS: Grammar<string[]> = {
   usage: `${SELECTION.usage} [force]`,

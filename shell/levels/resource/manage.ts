@@ -3,6 +3,7 @@ import { command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import { selection } from '../resource-selection.js';
 import { setMeta } from './meta.js';
+import { UNMANAGED_FIRST } from './relevant.js';
 
 const STATES = ['on', 'off', 'true', 'false'];
 
@@ -11,7 +12,7 @@ export const MANAGE = command({
   summary: 'Put resources in managed mode',
   help: 'Managing one member of an unmanaged group leaves the other members unmanaged.',
   effect: 'edits',
-  grammar: selection(),
+  grammar: selection({ expectation: UNMANAGED_FIRST }),
   run: async (words, session) => succeeded(await setMeta(session, words, 'is-managed', 'true')),
 });
 

@@ -15,7 +15,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
-import { linesText, remarks } from '../../result.js';
+import { linesText, rejection, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import {
   isNodeIn,
@@ -26,7 +26,9 @@ import {
   selectionAndNode,
   splitNode,
 } from '../resource-selection.js';
+import { wholeCib } from '../schedule.js';
 import { patternOf } from '../selector.js';
+import { PINNED_FIRST, pinnedResources } from './relevant.js';
 
 /** Words that are meant as a lifetime, valid or not. */
 const LIFETIME = /^(P\d|P\w*T\d|\d{4}-|reboot$|forever$)/;
@@ -201,16 +203,38 @@ export const BAN = command({
   run: (words, session) => constrain(session, 'ban', words),
 });
 
+async function clearExpired(
+  session: Session,
+  ids: readonly string[],
+  node: string | undefined,
+): Promise<CommandResult> {
+  const pinned = ids.length > 0 ? ids : pinnedResources(await wholeCib(session));
+  const { relocated } = await relocateNow(session, pinned, { action: 'clear', node, expired: true });
+  const removed = relocated.flatMap((each) => each.removed);
+  return removed.length > 0 ? remarks(...removed.map((id) => `Removed ${id}`)) : remarks('no constraint has expired');
+}
+
 export const CLEAR = command({
   name: 'clear',
   aliases: ['unmove', 'unban', 'unmigrate'],
   summary: 'Clear the constraints that move and ban created',
   help: 'With a node, clears only those that name it. Clearing a group does not lift the ban of one member: clear that member.',
   effect: 'edits',
-  grammar: selectionAndNode(),
+  examples: ['clear web', 'clear --expired'],
+  grammar: optionsAnd(
+    {
+      expired: {
+        flags: ['--expired'],
+        summary: 'clear only those whose lifetime has ended, by default of all resources',
+      },
+    },
+    selectionAndNode({ isOptional: true, expectation: PINNED_FIRST }),
+  ),
   skill: 'administrator',
-  async run(words, session) {
+  async run({ input: words, options: { expired } }, session) {
+    if (words.length === 0 && !expired) return rejection('invalid', 'expected a resource, or --expired');
     const { ids, node } = await selectedOn(session, words);
+    if (expired) return clearExpired(session, ids, node);
     const { cib, relocated: cleared } = await relocateNow(session, ids, { action: 'clear', node });
     for (const id of relocatedRelatives(cib, ids, node))
       session.say(

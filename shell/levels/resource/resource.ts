@@ -5,6 +5,7 @@ import { FAILCOUNT } from './failcount.js';
 import { LOGS } from './logs.js';
 import { MAINTENANCE, MANAGE, UNMANAGE } from './manage.js';
 import { BAN, CLEAR, MOVE } from './move.js';
+import { RELOCATE } from './relocate.js';
 import { DEMOTE, PROMOTE, RESTART, START, STOP } from './role.js';
 import { SECRET } from './secret.js';
 import { CONSTRAINTS, LOCATE, OPERATIONS, SCORES, STATUS } from './status.js';
@@ -29,6 +30,7 @@ export const RESOURCE = level({
     MOVE,
     BAN,
     CLEAR,
+    RELOCATE,
     CLEANUP,
     REFRESH,
     PARAM,

@@ -8,8 +8,9 @@ import { selected, selection, selectionOf } from '../resource-selection.js';
 import { metaTargets, selectResources } from '../selector.js';
 import { changeAttribute } from './attribute-change.js';
 import { setMeta } from './meta.js';
+import { RUNNING_FIRST, STOPPED_FIRST } from './relevant.js';
 
-const RESOURCES = selection();
+const RUNNING = selection({ expectation: RUNNING_FIRST });
 
 async function startOrStop(session: Session, words: readonly string[], kind: 'start' | 'stop'): Promise<CommandResult> {
   if (!(await setMeta(session, words, 'target-role', kind === 'start' ? 'Started' : 'Stopped')))
@@ -26,7 +27,7 @@ export const START = command({
   help: 'Sets target-role to Started. Starting a group leaves a member stopped that you have stopped separately: start that member too, or use `crm --force`.',
   examples: ['start vip', 'start vip web'],
   effect: 'edits',
-  grammar: RESOURCES,
+  grammar: selection({ expectation: STOPPED_FIRST }),
   run: (words, session) => startOrStop(session, words, 'start'),
 });
 
@@ -36,7 +37,7 @@ export const STOP = command({
   help: 'Sets target-role to Stopped.',
   examples: ['stop web'],
   effect: 'edits',
-  grammar: RESOURCES,
+  grammar: RUNNING,
   run: (words, session) => startOrStop(session, words, 'stop'),
 });
 
@@ -45,7 +46,7 @@ export const RESTART = command({
   summary: 'Restart resources',
   help: 'Stops the resources with their dependants, waits, and lets what ran before start again, on its node and in its role where that is possible. Their configuration ends as it was, also after an error or Ctrl-C, so a stopped member of a group stays stopped. Tags and glob patterns select running resources. If you name a stopped resource by its id, it is started.',
   effect: 'edits',
-  grammar: RESOURCES,
+  grammar: RUNNING,
   run: async (words, session) => (await import('./restart.js')).restartSelected(session, words),
 });
 

@@ -44,6 +44,8 @@ export class Editor {
   readonly closing = this.lifetime.signal;
   private readonly keyboard: Keyboard;
   private readonly pasted = new PastedLines();
+  /** The last command line came with other lines. */
+  wasPasted = false;
   private readonly view: View | PlainView;
   private editing: Editing = BLANK;
   private prompt = (): string => '';
@@ -141,9 +143,12 @@ export class Editor {
     this.decoration = decoration;
     await this.keyboard.prepare();
     this.begin();
+    const isQueued = (): boolean => !this.pasted.isEmpty || this.keyboard.keys.some(({ name }) => name === 'enter');
+    const wasQueued = isQueued();
     try {
       return await this.readAnswer(help);
     } finally {
+      if (help) this.wasPasted = wasQueued || isQueued();
       this.menu = undefined;
       this.keyboard.release();
     }

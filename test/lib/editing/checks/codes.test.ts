@@ -10,10 +10,9 @@ import { verify } from '../../../../lib/editing/checks/verify.js';
 import { defaultChecks, FINDING_CODES, type FindingCode } from '../../../../lib/editing/checks.js';
 import { update } from '../../../../lib/editing/edits.js';
 import { Workspace } from '../../../../lib/editing/workspace.js';
-import { checkNodeNamedAsCommand } from '../../../../shell/levels/configure/mistakes.js';
 import { parseContextFor } from '../../../../shell/syntax/context.js';
 import { readText } from '../../../../shell/syntax/read.js';
-import { cibWith, pairs, primitive } from '../../../harness/cib.js';
+import { pairs, primitive } from '../../../harness/cib.js';
 import { CHECKOUT } from '../../../harness/examples.js';
 import { withAgent } from '../../../shell/source/fixtures.js';
 import { cibOf } from '../../scheduler/placed.js';
@@ -76,10 +75,6 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
     const { run, output } = withAgent(directory, JSON_OUTPUT);
     await run(`check --snapshot ${join(CHECKOUT, 'test/golden/snapshot-1.xml')} ${directory}/a.crm`);
     return output();
-  },
-  async 'node-named-as-command'() {
-    const { objects } = new Workspace(parseXml(cibWith({ nodes: '<node id="standby" uname="standby"/>' })));
-    return JSON.stringify(await Promise.all(objects.map(checkNodeNamedAsCommand)));
   },
   'schema-unknown': staged('', RUNNING.replace('pacemaker-4.0', 'other')),
   'schema-violation': file('primitive a Web op monitor interval=9s on-fail=blok'),

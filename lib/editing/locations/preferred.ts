@@ -1,0 +1,86 @@
+/** Returns resources to their preferred nodes, with constraints that are removed once they have arrived. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { RESOURCES } from '../../../cib/document/elements.js';
+import { sectionIn } from '../../../cib/view/view.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../clients/cib/client.js';
+import { nodesByRole } from '../../services/presence.js';
+import { foresee } from '../holds/foresee.js';
+import { freeId, setAttribute } from '../workspace/meta.js';
+
+const PREFIX = 'pcs-relocate-';
+
+export interface PreferredPlace {
+  /** A primitive, or the clone or bundle that it is in. */
+  readonly id: string;
+  readonly node: string;
+  readonly isPromoted: boolean;
+}
+
+const idsIn = (cib: Element): Set<string> => new Set([...cib.walk()].flatMap(({ id }) => id ?? []));
+
+/** A copy of the CIB in which these resources, by default all, have another stickiness. */
+export function withStickiness(original: Element, ids: readonly string[], stickiness: number): Element {
+  const cib = original.clone();
+  const used = idsIn(cib);
+  const all = [...(sectionIn(cib, 'resources')?.walk() ?? [])].filter(({ name }) => RESOURCES.has(name));
+  const isChosen = (element: Element | null): boolean =>
+    element !== null && (ids.length === 0 || ids.includes(element.id ?? '') || isChosen(element.parent));
+  for (const resource of all.filter(isChosen))
+    setAttribute(resource, 'meta_attributes', ['resource-stickiness', String(stickiness)], used);
+  return cib;
+}
+
+/**
+ * Where these resources, by default all, would move.
+ * @param loosened the CIB from `withStickiness`
+ */
+export async function preferredPlaces(
+  client: CibClient,
+  present: Cluster,
+  loosened: Element,
+  ids: readonly string[],
+): Promise<PreferredPlace[]> {
+  const { cluster: wanted } = await foresee(client, loosened, present.run.now);
+  const isChosen = (resource: Resource | undefined): boolean =>
+    resource !== undefined && (ids.length === 0 || ids.includes(resource.xml.id ?? '') || isChosen(resource.parent));
+  const primitives = primitivesOf(wanted).filter(isChosen);
+  const subjects = new Set(primitives.map((each) => (bundleOf(each) ?? cloneOf(each) ?? each).id));
+  return [...subjects].flatMap((id) => placesOf(wanted, id)).filter((place) => !isAt(present, place));
+}
+
+function placesOf(cluster: Cluster, id: string): PreferredPlace[] {
+  const { promoted, started, unpromoted } = nodesByRole(cluster, id);
+  // A constraint places a bundle by its hosts, not by the guest nodes inside its containers.
+  const hostOf = (name: string): string => {
+    const container = cluster.nodes.find((node) => node.name === name)?.remote?.container;
+    return (container && bundleOf(container) && container.activeNodes[0]?.name) || name;
+  };
+  const primaries = new Set(promoted.map(hostOf));
+  const nodes = new Set([...promoted, ...started, ...unpromoted].map(hostOf));
+  return [...nodes].map((node) => ({ id, node, isPromoted: primaries.has(node) }));
+}
+
+export const isAt = (cluster: Cluster, { id, node, isPromoted }: PreferredPlace): boolean =>
+  placesOf(cluster, id).some((place) => place.node === node && (place.isPromoted || !isPromoted));
+
+/** @param promoted the name of that role in the CIB's schema */
+export function constraintsFor(cib: Element, places: readonly PreferredPlace[], promoted: string): Element[] {
+  const used = idsIn(cib);
+  return places.map(
+    ({ id: rsc, node, isPromoted }) =>
+      new Element('rsc_location', {
+        id: freeId(`${PREFIX}${rsc}`, used),
+        rsc,
+        score: 'INFINITY',
+        node,
+        ...(isPromoted && { role: promoted }),
+      }),
+  );
+}
+
+/** The constraints of `constraintsFor`, also those that an interrupted command has left. */
+export const placingConstraints = (cib: Element): Element[] =>
+  (sectionIn(cib, 'constraints')?.elements('rsc_location') ?? []).filter(({ id }) => id?.startsWith(PREFIX));

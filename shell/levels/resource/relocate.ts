@@ -1,0 +1,72 @@
+import { CibError } from '../../../cib/result/error.js';
+import { sectionIn } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { liveSource } from '../../../lib/clients/cib/client.js';
+import type { Operation, PreferredPlace } from '../../../lib/editing/operations.js';
+import { withSignalCleanup } from '../../../lib/os/before-signal.js';
+import { operate } from '../../change/immediate.js';
+import { type CommandResult, command } from '../../level.js';
+import { failure, remarks } from '../../result.js';
+import type { Session } from '../../session.js';
+import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
+import { idleCluster } from '../../wait.js';
+import { selected, selection } from '../resource-selection.js';
+
+/** Without any stickiness, a service that prefers no node would move only to balance the load. */
+const LEAST_STICKINESS = 1;
+
+const placeText = ({ id, node, isPromoted }: PreferredPlace): string =>
+  `${id} ${isPromoted ? 'promoted' : 'running'} on ${node}`;
+
+async function relocate(words: readonly string[], session: Session): Promise<CommandResult> {
+  const [lib, { stateIn, currentState }] = await Promise.all([
+    import('../../../lib/editing/operations.js'),
+    import('../../../lib/waiting/waiting.js'),
+  ]);
+  const client = await session.cib();
+  if (!liveSource(client) && !session.previews)
+    throw new CibError('ENOTCONN', 'relocate waits for the moves, and so needs a running cluster');
+  if (session.options.rollbackOnFailure)
+    throw new CibError('ENOTSUP', '--rollback-on-failure cannot cover the two commits of relocate');
+  const ids = await selected(session, words, 'outermost');
+  const withoutLeftovers = (base: Element): Element => {
+    const cib = base.clone();
+    for (const constraint of lib.placingConstraints(cib)) constraint.remove();
+    return cib;
+  };
+  let places: PreferredPlace[] = [];
+  const constrain: Operation = async (base) => {
+    const { cluster } = await stateIn(base, client, session.now());
+    for (const id of ids) lib.resourceNamed(cluster, id, 'anonymous');
+    const cib = withoutLeftovers(base);
+    places = await lib.preferredPlaces(client, cluster, lib.withStickiness(cib, ids, LEAST_STICKINESS), ids);
+    const promoted = roleName('Promoted', vocabularyOf(cib.get('validate-with')));
+    for (const constraint of lib.constraintsFor(cib, places, promoted))
+      sectionIn(cib, 'constraints')?.append(constraint);
+    return { cib };
+  };
+  await operate(session, constrain, { intents: ids.map((id) => ({ kind: 'move', id })) });
+  if (places.length === 0) return remarks('no resource prefers another node');
+  if (session.previews) return {};
+  // The plan id is that of the moves.
+  const clear = (): Promise<unknown> =>
+    operate(session, (base) => ({ cib: withoutLeftovers(base) }), { settings: { ifPlan: undefined } });
+  await withSignalCleanup(() => idleCluster(session), clear).finally(clear);
+  await idleCluster(session);
+  const { cluster } = await currentState(client, session.now());
+  const missed = places.filter((place) => !lib.isAt(cluster, place));
+  if (missed.length > 0) return failure(`not ${missed.map(placeText).join(', ')}: see \`crm resource why\``);
+  return remarks(...places.map(placeText));
+}
+
+export const RELOCATE = command({
+  name: 'relocate',
+  later: true,
+  summary: 'Return resources to their preferred nodes',
+  help: 'Moves the resources, by default all, to where their constraints would place them without stickiness, as after a node has returned. A resource that prefers no node stays. The command waits for the moves, and leaves no constraint.',
+  examples: ['relocate --dry-run', 'relocate web'],
+  effect: 'edits',
+  grammar: selection({ isOptional: true }),
+  skill: 'administrator',
+  run: relocate,
+});
