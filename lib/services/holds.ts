@@ -82,6 +82,9 @@ export function holdsOn(resources: readonly Resource[], needs: readonly string[]
     const held = primitives.filter(HOLDS[kind]);
     return held.map((each) => holdText(kind, held.length === primitives.length ? undefined : printableId(each)));
   });
+  // An unmanaged container starts no member, even one that is managed by its own setting.
+  const isUnmanaged = (each: Resource): boolean => !isPrimitive(each) && !each.managed && !each.maintenance;
+  if (family.some(isUnmanaged) && primitives.every(({ managed }) => managed)) holds.push(holdText('unmanaged'));
   if (resources[0]?.cluster.options.stopAll) holds.push(holdText('stop-all-resources'));
   holds.push(...nodesWithoutSecret(family).map((node) => holdText('secret', node)));
   holds.push(...thresholdNodes(primitives).map((node) => holdText('threshold', node)));

@@ -1,6 +1,8 @@
 /** The settings in effect for a resource or node, each with its origin. */
+
 import { bundleOf, cloneOf, isClone } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import { CANNOT_RECUR } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import {
@@ -54,7 +56,8 @@ const effective = (section: string, settings: Settings, subject: Element, readin
 const BASIC_ACTIONS = ['start', 'stop'];
 
 function operationSettings(view: ResourceView, reading: Reading): EffectiveSetting[] {
-  const { operations, element } = view;
+  const { element } = view;
+  const operations = view.operations.filter(({ name, intervalMs }) => intervalMs === 0 || !CANNOT_RECUR.test(name));
   const configured = operations.flatMap(({ name, intervalMs, role, element: op }) => {
     const isAmbiguous = operations.some((each) => each.element !== op && each.name === name && each.role === role);
     const section = ['op', name, role, isAmbiguous && op.get('interval')].filter(Boolean).join(' ');

@@ -39,6 +39,15 @@ export const literal = (text: string, about?: string): Expectation => ({
   complete: () => [{ text, rank: 'keyword', ...(about !== undefined && { about }) }],
 });
 
+/** Also offers these words of the syntax. One that ends in `:` or `=` begins a longer word. */
+export const withWords = (expectation: Expectation, ...words: readonly string[]): Expectation => ({
+  ...expectation,
+  complete: (sources, partial) => [
+    ...(expectation.complete?.(sources, partial) ?? []),
+    ...words.map((text): Candidate => ({ text, rank: 'keyword', ...(/[:=]$/.test(text) && { open: true }) })),
+  ],
+});
+
 /** Exclude the words that the line already has. */
 export const except = (expectation: Expectation, given: readonly string[]): Expectation => ({
   ...expectation,

@@ -98,8 +98,8 @@ async function whyOf({ cib, run }: Cluster, { resource, node }: StepFailure): Pr
   if (resource === undefined) return undefined;
   const [{ schedule }, { explain }, { explanationText }] = await Promise.all([
     import('../../lib/scheduler/schedule.js'),
-    import('../../lib/services/explain/explain.js'),
-    import('../../lib/services/explain/text.js'),
+    import('../../lib/why/explain.js'),
+    import('../../lib/why/text.js'),
   ]);
   return explanationText(explain(schedule(cib, { now: run.now, explain: true }), resource, node));
 }

@@ -17,6 +17,8 @@ const SHORTCUTS: Readonly<Record<string, readonly string[]>> = {
   cib: ['/cib'],
 };
 
+export const SHORTCUT_NAMES: readonly string[] = Object.keys(SHORTCUTS);
+
 const PLACEHOLDER = /%(\d)/g;
 
 const valueCount = (template: string): number => new Set(template.match(PLACEHOLDER)).size;

@@ -1,5 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
-import { type Expectation, free } from '../grammar/expectation.js';
+import { type Expectation, free, withWords } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import { NAME } from './patterns.js';
 
@@ -9,7 +9,7 @@ export const readName = (reader: Reader, expectation: Expectation = free('<id>')
 /** Store an optional `description=<text>`. */
 export function readDescription(reader: Reader, element: Element): void {
   const pattern = reader.words[reader.at]?.isSubstituted ? /description=(.*)/i : /description=(.+)/i;
-  const match = reader.take(pattern, free('description=<text>'));
+  const match = reader.take(pattern, withWords(free('description=<text>'), 'description='));
   if (!match) return;
   reader.beginClause();
   element.set('description', match[1] as string);

@@ -18,9 +18,9 @@ import { Transaction } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { shellLine } from '../../lib/os/processes/shell-line.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
-import { explain } from '../../lib/services/explain/explain.js';
 import { instancesNamed, nodesByRole } from '../../lib/services/presence.js';
 import { missedGoal, waitForIdle } from '../../lib/waiting/waiting.js';
+import { explain } from '../../lib/why/explain.js';
 import { operationSettings, type Requester, waiterOf } from './review.js';
 
 type Move = Parameters<typeof checkMove>[0];

@@ -9,3 +9,6 @@ export const isProbe = (task: string, intervalMs: number): boolean => task === '
 
 /** The name under which an operation is shown. */
 export const operationName = (task: string, intervalMs: number): string => (isProbe(task, intervalMs) ? 'probe' : task);
+
+/** The scheduler ignores an operation of these actions that has an interval. */
+export const CANNOT_RECUR = /^(?:stop|start|demote|promote|reload-agent|migrate_to|migrate_from)$/;

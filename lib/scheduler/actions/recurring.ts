@@ -5,7 +5,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { configuredOperations, findConfig, type OperationConfig } from '../../../cib/cluster/operations/config.js';
-import { taskKey } from '../../../cib/cluster/operations/key.js';
+import { CANNOT_RECUR, taskKey } from '../../../cib/cluster/operations/key.js';
 import { configuredRole } from '../../../cib/cluster/target-role.js';
 import { formatInterval } from '../../../cib/time/interval.js';
 import { kindOf } from '../kinds/kind.js';
@@ -25,8 +25,6 @@ interface Recurring {
   /** `Role.unknown` matches every role except Promoted. */
   readonly role: Role;
 }
-
-const CANNOT_RECUR = /^(?:stop|start|demote|promote|reload-agent|migrate_to|migrate_from)$/;
 
 /** Creates a resource's recurring operations, including monitors for the Stopped role. */
 export function createRecurring(resource: Resource): void {

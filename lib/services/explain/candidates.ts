@@ -297,15 +297,20 @@ function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<
   }
 }
 
-/** Changes of the configuration that let a stopped dependency run. */
+/** Changes of the configuration that let a dependency run, or be promoted. */
 function* dependencyUnbans(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
   for (const { id } of dependenciesOf(cluster, findings.subject)) {
     const subject = subjectNamed(cluster, id);
-    if (!subject || isUp(subject)) continue;
-    const theirs = { ...findings, subject, accounts: scoresOf(subject) };
+    if (!subject) continue;
+    const forPromotion = (account: NodeAccount): NodeAccount => ({
+      ...account,
+      contributions: account.promotion?.contributions ?? [],
+    });
+    const accounts = isUp(subject) ? scoresOf(subject).map(forPromotion) : scoresOf(subject);
+    const theirs = { ...findings, subject, accounts };
     yield* ruleAttributeEdits(cluster, theirs);
     yield* constraintRemovals(cluster.cib, theirs, (score) => score < 0);
-    yield* ticketEdits(subject);
+    if (!isUp(subject)) yield* ticketEdits(subject);
   }
 }
 

@@ -53,8 +53,10 @@ export const setMeta = (
 export const constraintOf = (cib: Element, id: string): Element | undefined =>
   sectionEntries(cib, 'constraints').find((constraint) => constraint.some((each) => each.id === id));
 
+const PROTECTS_DATA = ", but only if the replica is up to date: DRBD's fence handler has set it to protect the data";
+
 export const removeConstraint = ({ id = '', name }: Element): Edit => ({
-  text: `remove the ${name.slice('rsc_'.length)} constraint ${id}`,
+  text: `remove the ${name.slice('rsc_'.length)} constraint ${id}${id.startsWith('drbd-fence-') ? PROTECTS_DATA : ''}`,
   corrections: [{ kind: 'delete-constraint', id }],
   apply(cib) {
     const constraint = constraintOf(cib, id);

@@ -24,7 +24,9 @@ const SOURCE: Expectation = {
   title: '<file>|shadow:<cib>|live',
   complete: (sources, partial) => [
     { text: 'live' },
-    ...sources.shadows().map((name) => ({ text: `shadow:${name}` })),
+    ...(partial.startsWith('shadow:')
+      ? sources.shadows().map((name) => ({ text: `shadow:${name}` }))
+      : [{ text: 'shadow:', open: true }]),
     ...(FILE.complete?.(sources, partial) ?? []),
   ],
 };

@@ -131,16 +131,24 @@ function relatedTo(objects: readonly ConfiguredObject[], id: string): Configured
   });
 }
 
+const AGENT_HOLDERS = ['primitive', 'template'];
+
+/** The class, provider and type of a resource's agent, which a template may give. */
+function agentParts(resource: Element): string[] {
+  const { standard, provider, type } = (AGENT_HOLDERS.includes(resource.name) && resourceView(resource).agent) || {};
+  return type === undefined ? [] : [standard, provider, type].flatMap((part) => part ?? []);
+}
+
 /** Whether a resource has the agent `type`, `class:type` or `class:provider:type`. */
 function usesAgent(resource: Element, name: string): boolean {
-  const [standard, provider, type] = ['class', 'provider', 'type'].map((attribute) => resource.get(attribute));
-  return type !== undefined && [type, `${standard}:${type}`, `${standard}:${provider}:${type}`].includes(name);
+  const parts = agentParts(resource);
+  return parts.length > 0 && [parts.at(-1), `${parts[0]}:${parts.at(-1)}`, parts.join(':')].includes(name);
 }
 
 /** Whether a text is part of the name of a resource's agent, ignoring case. */
 function agentNameContains(resource: Element, text: string): boolean {
-  if (!resource.has('class') || text === '') return false;
-  const parts = ['class', 'provider', 'type'].flatMap((attribute) => resource.get(attribute) ?? []);
+  const parts = agentParts(resource);
+  if (parts.length === 0 || text === '') return false;
   return [parts.join(':'), `${parts[0]}:${parts.at(-1)}`].some((name) =>
     name.toLowerCase().includes(text.toLowerCase()),
   );

@@ -12,7 +12,7 @@ import {
 import { hasLink } from '../../../lib/hosts/steps/links.js';
 import { byName, number as integer, list, object, text } from '../../../lib/shape/shape.js';
 import { type Grammar, many, nothing, sequence, word } from '../../grammar/argument.js';
-import { free, fromSources } from '../../grammar/expectation.js';
+import { free, fromSources, withWords } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
@@ -45,7 +45,7 @@ interface LinkArguments {
 const linkArguments = (allowsEmpty: boolean): Grammar<LinkArguments> => ({
   usage: '[<node>=<addr> ...] [options <option>=<value> ...]',
   read(reader, session) {
-    const words = many(word(free('<node>=<addr>|options'))).read(reader, session);
+    const words = many(word(withWords(free('<node>=<addr>|options'), 'options'))).read(reader, session);
     const at = words.indexOf('options');
     const options = at < 0 ? [] : words.slice(at + 1);
     if (at >= 0 && options.length === 0) throw new CibError('EINVAL', 'no options are specified');

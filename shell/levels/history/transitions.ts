@@ -21,7 +21,7 @@ import {
 import { Elements } from '../../answer/elements.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
 import { many, nothing, word } from '../../grammar/argument.js';
-import { found } from '../../grammar/expectation.js';
+import { found, withWords } from '../../grammar/expectation.js';
 import { withRange, wordsBeforeRange } from '../../grammar/time-range.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText, remarks } from '../../result.js';
@@ -75,7 +75,7 @@ export const PEINPUTS = command({
   help: 'Lists all inputs, or the given numbers and ranges. `v` adds the origin of each change.',
   examples: ['peinputs', 'peinputs 440:444 446 v'],
   effect: 'inspects',
-  grammar: withRange(wordsBeforeRange(PE, 0, '[<number>|<from>:<to> ...] [v]'), {}),
+  grammar: withRange(wordsBeforeRange(withWords(PE, 'v'), 0, '[<number>|<from>:<to> ...] [v]'), {}),
   skill: 'administrator',
   async run({ input: words, range }, session) {
     const explorer = await explorerIn(session, range);
@@ -269,7 +269,7 @@ export const GRAPH = command({
   name: 'graph',
   summary: 'Draw the configuration of a transition',
   effect: 'local',
-  grammar: { ...many(word(PE), 1), usage: '<pe> [dot [<file> [<format>]]]' },
+  grammar: { ...many(word(withWords(PE, 'dot')), 1), usage: '<pe> [dot [<file> [<format>]]]' },
   skill: 'administrator',
   help: 'Opens a window. With `dot`, writes a file in dot(1) format or in the given image format.',
   examples: ['graph 49', 'graph 49 dot cluster.dot', 'graph -1 dot cluster.svg svg'],

@@ -4,6 +4,7 @@ import { nodeNamed, remoteNodesIn, setAttribute } from '../../../lib/editing/edi
 import { editNow, operate } from '../../change/immediate.js';
 import { inWordsOf } from '../../change/tool-words.js';
 import { many, word } from '../../grammar/argument.js';
+import { withWords } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -26,7 +27,7 @@ export const MAINTENANCE = command({
     'No resource is started, stopped or monitored on the nodes. Defaults to the local node. Prompts for resources ' +
     'that have their own maintenance setting. With `off`, this is the same as `ready`.',
   effect: 'edits',
-  grammar: { ...many(word({ ...NODE, unlisted: /^(on|off)$/ })), usage: '[<node> ...] [on|off]' },
+  grammar: { ...many(word(withWords(NODE, 'on', 'off'))), usage: '[<node> ...] [on|off]' },
   async run(words, session) {
     const { names: given, last } = await splitSwitch(session, words);
     if (last === 'off') return ready(given, session);

@@ -4,7 +4,7 @@ import { queryCib } from '../../../lib/clients/cib/find.js';
 import { nodeNamesIn, nodesOf, spelledAsIn } from '../../../lib/editing/edits.js';
 import type { Remark } from '../../../lib/editing/operations.js';
 import { operate } from '../../change/immediate.js';
-import { found } from '../../grammar/expectation.js';
+import { found, withWords } from '../../grammar/expectation.js';
 import type { GivenOptions } from '../../grammar/options.js';
 import { withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
@@ -47,7 +47,7 @@ export const STANDBY = command({
   help: 'Defaults to the local node; `--all` selects all nodes. With `reboot`, standby lasts until the node restarts. With `off`, this is the same as `online`.',
   examples: ['standby alpha', 'standby alpha reboot', 'standby --all'],
   effect: 'edits',
-  grammar: withOptions(OPTIONS, { ...NODE, unlisted: /^(reboot|forever|on|off)$/ }, `${NODES} [reboot|forever|on|off]`),
+  grammar: withOptions(OPTIONS, withWords(NODE, 'reboot', 'forever', 'on', 'off'), `${NODES} [reboot|forever|on|off]`),
   async run({ options, words }, session) {
     const { names, last } = await splitSwitch(session, words, ['reboot', 'forever']);
     return setStandbyOf(session, { options, words: names }, last === 'reboot' || last === 'off' ? last : 'forever');

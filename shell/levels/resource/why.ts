@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { EXPLANATION, type Explanation } from '../../../lib/services/explain/explanation.js';
 import { hasFullerText } from '../../../lib/services/explain/scores.js';
-import { explanationParts, explanationText } from '../../../lib/services/explain/text.js';
+import { explanationParts, explanationText } from '../../../lib/why/text.js';
 import { oneOrList, oneOrListOf } from '../../answer/several.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -45,7 +45,7 @@ export const WHY = command({
   grammar: selectionAndNode(),
   async run(words, session) {
     const { ids, node } = await selectedOn(session, words, 'outermost');
-    const { explain } = await import('../../../lib/services/explain/explain.js');
+    const { explain } = await import('../../../lib/why/explain.js');
     const { schedule } = await import('../../../lib/scheduler/schedule.js');
     const { asIfStarted } = await import('../../../lib/prediction/start.js');
     const { cib, note } = await asIfStarted(session, await currentCib(session));

@@ -7,7 +7,7 @@ import { readPlainText } from '../../../lib/os/fs/text.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { list, maybe, object, text } from '../../../lib/shape/shape.js';
 import { choice, many, optional, sequence, word } from '../../grammar/argument.js';
-import { found, fromSources } from '../../grammar/expectation.js';
+import { found, fromSources, withWords } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, linesText, unconfirmed } from '../../result.js';
@@ -53,7 +53,7 @@ const NEW = command({
   examples: ['new vip virtual-ip params ip=10.0.0.1', 'new web apache filesystem'],
   effect: 'local',
   grammar: {
-    ...sequence({ name: word(TEMPLATE), words: many(word(TEMPLATE)) }),
+    ...sequence({ name: word(TEMPLATE), words: many(word(withWords(TEMPLATE, 'params'))) }),
     usage: '[<config>] <template> [<template> ...] [params <name>=<value> ...]',
   },
   skill: 'administrator',

@@ -3,7 +3,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { ACL_GROUP, ACL_TARGET, type ObjectKind, ROLE, USER } from '../../../lib/editing/objects.js';
 import { type Expectation, free, fromSources, oneOf } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
-import { expandShortcut, isShortcut, shortcutOf } from '../acl_shortcut.js';
+import { expandShortcut, isShortcut, SHORTCUT_NAMES, shortcutOf } from '../acl_shortcut.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { readDescription, readName } from '../option.js';
 import { INITIAL_ID } from '../patterns.js';
@@ -30,7 +30,10 @@ const PERMISSION_NAMES: Readonly<Record<string, string>> = {
 const OLD_SPECS = ['xpath', 'ref', 'tag', 'attribute'];
 const SPEC: Expectation = {
   title: '<target>:<value>',
-  complete: () => ['xpath:', 'ref:', 'type:', 'attr:'].map((text) => ({ text, open: true })),
+  complete: () => [
+    ...['xpath:', 'ref:', 'type:', 'attr:'].map((text) => ({ text, open: true })),
+    ...SHORTCUT_NAMES.map((text) => ({ text })),
+  ],
 };
 
 /** `word:value`, or an XPath's shortcut if it has one. */

@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { BUNDLE, REFERENCE } from '../../../lib/editing/objects.js';
-import { fromSources } from '../../grammar/expectation.js';
+import { free, fromSources, withWords } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { CONTAINER_SETS, readPairs, readSetContent, wordFor, writeSetContent } from '../nvset.js';
@@ -38,6 +38,8 @@ function readPart(word: string, reader: Reader, context: ParseContext, bundle: E
   }
   if (word === 'primitive') reader.expect(fromSources('<resource>', (sources) => sources.resources(true)));
   const pairs = readPairs(reader, context, word, { until: word === 'primitive' ? SECTIONS : KEYWORDS });
+  if (word === 'network') reader.expect(withWords(free(''), 'port-mapping'));
+  if (word === 'storage') reader.expect(withWords(free(''), 'storage-mapping'));
   if (word === 'primitive') {
     const [only, ...more] = pairs;
     if (!only || more.length > 0 || only.get('value')) {

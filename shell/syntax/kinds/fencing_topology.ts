@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import { HIGHEST_LEVEL } from '../../../lib/clients/fencer/fencer.js';
 import { FENCING_TOPOLOGY } from '../../../lib/editing/objects.js';
-import { fromSources } from '../../grammar/expectation.js';
+import { fromSources, withWords } from '../../grammar/expectation.js';
 import type { ObjectSyntax } from '../kind.js';
 
 /** A level's target in crm syntax; undefined if it has none. */
@@ -14,7 +14,11 @@ export function targetOf(level: Element): string | undefined {
   return target === undefined ? undefined : `${target}:`;
 }
 
-export const TARGET = fromSources('<node>:', (sources) => sources.nodes().map((node) => `${node}:`));
+export const TARGET = withWords(
+  fromSources('<node>:', (sources) => sources.nodes().map((node) => `${node}:`)),
+  'pattern:',
+  'attr:',
+);
 export const DEVICES = fromSources('<device>[,<device>]', (sources) => sources.devices());
 const TARGET_WORDS = /attr:([^=]+)=(.*[^:])|pattern:(.+)|([^:]+):/i;
 

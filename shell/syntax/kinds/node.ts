@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { NODE } from '../../../lib/editing/objects.js';
-import { free, fromSources, orAnyName } from '../../grammar/expectation.js';
+import { type Expectation, free, orAnyName } from '../../grammar/expectation.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax } from '../kind.js';
 import { NODE_SETS, writeSets } from '../nvset.js';
@@ -8,6 +8,13 @@ import { readDescription } from '../option.js';
 import { INITIAL_ID } from '../patterns.js';
 import { description, isBare } from '../text.js';
 
+const NAME: Expectation = orAnyName({
+  title: '<name>[:<type>]',
+  complete(sources, partial) {
+    const [name, type] = partial.split(':');
+    return (type === undefined ? sources.nodes() : [`${name}:member`, `${name}:remote`]).map((text) => ({ text }));
+  },
+});
 const NAME_AND_TYPE = /([^:]+)(?::(normal|member|ping|remote))?/i;
 
 export const NODE_SYNTAX: ObjectSyntax = {
@@ -25,11 +32,7 @@ export const NODE_SYNTAX: ObjectSyntax = {
     const node = new Element('node');
     const id = reader.take(INITIAL_ID, free('<id>:'));
     if (id) node.set('id', (id[1] ?? id[2]) as string);
-    const [, name = '', type] = reader.need(
-      NAME_AND_TYPE,
-      'Expected uname[:type]',
-      orAnyName(fromSources('<name>[:<type>]', (sources) => sources.nodes())),
-    );
+    const [, name = '', type] = reader.need(NAME_AND_TYPE, 'Expected uname[:type]', NAME);
     node.set('uname', name);
     if (type) node.set('type', type.toLowerCase());
     readDescription(reader, node);

@@ -47,7 +47,7 @@ t.test('starting a stopped database is a remedy, although it has no scores', asy
   await run('resource stop dbs');
   start(cluster);
   writeFileSync(file, saved().replace(/<nvpair [^>]*"master-db"[^>]*>/g, ''));
-  t.match((await step('resource why ip')).said, /ip would run once an instance is promoted.*resource start dbs/s);
+  t.match((await step('resource why ip')).said, /ip would run on .*resource start dbs/s);
 });
 
 t.test('nothing to simulate is no approval', async (t) => {

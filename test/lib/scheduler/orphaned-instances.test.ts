@@ -4,8 +4,8 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { stallOf } from '../../../lib/scheduler/graph/stall.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
-import { explain } from '../../../lib/services/explain/explain.js';
-import { explanationText } from '../../../lib/services/explain/text.js';
+import { explain } from '../../../lib/why/explain.js';
+import { explanationText } from '../../../lib/why/text.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { cibOf, type Situation } from './placed.js';
 

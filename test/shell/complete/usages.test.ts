@@ -7,18 +7,26 @@ import { clusterBench, installAgent } from '../levels/cluster.js';
 
 const directory = t.testdir();
 installAgent(directory);
-const { session } = clusterBench(directory);
+const { session, run } = clusterBench(directory);
+await run('configure role readers read cib');
 
 /** What a user could type for a placeholder that has no completions. */
-const FREE_WORDS = ['new', '1'];
+const FREE_WORDS = ['new', 'new:', '1'];
+/** The prose between the definitions of a usage's placeholders. */
+const PROSE = /\b(?:where|and) (<\w+>) is\b|or a short name:/g;
 const MAX_LINES = 150;
 const MAX_WORDS = 9;
 
 /** The words of a usage that are no placeholders, nor parts of one. Its further lines define the placeholders. */
 const spelledOut = (usage: string): string[] =>
-  [...new Set(usage.replace(/<[^>]*>/g, '@').match(/(?<=^|[\s[{|(])-{0,2}[a-zA-Z][\w-]*(?=[=:]|[\s\]}|)]|$)/g))].filter(
-    (word) => word !== word.toUpperCase(),
-  );
+  [
+    ...new Set(
+      usage
+        .replace(PROSE, '')
+        .replace(/<[^>]*>/g, '@')
+        .match(/(?<=^|[\s[{|(])-{0,2}[a-zA-Z][\w-]*(?=[=:]|[\s\]}|)]|$)/g),
+    ),
+  ].filter((word) => word !== word.toUpperCase());
 
 /** Extends the line by what is offered, breadth first, until nothing is missing. Equal offers are followed once. */
 async function neverOffered(path: string, { grammar }: Command): Promise<string[]> {
@@ -29,7 +37,13 @@ async function neverOffered(path: string, { grammar }: Command): Promise<string[
     if (missing.size === 0 || seen.size > MAX_LINES) break;
     const [plain, dashed] = [await complete(session, `${line} `), await complete(session, `${line} -`)];
     const offered = [...plain.candidates, ...dashed.candidates];
-    for (const { text } of offered) missing.delete(text.replace(/[=:].*/, ''));
+    // These words go on after a sign, as in `n1:remote` and `loss-policy=stop`.
+    for (const start of [
+      'new:',
+      ...plain.candidates.flatMap(({ text, open }) => (open && grammar.usage.includes(text) ? text : [])),
+    ])
+      offered.push(...(await complete(session, `${line} ${start}`)).candidates);
+    for (const { text } of offered) for (const part of text.split(/[=:]/)) missing.delete(part);
     const key = JSON.stringify([line.split(' ').length, plain.expected, plain.candidates.map(({ text }) => text)]);
     if (seen.has(key) || plain.expected.length === 0 || line.split(' ').length > MAX_WORDS) continue;
     seen.add(key);

@@ -30,8 +30,8 @@ async function addExplanation(
 ): Promise<void> {
   const [{ schedule }, { explain }, { explanationText }] = await Promise.all([
     import('../../../lib/scheduler/schedule.js'),
-    import('../../../lib/services/explain/explain.js'),
-    import('../../../lib/services/explain/text.js'),
+    import('../../../lib/why/explain.js'),
+    import('../../../lib/why/text.js'),
   ]);
   const transition = schedule(cluster.cib, { now: context.now().getTime(), explain: true });
   const explanation = explain(transition, id, node?.name);

@@ -58,8 +58,8 @@ export const why: PcsCommand = {
     const [{ upgradeConfigured }, { schedule }, { explain }, { explanationText }] = await Promise.all([
       import('../../../cib/upgrade/configured.js'),
       import('../../../lib/scheduler/schedule.js'),
-      import('../../../lib/services/explain/explain.js'),
-      import('../../../lib/services/explain/text.js'),
+      import('../../../lib/why/explain.js'),
+      import('../../../lib/why/text.js'),
     ]);
     const { output } = await (await context.cib()).call({ operation: 'query' });
     if (!output) throw new CommandLineError();

@@ -12,6 +12,7 @@ import { isRelocation } from '../../../../cib/references/relocation.js';
 import { plainTree } from '../../../../cib/references/tree.js';
 import { constraintView, sectionEntries } from '../../../../cib/view/view.js';
 import { Element } from '../../../../cib/xml/element.js';
+import { isYes } from '../../../../lib/command/boolean.js';
 import { guardId, matchesPattern } from '../../../../lib/editing/edits.js';
 import type { Configuration } from '../../../../lib/editing/workspace.js';
 import { isAgentConstraint } from '../../../plan/maintained.js';
@@ -88,12 +89,13 @@ function fromPlain({ configuration, names }: Copying, constraint: Element): Elem
  */
 function fromSets(copying: Copying, constraint: Element): Element[] {
   const { configuration, originals, names, say } = copying;
-  const copies = reducedTo(copying, [...names.keys()], constraint.clone());
+  const isDirect = needsDirectLinks(copying, constraint);
+  const copies = isDirect ? [] : reducedTo(copying, [...names.keys()], constraint.clone(), false);
   const covered = new Set(copies.flatMap(resourcesOf));
   const named = resourceIds(configuration, resourcesOf(constraint));
   const involved = originals.filter(({ ids }) => ids.some((id) => named.includes(id)));
-  for (const { ids } of involved.length > 1 ? involved : []) {
-    const own = reducedTo(copying, ids, constraint.clone());
+  for (const { ids } of isDirect || involved.length > 1 ? involved : []) {
+    const own = reducedTo(copying, ids, constraint.clone(), isDirect);
     if (own.flatMap(resourcesOf).some((id) => !covered.has(id))) copies.push(...own);
   }
   const kept = resourceIds(configuration, copies.flatMap(resourcesOf));
@@ -105,8 +107,33 @@ function fromSets(copying: Copying, constraint: Element): Element[] {
 
 const isRelative = ({ name }: Element): boolean => name === 'rsc_order' || name === 'rsc_colocation';
 
-/** Keeps the resources with these ids, and the uncopied ones that precede them all. */
-function reducedTo({ configuration, names }: Copying, ids: readonly string[], constraint: Element): Element[] {
+/**
+ * A chain of uncopied resources cannot be repeated if its scores would add up. Nor can a set of alternatives lose those
+ * that are not copied.
+ */
+function needsDirectLinks({ configuration, names }: Copying, constraint: Element): boolean {
+  const isMixed = (set: Element): boolean => {
+    const ids = resourceIds(
+      configuration,
+      set.elements('resource_ref').flatMap(({ id }) => id ?? []),
+    );
+    return !isYes(set.get('require-all') ?? 'true') && new Set(ids.map((id) => names.has(id))).size > 1;
+  };
+  const scores = [constraint, ...constraint.elements('resource_set')].map((each) => each.get('score') ?? '');
+  if (constraint.name === 'rsc_colocation') return scores.some((score) => /^\+?\d{1,6}$/.test(score));
+  return constraint.elements('resource_set').some(isMixed);
+}
+
+/**
+ * Keeps the resources with these ids, and the uncopied ones that precede them all.
+ * @param isDirect keeps only those that directly precede them, copied or not
+ */
+function reducedTo(
+  { configuration, names }: Copying,
+  ids: readonly string[],
+  constraint: Element,
+  isDirect: boolean,
+): Element[] {
   const isWanted = ({ id = '' }: Element): boolean => ids.includes(id);
   const isCopied = ({ id = '' }: Element): boolean => names.has(id);
   for (const reference of [...referencesOf(constraint)]) {
@@ -119,15 +146,20 @@ function reducedTo({ configuration, names }: Copying, ids: readonly string[], co
   // A colocated set depends on the next set, but a member on the previous member.
   if (constraint.name === 'rsc_colocation') sets.reverse();
   const dropped: Element[] = [];
+  const before: Element[] = [];
   let precedes = isRelative(constraint);
   for (const set of sets) {
     const members = set.elements('resource_ref');
     if (!isSequential(set) && members.some(isWanted)) precedes = false;
     for (const member of members) {
       if (isWanted(member)) precedes = false;
-      else if (!precedes || isCopied(member)) dropped.push(member);
+      else (precedes && (isDirect || !isCopied(member)) ? before : dropped).push(member);
     }
   }
+  const last = before.at(-1);
+  const isNearest = (member: Element): boolean =>
+    member === last || (member.parent === last?.parent && !isSequential(member.parent));
+  if (isDirect) dropped.push(...before.filter((member) => !isNearest(member)));
   const tree = plainTree(configuration.cib);
   for (const member of dropped) dropReference(tree, member);
   if (hasNoEffect(tree, constraint)) return [];

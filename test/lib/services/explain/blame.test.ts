@@ -1,8 +1,8 @@
 import t from 'tap';
 import { effectText } from '../../../../lib/editing/impact/impact.js';
 import { predict } from '../../../../lib/editing/impact/predict.js';
-import { explain } from '../../../../lib/services/explain/explain.js';
-import { explanationText } from '../../../../lib/services/explain/text.js';
+import { explain } from '../../../../lib/why/explain.js';
+import { explanationText } from '../../../../lib/why/text.js';
 import { meta, primitive } from '../../../harness/cib.js';
 import { type Incident, incidentCib, NOW, scheduled } from '../../scheduler/history.js';
 

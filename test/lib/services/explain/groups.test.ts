@@ -1,9 +1,9 @@
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
-import { explain } from '../../../../lib/services/explain/explain.js';
 import type { Explanation } from '../../../../lib/services/explain/explanation.js';
-import { explanationText } from '../../../../lib/services/explain/text.js';
+import { explain } from '../../../../lib/why/explain.js';
+import { explanationText } from '../../../../lib/why/text.js';
 import { meta, primitive } from '../../../harness/cib.js';
 import { cibOf, type Situation } from '../../scheduler/placed.js';
 

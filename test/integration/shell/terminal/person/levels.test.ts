@@ -63,7 +63,8 @@ for (const size of SIZES) {
     t.equal(await run('locate vip'), 'INFO: running "resource locate"\nresource vip is running on: alpha');
     await run('resource unmanage vip');
     t.match(person.saved, 'is-managed');
-    t.match(await run('node standby beta'), 'for the command, type `crm node standby`');
+    await run('node attribute beta set department accounting');
+    t.match(person.saved, 'accounting');
     t.match(await run('resource quit'), 'ERROR');
     await run('ra');
     t.match(await run('configure show x'), 'primitive x Thing');

@@ -1,10 +1,10 @@
-import { withoutInstance } from '../../../cib/cluster/find.js';
-import { timingText, type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
-import { scoreText } from '../../../cib/number/score.js';
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { timingText, type Wait, waitLines } from '../../cib/cluster/waits/wait.js';
+import { scoreText } from '../../cib/number/score.js';
+import type { Explanation, NodeAccount, Part, Standing } from '../services/explain/explanation.js';
+import { outputLines } from '../services/explain/output-text.js';
+import { withoutRepeatedFailures } from '../services/explain/scores.js';
 import { areTransient, type ExplainOptions } from './explain.js';
-import type { Explanation, NodeAccount, Part, Standing } from './explanation.js';
-import { outputLines } from './output-text.js';
-import { withoutRepeatedFailures } from './scores.js';
 
 /** More would push the suggested change off the first screen. */
 const MAX_CAUSES = 6;

@@ -1,34 +1,34 @@
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, primitivesIn, printableId } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { Role } from '../../../cib/cluster/model/role.js';
-import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
-import { isDisabled } from '../../../cib/cluster/target-role.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import { Element } from '../../../cib/xml/element.js';
-import { schedule } from '../../scheduler/schedule.js';
-import { configurationEdits, type Findings, undoingEdits } from './candidates.js';
-import type { Correction } from './correction.js';
-import { costOf } from './cost.js';
-import { constraintOf, type Edit, together } from './edit.js';
-import type { Remedy } from './explanation.js';
-import { stopBlockersOf } from './obstacles.js';
-import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesIn } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import { INFINITY_SCORE } from '../../cib/number/score.js';
+import { USUAL_AGENTS } from '../prediction/engine/agent-model.js';
+import { reactionTo } from '../prediction/engine/change.js';
+import { schedule } from '../scheduler/schedule.js';
+import { configurationEdits, type Findings, undoingEdits } from '../services/explain/candidates.js';
+import type { Correction } from '../services/explain/correction.js';
+import { costOf } from '../services/explain/cost.js';
+import { constraintOf, type Edit, together } from '../services/explain/edit.js';
+import type { Remedy } from '../services/explain/explanation.js';
+import { stopBlockersOf } from '../services/explain/obstacles.js';
+import { destinationOf, isUp, type Subject, subjectNamed } from '../services/explain/subject.js';
 
-/** Limits the single edits of each kind. An attempt costs a scheduler run. */
+/** Limits the single edits of each kind. An attempt costs at least one scheduler run. */
 const MAX_ATTEMPTS = 30;
 
 interface Success {
   readonly edit: Edit;
   readonly after: Subject;
-  readonly assumesScores: boolean;
+  /** The scheduler's results until the cluster is idle. */
+  readonly runs: readonly Cluster[];
 }
 
 /** @returns undefined if the edit does not alter the result */
 type Attempt = (edit: Edit) => Success | undefined;
 
 /**
- * Tries edits on copies of the CIB, and returns the first that alters the result. Undoing temporary states, even
+ * Predicts edits as a plan does, and returns the first that alters the result. Undoing temporary states, even
  * several, comes before any change of the configuration.
  */
 export function findRemedy(
@@ -37,37 +37,33 @@ export function findRemedy(
   commandOf: (correction: Correction) => string,
   argumentsOf?: (correction: Correction) => string,
 ): Remedy | undefined {
-  const scores = missingScores(cluster);
-  const attemptWith = (edit: Edit, assumesScores: boolean): Success | undefined => {
+  const attempt: Attempt = (edit) => {
     const cib = cluster.cib.clone();
     if (!edit.apply(cib)) return undefined;
-    if (assumesScores) addScores(cib, scores);
-    const after = subjectNamed(schedule(cib, { now: cluster.run.now }), findings.subject.id);
+    const first = schedule(cib, { now: cluster.run.now });
+    const runs = reactionTo(first, { agents: USUAL_AGENTS, origin: cluster }).transitions.map((each) => each.cluster);
+    const after = subjectNamed(runs.at(-1) ?? first, findings.subject.id);
     if (!after || !altersResult(findings, after)) return undefined;
     const isHarmful = edit.corrections.some(
       (each) => each.kind === 'delete-constraint' && isNeeded(each.id, cluster, after.resource.cluster),
     );
-    return isHarmful ? undefined : { edit, after, assumesScores };
+    return isHarmful ? undefined : { edit, after, runs };
   };
-  const mayStartClone = ({ corrections }: Edit): boolean =>
-    scores.length > 0 && !findings.runs && corrections.some(({ kind }) => kind === 'start');
-  const attempt: Attempt = (edit) =>
-    attemptWith(edit, false) ?? (mayStartClone(edit) ? attemptWith(edit, true) : undefined);
   const undoing = distinct(undoingEdits(cluster, findings));
   const found =
     firstOf(undoing, attempt) ??
     fewestOf(undoing, attempt) ??
     firstOf(distinct(configurationEdits(cluster, findings)), attempt);
   if (!found) return undefined;
-  const { edit, after, assumesScores } = found;
+  const { edit, after, runs } = found;
   const commands = edit.corrections.map(commandOf);
   return {
     change: edit.text,
     command: commands.join('; '),
     commands,
     ...(argumentsOf && commands.length > 0 && { arguments: edit.corrections.map(argumentsOf) }),
-    result: assumesScores ? `${after.id} would run once an instance is promoted` : resultOf(after),
-    cost: costOf(findings.subject, cluster, after.resource.cluster),
+    result: resultOf(after),
+    cost: [...new Set(runs.flatMap((each) => costOf(findings.subject, cluster, each)))],
   };
 }
 
@@ -107,26 +103,6 @@ function altersResult({ runs, node, subject }: Findings, after: Subject): boolea
 function resultOf(after: Subject): string {
   const places = new Set(after.primitives.flatMap((each) => destinationOf(each)?.node.name ?? []));
   return places.size === 0 ? `${after.id} would be stopped` : `${after.id} would run on ${[...places].join(', ')}`;
-}
-
-/**
- * The attributes for the promotion scores of the disabled clones that run nowhere. An agent sets its score once its
- * instance runs, so a stopped clone has none that a remedy could rely on.
- */
-function missingScores({ resources }: Cluster): string[] {
-  const stopped = resources.filter((top) => instancesWithin(top).length === 0);
-  const primitives = primitivesIn(stopped).filter((each) => cloneOf(each)?.promotable && isDisabled(each));
-  return [...new Set(primitives.map((each) => `master-${printableId(each)}`))];
-}
-
-/** Gives every node these scores. */
-function addScores(cib: Element, names: readonly string[]): void {
-  for (const state of cib.child('status')?.elements('node_state') ?? []) {
-    const id = `assumed-scores-${state.id}`;
-    const pairs = names.map((name) => new Element('nvpair', { id: `${id}-${name}`, name, value: '1' }));
-    if (!state.child('transient_attributes')) state.append(new Element('transient_attributes', { id: state.id ?? '' }));
-    state.child('transient_attributes')?.append(new Element('instance_attributes', { id }, pairs));
-  }
 }
 
 const reaches = (resource: Resource, role: Role): boolean =>

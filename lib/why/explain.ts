@@ -3,25 +3,25 @@
  * the obstacles, and the smallest change that would alter the result.
  */
 
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, primitivesIn } from '../../../cib/cluster/model/relations.js';
-import { Role } from '../../../cib/cluster/model/role.js';
-import { findNode } from '../../../cib/cluster/nodes.js';
-import type { WaitOptions } from '../../../cib/cluster/waits/waits.js';
-import { scoreText } from '../../../cib/number/score.js';
-import { CibError } from '../../../cib/result/error.js';
-import { accountOf } from '../account.js';
-import { causeLines } from '../cause.js';
-import { causesOf } from '../causes.js';
-import { chainOf } from './chain.js';
-import { type Correction, crmCommand } from './correction.js';
-import type { Explanation, NodeAccount, Obstacle } from './explanation.js';
-import { obstaclesOf, stopOverridesOf } from './obstacles.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { cloneOf, primitivesIn } from '../../cib/cluster/model/relations.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import type { WaitOptions } from '../../cib/cluster/waits/waits.js';
+import { scoreText } from '../../cib/number/score.js';
+import { CibError } from '../../cib/result/error.js';
+import { accountOf } from '../services/account.js';
+import { causeLines } from '../services/cause.js';
+import { causesOf } from '../services/causes.js';
+import { chainOf } from '../services/explain/chain.js';
+import { type Correction, crmCommand } from '../services/explain/correction.js';
+import type { Explanation, NodeAccount, Obstacle } from '../services/explain/explanation.js';
+import { obstaclesOf, stopOverridesOf } from '../services/explain/obstacles.js';
+import { scoresOf } from '../services/explain/scores.js';
+import { destinationOf, hostName, isUp, type Subject, standingOf, subjectNamed } from '../services/explain/subject.js';
+import { tieOf } from '../services/explain/tie.js';
+import { waitsFor } from '../services/explain/waits.js';
 import { findRemedy } from './remedy.js';
-import { scoresOf } from './scores.js';
-import { destinationOf, hostName, isUp, type Subject, standingOf, subjectNamed } from './subject.js';
-import { tieOf } from './tie.js';
-import { waitsFor } from './waits.js';
 
 export interface ExplainOptions extends WaitOptions {
   /** Search for a remedy (the default). This takes several scheduler runs. */
