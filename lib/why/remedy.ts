@@ -17,6 +17,8 @@ import { destinationOf, isUp, type Subject, subjectNamed } from '../services/exp
 /** Limits the single edits of each kind. An attempt costs at least one scheduler run. */
 const MAX_ATTEMPTS = 30;
 
+const NO_EDIT: Edit = { text: '', corrections: [], apply: () => true };
+
 interface Success {
   readonly edit: Edit;
   readonly after: Subject;
@@ -45,10 +47,12 @@ export function findRemedy(
     const after = subjectNamed(runs.at(-1) ?? first, findings.subject.id);
     if (!after || !altersResult(findings, after)) return undefined;
     const isHarmful = edit.corrections.some(
-      (each) => each.kind === 'delete-constraint' && isNeeded(each.id, cluster, after.resource.cluster),
+      (each) => each.kind === 'delete-constraint' && isNeeded(each.id, cluster, first),
     );
     return isHarmful ? undefined : { edit, after, runs };
   };
+  // If the pending actions suffice, any edit would seem to help.
+  if (attempt(NO_EDIT)) return undefined;
   const undoing = distinct(undoingEdits(cluster, findings));
   const found =
     firstOf(undoing, attempt) ??

@@ -40,6 +40,8 @@ export class Observer {
   private isAtPrompt = false;
   private client: LiveClient | undefined;
   private wasConnected = false;
+  /** Without one, nothing records what runs. */
+  private hasDc = false;
   private fencer: Fencer | undefined;
   /** ACLs let only unrestricted users subscribe. */
   private isSubscribed = false;
@@ -58,7 +60,7 @@ export class Observer {
   }
 
   get facts(): ClusterFacts {
-    return { ...this.queried, outages: this.client && this.counter.outages };
+    return { ...this.queried, outages: this.hasDc && this.client ? this.counter.outages : undefined };
   }
 
   /** Refreshes the state. The last command may have changed it, or staged an object that another client has changed. */
@@ -114,6 +116,7 @@ export class Observer {
       failedRollbacks(client).catch(ignoreCibError),
     ]);
     const cib = new Element('cib', {}, [new Element('configuration', {}, options?.output ? [options.output] : [])]);
+    this.hasDc = root?.output?.has('dc-uuid') ?? false;
     const quorum = root?.output?.get('have-quorum');
     return {
       isLost: this.client === undefined,
@@ -208,5 +211,5 @@ function concernsPrompt(change: Element): boolean {
   if (path.startsWith('/cib/configuration') || path.includes(FAILED_ROLLBACK)) return true;
   if (path === '/cib/status') return change.child(FAILED_ROLLBACK) !== undefined;
   const attributes = path === '/cib' ? change.child('change-list')?.elements() : [];
-  return attributes?.some((each) => ['have-quorum', 'epoch'].includes(each.get('name') ?? '')) ?? true;
+  return attributes?.some((each) => ['have-quorum', 'epoch', 'dc-uuid'].includes(each.get('name') ?? '')) ?? true;
 }

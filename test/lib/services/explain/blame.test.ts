@@ -88,3 +88,17 @@ t.test('a plan gives the cause of a deferred stop', async (t) => {
   const { deferred } = await predict(incidentCib({ ...after, attributes: {} }), incidentCib(after), NOW * 1000);
   t.same(deferred?.map(effectText), ['Stop     x on n1 (standby of n1 is on)']);
 });
+
+t.test('why finds what keeps the primary from a dependant', async (t) => {
+  const advice = (incident: Incident) => explain(scheduled(incident), 'x').remedy;
+  const ban = (id: string): string =>
+    `<rsc_location id="${id}" rsc="dbs"><rule id="r" role="Promoted" score="-INFINITY">
+      <expression id="e" attribute="#uname" operation="defined"/></rule></rsc_location>`;
+  t.equal(advice({ ...SCORED, constraints: WITH_PRIMARY + ban('ban') })?.command, 'crm configure delete ban');
+  t.match(
+    advice({ ...SCORED, constraints: WITH_PRIMARY + ban('drbd-fence-by-handler-r0') })?.change,
+    'protect the data',
+  );
+  const stopped = { resources: DBS + x, constraints: WITH_PRIMARY, options: { 'stop-all-resources': 'true' } };
+  t.match(advice(stopped)?.command, 'stop-all-resources=false');
+});

@@ -35,3 +35,25 @@ t.test('a selection with an incomplete operator saves nothing', async (t) => {
     t.equal(readFileSync(file, 'utf8'), 'kept');
   }
 });
+
+t.test('a copy neither adds to the scores of other resources, nor needs all alternatives', async (t) => {
+  const cases: [constraint: string, copy: string, expected: RegExp][] = [
+    ['colocation k 100: x y z', 'z z2', /^colocation \S+ 100: z2 y$/],
+    ['order k Mandatory: [ x y ] z', 'x x2 z z2', /^order \S+ Mandatory: \[ x2 y \] z2$/],
+  ];
+  for (const [constraint, copy, expected] of cases) {
+    const { run, output } = clusterBench(t.testdir(), { cib: CLUSTER });
+    for (const id of ['x', 'y', 'z']) await run(`configure primitive ${id} Dummy --force`);
+    for (const line of [constraint, `copy ${copy} --force`]) t.ok(await run(`configure ${line}`), output());
+    output();
+    await run('configure show related:z2');
+    t.match(output().match(/^(colocation|order) .*/gm), { length: 1, 0: expected });
+  }
+});
+
+t.test('related: finds an agent through a template', async (t) => {
+  const { run, output } = clusterBench(t.testdir(), { cib: CLUSTER });
+  for (const line of ['rsc_template base Dummy', 'primitive user @base']) await run(`configure ${line} --force`);
+  await run('configure show related:Dummy');
+  t.match(output(), 'primitive user @base');
+});
