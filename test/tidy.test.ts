@@ -121,7 +121,8 @@ t.test('lib/editing is used through the entry files at its top', async (t) => {
 
 /** Why these write the configuration without verifying it. */
 const UNVERIFIED: Readonly<Record<string, string>> = {
-  'lib/attributes/edit.ts': 'agents call crm_attribute',
+  'lib/attributes/edit.ts':
+    'crm_master, crm_standby and crm_failcount write only node attributes; other callers bring the gate',
   'lib/hosts/steps/cib.ts': 'the host driver checks its own steps',
   'lib/live-test/changes.ts': "a scenario's edits are its faults",
   'lib/outcome/rollback.ts': 'a rollback restores the earlier problems too',
@@ -131,8 +132,6 @@ const UNVERIFIED: Readonly<Record<string, string>> = {
   'tools/cibsecret/outdated.ts': 'a low-level tool',
   'tools/cibsecret/parameter.ts': 'a low-level tool',
   'shell/levels/configure/upgrade.ts': 'an upgrade keeps the meaning of the configuration',
-  'tools/crm_resource/job.ts': 'a low-level tool',
-  'tools/crm_shadow.ts': "--commit --force replaces, as Pacemaker's does",
 };
 
 t.test('front ends write through a transaction that verifies', async (t) => {

@@ -8,7 +8,7 @@ import { lastWins } from '../lib/command/exclusive.js';
 import { optionListText, optionListXml } from '../lib/command/option-list.js';
 import { flag, optional, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
-import { withCheckedWrites } from './checked-writes.js';
+import { gated } from './gated.js';
 
 interface Value extends Partial<AttributeReport> {
   readonly options?: OptionList;
@@ -95,7 +95,7 @@ const OPTIONS = {
     values: ['no', 'local', 'cluster'],
   }),
   utilization: flag('Operate on a utilization attribute of the node', { short: 'z', group: 'additional' }),
-  force: flag('Change a cluster option even without quorum', { group: 'additional' }),
+  force: flag('Change a cluster option even without quorum, or to a value that is refused', { group: 'additional' }),
   'inhibit-policy-engine': flag('Has no effect', { short: '!', hidden: true, deprecated: true }),
 };
 
@@ -168,7 +168,7 @@ export const crmAttribute = command({
       const { CLUSTER_OPTIONS } = await import('../cib/options/cluster.js');
       return { value: withDisplayOptions({ options: CLUSTER_OPTIONS }, display) };
     }
-    const checked = withCheckedWrites(context, { warnsOfSideEffects: true });
+    const checked = gated(context, { force: args.has('force'), keepsResources: true });
     const { value: report, ...rest } = await performAttribute(requestOf(args, context.env), checked);
     return report ? { ...rest, value: withDisplayOptions({ ...report }, display) } : rest;
   },

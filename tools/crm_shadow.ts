@@ -17,6 +17,7 @@ import type { Context } from '../lib/command/context.js';
 import { configuredSecrets } from '../lib/command/crm-conf.js';
 import { lastWins } from '../lib/command/exclusive.js';
 import { quoteWords } from '../lib/command/quote.js';
+import type { Verification } from '../lib/editing/checks.js';
 import { EXIT_CHANGES, hasImpact, type Impact, impactText } from '../lib/editing/impact.js';
 import { maskedPatch } from '../lib/editing/objects.js';
 import { Branch, createShadow, mergeOf, replacementBy, type Shadow, ShadowStore } from '../lib/editing/shadow.js';
@@ -270,9 +271,15 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
   const { warnings } = await run.withRealCib(async (client) => {
     const shadow = await run.readWithBase();
-    // As in Pacemaker, a replacement is not verified.
-    return replacement(run, client, shadow, 'none')
-      .then((transaction) => transaction.commit())
+    const { toolChecks } = await import('../lib/editing/checks.js');
+    const checks = toolChecks(run.context.env, client.backend === 'live' ? 'tool' : 'file');
+    // --force lets it pass the gate. On files, it is as silent as Pacemaker's.
+    const verified = ({ findings }: Verification): void => {
+      if (client.backend === 'live')
+        for (const { text } of findings) run.context.warn(`${run.context.program}: warning: ${text}\n`);
+    };
+    return replacement(run, client, shadow, checks)
+      .then((transaction) => transaction.commit({ verified }))
       .catch(fail);
   });
   return committed(run, warnings);

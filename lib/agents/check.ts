@@ -23,6 +23,9 @@ export interface AgentFinding {
 
 const finding = (code: AgentFinding['code'], problem: string): AgentFinding => ({ code, problem });
 
+/** The shell functions of OCF agents read these, which no metadata lists. */
+const TRACING = ['trace_ra', 'trace_file', 'trace_dir'];
+
 /** Parameters that the fencer supplies. */
 const SUPPLIED_BY_FENCER = ['action', 'port'];
 
@@ -39,7 +42,7 @@ export function checkParameters(
   // A name without a value may be a mistyped keyword. A shared set may serve other agents too, so it is not checked.
   const sets = [element, template].flatMap((owner) => owner?.elements('instance_attributes') ?? []);
   const names = new Set(sets.flatMap((set) => set.elements('nvpair')).flatMap((pair) => pair.get('name') ?? []));
-  const known = new Set([...metadata.parameters, ...common].map(({ name }) => name));
+  const known = new Set([...[...metadata.parameters, ...common].map(({ name }) => name), ...(fencing ? [] : TRACING)]);
   const isEmpty = (name: string): boolean => {
     const { definitions } = resource.parameters.get(name);
     return definitions.length > 0 && definitions.every(({ value }) => value === '');

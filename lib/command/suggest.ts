@@ -24,6 +24,12 @@ export function nearest(word: string, candidates: readonly string[]): string | u
   return best;
 }
 
+/** Whether a word can only be a typo of a name. `nearest` also suggests names that merely look alike. */
+export function isNearMiss(word: string, name: string): boolean {
+  const distance = editDistance(word.toLowerCase().replaceAll('_', '-'), name.toLowerCase().replaceAll('_', '-'));
+  return distance <= Math.min(2, Math.floor(name.length / 7));
+}
+
 /** For example `unknown resource or node 'wbe' (did you mean web?)`. */
 export function unknownIdText(kinds: readonly string[], id: string, known: readonly string[]): string {
   const near = nearest(

@@ -2,6 +2,7 @@
 
 import type { Request, Version } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
+import { CibError } from '../../cib/result/error.js';
 import type { CibClient, Reply } from '../clients/cib/client.js';
 import { withCall } from '../clients/cib/forced.js';
 import type { PreviewClient } from '../clients/cib/preview.js';
@@ -10,6 +11,7 @@ import type { Plan } from './plan/plan.js';
 import { byRequest, type Change, changeBy, changeOfPreview } from './transaction/change.js';
 import { Execution } from './transaction/execute.js';
 import { NO_FINDINGS, verdictOn } from './transaction/findings.js';
+import { changeOfRequest } from './transaction/request.js';
 import type { Reviewer } from './transaction/review.js';
 import type { Safeguards, TransactionSettings } from './transaction/settings.js';
 import type { Edits } from './workspace/merge.js';
@@ -22,7 +24,6 @@ export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';
 export { exposuresFor } from './transaction/forecast.js';
 export type { RemovalPolicy } from './transaction/removal.js';
-export { findingsOfRequest } from './transaction/request-findings.js';
 export { watchingTrials } from './trial/watch.js';
 export type { Change, Reviewer, Safeguards, TransactionSettings };
 export { byRequest, changeBy };
@@ -99,4 +100,39 @@ export function committingClient(client: CibClient, commit: (request: Request) =
     return version ? { version } : client.call({ operation: 'noop' });
   };
   return withCall(client, call, { verifies: true });
+}
+
+/**
+ * Commits a request of a low-level tool. It is sent once and as it is, unless resources have to stop first.
+ * @throws CibError of the reviewer or the CIB manager
+ */
+export async function commitRequest(
+  client: CibClient,
+  request: Request,
+  settings: TransactionSettings,
+  reviewer: Reviewer,
+): Promise<Reply> {
+  const change = await changeOfRequest(client, request, settings.now);
+  if (!change) return client.call(request);
+  let sent: Promise<Reply> | undefined;
+  // Its failure goes to the caller, and does not make the transaction try again.
+  const send = (): Promise<unknown> => (sent = client.call(request)).catch(() => undefined);
+  try {
+    const { version } = await new Transaction(
+      client,
+      { ...change, direct: { ...change.direct, send } },
+      settings,
+    ).commit(reviewer);
+    return sent ?? { version: version ?? change.direct.version };
+  } catch (error) {
+    // ACLs may allow the request, but not the stop before it.
+    if (error instanceof CibError && error.code === 'EACCES') return client.call(request);
+    throw error;
+  }
+}
+
+/** Writes a change by a client that leads each request through the gate. */
+export function commitThroughGate(client: CibClient, change: Change, now: () => Date): Promise<Committed> {
+  if (!client.verifies) throw new Error('the client does not verify its requests');
+  return new Transaction(client, change, { now, checks: 'none' }).commit();
 }

@@ -1,4 +1,4 @@
-/** The commands that write at once. They take the steps of `commit`, but only warn of most findings. */
+/** The commands that write at once. They take the steps of `commit`, and ask no question about a finding. */
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { firstOf } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
@@ -84,9 +84,9 @@ export async function committingCib(session: Session, options: Immediate = {}): 
   return committingClient(client, (request) => operate(session, byRequest(request, session.now, needsPlan), options));
 }
 
-/** Warns of the problems that the change adds. Only binding findings refuse it. */
+/** Reports the problems that the change adds, and is refused by its errors. */
 export async function commitNow(session: Session, source: Edits | Change, options: Immediate = {}): Promise<Committed> {
-  const { advisoryChecks } = await import('../../lib/editing/checks.js');
+  const { commandChecks } = await import('../../lib/editing/checks.js');
   const { now, env } = session;
   const { force } = session.options;
   const client = await session.cib();
@@ -95,17 +95,18 @@ export async function commitNow(session: Session, source: Edits | Change, option
     now,
     env,
     secret: await secretNames(session),
-    checks: advisoryChecks(await checkSettings(session), options.named),
+    checks: commandChecks(await checkSettings(session), options.named),
     acceptsErrors: force,
     confirmWithin: trialTime(session, isShadow),
     impactOf: isShadow ? impactInShadow(session) : undefined,
     ...options.settings,
   };
   const reviewer: Reviewer = {
-    verified({ findings }) {
+    verified({ findings, refusals }) {
       session.change.findings = findings.map(({ code }) => code);
-      for (const each of findings) session.tell({ ...each, level: each.isBinding && !force ? 'error' : 'warning' });
-      if (!force && findings.some(({ isBinding }) => isBinding))
+      for (const each of findings)
+        session.tell({ ...each, level: refusals.includes(each) && !force ? 'error' : 'warning' });
+      if (!force && refusals.length > 0)
         throw new CibError('schema_validation', 'verification failed; nothing was changed (--force commits anyway)');
     },
     planned:

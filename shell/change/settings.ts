@@ -16,6 +16,7 @@ import { trialTime } from './options.js';
 export async function checkSettings(session: Session): Promise<CheckSettings> {
   const preferences = await session.preferences();
   return {
+    writer: 'commit',
     env: session.env,
     agents: agentCatalog(session.env),
     frequency: preferences.get('core.check_frequency') as CheckSettings['frequency'],

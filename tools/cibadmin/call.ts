@@ -5,10 +5,12 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { serializePretty } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { withCall } from '../../lib/clients/cib/forced.js';
 import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { withTimeout } from '../../lib/os/time/timeout.js';
+import { gatedClient } from '../gated.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, SCOPES } from './options.js';
 
@@ -48,7 +50,7 @@ export class CibCall {
       return this.failed('Could not connect to the CIB API', error, true);
     }
     try {
-      return { ...(await withTimeout(this.timeoutMs(), this.perform(client, request, render))), errors: this.warnings };
+      return { ...(await this.perform(client, request, render)), errors: this.warnings };
     } catch (error) {
       return this.failed('CIB API call failed', error, this.namesElements(error));
     } finally {
@@ -91,8 +93,12 @@ export class CibCall {
     render: ((root: Element) => string) | undefined,
   ): Promise<CommandResult<CibadminOutput>> {
     const paths = request.options?.addressOnly && request.xpath !== undefined;
-    if (request.operation === 'query' && !render && !paths) return { value: { xml: await client.queryText(request) } };
-    const { output, upgrade } = await client.call(request);
+    const timeoutMs = this.timeoutMs();
+    if (request.operation === 'query' && !render && !paths)
+      return { value: { xml: await withTimeout(timeoutMs, client.queryText(request)) } };
+    // The timeout is that of each call. It must not end the command while removed resources stop.
+    const timed = withCall(client, (each) => withTimeout(timeoutMs, client.call(each)));
+    const { output, upgrade } = await gatedClient(timed, this.context, { force: this.args.has('force') }).call(request);
     if (upgrade && upgrade.length > 0) {
       const { reportUpgrade } = await import('../../lib/command/upgrade-report.js');
       reportUpgrade(upgrade, this.context);

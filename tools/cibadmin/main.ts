@@ -6,7 +6,6 @@ import { type Context, withCibVariables } from '../../lib/command/context.js';
 import { firstListedWins, lastWins } from '../../lib/command/exclusive.js';
 import { helpText } from '../../lib/command/help.js';
 import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
-import { withCheckedWrites } from '../checked-writes.js';
 import { type CibadminOutput, CibCall } from './call.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, OPTIONS } from './options.js';
@@ -34,13 +33,15 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Ci
   const input = requiresInput ? await readInput(args, context, takesXpath ?? false) : undefined;
   if (!operation) return { value: await runOffline(name, args, input) };
 
-  if (input && ['create', 'modify', 'replace'].includes(name))
-    (await import('./input.js')).checkValues(input, args, context);
-  const unfinishedCopy = args.has('force') ? 'warn' : 'refuse';
   // --show-access needs the parts that the user cannot read too.
   const acting = user === undefined || accessRendering ? context : withCibVariables(context, { CIB_user: user });
-  const call = new CibCall(args, withCheckedWrites(acting, { unfinishedCopy, warnsOfSideEffects: true }), name);
-  if (!accessRendering || !access) return call.run(input);
+  const call = new CibCall(args, acting, name);
+  if (!accessRendering || !access) {
+    const result = await call.run(input);
+    if (input && result.exit === undefined && ['create', 'modify', 'replace'].includes(name))
+      (await import('./input.js')).checkValues(input, args, context);
+    return result;
+  }
   call.warn(...access.accessWarning(user as string));
   return call.run(input, (root) => access.showAccess(root, user as string, accessRendering));
 }

@@ -84,16 +84,16 @@ export async function readState(reading: CibReader): Promise<State & Read> {
   return { cluster, cib, version };
 }
 
-/** Commit an operation without verifying it, and report its remarks. */
+/** Commit an operation, and report its remarks. */
 export async function operate(
   { client, cib, version, report, context }: ClusterJob,
   operation: Operation,
 ): Promise<undefined> {
-  const { changeBy, Transaction } = await import('../../lib/editing/transaction.js');
+  const { changeBy, commitThroughGate } = await import('../../lib/editing/transaction.js');
   const remarks: Remark[] = [];
   try {
     const change = await changeBy(client, operation, remarks, { output: cib, version });
-    await new Transaction(client, change, { now: () => context.now(), checks: 'none' }).commit();
+    await commitThroughGate(client, change, () => context.now());
     report.add(remarkOutput(remarks, { quiet: report.quiet }));
   } catch (error) {
     report.add(remarkOutput(remarks, { quiet: report.quiet, hasFailed: true }));

@@ -10,7 +10,7 @@ import { exitCode } from '../../lib/command/run.js';
 import { OperationFailed } from '../../lib/editing/operations.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { lookup, type Match } from '../../lib/waiting/waiting.js';
-import { withCheckedWrites } from '../checked-writes.js';
+import { gated } from '../gated.js';
 import { type Command, type Exit, TABLE } from './commands.js';
 import { type Job, readState } from './job.js';
 import type { Name } from './options.js';
@@ -23,9 +23,11 @@ export async function perform(args: Args<Name>, context: Context): Promise<Comma
   let exit: Exit;
   let reason: string | undefined;
   try {
-    // `changeAttribute` reports the side effects, also without a terminal.
-    const checks = { unfinishedCopy: args.has('force') ? 'warn' : 'refuse', warnsOfSideEffects: false } as const;
-    exit = await attempt(requestOf(args), withCheckedWrites(withFile(args, context), checks), report);
+    const request = requestOf(args);
+    const isRoutine = request.attribute.set === 'utilization';
+    // `changeAttribute` reports the side effects, also on files.
+    const options = { force: args.has('force'), isRoutine, omitsSideEffects: true };
+    exit = await attempt(request, gated(withFile(args, context), options), report);
   } catch (error) {
     if (error instanceof OperationFailed) reason = error.reason;
     if (error instanceof CibError) exit = error.rc.exit;

@@ -5,7 +5,7 @@ import { CibError } from '../../cib/result/error.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
-import { advisoryChecks, defaultChecks, type Verification } from '../../lib/editing/checks.js';
+import { commandChecks, defaultChecks, type Verification } from '../../lib/editing/checks.js';
 import { type Impact, impactWarnings, sectionsOf } from '../../lib/editing/impact.js';
 import { errorOf, PlanRefused, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
@@ -53,7 +53,8 @@ const settingsFor = ({ user, now }: Requester): TransactionSettings => ({
 
 export const operationSettings = (requester: Requester): TransactionSettings => ({
   ...settingsFor(requester),
-  checks: advisoryChecks(defaultChecks(process.env), undefined),
+  acceptsErrors: false,
+  checks: commandChecks(defaultChecks(process.env), undefined),
 });
 
 export const diffLinesOf = (changes: readonly PlannedChange[]): string[] => planText(changes).split('\n').slice(0, -1);

@@ -11,7 +11,7 @@ import { agentCapabilities } from '../model/agent.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
 import { configuredOperations, isRecurringMonitor, type OperationConfig } from './config.js';
-import { validateOnFail } from './on-fail.js';
+import { onFailOf, validateOnFail } from './on-fail.js';
 
 const DEFAULT_TIMEOUT_MS = 20_000;
 const INT_MAX = 2_147_483_647;
@@ -49,6 +49,15 @@ export function operationMeta(
   validateOnFail(resource, name, config, meta);
   setStartDelay(resource, config, interval, meta);
   return meta;
+}
+
+/** Resolves the settings of each enabled operation as its action would, which records those that the scheduler rejects. */
+export function checkOperationSettings(resource: Resource): void {
+  for (const config of configuredOperations(resource)) {
+    const { name, intervalMs, enabled } = config;
+    if (name === undefined || !enabled) continue;
+    onFailOf(resource, name, intervalMs, operationMeta(resource, undefined, name, intervalMs, config).get('on-fail'));
+  }
 }
 
 function mostFrequentMonitor(resource: Resource): OperationConfig | undefined {

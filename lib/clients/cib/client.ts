@@ -18,7 +18,7 @@ export interface Reply {
 }
 
 /** Which running resources a commit stops before it removes them, if not those that the cluster would stop afterwards. */
-export type Stops = 'none' | 'all';
+export type Stops = 'none' | 'all' | 'sparing';
 
 /** A resource history that a cleanup or refresh erases, and a probe restores. */
 export interface ErasedHistory {

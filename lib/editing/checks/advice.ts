@@ -87,7 +87,9 @@ function unmonitoredNotes(cib: Element, ignored: readonly string[]): CheckFindin
 
 /** All advice. Each text ends in its code, by which the user can turn it off. */
 export async function adviceNotes(cib: Element, ignored: readonly string[], now: number): Promise<CheckFinding[]> {
-  const notes = (await adviceOn(cib, ignored, now)).map(({ code, resource, text, fix }) => ({
+  // A check reports this one as an error.
+  const advice = await adviceOn(cib, [...ignored, 'colocation-without-effect'], now);
+  const notes = advice.map(({ code, resource, text, fix }) => ({
     ...finding(code, `${text}${fix ? `: run \`${fix}\`` : ''} [${code}]`),
     object: resource,
   }));

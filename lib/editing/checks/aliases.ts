@@ -5,7 +5,9 @@ import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ConfiguredObject } from '../objects/configured.js';
-import { type CheckFinding, finding, findingOn } from './finding.js';
+import { type CheckFinding, finding } from './finding.js';
+import { overridden } from './overridden.js';
+import type { ObjectScope } from './scope.js';
 
 /** The other name of a cluster option that has two. */
 export function otherNameOf(name: string): string | undefined {
@@ -13,8 +15,8 @@ export function otherNameOf(name: string): string | undefined {
   return option?.name === name ? option.alias : option?.name;
 }
 
-/** Warn about properties set under an old name and overridden under the new name. */
-export function checkAliases({ element: set, id }: ConfiguredObject): CheckFinding[] {
+/** Reports properties set under an old name and overridden under the new name. */
+export function checkAliases({ element: set, id }: ConfiguredObject, { workspace }: ObjectScope): CheckFinding[] {
   if (set.name !== 'cluster_property_set') return [];
   const options = clusterOptions(set);
   return options.all.flatMap((given) => {
@@ -22,14 +24,8 @@ export function checkAliases({ element: set, id }: ConfiguredObject): CheckFindi
     const winner = given.set === set ? options.get(name).definitions.at(-1) : undefined;
     if (!winner || winner.rule || winner.name === name) return [];
     if (canonicalValue(winner.pair, 'value') === canonicalValue(given.pair, 'value')) return [];
-    return {
-      ...findingOn(
-        id,
-        'attribute-overridden',
-        `${name}=${value} has no effect, because ${winner.name}=${winner.value} is set`,
-      ),
-      word: name,
-    };
+    const problem = `${name}=${value} has no effect, because ${winner.name}=${winner.value} is set`;
+    return { ...overridden(id, problem, given.pair, workspace.base), word: name };
   });
 }
 

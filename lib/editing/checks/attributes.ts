@@ -1,7 +1,7 @@
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { nearest } from '../../command/suggest.js';
+import { isNearMiss, nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import { isInterval } from '../objects/interval.js';
 import { type CheckFinding, didYouMean, findingOn, type Hint } from './finding.js';
@@ -73,15 +73,22 @@ const checkUnknownNames = (id: string, set: Element, known: ReadonlySet<string>)
     const name = pair.get('name');
     // Schema validation already reports the names that the schema rejects.
     if (name === undefined || known.has(name) || isRefused(pair)) return [];
-    return [
-      {
-        ...findingOn(id, 'attribute-unknown', `unknown attribute '${name}'`),
-        word: name,
-        after: ['meta'],
-        ...hintFor(pair, name, known),
-      },
-    ];
+    const hint = hintFor(pair, name, known);
+    const found = { ...unknownName(id, `unknown attribute '${name}'`, name, hint), after: ['meta'] };
+    const isMeta = known === OPTIONS && PRIMITIVE_META.options.some((each) => each.name === name);
+    return isMeta ? { ...found, level: 'error' } : found;
   });
+
+/** Agents and scripts may read any name, so only a near miss is an error. */
+export function unknownName(
+  subject: string,
+  problem: string,
+  word: string,
+  hint: Hint,
+): CheckFinding & { word: string } {
+  const found = { ...findingOn(subject, 'attribute-unknown', problem), word, ...hint };
+  return hint.replacement !== undefined && isNearMiss(word, hint.replacement) ? { ...found, level: 'error' } : found;
+}
 
 function hintFor(pair: Element, name: string, known: ReadonlySet<string>): Hint {
   const replacement = replacementOf(pair);

@@ -8,8 +8,8 @@ export const CODES = {
   'syntax-invalid': ['error', 'A statement or a file cannot be read.'],
   'continuation-missing': ['error', 'A lost backslash or a blank line cuts a statement in two.'],
   'comment-continued': ['error', 'A comment ends in a backslash, and so hides the next statement.'],
-  'words-merged': ['warning', 'A backslash without a space before it joins two words.'],
-  'quote-typographic': ['warning', 'A value begins with a typographic quote, which becomes part of it.'],
+  'words-merged': ['error', 'A backslash without a space before it joins two words.'],
+  'quote-typographic': ['error', 'A value begins with a typographic quote, which becomes part of it.'],
   'variable-not-replaced': [
     'note',
     'A file seems to use variables without `--vars`, or the value of one uses another.',
@@ -54,7 +54,7 @@ export const CODES = {
   'fence-target-missing': ['warning', 'A fence device cannot select its target, and the configuration gives it none.'],
   'fence-devices-disabled': ['warning', 'Every fence device is disabled, so a lost node blocks recovery.'],
   'watchdog-unsafe': ['error', 'The watchdog timeout would shut nodes down, or leave them without fencing.'],
-  'level-device-invalid': ['warning', 'A fencing level names a resource that is not a fence device.'],
+  'level-device-invalid': ['error', 'A fencing level names a resource that is not a fence device.'],
 
   // The target cluster
   'node-id-conflict': ['error', 'A change gives a node a second id, which can get it fenced.'],
@@ -87,34 +87,42 @@ export const CODES = {
   'timeout-short': ['warning', 'A timeout is shorter than the agent advises.'],
 
   // Settings
-  'attribute-unknown': ['warning', 'The cluster has no such property, meta attribute or option of an operation.'],
-  'attribute-misplaced': ['warning', 'A meta attribute is in a list where the cluster does not read it.'],
+  'attribute-unknown': [
+    'warning',
+    'The cluster has no such property, meta attribute or option of an operation. An error if a known name is nearly the same.',
+  ],
+  'attribute-misplaced': [
+    'error',
+    'A meta attribute is in a list where the cluster does not read it. A warning if it was there before.',
+  ],
   'health-agent-stops': [
     'warning',
     'A health agent lacks `allow-unhealthy-nodes`, or a member has it instead of its clone or group.',
   ],
   'attribute-overridden': [
-    'warning',
-    "A setting has no effect, because another one takes precedence. A note in `check` if that depends on Pacemaker's release.",
+    'error',
+    "A setting has no effect, because another one takes precedence. A warning if it was there before, and a note in `check` if that depends on Pacemaker's release.",
   ],
   'value-invalid': [
-    'warning',
-    "A value does not fit its option, or in `check` its agent's parameter. An error at the prompt, and for `max-fail-ignore`.",
+    'error',
+    "A value does not fit its option, or in `check` its agent's parameter. A warning for that, and for a score that may name a node attribute.",
   ],
   'duration-invalid': ['error', "An operation's interval, timeout or start delay is not a duration."],
-  'duration-misread': ['warning', 'The cluster reads only a part of a duration: `1m30s` means one minute.'],
-  'rule-never-holds': ['warning', 'No date satisfies a condition, such as `hours=22-4` or `weekdays=0`.'],
-  'operations-ignored': ['warning', "A resource refers to another one's operations, which hide its own."],
+  'duration-misread': ['error', 'The cluster reads only a part of a duration: `1m30s` means one minute.'],
+  'rule-never-holds': ['error', 'No date satisfies a condition, such as `hours=22-4` or `weekdays=0`.'],
+  'operations-ignored': ['error', "A resource refers to another one's operations, which hide its own."],
   'permission-invalid': [
-    'warning',
+    'error',
     'An ACL permission has an invalid XPath, or selects a group or clone as `//primitive`.',
   ],
 
   // Constraints and groups
   'node-unknown': ['warning', 'A constraint or fencing level names a node that does not exist.'],
-  'pattern-invalid': ['warning', "A location's resource pattern is not a valid regular expression."],
+  'pattern-invalid': ['error', "A location's resource pattern is not a valid regular expression."],
   'constraint-on-member': ['warning', 'A constraint names a member instead of its group, clone or bundle.'],
-  'order-not-promotable': ['warning', 'An order names the promotion of a resource that is not promotable.'],
+  'order-not-promotable': ['error', 'An order names the promotion of a resource that is not promotable.'],
+  'colocation-without-effect': ['error', 'A colocation names a role of a resource that is not promotable.'],
+  'constraint-without-effect': ['error', 'The only set of a colocation or order is not sequential, as in `( a b c )`.'],
   'remote-in-group': ['warning', 'A remote connection is in a group, so its node stops with every earlier member.'],
 
   // Changes
@@ -126,6 +134,12 @@ export const CODES = {
     'A change deletes or renames a running resource. An error if `core.delete_running` is `refuse`.',
   ],
   'removes-blocked': ['error', 'A change deletes or renames a blocked resource, which may get its node fenced.'],
+  'stops-unmanaged': [
+    'error',
+    'A change deletes or renames a resource that is unmanaged or in maintenance, and so stops it.',
+  ],
+  'fences-node': ['error', 'A change would fence a member, or a node that was stopped cleanly.'],
+  'move-banned': ['error', 'A resource is moved to a node from which a location bans it.'],
   'erases-running': ['error', 'A change erases the configuration while resources are running.'],
   'removes-online-node': [
     'error',
@@ -137,7 +151,6 @@ export const CODES = {
 
   // Advice
   'primary-unmonitored': ['note', 'A promotable resource has no monitor for the promoted role.'],
-  'colocation-without-effect': ['note', 'A colocation names a role of a resource that is not promotable.'],
   'address-not-colocated': ['note', 'An address starts after a promotion, but is not colocated with that role.'],
   'clones-not-interleaved': ['note', 'Ordered clones lack `interleave`, so one restart affects all nodes.'],
   'replica-unmonitored': ['note', 'A promotable resource has a monitor for the promoted role only.'],

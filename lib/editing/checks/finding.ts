@@ -31,8 +31,8 @@ export interface CheckFinding extends Culprit {
 
   /** It blocks a commit, regardless of its level and the check mode. */
   readonly serious?: boolean;
-  /** It also refuses a command whose findings otherwise only warn, unless that is forced. */
-  readonly isBinding?: boolean;
+  /** It is about the value of a cluster option or meta attribute. */
+  readonly isOfOption?: boolean;
   /** The resources involved. A later finding on a subset of them counts as the same problem. */
   readonly resources?: readonly string[];
   /** The constraints that cause it. */
@@ -65,3 +65,6 @@ export const didYouMean = (name: string | undefined): Hint =>
   name ? { hint: `did you mean ${name}?`, replacement: name } : {};
 
 export const withHint = ({ text, hint }: CheckFinding): string => (hint ? `${text} (${hint})` : text);
+
+/** For a case of an error that a real configuration can mean. */
+export const asWarning = (found: CheckFinding): CheckFinding => ({ ...found, level: 'warning' });

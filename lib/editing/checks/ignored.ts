@@ -4,6 +4,7 @@ import { MEMBERS } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects/configured.js';
+import { unknownName } from './attributes.js';
 import { type CheckFinding, didYouMean, findingOn } from './finding.js';
 
 const OPERATION_OPTIONS = [
@@ -56,10 +57,8 @@ function checkPairs(id: string, set: Element): CheckFinding[] {
     const near = isOfOperation && !OPERATION_OPTIONS.includes(name) && nearest(name, OPERATION_OPTIONS);
     if (near)
       findings.push({
-        ...findingOn(id, 'attribute-unknown', `unknown option '${name}' of ${parent.get('name') ?? 'operations'}`),
-        word: name,
+        ...unknownName(id, `unknown option '${name}' of ${parent.get('name') ?? 'operations'}`, name, didYouMean(near)),
         after: [parent.get('name')],
-        ...didYouMean(near),
       });
   }
   return findings;

@@ -5,8 +5,8 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import { agentOf } from './agents.js';
 import { CLONE_META } from './attributes.js';
-import { type CheckFinding, findingOn } from './finding.js';
-import { partsNamed } from './parts.js';
+import { asWarning, type CheckFinding, findingOn } from './finding.js';
+import { isNewPair, partsNamed } from './parts.js';
 import type { ObjectScope } from './scope.js';
 
 /** In older schemas, `requires` is an option of operations. */
@@ -28,7 +28,7 @@ function placeOf({ parent: set }: Element): string | undefined {
 
 export async function checkMisplaced(
   { id, element }: ConfiguredObject,
-  { settings }: ObjectScope,
+  { settings, workspace }: ObjectScope,
 ): Promise<CheckFinding[]> {
   const pairs = partsNamed(element, 'nvpair').filter(isMisplaced);
   if (pairs.length === 0) return [];
@@ -44,10 +44,9 @@ export async function checkMisplaced(
     if (declared.has(name)) return [];
     const remedy = place === 'op_defaults' ? 'set it in `rsc_defaults`' : 'put it after `meta`';
     const problem = `${name} has no effect in ${place}, because it is a meta attribute of a resource: ${remedy}`;
-    return {
-      ...findingOn(id, 'attribute-misplaced', problem),
-      word: name,
-      after: [pair.parent?.parent?.get('name') ?? 'params'],
-    };
+    const after = [pair.parent?.parent?.get('name') ?? 'params'];
+    const found = { ...findingOn(id, 'attribute-misplaced', problem), word: name, after };
+    // Whether metadata arrives in time must not decide if an old pair counts as a new error.
+    return !metadata.includes(undefined) && isNewPair(pair, workspace.base) ? found : asWarning(found);
   });
 }

@@ -27,9 +27,7 @@ export async function onlineNodeFindings({ workspace, client, now }: Scope): Pro
     const node = state?.cluster.nodesById.get(entry.id?.toLowerCase() ?? '');
     if (node?.online) return findingOnNode(entry);
     const problem = node && unfencedProblem(node);
-    return problem
-      ? { ...finding('removes-online-node', problem), serious: true, isBinding: true, object: entry.id }
-      : [];
+    return problem ? { ...finding('removes-online-node', problem), serious: true, object: entry.id } : [];
   });
 }
 
@@ -38,7 +36,7 @@ function findingOnNode(node: Element): CheckFinding {
   const lost = valuesLostWith(node).join(', ');
   if (lost === '') return { ...finding('removes-online-node', problem), level: 'warning', object: node.id };
   const text = `${problem} without ${lost}: stop the cluster on that node first`;
-  return { ...finding('removes-online-node', text), serious: true, isBinding: true, object: node.id };
+  return { ...finding('removes-online-node', text), serious: true, object: node.id };
 }
 
 /** `node online` and `node ready` leave these behind, switched off. */

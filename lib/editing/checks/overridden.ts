@@ -4,7 +4,10 @@ import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import { type Definition, sectionIn, settingsOf } from '../../../cib/view/view.js';
 import { type Element, rootOf } from '../../../cib/xml/element.js';
 import type { ConfiguredObject } from '../objects/configured.js';
-import { type CheckFinding, finding, findingOn } from './finding.js';
+import type { Edits } from '../workspace/merge.js';
+import { asWarning, type CheckFinding, finding, findingOn } from './finding.js';
+import { isNewPair } from './parts.js';
+import type { ObjectScope } from './scope.js';
 
 type Override = readonly [loser: Definition, winner: Definition];
 
@@ -35,7 +38,17 @@ const overriddenOptions = (cib: Element): Override[] => [
   ...overridesIn(sectionIn(cib, 'op_defaults'), 'meta_attributes'),
 ];
 
-function ruleFindings(object: string, [{ name, rule, set: own }, { set }]: Override): CheckFinding[] {
+/** An error if the change adds the pair that has no effect. Overriding an existing one can be meant, as by `resource stop`. */
+export function overridden(object: string, problem: string, loser: Element, base: Element): CheckFinding {
+  const found = findingOn(object, 'attribute-overridden', problem);
+  return isNewPair(loser, base) ? found : asWarning(found);
+}
+
+function ruleFindings(
+  object: string,
+  [{ name, rule, pair, set: own }, { set }]: Override,
+  base: Element,
+): CheckFinding[] {
   if (!rule) return [];
   const remedy =
     set.id === 'cib-bootstrap-options'
@@ -43,18 +56,18 @@ function ruleFindings(object: string, [{ name, rule, set: own }, { set }]: Overr
       : 'give the set with the rule a higher score';
   const problem = `its rule never sets ${name}, because ${set.id} takes precedence and has no rule: ${remedy}`;
   const isTie = set.id !== 'cib-bootstrap-options' && (own.get('score') ?? '0') === (set.get('score') ?? '0');
-  const found = { ...findingOn(object, 'attribute-overridden', problem), object, word: name, after: ['rule'] };
+  const found = { ...overridden(object, problem, pair, base), object, word: name, after: ['rule'] };
   return [isTie ? { ...found, dependsOnRelease: true } : found];
 }
 
 /** Of properties and defaults, where a change of one set can override another. */
-export const overriddenRules = (cib: Element): CheckFinding[] =>
-  overriddenOptions(cib).flatMap((override) => ruleFindings(override[0].set.id ?? '', override));
+export const overriddenRules = ({ base, cib }: Edits): CheckFinding[] =>
+  overriddenOptions(cib).flatMap((override) => ruleFindings(override[0].set.id ?? '', override, base));
 
-export const checkOverriddenRules = ({ id, element }: ConfiguredObject): CheckFinding[] =>
+export const checkOverriddenRules = ({ id, element }: ConfiguredObject, { workspace }: ObjectScope): CheckFinding[] =>
   ['instance_attributes', 'meta_attributes', 'utilization']
     .flatMap((kind) => overridesIn(element, kind))
-    .flatMap((override) => ruleFindings(id, override));
+    .flatMap((override) => ruleFindings(id, override, workspace.base));
 
 /** A score shows that the precedence is intended. */
 export const repeatedOptions = (cib: Element): CheckFinding[] =>

@@ -10,3 +10,10 @@ export function partsNamed(object: Element, name: string, found: Element[] = [])
   }
   return found;
 }
+
+/** Whether no list of the same kind had this name and value. Ids do not count, because a rename changes them. */
+export function isNewPair(pair: Element, base: Element): boolean {
+  const keyOf = (each: Element): string => [each.get('value'), each.parent?.name, each.parent?.parent?.name].join('\n');
+  const isSame = (each: Element): boolean => each.get('name') === pair.get('name') && keyOf(each) === keyOf(pair);
+  return !base.child('configuration')?.some(isSame);
+}

@@ -5,7 +5,7 @@ import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, finding, findingOn } from './finding.js';
 import type { ObjectScope } from './scope.js';
 
-/** Warnings only: Pacemaker accepts such a permission too. The parser is loaded lazily, since most CIBs have no ACLs. */
+/** The parser is loaded lazily, since most CIBs have no ACLs. */
 export async function checkPermissions(
   { element }: ConfiguredObject,
   { workspace }: ObjectScope,

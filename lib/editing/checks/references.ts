@@ -54,7 +54,7 @@ function checkPromotion(workspace: Workspace, id: string, order: Element): Check
   return [{ ...findingOn(id, 'order-not-promotable', text), isIncomplete: true }];
 }
 
-function mayBePromoted(workspace: Workspace, id: string): boolean {
+export function mayBePromoted(workspace: Workspace, id: string): boolean {
   const element = workspace.findResource(id)?.element;
   if (!element || !RESOURCES.has(element.name)) return true;
   const { top } = resourceView(element);
@@ -109,7 +109,7 @@ function checkLocation(workspace: Workspace, id: string, location: Element): Che
   checkNode(location.get('node'));
   const pattern = location.get('rsc-pattern');
   if (pattern && !posixPattern(pattern.replace(/^!/, ''))) {
-    findings.push(onWord(id, 'pattern-invalid', pattern, `'${pattern}' may not be a valid regular expression`));
+    findings.push(onWord(id, 'pattern-invalid', pattern, `'${pattern}' is not a valid regular expression`));
   }
   for (const rule of location.elements('rule')) {
     for (const expression of rule.elements('expression')) {

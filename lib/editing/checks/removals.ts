@@ -31,14 +31,8 @@ export async function removalFindings(
   const active = activeResources(cluster);
   const { maintenanceMode, stopRemovedResources } = cluster.options;
   const leavesOrphans = maintenanceMode || !stopRemovedResources || isUnmanagedByDefault(workspace.cib, now);
-  const fateOf = (id: string, { nodes, isUnmanaged }: Presence): string => {
-    const isInMaintenance = (node: string) => cluster.nodesByName.get(node.toLowerCase())?.maintenance;
-    if (leavesOrphans || [...nodes].every(isInMaintenance)) return 'will be left as an orphan';
-    if (!isUnmanaged) return 'will be stopped';
-    const renamed = workspace.renames.find(([from]) => from === id)?.[1];
-    const restart = renamed ? `; ${renamed} will not start while it is unmanaged` : '';
-    return `will be stopped although it is unmanaged or in maintenance, without waiting for its group or dependants${restart}; cluster-wide \`maintenance on\` prevents the stop`;
-  };
+  const isLeft = ({ nodes }: Presence): boolean =>
+    leavesOrphans || [...nodes].every((node) => cluster.nodesByName.get(node.toLowerCase())?.maintenance);
   const findings = removed.flatMap((id): CheckFinding[] => {
     const presence = active.get(id);
     if (!presence) return [];
@@ -52,19 +46,21 @@ export async function removalFindings(
           object: id,
         },
       ];
-    if (!presence.isBlocked)
-      return [
-        {
-          ...finding('removes-running', `resource ${id} is running on ${nodes} and ${fateOf(id, presence)}`),
-          object: id,
-        },
-      ];
-    const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first`;
-    return [{ ...refusal('removes-blocked', text), object: id }];
+    if (presence.isBlocked) {
+      const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first`;
+      return [{ ...refusal('removes-blocked', text), object: id }];
+    }
+    const running = `resource ${id} is running on ${nodes} and will be`;
+    if (isLeft(presence)) return [{ ...finding('removes-running', `${running} left as an orphan`), object: id }];
+    if (!presence.isUnmanaged) return [{ ...finding('removes-running', `${running} stopped`), object: id }];
+    const renamed = workspace.renames.find(([from]) => from === id)?.[1];
+    const restart = renamed ? `; ${renamed} will not start while it is unmanaged` : '';
+    const text = `${running} stopped although it is unmanaged or in maintenance, without waiting for its group or dependants${restart}; cluster-wide \`maintenance on\` prevents the stop`;
+    return [{ ...refusal('stops-unmanaged', text), object: id }];
   });
   if (findings.length === 0 || !isErased(workspace)) return findings;
   const text = 'this erases the configuration while resources are running: stop them first';
-  return [...findings, { ...refusal('erases-running', text), isBinding: true }];
+  return [...findings, refusal('erases-running', text)];
 }
 
 /** An orphan loses its own meta attributes, but the defaults still apply to it. */

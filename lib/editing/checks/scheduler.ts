@@ -178,14 +178,18 @@ class Verifier {
 
   /** Reports each use of a deprecated feature, of which the log has only the first. */
   async unpack(root: Element, now: number): Promise<void> {
-    const [{ checkRecurring }, { primitivesIn }] = await Promise.all([
+    const [{ checkRecurring }, { checkOperationSettings }, { primitivesIn }] = await Promise.all([
       import('../../scheduler/actions/recurring.js'),
+      import('../../../cib/cluster/operations/meta.js'),
       import('../../../cib/cluster/kinds/status.js'),
     ]);
     await this.run(root, now, true, (cluster) => {
-      // crm_verify checks recurring operations while scheduling actions, which needs a status.
+      // crm_verify checks operations while scheduling actions, which needs a status.
       const primitives = cluster.resources.flatMap((resource) => [...primitivesIn(resource)]);
-      new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);
+      for (const primitive of new Map(primitives.map((instance) => [instance.xml.id, instance])).values()) {
+        checkRecurring(primitive);
+        checkOperationSettings(primitive);
+      }
       const resources = withinAll(cluster.resources);
       for (const found of withObjects(cluster.findings, root)) this.fault(withCloneAdvice(found, resources));
     });

@@ -1,9 +1,9 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { type AgentCatalog, agentCatalog } from '../../agents/catalog.js';
 import type { Environment } from '../../os/environment.js';
-import type { CheckFinding } from './finding.js';
+import type { GatePolicy, WriterKind } from './policy.js';
 
-export interface CheckSettings {
+export interface CheckSettings extends GatePolicy {
   /** Locates the local daemons, if the CIB is live. */
   readonly env: Environment;
   readonly agents: AgentCatalog;
@@ -11,16 +11,10 @@ export interface CheckSettings {
    * When to check against agent metadata: on every change, or only in `verify`. `never` skips all checks of objects.
    */
   readonly frequency: 'always' | 'on-verify' | 'never';
-  /** Findings of level `error` block a commit. */
-  readonly strict: boolean;
   /** Do not report agents that are not installed. */
   readonly ignoreMissing: boolean;
   /** Deleting or renaming a running resource is an error, as in crmsh. */
   readonly refusesRunning?: boolean;
-  /** Omit all problems that a changed object had before, for a command that changes only one of its values. */
-  readonly onlyNew?: boolean;
-  /** Only binding findings refuse the change. */
-  readonly isAdvisory?: boolean;
   /** The CIB that files will replace, if they are checked in an empty configuration. */
   readonly deployed?: Element | undefined;
   /** The `cluster-name` in the files of `apply`, which does not store it. */
@@ -35,6 +29,7 @@ export interface CheckSettings {
 
 /** crm's default settings, for front ends without user options. */
 export const defaultChecks = (env: Environment): CheckSettings => ({
+  writer: 'commit',
   env,
   agents: agentCatalog(env),
   frequency: 'always',
@@ -42,18 +37,26 @@ export const defaultChecks = (env: Environment): CheckSettings => ({
   ignoreMissing: false,
 });
 
-/** An agent that hangs must not hold up a repair for the sake of a warning. */
-const ADVISORY_TIMEOUT_MS = 3000;
+/** An agent that hangs must not hold up a repair. */
+const METADATA_TIMEOUT_MS = 3000;
 
-/** The settings for a command that writes at once, and only warns of most problems that it adds. */
-export const advisoryChecks = (usual: CheckSettings, named: CheckSettings['named']): CheckSettings => ({
-  ...usual,
-  named,
-  onlyNew: true,
-  isAdvisory: true,
-  agents: agentCatalog(usual.env, ADVISORY_TIMEOUT_MS),
+const NO_AGENTS: AgentCatalog = {
+  metadata: async () => undefined,
+  isInstalled: async () => true,
+  installed: async () => [],
+};
+
+/** The settings for a command of crm, pcs or the web UI that writes at once. */
+export const commandChecks = (
+  usual: CheckSettings,
+  named: CheckSettings['named'],
+  writer: WriterKind = 'command',
+): CheckSettings => ({ ...usual, writer, named, agents: agentCatalog(usual.env, METADATA_TIMEOUT_MS) });
+
+/** The low-level tools read no agent's metadata. */
+export const toolChecks = (env: Environment, writer: WriterKind): CheckSettings => ({
+  ...defaultChecks(env),
+  writer,
+  agents: NO_AGENTS,
+  frequency: 'on-verify',
 });
-
-/** Whether a finding blocks a commit. */
-export const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): boolean =>
-  serious === true || (strict && level === 'error');

@@ -1,18 +1,20 @@
 /** The checks that follow schema validation, in the order of their findings. `codes.ts` lists what they can find. */
 
-import type { Element } from '../../../cib/xml/element.js';
 import { mayHaveSideEffects, sideEffectFindings } from '../effects/warnings.js';
+import type { Edits } from '../workspace/merge.js';
 import { adviceNotes } from './advice.js';
 import { checkAgent, concernsAgent } from './agents.js';
 import { checkAliases, deprecatedNames } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
 import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
 import { identityFindings } from './cluster-identity.js';
+import { consequenceFindings } from './consequences.js';
 import { checkFailIgnore } from './fail-ignore.js';
 import { disabledFencing, missingTargets } from './fencing.js';
 import { type CheckFinding, finding } from './finding.js';
 import { healthFindings } from './health.js';
 import { heuristicsFindings } from './heuristics.js';
+import { checkColocatedRoles, checkLoneSet } from './idle-constraints.js';
 import { checkIgnored } from './ignored.js';
 import { lockoutFindings } from './lockout.js';
 import { checkMisplaced } from './misplaced.js';
@@ -20,6 +22,7 @@ import { secretFindings } from './missing-secrets.js';
 import { onlineNodeFindings } from './online-nodes.js';
 import { checkOverriddenRules, hasKnownPrecedence, overriddenRules } from './overridden.js';
 import { checkPermissions } from './permissions.js';
+import { reviewsObjects } from './policy.js';
 import { checkGroupedRemotes, checkOrderedActions, checkReferences } from './references.js';
 import { removalFindings } from './removals.js';
 import { schedulerFindings } from './scheduler.js';
@@ -42,12 +45,12 @@ export interface Check {
   /** Some of its messages name no object, so equal ones are shown once, unless each gets its place in a file. */
   readonly isDistinct?: true;
   /**
-   * Whether a change may concern the check, given its excerpt (`excerpt.ts`) and the whole CIB. By default it does if the
+   * Whether a change may concern the check, given its excerpt (`excerpt.ts`) and the whole edits. By default it does if the
    * check reports something on the excerpt, which `finds` tells. If it concerns no check, the whole is not verified.
    */
   readonly isConcerned?: (
     excerpt: Scope,
-    whole: Element,
+    whole: Edits,
     finds: (scope: Scope) => Promise<boolean>,
   ) => boolean | Promise<boolean>;
   readonly run: (scope: Scope) => readonly CheckFinding[] | Promise<readonly CheckFinding[]>;
@@ -68,6 +71,8 @@ const OBJECT_CHECKS: readonly ObjectCheck[] = [
   { run: checkPermissions, elements: ['acl_role'] },
   { run: checkReferences, when: ({ isLocal }) => !isLocal },
   { run: checkOrderedActions, elements: ['rsc_order'], when: ({ isLocal }) => !isLocal },
+  { run: checkColocatedRoles, elements: ['rsc_colocation'], when: ({ isLocal }) => !isLocal },
+  { run: checkLoneSet, elements: ['rsc_colocation', 'rsc_order'] },
   { run: checkMisreadDurations },
   { run: checkDates },
   { run: checkOverriddenRules, when: ranksSets },
@@ -79,13 +84,13 @@ export const checkObjects = (scope: ObjectScope): Promise<CheckFinding[]> => run
 
 /** An agent that hangs must not hold up a command such as `resource stop`. */
 const needsAgents = (scope: Scope): boolean =>
-  readsAgents(scope) && (!scope.settings.onlyNew || scope.changes.some(concernsAgent));
+  readsAgents(scope) && (reviewsObjects(scope.settings) || scope.changes.some(concernsAgent));
 const withoutAgents = (scope: Scope): Scope => ({ ...scope, settings: { ...scope.settings, frequency: 'on-verify' } });
 
 export const CHECKS: readonly Check[] = [
   {
     run: () => [finding('schema-unknown', 'cannot validate the CIB: validate-with is not a known schema')],
-    when: ({ schema, settings }) => schema === 'unknown' && !settings.onlyNew,
+    when: ({ schema, settings }) => schema === 'unknown' && reviewsObjects(settings),
   },
   {
     run: ({ workspace, now }) => schedulerFindings(workspace.cib, now.getTime()),
@@ -105,7 +110,7 @@ export const CHECKS: readonly Check[] = [
     when: checksObjects,
     existing: 'demote',
     isConcerned: async (scope, whole, finds) =>
-      (await finds(scope)) || (needsAgents(scope) && mayShareUnique(scope.objects, whole, scope.settings.agents)),
+      (await finds(scope)) || (needsAgents(scope) && mayShareUnique(scope.objects, whole.cib, scope.settings.agents)),
   },
   { run: identityFindings },
   { run: onlineNodeFindings },
@@ -113,13 +118,13 @@ export const CHECKS: readonly Check[] = [
   {
     run: ({ workspace }) => unfinishedFindings(workspace),
     existing: 'omit',
-    isConcerned: (_, whole) => hasGuards(whole),
+    isConcerned: (_, whole) => hasGuards(whole.cib),
   },
   { run: secretFindings },
   { run: unsupportedSettings, when: isOnSnapshot },
   { run: unreportedTypos, when: checksObjects, existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },
-  { run: ({ workspace }) => overriddenRules(workspace.cib), when: ranksSets, existing: 'omit' },
+  { run: ({ workspace }) => overriddenRules(workspace), when: ranksSets, existing: 'omit' },
   { run: ({ workspace, now }) => healthFindings(workspace.cib, now.getTime()), existing: 'omit' },
   { run: ({ workspace }) => disabledFencing(workspace.cib), existing: 'omit' },
   {
@@ -128,6 +133,11 @@ export const CHECKS: readonly Check[] = [
   },
   {
     run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),
+  },
+  {
+    run: ({ workspace, client, now }) => consequenceFindings(client, workspace, now),
+    isConcerned: async ({ client, now }, whole) => (await consequenceFindings(client, whole, now)).length > 0,
+    when: ({ schema }) => schema === 'valid',
   },
   {
     run: ({ workspace, client, now }) => stallFindings(client, workspace, now),

@@ -8,8 +8,10 @@ import type { Element } from '../../../cib/xml/element.js';
 import { correction, INTEGER, nearestValue, optionsIn } from '../../command/option-values.js';
 import { nearest } from '../../command/suggest.js';
 import { type ConfiguredObject, objectAt } from '../objects/configured.js';
+import { unknownName } from './attributes.js';
 import type { FindingCode } from './codes.js';
-import { type CheckFinding, didYouMean, findingOn, type Hint } from './finding.js';
+import { asWarning, type CheckFinding, didYouMean, findingOn, type Hint } from './finding.js';
+import { blocks } from './policy.js';
 import { isRefused } from './retired.js';
 import type { Scope } from './scope.js';
 
@@ -38,10 +40,20 @@ export function checkTypos({ id, element }: ConfiguredObject): Typo[] {
 
 const SCHEDULER_CODES: readonly FindingCode[] = ['setting-ignored', 'rule-invalid', 'deprecated'];
 
-/** The scheduler reports some typos itself. */
-export function unreportedTypos({ objects, reported }: Scope): Typo[] {
-  const words = new Set(reported.flatMap(({ code, word }) => (SCHEDULER_CODES.includes(code) ? [word] : [])));
-  return objects.flatMap(checkTypos).filter(({ word }) => !words.has(word));
+/** The scheduler reports some typos itself. Its error stands for the typo, unless only the typo refuses the change. */
+export function unreportedTypos({ objects, reported, settings }: Scope): Typo[] {
+  const errors = reported.filter(({ code, level }) => level === 'error' && SCHEDULER_CODES.includes(code));
+  const isReported = (typo: Typo): boolean =>
+    errors.some((error) => error.word === typo.word && (blocks(error, settings) || !blocks(typo, settings)));
+  return objects.flatMap(checkTypos).filter((typo) => !isReported(typo));
+}
+
+/** Leaves out the scheduler's findings that repeat a typo. */
+export function withoutEchoes(findings: readonly CheckFinding[]): CheckFinding[] {
+  const words = new Set(findings.flatMap(({ code, word }) => (code === 'value-invalid' && word) || []));
+  const isEcho = ({ code, level, word = '' }: CheckFinding): boolean =>
+    level === 'warning' && SCHEDULER_CODES.includes(code) && words.has(word);
+  return findings.filter((each) => !isEcho(each));
 }
 
 function checkPair(subject: string, pair: Element): Typo[] {
@@ -59,17 +71,16 @@ function checkPair(subject: string, pair: Element): Typo[] {
   if (option) {
     const hint = correction(option, value);
     const advice = hint && { hint, replacement: nearestValue(option, value) };
-    return typo(
-      findingOn(subject, 'value-invalid', `invalid value '${value}' for ${name}`),
-      value,
-      advice || undefined,
-      name,
-    );
+    const isOfOption = set.name === 'cluster_property_set' || set.name === 'meta_attributes';
+    const found = { ...findingOn(subject, 'value-invalid', `invalid value '${value}' for ${name}`), isOfOption };
+    return typo(found, value, advice || undefined, name);
   }
   // Defaults may have any name, so only a near miss is reported.
   const names = set.parent?.name === 'rsc_defaults' ? options.map((each) => each.name) : [];
   const near = /^master-/.test(name) ? undefined : nearest(name, names);
-  return typo(findingOn(subject, 'attribute-unknown', `unknown attribute '${name}'`), name, didYouMean(near));
+  return near
+    ? [{ ...unknownName(subject, `unknown attribute '${name}'`, name, didYouMean(near)), after: [undefined] }]
+    : [];
 }
 
 const isDate = (text: string): boolean => tryOrUndefined(() => parseDate(text, fromEpoch(0, 0))) !== undefined;
@@ -91,10 +102,12 @@ function checkRulePart(subject: string, part: Element): Typo[] {
     const isLikeScore = /^\d/.test(score) || nearest(score, ['inf', 'infinity']) !== undefined;
     const hint = isLikeScore ? 'expected an integer, inf or -inf; any other word names a node attribute' : undefined;
     // Nodes may get an attribute of that name.
-    return typo(findingOn(subject, 'value-invalid', `invalid score '${score}'`), score, hint).map((each) => ({
-      ...each,
-      isIncomplete: true,
-    }));
+    return typo(asWarning(findingOn(subject, 'value-invalid', `invalid score '${score}'`)), score, hint).map(
+      (each) => ({
+        ...each,
+        isIncomplete: true,
+      }),
+    );
   }
   if (!['date_expression', 'date_spec', 'duration'].includes(part.name)) return [];
   return part

@@ -49,7 +49,7 @@ const isUnmanaged = (resource: ResourceView): boolean =>
 export function activeCopyFinding(base: Element, id: string): CheckFinding | undefined {
   if (!copiesIn(base).some(({ resource }) => leavesOf(resource).some((each) => each.id === id))) return undefined;
   const text = `${id} is an unfinished copy, and its probe may have found the original, which removing it would stop: give it its own values and run \`crm resource refresh ${id}\` first`;
-  return { ...finding('copy-unfinished', text), serious: true, isBinding: true, object: id };
+  return { ...finding('copy-unfinished', text), serious: true, object: id };
 }
 
 export function unfinishedFindings(workspace: Workspace): CheckFinding[] {
@@ -110,5 +110,4 @@ const refusal = ({ guard, resource }: Copy, cause: string): CheckFinding => ({
     `${resource.id} is an unfinished copy, and ${cause}, which can stop the original: give it its own values and delete ${guard} first`,
   ),
   serious: true,
-  isBinding: true,
 });

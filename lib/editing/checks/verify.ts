@@ -8,19 +8,23 @@ import type { Edits } from '../workspace/merge.js';
 import { Workspace } from '../workspace/workspace.js';
 import { excerptOf } from './excerpt.js';
 import { type CheckFinding, isProblem, type Problem, withHint } from './finding.js';
+import { blocks, reviewsObjects } from './policy.js';
 import { withoutRepeats } from './repeated.js';
 import { violationsIn } from './schema.js';
 import type { Scope } from './scope.js';
-import { blocks, type CheckSettings } from './settings.js';
+import type { CheckSettings } from './settings.js';
 import { CHECKS, type Check } from './table.js';
+import { withoutEchoes } from './typos.js';
 
-export { blocks, type CheckSettings, defaultChecks } from './settings.js';
+export { type CheckSettings, defaultChecks } from './settings.js';
 
 export interface Verification {
   /** Schema and reference errors. */
   readonly violations: readonly Problem[];
   /** Semantic problems. The user's options decide whether they block a commit. */
   readonly findings: readonly Problem[];
+  /** The findings that refuse the change, unless it is forced. */
+  readonly refusals: readonly Problem[];
   /** Advice, if the settings ask for it. */
   readonly notes?: readonly CheckFinding[];
   /** No error or finding blocks the commit. */
@@ -89,7 +93,7 @@ export async function isClearByExcerpt(
   for (const check of CHECKS.filter(({ when }) => when?.(scope) ?? true)) {
     const finds = async (given: Scope): Promise<boolean> =>
       (await comparedWithBase(check, await check.run(given), given)).length > 0;
-    if (await (check.isConcerned?.(scope, edits.cib, finds) ?? finds(scope))) return false;
+    if (await (check.isConcerned?.(scope, edits, finds) ?? finds(scope))) return false;
   }
   return true;
 }
@@ -129,7 +133,7 @@ async function runChecks(input: Omit<Scope, 'reported'>): Promise<CheckFinding[]
     results.push(isMerged ? [...new Map(shown.map((each) => [each.text, each])).values()] : shown);
     for (const each of found) reported.push(each);
   }
-  return results.flat();
+  return withoutEchoes(results.flat());
 }
 
 async function comparedWithBase(
@@ -138,7 +142,7 @@ async function comparedWithBase(
   scope: Scope,
 ): Promise<readonly CheckFinding[]> {
   const { changes, settings } = scope;
-  const existing = usual && settings.onlyNew ? 'omit' : usual;
+  const existing = usual && !reviewsObjects(settings) ? 'omit' : usual;
   const isCompared = (each: CheckFinding): boolean => existing === 'omit' || blocks(each, settings);
   if (!existing || !found.some(isCompared)) return found;
   const workspace = new Workspace(scope.workspace.base);
@@ -174,13 +178,13 @@ function verdictOn(
 ): Verification {
   const shown = all.map((each) => ({ ...each, text: withHint(each) }));
   const findings = shown.filter(isProblem);
+  const refusals = findings.filter((each) => blocks(each, settings));
   return {
     violations: violations.filter(isProblem),
     findings,
     ...(settings.notes && { notes: shown.filter((each) => !isProblem(each)) }),
-    accepted: settings.isAdvisory
-      ? !findings.some(({ isBinding }) => isBinding)
-      : violations.length === 0 && !findings.some((each) => blocks(each, settings)),
+    refusals,
+    accepted: refusals.length === 0 && (violations.length === 0 || !reviewsObjects(settings)),
   };
 }
 

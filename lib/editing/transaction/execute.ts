@@ -4,6 +4,7 @@ import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { CallOptions, Version } from '../../../cib/operations/request.js';
 import { isChange } from '../../../cib/operations/table.js';
 import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
 import { whyMissing } from '../../clients/cib/capabilities.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { withCall } from '../../clients/cib/forced.js';
@@ -50,7 +51,8 @@ export class Execution {
     const mustMerge = async (): Promise<boolean | undefined> =>
       (this.review.isGuarded && !edits.hasStatus && !raisesVersion(edits) && !isUnchanged(edits)) ||
       (settings.removal && needsStop(client, edits, settings.removal));
-    if (!direct || (isUsable(edits) && (await mustMerge()))) return this.mergeAndWrite(edits);
+    if (!direct) return this.mergeAndWrite(edits);
+    if (isUsable(edits) && (await mustMerge())) return this.withAdminEpoch(await this.mergeAndWrite(edits), edits);
     let first: DirectChange | undefined = { ...change, direct };
     const read = async (): Promise<DirectChange & { version: Version }> => {
       const current = first ?? (await direct.again());
@@ -85,6 +87,14 @@ export class Execution {
     const result = await (send ?? patch)(writer, this.review.plans);
     this.changesStatus = typeof result === 'boolean' ? result : edits.hasStatus === true;
     return latest.epoch === direct.version.epoch ? undefined : latest;
+  }
+
+  /** A merge leaves the version to the CIB manager, so a request that raises `admin_epoch` does that afterwards. */
+  private async withAdminEpoch(written: Version | undefined, { cib }: Edits): Promise<Version | undefined> {
+    const wanted = Number(cib.get('admin_epoch'));
+    if (!written || !(wanted > written.adminEpoch)) return written;
+    const input = new Element('cib', { admin_epoch: String(wanted) });
+    return (await this.client.call({ operation: 'modify', input, options: this.callOptions(this.isPlan) })).version;
   }
 
   private callOptions(dryRun: boolean): CallOptions {

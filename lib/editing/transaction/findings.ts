@@ -6,7 +6,7 @@ import { withStatus } from '../impact/edits.js';
 import type { Edits } from '../workspace/merge.js';
 import type { TransactionSettings } from './settings.js';
 
-export const NO_FINDINGS: Verification = { violations: [], findings: [], accepted: true };
+export const NO_FINDINGS: Verification = { violations: [], findings: [], refusals: [], accepted: true };
 
 export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
 

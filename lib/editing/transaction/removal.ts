@@ -8,8 +8,9 @@ import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { forced } from '../../clients/cib/forced.js';
 import { mayBeOutdated } from '../../clients/cib/retry.js';
 import type { Waiter } from '../../waiting/wait.js';
-import { heldCopy, holdersIn } from '../holds/held.js';
+import { holdersIn } from '../holds/held.js';
 import { Hold } from '../holds/hold.js';
+import { cuttingLinks, type Links, NO_LINKS, sparingCopy, sparingStop } from '../holds/sparing.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
 
@@ -20,6 +21,8 @@ export interface RemovalPolicy {
   readonly force?: boolean;
   /** Stop the removed resources even with `stop-removed-resources=false`. */
   readonly leavesNoOrphan?: boolean;
+  /** Interrupt no resource that remains. A removed one that cannot stop without that is left to stop as an orphan. */
+  readonly sparesRemaining?: boolean;
   /** Milliseconds after which the cluster takes the stop back, in case this process dies before the write. */
   readonly confirmWithin?: number | undefined;
   stopping?(ids: readonly string[]): void;
@@ -55,6 +58,7 @@ export class OrderedRemoval {
   private readonly hold: Hold;
   /** Resources that did not stop, and are removed by force. */
   private readonly abandoned = new Set<string>();
+  private links: Links = NO_LINKS;
   /** The edits without the holds that the removal takes over. */
   readonly edits: Edits;
 
@@ -63,7 +67,11 @@ export class OrderedRemoval {
     private readonly original: Edits,
     private readonly policy: RemovalPolicy,
   ) {
-    this.hold = new Hold(policy.force ? forced(client) : client, 'removal');
+    this.hold = new Hold(
+      policy.force ? forced(client) : client,
+      'removal',
+      cuttingLinks(() => this.links),
+    );
     const base = this.unheld(original.base);
     const { renames, purpose, shadow } = original;
     this.edits =
@@ -110,7 +118,11 @@ export class OrderedRemoval {
     const found = await planStops(client, edits, policy);
     if (!found) return false;
     this.checkHold(found.cib);
-    const ids = found.ids.filter((id) => !this.abandoned.has(id));
+    const ids = await this.spare(
+      found.ids.filter((id) => !this.abandoned.has(id)),
+      found.cib,
+      edits.cib,
+    );
     if (ids.length === 0) return false;
     const [{ busyAmong, sentActionsWatch }, { foresee }, { waitForIdle }, { activeResources }] = await Promise.all([
       import('../../waiting/pending.js'),
@@ -128,7 +140,11 @@ export class OrderedRemoval {
     const notStoppedIn = (cluster: Cluster): string[] => [
       ...new Set([...activeIn(cluster), ...busyAmong(cluster, ids)]),
     ];
-    const { cluster: foreseen } = await foresee(client, heldCopy(found.cib, ids), policy.waiter.now().getTime());
+    const { cluster: foreseen } = await foresee(
+      client,
+      sparingCopy(found.cib, { ids, links: this.links }),
+      policy.waiter.now().getTime(),
+    );
     this.throwUnlessForced(activeIn(foreseen), 'cannot stop, because a dependant is blocked');
     if (isPlan || client.backend === 'preview') return false;
     policy.stopping?.(ids);
@@ -149,6 +165,22 @@ export class OrderedRemoval {
     this.throwUnlessForced(left, 'did not stop');
     for (const id of left) this.abandoned.add(id);
     return true;
+  }
+
+  /** @returns the resources that the policy lets stop first */
+  private async spare(ids: readonly string[], before: Element, after: Element): Promise<readonly string[]> {
+    const { sparesRemaining, waiter } = this.policy;
+    if (!sparesRemaining || ids.length === 0) return ids;
+    const stop = await sparingStop(ids, before, after, waiter.now().getTime());
+    // The links of an earlier stop are cut still, and only they are put back.
+    if (this.hold.resources.length === 0) this.links = stop.links;
+    const orphans = ids.filter((id) => !stop.ids.includes(id));
+    for (const id of orphans) this.abandoned.add(id);
+    if (orphans.length > 1)
+      waiter.warn?.(
+        `warning: ${orphans.join(', ')} will stop in no order, because resources that remain depend on them\n`,
+      );
+    return stop.ids;
   }
 
   private checkHold(cib: Element | undefined): void {

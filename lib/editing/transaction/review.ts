@@ -46,7 +46,7 @@ export interface Reviewer {
 }
 
 const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
-  removal ? (removal.leavesNoOrphan ? 'all' : undefined) : 'none';
+  removal ? (removal.leavesNoOrphan ? 'all' : removal.sparesRemaining ? 'sparing' : undefined) : 'none';
 
 /** Verifies edits of the current configuration, and holds their plan to the safeguards. A repeat reports only what is new. */
 export class Review {

@@ -43,7 +43,7 @@ export const COMMIT = command({
   // The comment is stored separately.
   recordsNoArguments: true,
   summary: 'Commit a shadow copy to the cluster',
-  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact (on a terminal also its diff) and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy that you create and never try to edit is a backup: committing it reverts all later changes, on a terminal after a question. A backup, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
+  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact (on a terminal also its diff) and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy that you create and never try to edit is a backup: committing it reverts all later changes, which needs `replace`, or on a terminal your consent. A backup, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
   examples: [
     'commit',
     'commit test theirs',
@@ -64,7 +64,7 @@ export const COMMIT = command({
       const branch = await branchToMerge(session, shadow, client, words);
       if (branch && !branch.hasEdits) return commitNothing(session, client).then(() => undefined);
       const source = await changeOfCopy(shadow, branch, client);
-      if (!branch && isInteractive(session, words)) await confirmReplacement(session, shadow, source.edits, words);
+      if (!branch) await confirmReplacement(session, shadow, client, source.edits, words);
       return commitReviewed(session, { client, source, settings }, { ...words, logsImpact: true, showsDiff: true });
     });
     if (!committed) {
@@ -115,12 +115,25 @@ export async function branchToMerge(
 export const changeOfCopy = async (shadow: Shadow, branch: Branch | undefined, client: CibClient): Promise<Change> =>
   branch ? mergeOf(branch) : replacementBy(shadow, client);
 
-async function confirmReplacement(session: Session, shadow: Shadow, edits: Edits, words: CommitWords): Promise<void> {
-  const overwritten = overwrittenBy(edits.cib, shadow.base?.cib, edits.base);
-  if (overwritten.length === 0) return;
-  session.narrate(`This replaces the configuration and overwrites ${overwritten.join(', ')}.\n`);
-  const isRequested = words.mode === 'replace' || !shadow.base;
-  if (!isRequested && !(await session.ask('Do you want to overwrite these newer changes?'))) throw cancelled();
+/** @throws CibError unless the user wants to overwrite what the replacement does */
+async function confirmReplacement(
+  session: Session,
+  shadow: Shadow,
+  client: CibClient,
+  edits: Edits,
+  words: CommitWords,
+): Promise<void> {
+  const overwritten = overwrittenBy(edits.cib, shadow.base?.cib, edits.base).join(', ');
+  if (overwritten === '') return;
+  const isRequested = words.mode === 'replace' || !(await Branch.open(shadow, client));
+  if (isInteractive(session, words)) {
+    session.narrate(`This replaces the configuration and overwrites ${overwritten}.\n`);
+    if (!isRequested && !(await session.ask('Do you want to overwrite these newer changes?'))) throw cancelled();
+  } else if (!isRequested) {
+    const { name } = shadow.store;
+    const problem = `'${name}' has no edits, and its commit would revert newer changes to ${overwritten}`;
+    throw new CibError('ESTALE', `${problem}; nothing was changed (\`cib commit ${name} replace\` restores it)`);
+  }
 }
 
 export const REBASE = command({

@@ -40,7 +40,7 @@ const LOG_OUTPUT = list(
     command: maybe(text('Command line of the client')),
     node: maybe(text('Node on which the change was made')),
     comment: maybe(text()),
-    shadow: maybe(text('Shadow copy that was committed')),
+    shadow: maybe(text('Shadow copy that was committed, or NODE:PATH of a file that was pushed')),
     schema: maybe(text('Schema that the change selected')),
     objects: maybe(
       list(
@@ -210,7 +210,7 @@ const firstColumns = ({ revision, time, node, user, client, command }: LoggedCha
 ];
 
 const schemaText = ({ schema }: LoggedChange): string => (schema === undefined ? '' : `(schema ${schema})`);
-const shadowText = ({ shadow }: LoggedChange): string => (shadow === undefined ? '' : `(shadow copy ${shadow})`);
+const shadowText = ({ shadow }: LoggedChange): string => shadow === undefined ? '' : `(${shadow.includes('/') ? 'file' : 'shadow copy'} ${shadow})`;
 const sudoText = ({ unverifiedSudoUser: name }: LoggedChange): string => (name ? `(sudo by ${name}, unverified)` : '');
 const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
 

@@ -104,7 +104,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
     summary: 'Set cluster properties, or list their names',
     usage: '[<id>:] [rule <rule> ...] <option>=<value> [<option>=<value> ...]',
     help: 'Sets options of the whole cluster; those that are not named keep their values. `property <option> --help` describes one.\n\nWhile fencing-enabled (formerly stonith-enabled) is true, the default, no resource starts before a fence device exists. With false, a partition can run a resource twice.',
-    examples: ['property stonith-enabled=true', 'property no-quorum-policy=stop'],
+    examples: ['property fencing-enabled=true', 'property no-quorum-policy=stop'],
   },
   rsc_defaults: {
     summary: 'Set resource defaults',

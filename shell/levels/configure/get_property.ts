@@ -26,7 +26,7 @@ export const GET_PROPERTY = command({
   help:
     'Shows the default if the property is not set. -t normalizes the value to true or false (false if there is no ' +
     'value). Without a name, lists the properties.',
-  examples: ['get_property stonith-enabled', 'get_property -t maintenance-mode'],
+  examples: ['get_property fencing-enabled', 'get_property -t maintenance-mode'],
   effect: 'reads',
   printsData: true,
   grammar: optionsAnd(

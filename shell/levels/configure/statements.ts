@@ -2,6 +2,7 @@
 
 import { CibError, inFile, throwAll } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { OnForceable } from '../../../lib/editing/edits.js';
@@ -30,17 +31,32 @@ export const unlessForced =
     for (const error of [...errors, ...warnings]) session.say('warning', error.located);
   };
 
-function checkPunctuation(session: Session, sources: readonly (Source & SourceText)[]): void {
+/** @returns the errors that refuse a statement if it is new */
+function checkPunctuation(session: Session, sources: readonly (Source & SourceText)[]): CibError[] {
   const harmful: CibError[] = [];
+  const mistakes: CibError[] = [];
   for (const source of sources.filter(({ xml }) => !xml)) {
-    for (const { located } of [...lostBackslashesOf(source), ...typographicQuotesOf(source)])
-      session.say('warning', located);
+    for (const { located } of lostBackslashesOf(source)) session.say('warning', located);
+    for (const error of typographicQuotesOf(source)) mistakes.push(error);
     for (const { code, error } of misjoinsOf(source)) {
-      if (source.replaces && code === 'comment-continued') harmful.push(error);
+      if (code === 'words-merged') mistakes.push(error);
+      else if (source.replaces) harmful.push(error);
       else session.say('warning', error.located);
     }
   }
   unlessForced(session)(harmful);
+  return mistakes;
+}
+
+/** Whether the statement at an error's place leaves its object's values as they are. */
+function isInOldStatement({ place }: CibError, drafts: readonly PlacedDraft[], workspace: Workspace): boolean {
+  const draft = drafts.findLast(({ file, line = 0 }) => file === place.file && line <= (place.line ?? 0));
+  const existing = draft && existingOf(workspace, draft);
+  if (!draft || !existing) return false;
+  const valuesIn = (element: Element): string[] =>
+    [...element.walk()].flatMap((part) => ['name', 'value', 'description'].flatMap((key) => part.get(key) ?? []));
+  const known = new Set(valuesIn(existing.element));
+  return valuesIn(draft.element).every((value) => known.has(value));
 }
 
 /**
@@ -61,19 +77,34 @@ export async function readSources(
   sources: readonly (Source & SourceText)[],
 ): Promise<PlacedDraft[]> {
   for (const { text, variables } of sources) session.mask.add(text, variables);
-  checkPunctuation(session, sources);
-  const drafts = [
-    ...sources.flatMap(({ xml, text, file, variables }) => (xml ? draftsOfXml(text, file, variables) : [])),
-    ...readTexts(
-      sources.filter(({ xml }) => !xml),
-      await session.parseContextOf(workspace),
-    ),
-  ];
+  const mistakes = checkPunctuation(session, sources);
+  const drafts = await draftsOf(session, workspace, sources).catch((error: unknown) => {
+    // A mistake may explain the error.
+    for (const { located } of mistakes) session.say('warning', located);
+    throw error;
+  });
+  const old = mistakes.filter((error) => isInOldStatement(error, drafts, workspace));
+  unlessForced(session)(
+    mistakes.filter((error) => !old.includes(error)),
+    old,
+  );
   const { adviseIntervals, findMetadata } = await import('../../agents/complete.js');
   for (const { element, isUnchanged } of drafts)
     if (!isUnchanged) await adviseIntervals(element, (resource) => findMetadata(resource, session), workspace);
   return drafts;
 }
+
+const draftsOf = async (
+  session: Session,
+  workspace: Workspace,
+  sources: readonly (Source & SourceText)[],
+): Promise<PlacedDraft[]> => [
+  ...sources.flatMap(({ xml, text, file, variables }) => (xml ? draftsOfXml(text, file, variables) : [])),
+  ...readTexts(
+    sources.filter(({ xml }) => !xml),
+    await session.parseContextOf(workspace),
+  ),
+];
 
 /**
  * The top-level objects in a CIB's XML, with their members nested.

@@ -12,7 +12,7 @@ export const FENCE_DEMO = command({
   summary: 'Freeze a node and watch the cluster fence it',
   help:
     'A frozen node may still hold its resources, so it must be fenced before they are recovered. Another node ' +
-    'reboots it with the `fence_lab` agent. Requires a fence_lab resource and stonith-enabled=true; the `npm ' +
+    'reboots it with the `fence_lab` agent. Requires a fence_lab resource and fencing-enabled=true; the `npm ' +
     'start` lab has both.',
   effect: 'operates',
   grammar: optional(labNode),

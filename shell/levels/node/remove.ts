@@ -179,7 +179,7 @@ export const FENCE = command({
     if (!isRemote(found) && !cluster.options.fencingEnabled) {
       return rejection(
         'refused',
-        `cannot fence ${name}: fencing is disabled (stonith-enabled=false); stonith_admin --reboot works regardless`,
+        `cannot fence ${name}: fencing is disabled (fencing-enabled=false); stonith_admin --reboot works regardless`,
       );
     }
     const warning = `Fencing ${name} will shut down the node and migrate any resources that are running on it! Do you want to fence ${name}?`;

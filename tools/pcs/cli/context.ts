@@ -35,6 +35,8 @@ export class PcsContext {
   writes = 0;
   /** The id that the plan of the first of them must have. */
   firstPlan: string | undefined;
+  /** Set if the command pushes a file: the name under which the journal records that. */
+  pushed: string | undefined;
   private client: Promise<CibClient> | undefined;
 
   constructor(

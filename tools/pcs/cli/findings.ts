@@ -1,19 +1,31 @@
-/** pcs's side of a transaction. Its commands refuse by their own validation, so only binding findings refuse. */
+/** pcs's side of a transaction. Its commands have validated their input as upstream's do, before they reach the gate. */
 
-import { advisoryChecks, defaultChecks, type FindingCode } from '../../../lib/editing/checks.js';
+import { commandChecks, defaultChecks, type FindingCode } from '../../../lib/editing/checks.js';
 import type { RemovalPolicy, Reviewer, TransactionSettings } from '../../../lib/editing/transaction.js';
-import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsContext } from './context.js';
+
+const PUSH: Partial<TransactionSettings> = {
+  problem: "the file conflicts with later changes of the cluster's configuration; nothing was changed",
+  advice: 'Save the CIB and edit it again, or overwrite those changes with `cibadmin --replace`',
+};
 
 /** @param changed the objects that the command has edited on purpose; by default, all that differ */
 export function settingsFor(
-  { env, world, reports, isAboutCluster }: PcsContext,
+  { env, world, reports, pushed }: PcsContext,
   removal: RemovalPolicy | undefined,
   changed?: Iterable<string>,
 ): TransactionSettings {
   const named = changed && new Set([...world.argv, ...reports.mentioned, ...changed]);
-  const checks = advisoryChecks(defaultChecks(env), named);
-  return { now: () => world.now(), env, checks, acceptsErrors: reports.forced || !isAboutCluster, removal };
+  const writer = env['CIB_file'] || env['CIB_shadow'] ? 'file' : pushed === undefined ? 'command' : 'push';
+  const checks = commandChecks(defaultChecks(env), named, writer);
+  return {
+    now: () => world.now(),
+    env,
+    checks,
+    acceptsErrors: reports.forced,
+    removal,
+    ...(pushed !== undefined && { ...PUSH, note: { shadow: pushed } }),
+  };
 }
 
 /** pcs validates these itself. If it has warned, it has done so in its own words. */
@@ -33,13 +45,16 @@ const ON_FILES: ReadonlySet<FindingCode> = new Set([
 ]);
 
 export const reviewerFor = ({ reports, isAboutCluster, world }: PcsContext): Reviewer => ({
-  verified({ findings }) {
+  verified({ findings, refusals }) {
     const { hasWarned } = reports;
-    for (const { code, text, isBinding } of findings) {
-      reports.debug(`Finding: ${code}`);
+    for (const { code } of findings) reports.debug(`Finding: ${code}`);
+    if (!reports.forced) {
+      for (const { text } of refusals) reports.forceableError(text);
+      reports.check();
+    }
+    for (const { code, text } of findings) {
       // pcs reports the stop when it begins.
       if (code === 'removes-running' || (hasWarned && OWN.has(code))) continue;
-      if (isBinding && isAboutCluster && !reports.forced) reports.fatal(`${text}, ${USE_FORCE}`);
       // A file may get its fence devices later.
       const isForUser = world.terminal && code !== 'fence-device-missing';
       if (isAboutCluster || isForUser || ON_FILES.has(code)) reports.warning(text);

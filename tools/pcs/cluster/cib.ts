@@ -9,6 +9,7 @@ import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
+import { withRecordedBase } from '../../../lib/editing/journal.js';
 import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
 import { readPlainText } from '../../../lib/os/fs/text.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
@@ -22,6 +23,7 @@ import { pushRemovalPolicy } from '../resource/removal.js';
 import { verification } from '../status/cluster.js';
 import { verifyLevels } from '../stonith/levels.js';
 import { runTool } from '../system/tool.js';
+import { mergePushed, pushedName } from './push-merge.js';
 
 const SCOPES = [
   ...['acls', 'alerts', 'configuration', 'constraints', 'crm_config', 'fencing-topology', 'nodes', 'op_defaults'],
@@ -68,7 +70,7 @@ export async function showCib(words: readonly string[], context: PcsContext): Pr
   if (file === undefined) return { text: () => [output.trimEnd()] };
   if (context.has('dry-run')) return { text: () => [`The CIB would be written to '${file}'.`] };
   try {
-    writeDurably(file, output);
+    writeDurably(file, context.env['CIB_file'] || context.env['CIB_shadow'] ? output : withRecordedBase(output));
   } catch (error) {
     throw new Refused(`Unable to write to file '${file}', ${reasonOf(error, file).split(':')[0]}`);
   }
@@ -85,8 +87,10 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
   if (scope !== undefined && cib.name !== scope && ![...cib.walk()].some(({ name }) => name === scope)) {
     throw new Refused(`unable to push cib, scope '${scope}' not present in new cib`);
   }
-  if (base === undefined) await replace(context, file, scope);
-  else if (!(await patch(context, ['--original', base, '--new', file], pushRemovalPolicy(context)))) {
+  context.pushed = pushedName(context, file);
+  if (base === undefined) {
+    if (!(await mergePushed(context, cib, context.pushed, scope))) await replace(context, file, scope);
+  } else if (!(await patch(context, ['--original', base, '--new', file], pushRemovalPolicy(context)))) {
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
     return;
   }
@@ -142,10 +146,14 @@ export async function replace(context: PcsContext, file: string, scope: string |
   const source = hasHolds
     ? ['--xml-text', serialize(withoutStaleHolds(cib, await queryCib(context)))]
     : ['--xml-file', file];
-  // A whole CIB includes the status, and stopping resources first would make its version stale.
-  const removal = scope === 'configuration' || scope === 'resources' ? pushRemovalPolicy(context) : undefined;
   const args = ['--replace', ...source, ...(scope === undefined ? [] : [`--scope=${scope}`])];
-  const { status, output, errorOutput } = await runTool(context, 'cibadmin', args, undefined, removal);
+  const { status, output, errorOutput } = await runTool(
+    context,
+    'cibadmin',
+    args,
+    undefined,
+    pushRemovalPolicy(context),
+  );
   if (status === 0) return;
   if (status === EXIT_OLD_CONFIGURATION) {
     throw new Refused(

@@ -129,5 +129,6 @@ export const removalPolicy = (context: PcsContext): RemovalPolicy => ({
 export const pushRemovalPolicy = (context: PcsContext): RemovalPolicy => ({
   ...removalPolicy(context),
   leavesNoOrphan: false,
+  sparesRemaining: true,
   force: true,
 });

@@ -150,6 +150,13 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'order-left-behind': staged('group g a'),
   'removes-running': staged('', RUNNING, true),
   'removes-blocked': staged('', RUNNING.replaceAll('start', 'stop').replaceAll('rc-code="0"', 'rc-code="1"'), true),
+  'stops-unmanaged': staged('', RUNNING.replace('<group id="g">', `$&${pairs('meta_attributes', 'm', { maintenance: 'true' })}`), true),
+  'fences-node': staged(
+    'primitive f stonith:fence_lab; property stonith-enabled=true',
+    RUNNING.replaceAll('operation="start"', 'operation="stop"').replaceAll('rc-code="0"', 'rc-code="1"'),
+  ),
+  'move-banned': staged('location never c -inf: n2; location cli-prefer-c c inf: n2'),
+  'constraint-without-effect': file(`${PAIR}order o Mandatory: ( a b )`),
   'erases-running': staged('', RUNNING, true),
   'removes-online-node': staged('', RUNNING, true),
   'copy-unfinished': file(

@@ -2,7 +2,7 @@ import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import type { CibClient } from '../../../../lib/clients/cib/client.js';
 import { documentClient } from '../../../../lib/clients/cib/document.js';
-import { advisoryChecks, defaultChecks } from '../../../../lib/editing/checks.js';
+import { commandChecks, defaultChecks } from '../../../../lib/editing/checks.js';
 import { Transaction } from '../../../../lib/editing/transaction.js';
 import { pairs } from '../../../harness/cib.js';
 
@@ -29,7 +29,7 @@ for (const [name, sets, state, backend, level] of CASES) {
     const text = cibText(`<node id="2" uname="n2">${sets}</node>`, state);
     const client: CibClient = { ...documentClient(parseXml(text), 0), backend };
     const edits = { base: parseXml(text), cib: parseXml(cibText('', state)) };
-    for (const checks of [defaultChecks({}), advisoryChecks(defaultChecks({}), undefined)]) {
+    for (const checks of [defaultChecks({}), commandChecks(defaultChecks({}), undefined)]) {
       const { findings, accepted } = await new Transaction(client, edits, {
         checks,
         now: () => new Date('2026-01-01'),

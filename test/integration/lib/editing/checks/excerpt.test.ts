@@ -93,7 +93,11 @@ t.test('the excerpt hides no finding', async (t) => {
       const edits = { base, cib: base.clone() };
       do edit(random, edits.cib.child('configuration') as Element);
       while (random.chance(0.2));
-      const settings = { ...defaultChecks({}), agents, onlyNew: random.chance(0.7) };
+      const settings = {
+        ...defaultChecks({}),
+        agents,
+        writer: random.chance(0.7) ? ('command' as const) : ('commit' as const),
+      };
       const isClear = await isClearByExcerpt(edits, client, settings, NOW);
       counts[isClear ? 'clear' : 'inconclusive']++;
       if (!isClear) continue;
@@ -151,7 +155,11 @@ t.test('the excerpt of a cluster option hides no finding', async (t) => {
       const id = (random.chance(0.1) && random.pick([...base.walk()]).id) || 'tested-pair';
       const value = random.pick(type === 'boolean' ? ['true', 'false'] : ['3', '3', 'ignore']);
       optionsOf(cib)?.child('cluster_property_set', 'tested')?.append(new Element('nvpair', { id, name, value }));
-      const settings = { ...defaultChecks({}), agents, onlyNew: random.chance(0.7) };
+      const settings = {
+        ...defaultChecks({}),
+        agents,
+        writer: random.chance(0.7) ? ('command' as const) : ('commit' as const),
+      };
       for (const edits of [
         { base, cib },
         { base: cib, cib: base },

@@ -1,0 +1,47 @@
+/** The gate: which findings refuse a change, by the kind of its writer. See docs/design/transaction.md. */
+import type { FindingCode } from './codes.js';
+import type { CheckFinding } from './finding.js';
+
+export type WriterKind = 'commit' | 'command' | 'push' | 'tool' | 'routine' | 'file';
+
+const except =
+  (...codes: FindingCode[]) =>
+  ({ code }: CheckFinding): boolean =>
+    !codes.includes(code);
+
+/** pcs creates resources before there is a fence device, and a command does not wait long for metadata. */
+const SPARED_IN_COMMANDS: readonly FindingCode[] = ['fence-device-missing', 'agent-metadata-invalid'];
+
+/** `pcs -f` has judged these while the file was edited, perhaps with `--force`. */
+const OF_METADATA: readonly FindingCode[] = [
+  'agent-missing',
+  'parameter-missing',
+  'parameter-unknown',
+  'parameter-not-unique',
+  'operation-unknown',
+];
+
+const FATAL: readonly FindingCode[] = ['watchdog-unsafe', 'fences-node', 'copy-unfinished'];
+
+/** Whether an error refuses the writer's change. */
+const REFUSES: Readonly<Record<WriterKind, (error: CheckFinding) => boolean>> = {
+  commit: () => true,
+  command: except(...SPARED_IN_COMMANDS),
+  push: except(...SPARED_IN_COMMANDS, ...OF_METADATA),
+  tool: ({ code, isOfOption }) => isOfOption === true || FATAL.includes(code),
+  routine: ({ code }) => code === 'copy-unfinished',
+  file: () => false,
+};
+
+export interface GatePolicy {
+  readonly writer: WriterKind;
+  /** Without it, only the `serious` findings count as errors. */
+  readonly strict: boolean;
+}
+
+/** Whether a finding refuses a change that is not forced. */
+export const blocks = (found: CheckFinding, { writer, strict }: GatePolicy): boolean =>
+  (found.serious === true || (strict && found.level === 'error')) && REFUSES[writer](found);
+
+/** The other writers change single values, so they are told only of what they add, and the CIB manager checks the schema. */
+export const reviewsObjects = ({ writer }: GatePolicy): boolean => writer === 'commit';

@@ -1,0 +1,73 @@
+/** Keeps `cib-push` from reverting the changes that were made after the file's export. */
+import { hostname } from 'node:os';
+import { resolve } from 'node:path';
+import { configurationOf, isSameConfiguration } from '../../../cib/merge/configuration.js';
+import { withoutStaleHolds } from '../../../cib/merge/holds.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { sectionIn } from '../../../cib/view/view.js';
+import { Element } from '../../../cib/xml/element.js';
+import { liveSource } from '../../../lib/clients/cib/client.js';
+import { baseOfExport, readJournal, revisionIn } from '../../../lib/editing/journal.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { pushRemovalPolicy } from '../resource/removal.js';
+
+/** The journal records a push under this name. */
+export const pushedName = ({ env }: PcsContext, file: string): string =>
+  `${env['METRONOME_NODE'] ?? hostname()}:${resolve(file)}`;
+
+/** The base with the file's version of the scope. */
+function editedBy(base: Element, file: Element, scope = 'configuration'): Element {
+  const cib = configurationOf(base).clone();
+  const configuration = cib.child('configuration') as Element;
+  if (scope === 'configuration') {
+    configuration.remove();
+    cib.append((file.child('configuration') as Element).clone());
+  } else {
+    const old = sectionIn(cib, scope);
+    const position = old && configuration.children.indexOf(old);
+    old?.remove();
+    configuration.insert((sectionIn(file, scope) as Element).clone(), position ?? configuration.children.length);
+  }
+  cib.append(new Element('status'));
+  return cib;
+}
+
+/**
+ * Merges a file's edits with the cluster's later changes.
+ * @returns false if the file can replace the configuration: nothing has changed since its export, or that is unknown
+ * @throws Refused
+ */
+export async function mergePushed(
+  context: PcsContext,
+  file: Element,
+  name: string,
+  scope: string | undefined,
+): Promise<boolean> {
+  const client = await context.cib().catch(ignoreCibError);
+  if (!client || !liveSource(client) || !file.child('configuration')) return false;
+  const journal = await readJournal(client, { configuration: true }).catch(ignoreCibError);
+  const base = journal && (await baseOfExport(journal, file, name).catch(ignoreCibError));
+  if (!journal || !base || isSameConfiguration(base, editedBy(base, journal.cib, scope))) return false;
+  const [fileAdmin, fileEpoch] = revisionIn(file).split('.').map(Number) as [number, number];
+  const [admin, epoch] = revisionIn(journal.cib).split('.').map(Number) as [number, number];
+  // Pacemaker's rules refuse an older CIB, and let one with a higher admin_epoch win.
+  if (scope === undefined && (fileAdmin !== admin || fileEpoch < epoch)) return false;
+  const cib = withoutStaleHolds(editedBy(base, file, scope), journal.cib);
+  if (scope === undefined && file.has('validate-with')) cib.set('validate-with', file.get('validate-with') as string);
+  if (isSameConfiguration(withoutStaleHolds(base, journal.cib), cib)) {
+    context.reports.forceableError(
+      `The file has no new edits, so pushing it would only revert the changes since revision ${revisionIn(base)}`,
+    );
+    context.reports.check();
+    return false;
+  }
+  try {
+    await context.write({ base, cib, shadow: name }, pushRemovalPolicy(context));
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    throw new Refused(['unable to push cib', error.located, ...error.details].join('\n'));
+  }
+  context.reports.info(`Merged with the changes since revision ${revisionIn(base)}`);
+  return true;
+}
