@@ -1,0 +1,110 @@
+/** What `cibadmin` and `cib-push` do to running resources, and to the changes of colleagues. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { startLab } from '../../harness/lab-shell.js';
+
+const { directory, sh } = await startLab(t, 1);
+const log = join(directory, 'actions');
+writeFileSync(
+  join(directory, 'Logged'),
+  `#!/bin/sh
+id=$OCF_RESOURCE_INSTANCE state=${directory}/$OCF_RESOURCE_INSTANCE.state
+case $1 in
+  meta-data) echo '<resource-agent name="Logged"><version>1.0</version><parameters/><actions/></resource-agent>';;
+  start) touch "$state"; echo "start $id" >>${log};;
+  stop) [ -e "$state" ] || exit 0
+    [ ! -e ${directory}/$id.gate ] || cat ${directory}/$id.gate
+    echo "stop $id $(cd ${directory}; echo *.state | sed 's/.state//g')" >>${log}; rm "$state";;
+  monitor) [ -e "$state" ] || exit 7;;
+esac
+`,
+  { mode: 0o755 },
+);
+
+async function must(script: string): Promise<string> {
+  const { status, output } = await sh(`cd $T; ${script}`);
+  if (status !== 0) throw new Error(`${script}\n${output}`);
+  return output;
+}
+
+await must('mkdir $OCF_ROOT/resource.d/own; cp Logged $OCF_ROOT/resource.d/own');
+
+async function configure(...statements: readonly string[]): Promise<void> {
+  const primitives = ['fs', 'db', 'app'].map((id) => `primitive ${id} ocf:own:Logged`);
+  const text = ['property fencing-enabled=false', ...primitives, ...statements].join('\n');
+  writeFileSync(join(directory, 'all.crm'), text);
+  await must('crm -w configure apply all.crm; cibadmin -Q >old.xml; cp old.xml new.xml');
+  writeFileSync(log, '');
+}
+
+const actions = (): string[] => readFileSync(log, 'utf8').trim().split('\n');
+const remove = (xpath: string): string => `CIB_file=new.xml cibadmin --force --delete-all --xpath "${xpath}"`;
+const PATCH = 'crm_diff --no-version -o old.xml -n new.xml >patch.xml || cibadmin --patch --xml-file patch.xml';
+const WRITES = [PATCH, 'cibadmin --replace --xml-file new.xml', 'pcs cluster cib-push new.xml'];
+
+const REMOVALS = [
+  [['group g fs db'], '//group'],
+  [['group g fs db', 'order o Mandatory: g app', 'colocation k inf: app g'], '//group | //constraints/*'],
+  [['group g fs db app'], "//primitive[@id!='app']"],
+] as const;
+
+for (const [statements, xpath] of REMOVALS)
+  t.test(`${statements.join('; ')}: fs and db stop in order, and app keeps running`, async (t) => {
+    for (const write of WRITES) {
+      await configure(...statements);
+      await must(`${remove(xpath)}; ${write}; crm_resource --wait`);
+      // Each stop lists what still runs. fs must not see db.
+      t.same(actions(), ['stop db app db fs', 'stop fs app fs'], write);
+      t.notMatch(await must('cibadmin -Q -o configuration'), /"(?:fs|db)"|held-for/);
+    }
+  });
+
+t.test('an interrupted removal puts the constraints and the order of a group back', async (t) => {
+  await configure('group g fs app', 'order o Mandatory: db g');
+  const before = await must('cibadmin -Q -o configuration');
+  await must(`mkfifo fs.gate; ${remove("//primitive[@id!='app'] | //rsc_order")}
+    cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -TERM $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
+  t.equal(await must('cibadmin -Q -o configuration'), before);
+});
+
+t.test('the version of a request is judged before the first stop, and a higher admin_epoch is kept', async (t) => {
+  await configure('group g fs db');
+  await must(`${remove('//group')}; for n in 1 2 3; do crm_attribute -n batch-limit -v $n; done`);
+  t.match(await sh('cibadmin --replace --xml-file $T/new.xml'), { status: 103 });
+  t.same(actions(), ['']);
+  await must(`CIB_file=new.xml cibadmin -M -X '<cib admin_epoch="7"/>'; cibadmin --replace --xml-file new.xml`);
+  t.match(await must('cibadmin -Q --no-children'), 'admin_epoch="7"');
+  t.same(actions(), ['stop db app db fs', 'stop fs app fs']);
+});
+
+const priority = (id: string): Promise<string> => must(`crm_resource -r ${id} --meta -g priority 2>/dev/null || true`);
+
+for (const save of ['pcs cluster cib mine.xml', 'cibadmin -Q >mine.xml'])
+  for (const scope of ['', '--config', 'scope=resources'])
+    t.test(`after ${save}, cib-push ${scope} keeps a colleague's change`, async (t) => {
+      await configure();
+      const push = `pcs cluster cib-push $T/mine.xml ${scope}`;
+      await must(`${save}; pcs resource meta db priority=1; pcs -f mine.xml resource meta app priority=2; ${push}`);
+      t.same([await priority('db'), await priority('app')], ['1\n', '2\n']);
+      // The first push is part of the base, so its edit can be taken back.
+      await must(`for n in 3 4 ''; do pcs -f mine.xml resource meta app priority=$n; done; ${push}`);
+      t.same([await priority('db'), await priority('app')], ['1\n', '']);
+      await must('for n in 5 6; do pcs -f mine.xml resource meta db priority=$n; done');
+      t.match(await sh(push), { status: 1, output: /conflicts with later changes/ });
+      t.equal(await priority('db'), '1\n');
+    });
+
+t.test('an unedited file or shadow copy reverts later changes only on request', async (t) => {
+  for (const [save, commit, request] of [
+    ['pcs cluster cib mine.xml', 'pcs cluster cib-push $T/mine.xml --config', '--force'],
+    ['crm cib new backup', 'crm cib commit backup', 'replace'],
+  ] as const) {
+    await configure();
+    await must(`${save}; pcs resource meta db priority=1`);
+    t.match(await sh(commit), { status: 1, output: request });
+    t.equal(await priority('db'), '1\n');
+    await must(`${commit} ${request}`);
+    t.equal(await priority('db'), '');
+  }
+});
