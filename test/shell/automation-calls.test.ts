@@ -47,7 +47,7 @@ const ROLE_CALLS: readonly Call[] = [
   ['-c shd configure location near site 20: n2', 0],
   ['-c shd configure colocation with-db inf: site dbs:Promoted', 0],
   ['-c shd configure order db-first Mandatory: dbs:promote site:start', 0],
-  ['-c shd configure order chain Optional: (dbs site)', 0],
+  ['-c shd configure order chain Serialize: (dbs site)', 0],
   ['-c shd configure rsc_ticket tick A: site loss-policy=stop', 0],
   ['--force -c shd configure delete tick', 0],
   ['--force -c shd configure show type:property', 0, 'stonith-enabled=false'],

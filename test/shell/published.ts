@@ -96,7 +96,9 @@ group iscsi block portal target lun1 lun2 unblock`,
   },
   {
     name: 'GFS2 on a shared volume',
-    lines: `primitive dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence
+    lines: `primitive power stonith:fence_xvm params pcmk_host_list="alpha beta"
+property stonith-enabled=true
+primitive dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence
 primitive lvmlockd ocf:heartbeat:lvmlockd op monitor interval=30s on-fail=fence
 group locking dlm lvmlockd
 clone locking-clone locking meta interleave=true
@@ -106,7 +108,7 @@ group storage shared_vg shared_fs
 clone storage-clone storage meta interleave=true
 order locking-then-storage Mandatory: locking-clone storage-clone
 colocation storage-with-locking inf: storage-clone locking-clone`,
-    runs: ['locking', 'locking', 'storage', 'storage'],
+    runs: ['power', 'locking', 'locking', 'storage', 'storage'],
   },
   {
     name: 'Virtual machines that move alive, where the network is reached',

@@ -3,6 +3,7 @@ import { agentOf } from '../../rules/agent.js';
 import { secondsSinceYearOne } from '../../time/arithmetic.js';
 import { parseInterval } from '../../time/interval.js';
 import { parseDate } from '../../time/parse.js';
+import type { Element } from '../../xml/element.js';
 import { addPairs, pairsOf } from '../context.js';
 import { toSeconds } from '../interval.js';
 import { type ClusterLog, configError, note } from '../log.js';
@@ -51,11 +52,15 @@ export function operationMeta(
   return meta;
 }
 
+const REJECTABLE = ['on-fail', 'interval-origin'];
+
 /** Resolves the settings of each enabled operation as its action would, which records those that the scheduler rejects. */
 export function checkOperationSettings(resource: Resource): void {
   for (const config of configuredOperations(resource)) {
-    const { name, intervalMs, enabled } = config;
-    if (name === undefined || !enabled) continue;
+    const { name, intervalMs, enabled, xml } = config;
+    // A default cannot suit every action, so it is no mistake if one of them ignores it.
+    const isStated = (part: Element): boolean => REJECTABLE.some((key) => part.has(key) || part.get('name') === key);
+    if (name === undefined || !enabled || !xml.some(isStated)) continue;
     onFailOf(resource, name, intervalMs, operationMeta(resource, undefined, name, intervalMs, config).get('on-fail'));
   }
 }

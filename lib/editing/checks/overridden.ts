@@ -62,7 +62,17 @@ function ruleFindings(
 
 /** Of properties and defaults, where a change of one set can override another. */
 export const overriddenRules = ({ base, cib }: Edits): CheckFinding[] =>
-  overriddenOptions(cib).flatMap((override) => ruleFindings(override[0].set.id ?? '', override, base));
+  overriddenOptions(cib).flatMap((override) =>
+    override[0].rule ? ruleFindings(override[0].set.id ?? '', override, base) : addedInVain(override, base),
+  );
+
+/** Two values that come together get only the advice of `repeatedOptions`. */
+function addedInVain([{ name, pair, set }, winner]: Override, base: Element): CheckFinding[] {
+  if (!isNewPair(pair, base) || isNewPair(winner.pair, base)) return [];
+  const object = set.id ?? '';
+  const problem = `${name} has no effect, because ${winner.set.id} takes precedence and gives it another value: set it there`;
+  return [{ ...findingOn(object, 'attribute-overridden', problem), object, word: name }];
+}
 
 export const checkOverriddenRules = ({ id, element }: ConfiguredObject, { workspace }: ObjectScope): CheckFinding[] =>
   ['instance_attributes', 'meta_attributes', 'utilization']

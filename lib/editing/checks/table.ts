@@ -16,6 +16,7 @@ import { healthFindings } from './health.js';
 import { heuristicsFindings } from './heuristics.js';
 import { checkColocatedRoles, checkLoneSet } from './idle-constraints.js';
 import { checkIgnored } from './ignored.js';
+import { withInheritedAsWarnings } from './inherited.js';
 import { lockoutFindings } from './lockout.js';
 import { checkMisplaced } from './misplaced.js';
 import { secretFindings } from './missing-secrets.js';
@@ -93,7 +94,8 @@ export const CHECKS: readonly Check[] = [
     when: ({ schema, settings }) => schema === 'unknown' && reviewsObjects(settings),
   },
   {
-    run: ({ workspace, now }) => schedulerFindings(workspace.cib, now.getTime()),
+    run: async (scope) =>
+      withInheritedAsWarnings(await schedulerFindings(scope.workspace.cib, scope.now.getTime()), scope),
     when: ({ schema }) => schema === 'valid',
     existing: 'omit',
     isDistinct: true,

@@ -210,7 +210,8 @@ const firstColumns = ({ revision, time, node, user, client, command }: LoggedCha
 ];
 
 const schemaText = ({ schema }: LoggedChange): string => (schema === undefined ? '' : `(schema ${schema})`);
-const shadowText = ({ shadow }: LoggedChange): string => shadow === undefined ? '' : `(${shadow.includes('/') ? 'file' : 'shadow copy'} ${shadow})`;
+const shadowText = ({ shadow }: LoggedChange): string =>
+  shadow === undefined ? '' : `(${shadow.includes('/') ? 'file' : 'shadow copy'} ${shadow})`;
 const sudoText = ({ unverifiedSudoUser: name }: LoggedChange): string => (name ? `(sudo by ${name}, unverified)` : '');
 const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
 

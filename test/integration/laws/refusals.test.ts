@@ -15,7 +15,9 @@ writeFileSync(
   primitive old ${DUMMY} meta is-managed=ture priorty=1
   location never a -inf: node2`.replaceAll('\n  ', '\n'),
 );
-t.match(await sh('crm -w --force configure load update $T/base.crm; crm -w resource maintenance kept on'), { status: 0 });
+t.match(await sh('crm -w --force configure load update $T/base.crm; crm -w resource maintenance kept on'), {
+  status: 0,
+});
 
 interface Fault {
   /** Part of the refusal. */
@@ -115,7 +117,13 @@ for (const { text, statement, pcs, others = [], isFatal } of FAULTS)
     t.match(edited, { status: 0 });
     const patch = 'cibadmin --patch --xml-file $T/patch.xml';
     const pushes = ['', '--config', 'diff-against=$T/old.xml'].map((how) => `pcs cluster cib-push $T/new.xml ${how}`);
-    for (const line of ['crm configure load update $T/edit.crm', `pcs ${pcs}`, ...pushes, ...others, ...(isFatal ? [patch] : [])]) {
+    for (const line of [
+      'crm configure load update $T/edit.crm',
+      `pcs ${pcs}`,
+      ...pushes,
+      ...others,
+      ...(isFatal ? [patch] : []),
+    ]) {
       const { status, output } = await sh(line);
       t.not(status, 0, line);
       // pcs validates a property itself, in upstream's words.

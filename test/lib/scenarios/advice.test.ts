@@ -8,16 +8,20 @@ for (const [code, statements, scenario, correction] of MISTAKES) {
     const { step, run, test } = cluster;
     start(cluster);
     await run('options set core.ignore_missing_metadata yes');
-    t.match(await step('configure verify'), { ok: true, said: `[${code}]` });
+    // A commit refuses this one, so it is no mere advice.
+    const isError = code === 'colocation-without-effect';
+    const said = isError ? 'never has the role' : `[${code}]`;
+    t.match(await step('configure verify'), { ok: !isError, said });
     const health = await step('cluster health --strict');
     t.match(health, { ok: true, said: `[${code}]` });
     t.match(await test(`scenario s\n${scenario}`), { ok: false, said: 'FAIL s' }, 'the consequence');
     await run(`options set core.ignore_advice ${code}`);
-    t.notMatch((await step('configure verify')).said, code, 'turned off');
+    t.notMatch((await step('cluster health')).said, code, 'turned off');
+    t.equal((await step('configure verify')).said.includes(said), isError);
     await run(`options set core.ignore_advice ${code}:another`);
-    t.match((await step('configure verify')).said, code);
+    t.match((await step('configure verify')).said, said);
     t.match(await step(correction ?? /fix: crm (.*)/.exec(health.said)?.[1] ?? ''), { ok: true });
-    t.notMatch((await step('configure verify')).said, code);
+    t.notMatch((await step('configure verify')).said, said);
     t.match(await test(`scenario s\n${scenario}`), { ok: true, said: 'PASS' }, 'the fix');
   });
 }

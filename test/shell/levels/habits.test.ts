@@ -152,9 +152,9 @@ t.test('a file gets that warning too, but not for comments, continuations or XML
   t.same(output().match(/file:\d+(?=.*backslash)/g), ['file:5']);
 });
 
-t.test('an invalid meta attribute gets one warning, also if it is not new', async (t) => {
+t.test('a forced invalid meta attribute gets one warning, also if it is not new', async (t) => {
   for (const format of ['text', 'json'] as const) {
-    const { run, output } = bench(t.testdir(), { options: { format } });
+    const { run, output } = bench(t.testdir(), { options: { format, force: true } });
     await run(D);
     output();
     for (const name of ['failure-timeout', 'failure-timeout', 'is-managed']) {

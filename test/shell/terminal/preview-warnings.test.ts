@@ -21,8 +21,8 @@ for (const lines of [['modgroup g remove b', 'plan'], ['modgroup g remove b --dr
     );
 
 t.test('the warnings of a plan against a snapshot follow it too', async (t) => {
-  const directory = t.testdir({ 'a.crm': 'property stonith-enabled=false no-quorum-polcy=stop', 'saved.xml': SMALL });
+  const directory = t.testdir({ 'a.crm': 'property stonith-enabled=false owner-of-cluster=stop', 'saved.xml': SMALL });
   const { run, output } = bench(directory, { rows: 24, options: { force: true } });
   await run(`configure apply ${directory}/a.crm --plan --snapshot ${directory}/saved.xml`);
-  t.match(output(), /\+ +no-quorum-polcy=stop.*WARNING/s);
+  t.match(output(), /\+ +owner-of-cluster=stop.*WARNING/s);
 });

@@ -11,12 +11,13 @@ const PUSH: Partial<TransactionSettings> = {
 
 /** @param changed the objects that the command has edited on purpose; by default, all that differ */
 export function settingsFor(
-  { env, world, reports, pushed }: PcsContext,
+  { env, world, reports, isAboutCluster, pushed }: PcsContext,
   removal: RemovalPolicy | undefined,
   changed?: Iterable<string>,
 ): TransactionSettings {
   const named = changed && new Set([...world.argv, ...reports.mentioned, ...changed]);
-  const writer = env['CIB_file'] || env['CIB_shadow'] ? 'file' : pushed === undefined ? 'command' : 'push';
+  const live = pushed === undefined ? 'command' : 'push';
+  const writer = !isAboutCluster ? 'file' : env['CIB_file'] || env['CIB_shadow'] ? 'routine' : live;
   const checks = commandChecks(defaultChecks(env), named, writer);
   return {
     now: () => world.now(),

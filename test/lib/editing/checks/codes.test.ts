@@ -55,9 +55,13 @@ const staged =
     const client: CibClient = { ...documentClient(parseXml(xml), 0), backend: 'live' };
     const checks = defaultChecks({ OCF_ROOT: directory, PCMK_secrets_dir: directory, ...env });
     const agents = { ...checks.agents, isInstalled: async ({ type }: { type: string }) => type === 'Broken' };
-    return JSON.stringify(
-      await verify(workspace, client, { ...checks, agents, notes: { ignored: [] } }, new Date('2026-01-01')),
+    const verdict = await verify(
+      workspace,
+      client,
+      { ...checks, agents, notes: { ignored: [] } },
+      new Date('2026-01-01'),
     );
+    return JSON.stringify({ ...verdict, refusals: undefined });
   };
 
 const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
@@ -150,7 +154,11 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'order-left-behind': staged('group g a'),
   'removes-running': staged('', RUNNING, true),
   'removes-blocked': staged('', RUNNING.replaceAll('start', 'stop').replaceAll('rc-code="0"', 'rc-code="1"'), true),
-  'stops-unmanaged': staged('', RUNNING.replace('<group id="g">', `$&${pairs('meta_attributes', 'm', { maintenance: 'true' })}`), true),
+  'stops-unmanaged': staged(
+    '',
+    RUNNING.replace('<group id="g">', `$&${pairs('meta_attributes', 'm', { maintenance: 'true' })}`),
+    true,
+  ),
   'fences-node': staged(
     'primitive f stonith:fence_lab; property stonith-enabled=true',
     RUNNING.replaceAll('operation="start"', 'operation="stop"').replaceAll('rc-code="0"', 'rc-code="1"'),

@@ -76,7 +76,11 @@ t.test('the gate finds each new fencing of a healthy node, and no other', async 
     const { state, before, after } = scenario(new Random(seed));
     const client: CibClient = { ...documentClient(parseXml(before), 0), backend: 'live' };
     const settings = { checks: toolChecks({}, 'tool'), now: () => new Date(NOW) };
-    const { refusals } = await new Transaction(client, { base: parseXml(before), cib: parseXml(after) }, settings).verify();
+    const { refusals } = await new Transaction(
+      client,
+      { base: parseXml(before), cib: parseXml(after) },
+      settings,
+    ).verify();
     const found = refusals.flatMap(({ code, word }) => (code === 'fences-node' ? word : [])).sort();
     const unclean = schedule(parseXml(before), { now: NOW }).nodes.flatMap((node) => (node.unclean ? node.name : []));
     const spared = [...unclean, ...(state === 'lost' ? ['n2'] : [])];

@@ -48,7 +48,8 @@ for (const statement of [
 
 t.test('a fencing level does not lose a device that it states', async (t) => {
   const text = `${BASE}fencing_topology n1: fs,db`;
-  const { run, output, file } = await deployed(t, text, text.replace('primitive fs', 'primitive data'));
+  const { run, output, file } = await deployed(t, BASE, text.replace('primitive fs', 'primitive data'));
+  t.ok(await run('configure', 'fencing_topology n1: fs,db', 'commit force', 'up'));
   t.notOk(await run(`configure apply ${file}`));
   t.match(output(), /crm:4: .*refers to 'fs'/);
 });
@@ -93,10 +94,12 @@ t.test('apply names the agent state that it ignores, and writes nothing for it',
   t.equal(saved(), before);
 });
 
-t.test('apply warns of typographic quotes around a value', async (t) => {
+t.test('apply refuses typographic quotes around a value, unless the cluster has that value', async (t) => {
   const { run, output, file } = await deployed(t, BASE, `${BASE}primitive x Web params state=“/run/x”`);
-  t.ok(await run(`configure apply ${file}`));
-  t.match(output(), /crm:4:24: typographic quotes/);
+  t.notOk(await run(`configure apply ${file}`));
+  t.match(output(), /ERROR: .*crm:4:24: typographic quotes/);
+  t.ok(await run('configure primitive x Web params state="“/run/x”"', `configure apply ${file}`));
+  t.match(output(), /WARNING: .*crm:4:24: typographic quotes/);
 });
 
 t.test('a new cluster accepts the other generated id of a promotable clone', async (t) => {
@@ -170,7 +173,7 @@ t.test('a backslash that merges two words is named, and fmt does not hide it', a
   const text = `${BASE}primitive a Web params password="abc"\\\n    port=1\n`;
   const { run, output, file } = await deployed(t, BASE, text);
   for (const command of ['check', 'configure apply', 'configure load update']) {
-    t.ok(await run(`${command} ${file}`));
+    t.notOk(await run(`${command} ${file}`));
     t.match(output(), /second.crm:4:38: .*space before the backslash/);
   }
   await run(`fmt ${file}`);
