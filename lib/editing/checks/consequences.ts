@@ -9,6 +9,7 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { adoptPartition } from '../../../cib/document/partition.js';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { isTrue } from '../../../cib/options/boolean.js';
 import { movedResource } from '../../../cib/references/relocation.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { sectionEntries } from '../../../cib/view/view.js';
@@ -22,7 +23,7 @@ import { type CheckFinding, finding } from './finding.js';
 export async function consequenceFindings(client: CibClient, edits: Edits, now: Date): Promise<CheckFinding[]> {
   const { base, cib } = edits;
   const moves = newMoves(edits);
-  const mayFence = liveSource(client) && base !== cib && (await hasCauseForFencing(client, cib));
+  const mayFence = liveSource(client) && base !== cib && (await hasCauseForFencing(client, edits));
   if ((!mayFence && moves.length === 0) || isSameConfiguration(base, cib)) return [];
   const find = async (): Promise<CheckFinding[]> => {
     const [{ output: status }, { upgradeConfigured }, { schedule }] = await Promise.all([
@@ -45,16 +46,31 @@ export async function consequenceFindings(client: CibClient, edits: Edits, now: 
 }
 
 const STATE = '/cib/status/node_state';
-const HISTORY = 'lrm/lrm_resources/lrm_resource';
-const OPERATION = `${STATE}/${HISTORY}/lrm_rsc_op`;
+const ABSENT = `${STATE}[@join!='member']`;
+const OPERATION = 'lrm/lrm_resources/lrm_resource/lrm_rsc_op';
+
+/** Under these, some setting can get a node fenced. */
+const CAUSES = [
+  `${STATE}[@remote_node]`,
+  `${STATE}/${OPERATION}[@operation='stop' and @rc-code!='0']`,
+  // The node is joining, or may have left a resource running.
+  `${ABSENT}[@in_ccm!='false' and @in_ccm!='0']`,
+  `${ABSENT}/${OPERATION}[@interval='0' and @operation!='stop' and not(@operation='monitor' and @rc-code='7')]`,
+];
+const FAILURE = `${STATE}/${OPERATION}[contains(@id,'_last_failure_')]`;
 
 /** Whether the scheduler may have a reason to fence a node that is not lost. Asking it costs more than the rest of a commit. */
-async function hasCauseForFencing(client: CibClient, cib: Element): Promise<boolean> {
+async function hasCauseForFencing(client: CibClient, { base, cib }: Edits): Promise<boolean> {
   const namesFencing = ({ flat }: Element): boolean => flat.some((value) => /^(?:fence|suicide)$/i.test(value));
-  // That is a policy for failures, a lost ticket or a lost quorum.
-  if (cib.child('configuration')?.some(namesFencing)) return true;
-  const causes = [`${STATE}[@remote_node or @join!='member']`, `${OPERATION}[@operation='stop' and @rc-code!='0']`];
-  return ((await findElements(client, causes.join(' | '), true).catch(ignoreCibError)) ?? []).length > 0;
+  // That is a policy for a lost ticket, a lost quorum or a failure.
+  const hasPolicy = cib.child('configuration')?.some(namesFencing) === true;
+  if (
+    hasPolicy &&
+    (!isTrue(base.get('have-quorum')) || sectionEntries(cib, 'constraints', 'rsc_ticket').some(namesFencing))
+  )
+    return true;
+  const xpath = [...CAUSES, ...(hasPolicy ? [FAILURE] : [])].join(' | ');
+  return ((await findElements(client, xpath, true).catch(ignoreCibError)) ?? []).length > 0;
 }
 
 async function fencingFindings(after: Cluster, scheduleBase: () => Promise<Cluster>): Promise<CheckFinding[]> {

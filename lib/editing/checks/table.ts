@@ -31,7 +31,7 @@ import { isOnSnapshot, type ObjectScope, type Scope } from './scope.js';
 import { unsupportedSettings } from './snapshot-release.js';
 import { stallFindings } from './stall.js';
 import { checkDates, checkMisreadDurations } from './times.js';
-import { unreportedTypos } from './typos.js';
+import { unreportedTypos, withOptionTypos } from './typos.js';
 import { hasGuards, unfinishedFindings } from './unfinished.js';
 import { mayShareUnique } from './unique.js';
 import { watchdogFindings } from './watchdog.js';
@@ -94,8 +94,10 @@ export const CHECKS: readonly Check[] = [
     when: ({ schema, settings }) => schema === 'unknown' && reviewsObjects(settings),
   },
   {
-    run: async (scope) =>
-      withInheritedAsWarnings(await schedulerFindings(scope.workspace.cib, scope.now.getTime()), scope),
+    async run(scope) {
+      const found = await schedulerFindings(scope.workspace.cib, scope.now.getTime());
+      return withOptionTypos(withInheritedAsWarnings(found, scope), scope);
+    },
     when: ({ schema }) => schema === 'valid',
     existing: 'omit',
     isDistinct: true,

@@ -11,7 +11,6 @@ import { type ConfiguredObject, objectAt } from '../objects/configured.js';
 import { unknownName } from './attributes.js';
 import type { FindingCode } from './codes.js';
 import { asWarning, type CheckFinding, didYouMean, findingOn, type Hint } from './finding.js';
-import { blocks } from './policy.js';
 import { isRefused } from './retired.js';
 import type { Scope } from './scope.js';
 
@@ -40,12 +39,21 @@ export function checkTypos({ id, element }: ConfiguredObject): Typo[] {
 
 const SCHEDULER_CODES: readonly FindingCode[] = ['setting-ignored', 'rule-invalid', 'deprecated'];
 
-/** The scheduler reports some typos itself. Its error stands for the typo, unless only the typo refuses the change. */
-export function unreportedTypos({ objects, reported, settings }: Scope): Typo[] {
-  const errors = reported.filter(({ code, level }) => level === 'error' && SCHEDULER_CODES.includes(code));
-  const isReported = (typo: Typo): boolean =>
-    errors.some((error) => error.word === typo.word && (blocks(error, settings) || !blocks(typo, settings)));
-  return objects.flatMap(checkTypos).filter((typo) => !isReported(typo));
+const isRejection = ({ code, level }: CheckFinding): boolean => level === 'error' && SCHEDULER_CODES.includes(code);
+
+/** The scheduler rejects some typos itself. */
+export function unreportedTypos({ objects, reported }: Scope): Typo[] {
+  const words = new Set(reported.filter(isRejection).map(({ word }) => word));
+  return objects.flatMap(checkTypos).filter(({ word }) => !words.has(word));
+}
+
+/** Marks the scheduler's errors that stand for a typo in the value of an option. */
+export function withOptionTypos(findings: readonly CheckFinding[], { objects }: Scope): readonly CheckFinding[] {
+  if (!findings.some(isRejection)) return findings;
+  const words = new Set(objects.flatMap(checkTypos).flatMap(({ isOfOption, word }) => (isOfOption ? word : [])));
+  return findings.map((each) =>
+    isRejection(each) && words.has(each.word ?? '') ? { ...each, isOfOption: true } : each,
+  );
 }
 
 /** Leaves out the scheduler's findings that repeat a typo. */

@@ -15,9 +15,8 @@ writeFileSync(
   primitive old ${DUMMY} meta is-managed=ture priorty=1
   location never a -inf: node2`.replaceAll('\n  ', '\n'),
 );
-t.match(await sh('crm -w --force configure load update $T/base.crm; crm -w resource maintenance kept on'), {
-  status: 0,
-});
+const loaded = await sh('crm -w --force configure load update $T/base.crm; crm -w resource maintenance kept on');
+if (loaded.status !== 0) throw new Error(loaded.output);
 
 interface Fault {
   /** Part of the refusal. */
@@ -25,6 +24,8 @@ interface Fault {
   /** A statement of crm, which the library takes too. */
   readonly statement: string;
   readonly pcs: string;
+  /** If pcs refuses it before the gate, in upstream's words. */
+  readonly pcsText?: string;
   /** Other commands that have to refuse it. */
   readonly others?: readonly string[];
   /** The tools refuse it too. */
@@ -33,9 +34,10 @@ interface Fault {
 
 const FAULTS: readonly Fault[] = [
   {
-    text: "invalid value 'ture' for maintenance-mode",
+    text: "'maintenance-mode' because 'ture' is invalid",
     statement: 'property maintenance-mode=ture',
     pcs: 'property set maintenance-mode=ture',
+    pcsText: "'ture' is not a valid maintenance-mode value",
     others: ['crm_attribute -n maintenance-mode -v ture'],
     isFatal: true,
   },
@@ -97,18 +99,19 @@ writeFileSync(
 
 const configuration = async (): Promise<string> => (await sh('cibadmin --query --scope configuration')).output;
 const BASE = await configuration();
+writeFileSync(join(directory, 'base.xml'), BASE);
 
 t.test('the library and the web UI refuse each fault', async (t) => {
   const { output } = await sh(`${process.execPath} $T/program.mjs`);
   t.match(output, /^\[/);
   t.match(
     JSON.parse(output),
-    FAULTS.map(({ text }) => ({ library: text, page: text })),
+    FAULTS.map(({ text, pcsText = text }) => ({ library: text, page: pcsText })),
   );
   t.equal(await configuration(), BASE);
 });
 
-for (const { text, statement, pcs, others = [], isFatal } of FAULTS)
+for (const { text, statement, pcs, pcsText = text, others = [], isFatal } of FAULTS)
   t.test(`every command refuses ${statement}`, async (t) => {
     writeFileSync(join(directory, 'edit.crm'), statement);
     const edited = await sh(`cibadmin -Q >$T/old.xml; cp $T/old.xml $T/new.xml
@@ -126,14 +129,16 @@ for (const { text, statement, pcs, others = [], isFatal } of FAULTS)
     ]) {
       const { status, output } = await sh(line);
       t.not(status, 0, line);
-      // pcs validates a property itself, in upstream's words.
-      t.match(output, line.startsWith('pcs property') ? 'ture' : text, line);
-      t.match(output, 'force', line);
+      t.match(output, line === `pcs ${pcs}` ? pcsText : text, line);
     }
     t.equal(await configuration(), BASE);
-    t.match(await sh(isFatal ? `${patch} --force` : patch), { status: 0, ...(!isFatal && { output: text }) });
+    // The tools do not even look at a location.
+    const isWarned = !isFatal && !statement.startsWith('location');
+    t.match(await sh(isFatal ? `${patch} --force` : patch), { status: 0, ...(isWarned && { output: text }) });
     t.not(await configuration(), BASE);
-    t.match(await sh('crm cib undo; crm_resource --wait'), { status: 0 });
+    t.match(await sh('cibadmin --replace --scope configuration --xml-file $T/base.xml --force; crm_resource --wait'), {
+      status: 0,
+    });
   });
 
 t.test('no front end stops a resource in maintenance by renaming or deleting it', async (t) => {

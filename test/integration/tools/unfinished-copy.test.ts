@@ -1,4 +1,4 @@
-/** The tools write without a transaction, but protect an unfinished copy, and warn of side effects on a terminal. */
+/** The tools protect an unfinished copy, and warn of side effects. */
 import t from 'tap';
 import { cibadmin } from '../../../tools/cibadmin/main.js';
 import { crmAttribute } from '../../../tools/crm_attribute.js';
@@ -34,12 +34,12 @@ t.test('a request that gets an unfinished copy probed or stopped needs --force',
   t.has(other, { code: 0, stderr: '' });
 });
 
-t.test('side effects are reported on a terminal only', async (t) => {
+t.test('side effects are reported, those of a node attribute on a terminal only', async (t) => {
   for (const terminal of [true, false]) {
     const value = terminal ? '7' : '8';
     const pair = `<meta_attributes id="shared"><nvpair id="shared-priority" value="${value}"/></meta_attributes>`;
     const modified = await invoke(cibadmin, ['-M', '-X', pair], { env, terminal });
-    t.match(modified, { code: 0, stderr: terminal ? /^cibadmin: warning: side effect on web: priority/ : /^$/ });
+    t.match(modified, { code: 0, stderr: /^cibadmin: warning: side effect on web: priority/ });
     const updated = await invoke(crmAttribute, ['-N', 'n1', '-n', 'rack', '-v', value], { env, terminal });
     t.match(updated, { code: 0, stderr: terminal ? /^crm_attribute: warning: side effect on n2: / : /^$/ });
   }

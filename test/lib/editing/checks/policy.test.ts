@@ -27,8 +27,8 @@ const CASES: readonly (readonly [existing: string, line: string, passes: boolean
     true,
   ],
   [`primitive a Dummy ${NIGHT}`, 'resource stop a', true],
-  ['rsc_defaults old: 9: priority=1', 'configure rsc_defaults new: priority=2', false],
-  ['rsc_defaults old: priority=1', 'configure rsc_defaults new: 9: priority=2', true],
+  ['rsc_defaults a: migration-threshold=3; rsc_defaults b: priority=1', 'configure rsc_defaults a: priority=2', false],
+  ['rsc_defaults a: priority=1', 'configure rsc_defaults b: priority=2', true],
 ];
 
 for (const [existing, line, passes] of CASES)
