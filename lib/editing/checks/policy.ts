@@ -1,6 +1,6 @@
 /** The gate: which findings refuse a change, by the kind of its writer. See docs/design/transaction.md. */
 import type { FindingCode } from './codes.js';
-import type { CheckFinding } from './finding.js';
+import { asWarning, type CheckFinding } from './finding.js';
 
 export type WriterKind = 'commit' | 'command' | 'push' | 'tool' | 'routine' | 'file';
 
@@ -42,6 +42,12 @@ export interface GatePolicy {
 /** Whether a finding refuses a change that is not forced. */
 export const blocks = (found: CheckFinding, { writer, strict }: GatePolicy): boolean =>
   (found.serious === true || (strict && found.level === 'error')) && REFUSES[writer](found);
+
+/** In the relaxed mode, an error that does not block is a warning. As in crmsh, those about agents keep their level. */
+export function atPolicyLevel(found: CheckFinding, { strict }: GatePolicy): CheckFinding {
+  const isOfAgent = found.code === 'agent-metadata-invalid' || OF_METADATA.includes(found.code);
+  return strict || found.serious || found.level !== 'error' || isOfAgent ? found : asWarning(found);
+}
 
 /** The other writers change single values, so they are told only of what they add, and the CIB manager checks the schema. */
 export const reviewsObjects = ({ writer }: GatePolicy): boolean => writer === 'commit';

@@ -8,7 +8,7 @@ import type { Edits } from '../workspace/merge.js';
 import { Workspace } from '../workspace/workspace.js';
 import { excerptOf } from './excerpt.js';
 import { type CheckFinding, isProblem, type Problem, withHint } from './finding.js';
-import { blocks, reviewsObjects } from './policy.js';
+import { atPolicyLevel, blocks, reviewsObjects } from './policy.js';
 import { withoutRepeats } from './repeated.js';
 import { violationsIn } from './schema.js';
 import type { Scope } from './scope.js';
@@ -176,7 +176,7 @@ function verdictOn(
   all: readonly CheckFinding[],
   settings: CheckSettings,
 ): Verification {
-  const shown = all.map((each) => ({ ...each, text: withHint(each) }));
+  const shown = all.map((each) => ({ ...atPolicyLevel(each, settings), text: withHint(each) }));
   const findings = shown.filter(isProblem);
   const refusals = findings.filter((each) => blocks(each, settings));
   return {

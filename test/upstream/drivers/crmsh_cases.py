@@ -39,6 +39,8 @@ ADDITIONAL = re.compile("|".join([
     r"WARNING: \d+: Support for rules with node attribute expressions in op or op_defaults is deprecated .*",
     # The cluster ignores a resource's operations beside an id-ref.
     r"WARNING: \d+: \w+: its own operations are ignored, because it refers to [\w-]+",
+    # The members of a set that is not sequential relate only to other sets.
+    r"WARNING: \d+: \w+: this colocation has no effect, because its only set is not sequential: .*",
     # resource meta checks the name, as configure does. The case sets one that the cluster does not know.
     r"WARNING: \w+: unknown attribute 'm0'",
     # The command succeeds, but another setting keeps its value from taking effect.
