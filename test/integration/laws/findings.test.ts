@@ -106,7 +106,7 @@ const MISTAKES = [
     'pcs resource update vip prot=1 --force',
   ],
   [
-    'setting-ignored',
+    'value-invalid',
     'crm resource meta vip set priority high',
     'crm configure set vip.meta.priority high',
     'pcs resource meta vip priority=high',
