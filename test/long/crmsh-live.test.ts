@@ -149,7 +149,7 @@ t.teardown(() => remote.kill('SIGKILL'));
 remote.unref();
 
 const RESET =
-  'rm -f $T/fail-*; attrd_updater -N node2 -n terminate -D; attrd_updater -n standby -D; crm cib commit start; crm_resource --cleanup; crm_resource --wait --timeout 60s; : >$T/log';
+  'rm -f $T/fail-*; attrd_updater -N node2 -n terminate -D; attrd_updater -n standby -D; crm cib commit start replace; crm_resource --cleanup; crm_resource --wait --timeout 60s; : >$T/log';
 
 t.test('each case starts from the same cluster', async (t) => {
   t.match(await sh('crm -F -w configure load update $T/start.crm; crm cib new start'), { status: 0 });

@@ -58,7 +58,7 @@ for (const fixture of ['shadow-base-1', 'shadow-base-811b68c']) {
   t.test(`${fixture}: an untouched copy restores its configuration`, async (t) => {
     const { crm, primitives } = await restore(t, fixture);
     await crm('cib confirm');
-    await crm('cib commit untouched');
+    await crm('cib commit untouched replace');
     t.same(await primitives(), ['db', 'web']);
     t.notMatch(await crm('configure show web'), 'priority');
   });

@@ -257,7 +257,7 @@ export const LIVE: Exercises = {
     ['crm resource secret b show delay', /^0\n$/],
     ['crm resource secret b check delay', /^$/],
     ['pcs resource config b --show-secrets', /delay=0/],
-    ['crm resource secret mock set token 7', 'pcs stonith config mock --show-secrets', /token=7/],
+    ['crm --force resource secret mock set token 7', 'pcs stonith config mock --show-secrets', /token=7/],
     'crm resource secret mock delete token',
     ['pcs config show --show-secrets', /delay=0/],
     ['crm resource secret b unstash delay', 'crm resource param b show delay', /^0\n$/],

@@ -221,13 +221,13 @@ t.test("a saved text keeps the findings that the draft's commit would report", a
       .filter(({ message }) => pattern.test(message))
       .map(({ severity, range }) => [severity, edited.text.split('\n')[range.start.line]?.split(' ', 2).join(' ')]);
   const edited = replaced(await open(), /$/, 'role r2 write meta:store:target-role read cib\n');
-  const warning = [['warning', 'role r2']];
-  t.same(await found(edited, /r2/), warning);
+  const error = [['error', 'role r2']];
+  t.same(await found(edited, /r2/), error);
   await save(edited);
   const saved = await open();
-  t.same(await found(saved, /r2/), warning);
-  t.same(await found(replaced(saved, 'role r2', 'role r2 read type:node'), /r2/), warning, 'once after an edit');
-  t.same(await found(replaced(saved, /$/, 'nonsense\n'), /r2/), warning, 'beside a syntax error');
+  t.same(await found(saved, /r2/), error);
+  t.same(await found(replaced(saved, 'role r2', 'role r2 read type:node'), /r2/), error, 'once after an edit');
+  t.same(await found(replaced(saved, /$/, 'nonsense\n'), /r2/), error, 'beside a syntax error');
   t.same(await found(replaced(saved, 'write meta:store:target-role', ''), /r2/), [], 'until it is corrected');
   await commit();
   t.same(await found(await open(), /r2/), [], 'or committed');

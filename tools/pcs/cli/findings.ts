@@ -53,12 +53,14 @@ export const reviewerFor = ({ reports, isAboutCluster, world }: PcsContext): Rev
       for (const { text } of refusals) reports.forceableError(text);
       reports.check();
     }
-    for (const { code, text } of findings) {
+    for (const { code, text, after = [] } of findings) {
       // pcs reports the stop when it begins.
       if (code === 'removes-running' || (hasWarned && OWN.has(code))) continue;
       // A file may get its fence devices later.
       const isForUser = world.terminal && code !== 'fence-device-missing';
-      if (isAboutCluster || isForUser || ON_FILES.has(code)) reports.warning(text);
+      // Upstream's pcs stores any on-fail in silence.
+      const isOnFiles = ON_FILES.has(code) && !after.includes('on-fail');
+      if (isAboutCluster || isForUser || isOnFiles) reports.warning(text);
     }
   },
 });

@@ -36,7 +36,7 @@ await crm('cib new start');
 /** Start from the same configuration, with a new copy `s`. */
 function scenario(name: string, play: (t: Test) => Promise<void>): void {
   t.test(name, async (t) => {
-    await crm('cib commit start');
+    await crm('cib commit start replace');
     rmSync(file('.base.s'), { force: true });
     await crm('cib new s force');
     await play(t);
@@ -145,7 +145,7 @@ scenario('the merged configuration is verified', async (t) => {
 });
 
 const REPLACEMENTS: Readonly<Record<string, (t: Test) => Promise<string>>> = {
-  'a snapshot': () => crm('cib commit s'),
+  'a snapshot': () => crm('cib commit s replace'),
   'commit replace': () => copy('configure delete a').then(() => crm('cib commit s replace')),
   'crm_shadow --force': () => copy('configure delete a').then(async () => (await shadowTool('-C s -f')).stderr),
   'an import over a copy': async (t) => {

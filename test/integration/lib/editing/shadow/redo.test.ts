@@ -27,11 +27,11 @@ await crm('cib new start');
  * @returns what redoes it
  */
 async function dropped(line: string) {
-  await crm('cib commit start');
+  await crm('cib commit start replace');
   await crm(`configure ${line}`);
   const entry = (await client.history({ configuration: true })).at(-1) as JournalEntry;
   const revision = revisionOf(entry.to);
-  await crm('cib commit start');
+  await crm('cib commit start replace');
   await client.call(
     updateNotices([new Element(DROPPED_CHANGE, { id: droppedChangeId(revision, entry.time), revision })]),
   );

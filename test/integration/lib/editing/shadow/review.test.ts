@@ -55,7 +55,7 @@ await crm('configure order ab a b');
 await crm('cib new start');
 
 async function reset(): Promise<void> {
-  await crm('cib commit start');
+  await crm('cib commit start replace');
   await crm('cib new s force');
 }
 
