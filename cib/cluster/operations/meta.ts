@@ -3,6 +3,7 @@ import { agentOf } from '../../rules/agent.js';
 import { secondsSinceYearOne } from '../../time/arithmetic.js';
 import { parseInterval } from '../../time/interval.js';
 import { parseDate } from '../../time/parse.js';
+import type { Element } from '../../xml/element.js';
 import { addPairs, pairsOf } from '../context.js';
 import { toSeconds } from '../interval.js';
 import { type ClusterLog, configError, note } from '../log.js';
@@ -11,7 +12,7 @@ import { agentCapabilities } from '../model/agent.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
 import { configuredOperations, isRecurringMonitor, type OperationConfig } from './config.js';
-import { validateOnFail } from './on-fail.js';
+import { onFailOf, validateOnFail } from './on-fail.js';
 
 export const DEFAULT_TIMEOUT_MS = 20_000;
 const INT_MAX = 2_147_483_647;
@@ -49,6 +50,19 @@ export function operationMeta(
   validateOnFail(resource, name, config, meta);
   setStartDelay(resource, config, interval, meta);
   return meta;
+}
+
+const REJECTABLE = ['on-fail', 'interval-origin'];
+
+/** Resolves the settings of each enabled operation as its action would, which records those that the scheduler rejects. */
+export function checkOperationSettings(resource: Resource): void {
+  for (const config of configuredOperations(resource)) {
+    const { name, intervalMs, enabled, xml } = config;
+    // A default cannot suit every action, so it is no mistake if one of them ignores it.
+    const isStated = (part: Element): boolean => REJECTABLE.some((key) => part.has(key) || part.get('name') === key);
+    if (name === undefined || !enabled || !xml.some(isStated)) continue;
+    onFailOf(resource, name, intervalMs, operationMeta(resource, undefined, name, intervalMs, config).get('on-fail'));
+  }
 }
 
 function mostFrequentMonitor(resource: Resource): OperationConfig | undefined {
