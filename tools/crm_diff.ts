@@ -66,13 +66,18 @@ function otherOf(args: DiffArgs): Source {
   return { file };
 }
 
+/** Whether our diagnosis follows Pacemaker's message. */
+const explains = ({ terminal, verbosity }: Context): boolean => terminal || verbosity > 0;
+
 async function load(source: Source, what: string, context: Context): Promise<Element> {
   try {
     return 'text' in source ? parseDocument(source.text) : await readXml(source.file, context);
   } catch (error) {
     if (!(error instanceof CibError) || isUnreadableInput(error)) throw error;
     context.log('error', 'pcmk__log_xmllib_err', `XML Error: ${error.located}`);
-    throw new CibError('bad_input', `Failed to parse ${what} XML`);
+    const place = { ...error.place, ...('file' in source && { file: source.file }) };
+    const details = explains(context) ? [new CibError(error.code, error.message, place).located] : [];
+    throw new CibError('bad_input', `Failed to parse ${what} XML`, {}, details);
   }
 }
 
@@ -85,7 +90,10 @@ function patched(original: Element, patch: Element, args: DiffArgs, context: Con
     if (!(error instanceof CibError)) throw error;
     context.log('info', 'xml_apply_patchset', error.message);
     const reason = `${context.program}: Could not apply patch: ${error.rc.description}`;
-    return { exit: error.rc.exit, errors: [...warnings, reason] };
+    const isForOther = error.code === 'old_data' || error.code === 'diff_resync';
+    const advice = isForOther ? 'The patch was made for another revision: make it with --no-version' : error.message;
+    const diagnosis = explains(context) && advice !== error.rc.description ? [advice] : [];
+    return { exit: error.rc.exit, errors: [...warnings, reason, ...diagnosis] };
   }
 }
 

@@ -99,6 +99,11 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
   if (verdict !== 'valid' && !args.has('quiet')) {
     report(`Configuration ${VERDICTS[verdict]}${verbose ? '' : ' (-V may provide more detail)'}`);
   }
+  if (findings.length > 0 && format === 'text' && (verbose || context.terminal) && !args.has('quiet')) {
+    const { schemaDiagnosis } = await import('../lib/editing/checks.js');
+    const isGiven = args.last('xml-file', 'xml-pipe', 'xml-text') !== undefined;
+    for (const line of await schemaDiagnosis(root, isGiven ? root : undefined, file)) report(`error: ${line}`);
+  }
   return { valid: verdict === 'valid', findings, errors };
 }
 
@@ -161,7 +166,7 @@ export const crmVerify = command<Value, typeof OPTIONS>({
       if (!(error instanceof CibError) || isUnreadableInput(error)) throw error;
       const isLive = !args.last('xml-file', 'xml-pipe', 'xml-text');
       const connection = isLive ? [`Could not connect to the CIB: ${error.rc.description}`] : [];
-      const places = context.verbosity > 0 ? error.details : [];
+      const places = context.verbosity > 0 || context.terminal ? error.details : [];
       const verdict = `${context.program}: Verification failed: ${error.rc.description}`;
       return { exit: error.rc.exit, errors: [...connection, ...places, verdict] };
     }

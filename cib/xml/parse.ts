@@ -56,7 +56,10 @@ export function parseAny(text: string, limits: ParseLimits): Element {
   const fail = (message: string): never => {
     throw new CibError('bad_xml', message, { line: parser.line, column: parser.column });
   };
-  parser.on('error', (error) => fail(error.message.replace(/^[^:]*?\d+:\d+: /, '').replace(/\.$/, '')));
+  parser.on('error', (error) => {
+    refuseBareAmpersand(text.slice(0, parser.position));
+    fail(error.message.replace(/^[^:]*?\d+:\d+: /, '').replace(/\.$/, ''));
+  });
   parser.on('doctype', () => fail('a document type declaration (DOCTYPE) is not allowed'));
   parser.on('attribute', () => {
     if (++attributes > maxAttributes) fail(`an element has more than ${maxAttributes} attributes`);
@@ -88,4 +91,17 @@ export function parseAny(text: string, limits: ParseLimits): Element {
   });
   parser.write(text).close();
   return root ?? fail('document is empty');
+}
+
+/** Comments, CDATA and processing instructions, or an ampersand that begins no reference. */
+const LITERAL_OR_AMPERSAND = /<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)|<\?.*?(?:\?>|$)|&(?![\w#.:-]+;)/gs;
+
+/** The parser reads such a "reference" up to the next semicolon, and so reports it at another place. */
+function refuseBareAmpersand(text: string): void {
+  for (const { 0: found, index } of text.matchAll(LITERAL_OR_AMPERSAND)) {
+    if (found !== '&') continue;
+    const lines = text.slice(0, index + 1).split('\n');
+    const place = { line: lines.length, column: lines.at(-1)?.length ?? 0 };
+    throw new CibError('bad_xml', 'an ampersand must be written as &amp;', place);
+  }
 }

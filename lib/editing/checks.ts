@@ -8,6 +8,7 @@ export { areLastFenceDevices } from './checks/fencing.js';
 export { type CheckFinding, type Culprit, finding, withHint } from './checks/finding.js';
 export { heuristicsWarnings, mayFenceNothing } from './checks/heuristics.js';
 export { placeholdersIn } from './checks/missing-secrets.js';
+export { schemaDiagnosis } from './checks/placed.js';
 export { blocks, type WriterKind } from './checks/policy.js';
 export { withoutRepeats } from './checks/repeated.js';
 export { retiredOptions } from './checks/retired.js';

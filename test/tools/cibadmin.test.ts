@@ -182,7 +182,7 @@ for (const [name, { argv, code = 0, stdout = '', stderr = '', stdin = '', file: 
 
 t.test('with -V, a refusal by the schema names the element', async (t) => {
   const { stderr } = await file.run(cibadmin, ['-V', '-M', '-X', '<primitive id="a" bogus="1"/>']);
-  t.match(stderr, /configured schema\n.*\/primitive\[@id='a'\]: .*bogus/);
+  t.match(stderr, /configured schema\n.*'bogus'.*\/primitive\[@id='a'\]/);
 });
 
 t.test('no such file', async (t) => {

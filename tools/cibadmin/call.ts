@@ -24,6 +24,7 @@ export interface CibadminOutput {
 }
 
 const DEFAULT_TIMEOUT_S = 30;
+const EXPLAINED: ReadonlySet<string> = new Set(['ENXIO', 'schema_validation', 'old_data', 'diff_resync']);
 
 /** Performs one CIB request and formats its result. */
 export class CibCall {
@@ -49,10 +50,17 @@ export class CibCall {
     } catch (error) {
       return this.failed('Could not connect to the CIB API', error, true);
     }
+    const { verbosity, terminal } = this.context;
+    const explain = terminal || verbosity > 0 ? await this.explainer(client, request) : undefined;
     try {
-      return { ...(await this.perform(client, request, render)), errors: this.warnings };
+      const result = await this.perform(client, request, render);
+      return { ...result, errors: [...this.warnings, ...((await explain?.()) ?? [])] };
     } catch (error) {
-      return this.failed('CIB API call failed', error, this.namesElements(error));
+      if (!(error instanceof CibError)) throw error;
+      const diagnosis = (await explain?.(error)) ?? [];
+      const namesElements = explain !== undefined && error.code === 'schema_validation' && diagnosis.length === 0;
+      const result = this.failed('CIB API call failed', error, namesElements);
+      return { ...result, errors: [...(result.errors ?? []), ...diagnosis] };
     } finally {
       await client.close();
     }
@@ -110,10 +118,17 @@ export class CibCall {
     return { value: { xml, paths: [...output.elements('xpath-query-path')].map(({ id }) => id ?? '') } };
   }
 
-  /** Pacemaker does not name the elements that violate the schema, so a script gets them only with -V. */
-  private namesElements(error: unknown): boolean {
-    const { verbosity, terminal } = this.context;
-    return error instanceof CibError && error.code === 'schema_validation' && (terminal || verbosity > 0);
+  /** Only a deletion can succeed without a match, and it changes what its expression matches. */
+  private async explainer(client: CibClient, request: Request): Promise<(error?: CibError) => Promise<string[]>> {
+    const load = () => import('./diagnosis.js');
+    const isDeletion = request.operation === 'delete' && request.xpath !== undefined;
+    const before = isDeletion ? await (await load()).readableCib(client) : undefined;
+    return async (error) => {
+      if (!before && (!error || !EXPLAINED.has(error.code))) return [];
+      const { diagnosisOf, readableCib } = await load();
+      const cib = before ?? (await readableCib(client));
+      return cib ? diagnosisOf(cib, request, error, this.args.value('xml-file')) : [];
+    };
   }
 
   private failed(what: string, error: unknown, detailed = false): CommandResult<CibadminOutput> {

@@ -51,6 +51,13 @@ export function schemaFaults(cib: Element, part = cib.child('configuration')): C
     }));
 }
 
+/** The elements that `schemaFaults` reports, by its text. */
+export function faultyElements(cib: Element): Map<string, Element> {
+  const part = cib.child('configuration');
+  const schema = part && schemaAt(versionOf(cib.get('validate-with')) ?? LATEST_VERSION, part);
+  return new Map((schema ? faultsIn(schema, part) : []).map((fault) => [faultText(fault), fault.element]));
+}
+
 function wordOf(fault: Fault): Culprit {
   const { element, name } = fault;
   const value = element.get(name);

@@ -132,7 +132,8 @@ function readCib(file: string): Element {
     return parseXml(text);
   } catch (error) {
     const reason = existsSync(file) ? messageOf(error as Error) : `[Errno 2] No such file or directory: '${file}'`;
-    throw new Refused(`unable to parse new cib: ${reason}`);
+    const line = error instanceof CibError ? error.place.line : undefined;
+    throw new Refused(`unable to parse new cib: ${reason}${line === undefined ? '' : `: line ${line}`}`);
   }
 }
 
