@@ -23,24 +23,24 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
   configure: {
     examples: ['show related:web', 'set web.monitor.timeout 60s'],
     tasks: {
-      Everyday: 'show set edit copy delete plan undo commit',
+      Everyday: 'show set edit copy delete diff plan verify undo commit',
       'Define resources': 'primitive group clone bundle rsc_template tag monitor ra',
       'Define constraints': 'location colocation order rsc_ticket',
       'Define cluster settings': 'property rsc_defaults op_defaults node fencing_topology alert',
       'Control access': 'role acl_target acl_group',
       'Change objects': 'unset modgroup rename filter xpath xml assist erase',
       Inspect: 'get_property graph blame history',
-      'Review and test': 'diff impact verify validate-all audit test rsctest',
-      'Manage staged edits and commits': 'redo confirm rollback rebase refresh resume cib',
+      Test: 'audit test rsctest',
+      'Manage staged edits and commits': 'confirm resume cib',
       'Files and schemas': 'apply load save schema upgrade',
     },
-    legacy: 'ms user default-timeouts ptest template cibstatus',
+    legacy: 'ms user default-timeouts template cibstatus',
   },
   resource: {
     examples: ['why web', 'move web node2', 'clear web', 'cleanup web'],
     tasks: {
       Everyday: 'status why start stop restart move ban clear cleanup',
-      'Roles and maintenance': 'promote demote maintenance manage unmanage',
+      'Placement, roles and maintenance': 'relocate promote demote maintenance manage unmanage',
       Settings: 'param meta utilization secret',
       Troubleshoot: 'logs failcount operations locate constraints scores refresh trace untrace',
     },
@@ -58,9 +58,9 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
   cib: {
     examples: ['new draft', 'plan draft', 'commit draft'],
     tasks: {
-      Everyday: 'new use list plan commit log undo',
-      'Shadow copies': 'status diff rebase reset delete export import',
-      'Past changes': 'show restore confirm redo dismiss accept',
+      Everyday: 'new use list plan commit log undo restore',
+      'Shadow copies': 'diff rebase reset delete export import',
+      'Past changes': 'show confirm dismiss accept',
     },
     legacy: 'cibstatus',
   },
@@ -74,19 +74,19 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
   },
 };
 
-/** Each entry is in exactly one group: `Other`, if the layout does not name it. */
+/** Each entry is in exactly one group: `More`, if the layout does not name it. */
 export function groupedByTask<Entry extends { readonly name: string }>(
   { tasks, legacy = '' }: HelpLayout,
   entries: readonly Entry[],
 ): [heading: string, entries: Entry[]][] {
   const named = (names: string): Entry[] =>
     names.split(' ').flatMap((name) => entries.filter((each) => each.name === name));
-  const headings = { ...tasks, Other: '', Navigate: 'help ls cd up quit', Legacy: legacy };
+  const headings = { ...tasks, More: '', Navigate: 'help ls cd up quit', Legacy: legacy };
   const placed = new Set(Object.values(headings).flatMap(named));
   return Object.entries(headings)
     .map(([heading, names]): [string, Entry[]] => [
       heading,
-      heading === 'Other' ? entries.filter((entry) => !placed.has(entry)) : named(names),
+      heading === 'More' ? entries.filter((entry) => !placed.has(entry)) : named(names),
     ])
     .filter(([, members]) => members.length > 0);
 }

@@ -24,7 +24,7 @@ import { awaitGoals } from '../wait.js';
 import { closeLog, openLog } from './log.js';
 import { EXIT_FAILED_CHANGE, type LineChange, reportingOf } from './options.js';
 import { followAtPrompt } from './prompt.js';
-import { checksOf, followerContext, paintedLines, showPlan } from './reporting.js';
+import { checksOf, followerContext, paintedLines, showAction, showPlan, showRevision } from './reporting.js';
 
 export async function conclude(session: Session, line: LineResult): Promise<LineResult> {
   const { change } = session;
@@ -51,6 +51,7 @@ export async function conclude(session: Session, line: LineResult): Promise<Line
 async function reportOn(session: Session, change: LineChange): Promise<number> {
   const reporting = reportingOf(session);
   if (reporting === 'prompt') await followAtPrompt(session, change).catch(ignoreCibError);
+  if (reporting === undefined || reporting === 'wait') showRevision(session, change.written);
   if (reporting === 'wait') return (await waitAndJudge(session, change)) ? 0 : EXIT_FAILED_CHANGE;
   if (reporting !== 'follow') return 0;
   await openLog(session);
@@ -94,7 +95,7 @@ async function follow(
   const follower = await Follower.of(log, change.written ?? {}, {
     ...(await followerContext(session, log)),
     isInterrupted,
-    onAction: (action) => print([actionText(action)]),
+    onAction: (action) => (session.isOnTerminal ? showAction(session, action) : print([actionText(action)])),
   });
   await warnIfRestricted(session, log.client);
   if (!answer) showPlan(session, change, follower);

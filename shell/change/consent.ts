@@ -1,10 +1,11 @@
-/** The one rule for questions: the user approves every interruption that the command's verb does not request. */
+/** The one rule for questions: the user approves every lasting outage, and every interruption that the verb does not request. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { holderOf, resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Effect, Impact } from '../../lib/editing/impact.js';
 import { Configuration } from '../../lib/editing/workspace.js';
+import type { Harm } from './question.js';
 
 interface ResourceIntent {
   readonly kind: 'stop' | 'restart' | 'demote' | 'move' | 'ban';
@@ -57,12 +58,15 @@ export class Consent {
 
   constructor(private readonly intents: readonly Intent[] = []) {}
 
-  /** The interruptions that the user has neither requested nor seen. From now on, they count as seen. */
-  take({ effects }: Impact, cib: Element): Effect[] {
+  /** The harm that the user has neither requested nor seen. From now on, it counts as seen. */
+  take({ effects, outages = [] }: Impact, cib: Element): Harm {
     const unseen = effects.filter((effect) => effect.interrupts && !this.approved.has(keyOf(effect)));
     for (const effect of unseen) this.approved.add(keyOf(effect));
-    if (unseen.length === 0 || this.intents.length === 0) return unseen;
-    const isRequested = requestedBy(this.intents, cib);
-    return unseen.filter((effect) => !isRequested(effect));
+    const isRequested = unseen.length > 0 && this.intents.length > 0 ? requestedBy(this.intents, cib) : undefined;
+    const stopped = new Set(unseen.map(({ service }) => service));
+    return {
+      outages: outages.filter((service) => stopped.has(service)),
+      interruptions: unseen.filter((effect) => !isRequested?.(effect)),
+    };
   }
 }

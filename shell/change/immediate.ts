@@ -1,9 +1,7 @@
 /** The commands that write at once. They take the steps of `commit`, and ask no question about a finding. */
-import { withoutInstance } from '../../cib/cluster/find.js';
-import { firstOf } from '../../cib/order/lists.js';
+
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { MAX_NAMED_SERVICES } from '../../lib/editing/impact.js';
 import type { Operation, Remark } from '../../lib/editing/operations.js';
 import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
@@ -14,6 +12,7 @@ import type { Session } from '../session.js';
 import { commitObserved } from './commit.js';
 import { Consent, type Intent } from './consent.js';
 import { isGuarded, trialTime } from './options.js';
+import { isHarmful, questionAbout } from './question.js';
 import { cancelled } from './review.js';
 import { checkSettings, impactInShadow } from './settings.js';
 
@@ -115,28 +114,20 @@ export async function commitNow(session: Session, source: Edits | Change, option
   return commitObserved(session, { client, source, settings }, reviewer);
 }
 
-/** The prompt asks before an interruption that the verb does not request. Elsewhere on a terminal, it is only shown. */
+/** The prompt asks before harm. Elsewhere on a terminal, it is only shown. */
 function confirming(session: Session, consent: Consent): Reviewer['planned'] {
   const { prompter, options, change } = session;
   if (options.ifPlan !== undefined || (!prompter && !session.isOnTerminal)) return undefined;
   let isShown = false;
   return async (impact, { base }) => {
-    const unrequested = consent.take(impact, base);
+    const harm = consent.take(impact, base);
     const isUnknown = impact.unknown !== undefined && impact.effects.length === 0;
-    if (unrequested.length === 0 && !isShown && !isUnknown && !impact.notices) return false;
+    if (!isHarmful(harm) && !isShown && !isUnknown && !impact.notices) return false;
     isShown = true;
     change.isPlanShown = true;
     session.narrate(impactTextFor(session, impact));
-    if (unrequested.length === 0 || !prompter || options.force) return false;
-    const own = new Set(
-      impact.effects.flatMap((each) => (each.interrupts && !unrequested.includes(each) ? each.service : [])),
-    );
-    const names = unrequested.map(({ subject, service }) =>
-      service && !own.has(service) ? service : withoutInstance(subject),
-    );
-    const interrupted = firstOf([...new Set(names)], MAX_NAMED_SERVICES);
-    if (!(await session.ask(`This ${own.size > 0 ? 'also ' : ''}interrupts ${interrupted}. Do you want to go on?`)))
-      throw cancelled();
+    if (!isHarmful(harm) || !prompter || options.force) return false;
+    if (!(await session.ask(questionAbout(impact, harm)))) throw cancelled();
     return true;
   };
 }

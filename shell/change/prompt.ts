@@ -6,10 +6,9 @@ import { Follower, type FollowerContext } from '../../lib/outcome/follower.js';
 import { type Outcome, verdictLines } from '../../lib/outcome/outcome.js';
 import type { Session } from '../session.js';
 import type { Editor } from '../terminal/editor/editor.js';
-import { ActionLines } from './action-lines.js';
 import { closeLog } from './log.js';
 import type { LineChange } from './options.js';
-import { followerContext, paintedLines, showPlan } from './reporting.js';
+import { followerContext, paintedLines, showAction, showPlan, showRevision } from './reporting.js';
 
 const FOREGROUND_MS = 5000;
 
@@ -19,18 +18,19 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
   if (!log || !editor) return;
   // The output of a piped command is not on the screen yet.
   let isInFront = console.aside === undefined;
-  const actions = new ActionLines((line) => isInFront && console.out(`${line}\n`));
   const follower = await Follower.of(log, written, {
     ...(await followerContext(session, log)),
     ...untilClosed(session, editor),
-    onAction: (action) => actions.add(action),
+    onAction: (action) => isInFront && showAction(session, action),
   });
-  if (follower.expected.impact && follower.expected.scope.size === 0) return;
+  if (follower.expected.impact && follower.expected.scope.size === 0) return showRevision(session, written);
   showPlan(session, change, follower);
-  actions.foldFor(follower.expected.impact);
   const show = (outcome: Outcome): void => {
-    actions.flush();
-    if (outcome.verdict === 'as-planned' && outcome.actions.length === 0 && !outcome.found && isInFront) return;
+    if (isInFront) console.progress?.('');
+    if (outcome.verdict === 'as-planned' && outcome.actions.length === 0 && !outcome.found && isInFront) {
+      showRevision(session, written);
+      return;
+    }
     const lines = verdictLines(outcome).map((line) => session.mask.hide(line));
     const [heading, ...details] = paintedLines(session, outcome, lines);
     if (isInFront) console.out(`${[heading, ...details].join('\n')}\n`);
@@ -53,7 +53,7 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
   );
   const end = await editor.unlessTyping(Promise.race([ended, timeout]));
   timer.abort();
-  actions.flush();
+  console.progress?.('');
   isInFront = false;
   if (end === 'timeout') console.out('Still under way; the verdict will appear above the prompt.\n');
 }

@@ -1,7 +1,8 @@
 /** What --follow and the prompt share. */
 
+import { revisionOf } from '../../lib/editing/journal.js';
 import type { Follower, FollowerContext } from '../../lib/outcome/follower.js';
-import { isSuccess, type Outcome } from '../../lib/outcome/outcome.js';
+import { type ActionResult, actionText, isSuccess, type Outcome } from '../../lib/outcome/outcome.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
 import type { Checks } from '../../lib/outcome/soak.js';
 import { impactTextFor } from '../plan/impact-text.js';
@@ -46,4 +47,16 @@ export function showPlan(session: Session, { isPlanShown }: LineChange, { expect
 export function paintedLines({ console }: Session, outcome: Outcome, [heading = '', ...details]: string[]): string[] {
   const { ok, warn, error } = console.paint.state;
   return [(isSuccess(outcome) ? (outcome.verdict === 'as-planned' ? ok : warn) : error)(heading), ...details];
+}
+
+/** On a terminal, only a failure stays on the screen. */
+export function showAction({ console }: Session, result: ActionResult): void {
+  console.progress?.(result.failed ? '' : actionText(result));
+  if (result.failed) console.out(`${actionText(result)}\n`);
+}
+
+/** For a commit that gets no verdict, which would name its revision. */
+export function showRevision(session: Session, written: LineChange['written']): void {
+  if (written?.version && session.isOnTerminal)
+    session.narrate(`Committed as revision ${revisionOf(written.version)}.\n`);
 }

@@ -10,6 +10,7 @@ import { impactTextFor } from '../plan/impact-text.js';
 import type { Session } from '../session.js';
 import { type Commit, commitObserved } from './commit.js';
 import { Consent } from './consent.js';
+import { type Harm, isHarmful, questionAbout } from './question.js';
 import { type ReviewOptions, transactionSettings } from './settings.js';
 
 /** The user declined, or could not be asked. The reason was already shown. */
@@ -60,7 +61,7 @@ function reviewerFor(session: Session, options: ReviewOptions, held: Verificatio
     },
     approved: () => showHeld(session, held),
     planned: shouldAsk
-      ? (impact, { base }) => confirmImpact(session, impact, consent.take(impact, base).length > 0, options, held)
+      ? (impact, { base }) => confirmImpact(session, impact, consent.take(impact, base), options, held)
       : shouldLog
         ? (impact) => log(session, impact)
         : undefined,
@@ -103,13 +104,13 @@ export function showVerdict(session: Session, { violations, findings }: Verifica
 
 /**
  * Asks for confirmation if running resources would be interrupted, or the command has a question of its own.
- * @param interrupts in a way that the user has not approved yet
+ * @param harm that the user has not approved yet
  * @returns whether it has asked
  */
 async function confirmImpact(
   session: Session,
   impact: Impact,
-  interrupts: boolean,
+  harm: Harm,
   options: ReviewOptions,
   held: Verification[],
 ): Promise<boolean> {
@@ -120,7 +121,7 @@ async function confirmImpact(
   if (!isLongPlan(impact)) showHeld(session, held);
   session.narrate(impactTextFor(session, impact, options.isShadow));
   showHeld(session, held);
-  const question = interrupts || impact.stalled ? 'Running resources will be interrupted. Do you want to commit?' : own;
+  const question = isHarmful(harm) || impact.stalled ? questionAbout(impact, harm) : own;
   if (question === undefined || options.isShadow) return false;
   if (!(await session.ask(question))) throw cancelled();
   return true;

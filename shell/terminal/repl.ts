@@ -136,7 +136,7 @@ export async function runTyped(session: Session, line: string): Promise<LineResu
     namesResource,
   );
   const route = await withHome(session, typed);
-  if (route.inferred) session.say('info', `running "${route.inferred}"`);
+  if (route.inferred && !route.onlyReports) session.say('info', `running "${route.inferred}"`);
   if (program === undefined) return runRouted(session, route);
   try {
     const { result, text } = await outputFor(session, program, () => runRouted(session, route));

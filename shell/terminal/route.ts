@@ -20,6 +20,7 @@ export interface Route {
   readonly enters?: readonly string[];
   /** The whole name of a command that was given without its level. */
   readonly inferred?: string;
+  readonly onlyReports?: boolean;
   /** The inferred command changes something at once, although the user is in `configure`, where edits are staged. */
   readonly isUnstaged?: boolean;
 }
@@ -92,6 +93,7 @@ async function routeOfCommand(session: Session, line: string, isResource?: IsRes
     ...(command &&
       omitted.length > 0 && {
         inferred: [...omitted, command.name].join(' '),
+        onlyReports: onlyReports(effect),
         isUnstaged: stack.some(({ name }) => name === 'configure') && !onlyReports(effect),
       }),
   };

@@ -24,20 +24,21 @@ export function withGroups(impact: Impact, before: Element, after: Element): Imp
   return { ...impact, [GROUPS]: new Map([...deleted, ...groups]) };
 }
 
-export function folding(impact: Impact): Fold {
+/** @param repeated stands for a cause that the line above has */
+export function folding(impact: Impact, repeated: readonly string[] = ['same cause']): Fold {
   const groups = impact[GROUPS];
   if (!groups) return (effects) => effects;
   return (effects) => {
     const lines = foldInstances(foldMembers(effects, groups));
-    return isLongPlan(impact) ? withoutRepeatedCauses(lines) : lines;
+    return isLongPlan(impact) ? withoutRepeatedCauses(lines, repeated) : lines;
   };
 }
 
 export const foldedImpactText = (impact: Impact, isShadow = false): string =>
-  impactText(impact, isShadow, folding(impact));
+  impactText(impact, isShadow, folding(impact, []));
 
-const withoutRepeatedCauses = (lines: readonly Effect[]): Effect[] =>
-  lines.map((line, at) => (line.cause && line.cause === lines[at - 1]?.cause ? withCause(line, 'same cause') : line));
+const withoutRepeatedCauses = (lines: readonly Effect[], repeated: readonly string[]): Effect[] =>
+  lines.map((line, at) => (line.cause && line.cause === lines[at - 1]?.cause ? withCause(line, repeated) : line));
 
 const actionOf = (effect: Effect): string =>
   [
@@ -78,7 +79,9 @@ function foldMembers(effects: readonly Effect[], groups: GroupIndex): Effect[] {
         !subjects.includes(/^(?:required|unrunnable|\S+ must run with|colocation with) (\S+)/.exec(cause)?.[1] ?? ''),
     );
     const subject = group ? `group ${group.id}${instanceOf(first)}` : subjects.join(', ');
-    return withCause({ ...first, subject }, [...new Set(causes)]);
+    // A member's own cause leaves out its name, which those of the later members give.
+    const unnamed = new Set(causes.flatMap((cause) => (/ of \S+/.test(cause) ? cause.replace(/ of \S+/, '') : [])));
+    return withCause({ ...first, subject }, [...new Set(causes.filter((cause) => !unnamed.has(cause)))]);
   });
 }
 

@@ -1,13 +1,11 @@
 /** The plan, the question and the verdict of `cluster stop` and `cluster restart`. */
 
 import { isReachable } from '../../../cib/cluster/placement/instances.js';
-import { firstOf } from '../../../cib/order/lists.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import type { NodeCommand, NodePlan } from '../../../lib/editing/impact.js';
-import { MAX_NAMED_SERVICES } from '../../../lib/editing/impact.js';
 import { configurationText } from '../../../lib/hosts/corosync/file.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { ResultLog } from '../../../lib/outcome/result-log.js';
@@ -16,6 +14,7 @@ import { membersOf } from '../../../lib/protection/protection.js';
 import { waitUntil } from '../../../lib/waiting/waiting.js';
 import { followingNodes, nodePlan, showNodePlan } from '../../change/nodes.js';
 import { reportingOf } from '../../change/options.js';
+import { questionAbout } from '../../change/question.js';
 import type { Session } from '../../session.js';
 import { waiterOf } from '../../wait.js';
 
@@ -55,9 +54,8 @@ export async function reviewStop(
   if (plan && (isDryRun || leavesNodes(plan) || plan.impact.notices)) showNodePlan(session, plan, isDryRun);
   if (loss !== undefined) warn(loss);
   const asks = (loss !== undefined && session.canAsk) || (outages && session.prompter && !isForced);
-  const reason = outages ? `This leaves ${firstOf(outages, MAX_NAMED_SERVICES)} down. ` : '';
-  if (asks && !isDryRun && !(await session.ask(`${reason}Stop anyway?`)))
-    throw new CibError('ECANCELED', 'No node was stopped');
+  const question = questionAbout({ effects: [] }, { outages: outages ?? [], interruptions: [] });
+  if (asks && !isDryRun && !(await session.ask(question))) throw new CibError('ECANCELED', 'No node was stopped');
   return plan;
 }
 

@@ -9,6 +9,7 @@ import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import { reportDeadline, withCommitWords } from '../commit-words.js';
+import { keepSteps } from './copy-undo.js';
 
 /**
  * Verify and commit the edits. Errors stop the commit unless it is forced, or confirmed on a terminal.
@@ -43,6 +44,7 @@ export async function commitEdits(session: Session, request: ReviewOptions): Pro
     return false;
   }
   for (const callback of session.onCommit.values()) callback();
+  keepSteps(session, workspace);
   session.dropWorkspace();
   if (workspace.isResumed && !session.previews)
     await (await import('../../drafts/offer.js')).discardSavedEdits(session);

@@ -7,6 +7,7 @@ import { type CommandResult, command } from '../../level.js';
 import { noteStaged, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { idsAcross } from '../selector.js';
+import { undoInCopy } from './copy-undo.js';
 
 type Direction = 'undo' | 'redo';
 
@@ -23,6 +24,8 @@ function nothingStaged({ env }: Session, problem: string, alternative: string): 
 
 async function step(name: Direction, session: Session): Promise<CommandResult<never>> {
   const label = (await session.workspace())[name]();
+  const inCopy = label === undefined && name === 'undo' ? await undoInCopy(session) : undefined;
+  if (inCopy !== undefined) return remarks(`undo: ${inCopy}`);
   if (label === undefined) throw nothingStaged(session, `no staged edit to ${name}`, `${name} <revision>`);
   noteStaged(session);
   // The step is restored with its original base, which can create or remove a conflict with the cluster.
@@ -56,7 +59,7 @@ export const UNDO = command({
   name: 'undo',
   later: true,
   summary: 'Undo the last staged edit, or those of some objects',
-  help: `${helpOf('undo')}\n\nWith IDs, patterns or \`tag:TAG\`, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
+  help: `${helpOf('undo')} In a shadow copy, it goes on with the edits that this shell has committed to the copy.\n\nWith IDs, patterns or \`tag:TAG\`, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
   effect: 'edits',
   grammar: many(word(EDITED)),
   run: (ids: string[], session) => (ids.length > 0 ? dropEdits(ids, session) : step('undo', session)),

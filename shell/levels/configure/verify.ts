@@ -2,6 +2,7 @@ import { ignoredAdvice } from '../../../lib/command/crm-conf.js';
 import { checkSettings } from '../../change/settings.js';
 import { nothing } from '../../grammar/argument.js';
 import { command, type Message } from '../../level.js';
+import type { Session } from '../../session.js';
 
 export const VERIFY = command({
   name: 'verify',
@@ -24,10 +25,21 @@ export const VERIFY = command({
       (note) => ({ ...note, level: note.code === 'resource-unmonitored' ? 'info' : 'warning' }) as const,
     );
     const messages: Message[] = [...violations, ...findings, ...advice];
+    const failed = !accepted || session.conflict !== undefined;
     return {
-      messages,
-      failed: !accepted || session.conflict !== undefined,
+      messages: [...messages, ...verdictOf(session, failed, messages)],
+      failed,
       reason: session.conflict ? 'conflict' : 'invalid',
     };
   },
 });
+
+/** The last line of `verify` on a terminal. */
+export function verdictOf({ isOnTerminal }: Session, failed: boolean, found: readonly Message[] = []): Message[] {
+  const counts = (['error', 'warning'] as const).flatMap((wanted) => {
+    const { length } = found.filter(({ level }) => level === wanted);
+    return length > 0 ? `${length} ${wanted}${length === 1 ? '' : 's'}` : [];
+  });
+  const text = `the configuration is ${failed ? 'not ' : ''}valid${counts.length > 0 ? ` (${counts.join(', ')})` : ''}`;
+  return isOnTerminal ? [{ level: 'info', text }] : [];
+}

@@ -136,7 +136,7 @@ async function constrain(
   }
   const { relocated } = await relocateNow(session, ids, { action, node, lifetime, force, pins: true });
   const bans = relocated.flatMap(({ ban }) => ban ?? []);
-  const isBrief = action === 'move' || (session.isOnTerminal && ids.length > 1);
+  const isBrief = action === 'move' || session.isOnTerminal;
   if (!isBrief && !session.answer) session.narrate(linesText(bans.flatMap((ban) => banLines(ban))));
   if (isBrief && session.isOnTerminal) session.narrate(linesText(lifetimeLines(relocated[0]?.preference ?? bans[0])));
   for (const ban of action === 'move' && node !== undefined ? bans : [])

@@ -205,6 +205,9 @@ export const VERIFY = command({
     refuseUnknown(words, ['scores']);
     const simulation = ['-LjV', ...(words.includes('scores') ? ['-s'] : [])];
     const isValid = await showTool(session, 'crm_verify', ['-LVVV']);
-    return succeeded((await showTool(session, 'crm_simulate', simulation)) && isValid);
+    // On a terminal, the status that this prints would push the findings off the screen.
+    const isBrief = session.isOnTerminal && words.length === 0;
+    const failed = !(isBrief || (await showTool(session, 'crm_simulate', simulation))) || !isValid;
+    return { failed, messages: (await import('../configure/verify.js')).verdictOf(session, failed) };
   },
 });

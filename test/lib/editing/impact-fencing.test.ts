@@ -30,7 +30,7 @@ const standby = (failures: number): Promise<Impact> =>
   predict(cib(failures), cib(failures, { attributes: { n2: { standby: 'on' } } }), NOW);
 
 const questions = (impact: Impact): number =>
-  new Consent([{ kind: 'standby', node: 'n2' }]).take(impact, cib(0)).length;
+  new Consent([{ kind: 'standby', node: 'n2' }]).take(impact, cib(0)).interruptions.length;
 
 t.test('after a failed attempt, and after the last one, a move stays down', async (t) => {
   for (const failures of [1, 10]) {

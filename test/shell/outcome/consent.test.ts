@@ -3,14 +3,18 @@ import { meta, primitive } from '../../harness/cib.js';
 import { onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
 import { shop } from './cluster.js';
 
-const about = (names: string): string => `interrupts ${names}. Do you want to go on (y/n)? `;
+/** The services that a question names. */
+const namedIn = (question: string): string =>
+  [...question.matchAll(/(?:leaves|interrupts) (.*?)(?: down|\. Do you want to go on)/g)]
+    .map(([, names]) => names)
+    .join(', ');
 
 /** Types a line at the prompt, and answers each question. */
 async function typed(cluster: SteppedCluster, line: string, answer: string, meanwhile?: string) {
   const before = cluster.configuration;
   const questions: string[] = [];
   const prompter = async (question: string) => {
-    if (questions.push(question.replace(/^This (also )?/, '')) === 1 && meanwhile) await cluster.run(meanwhile);
+    if (questions.push(namedIn(question)) === 1 && meanwhile) await cluster.run(meanwhile);
     return answer;
   };
   const { status } = await cluster.run(`crm ${line}`, { prompter });
@@ -41,7 +45,7 @@ for (const [line, names, ...earlier] of [
 ] as const) {
   t.test(`${[...earlier, line].join('; ')} asks about ${names}`, async (t) => {
     const cluster = await after(t, ...earlier);
-    t.same(await typed(cluster, line, 'n'), { status: 1, questions: [about(names)], isChanged: false });
+    t.same(await typed(cluster, line, 'n'), { status: 1, questions: [names], isChanged: false });
   });
 }
 
@@ -61,7 +65,7 @@ for (const line of [
 t.test('a member of a group stops the later ones unasked, but moves with them', async (t) => {
   const resources = `<group id="g">${meta('g', { priority: '1' })}${primitive('a')}${primitive('b')}</group>`;
   const cluster = () => new SteppedCluster(t.testdir(), onlineCib({ resources }));
-  t.same((await typed(cluster(), 'resource stop a', 'n')).questions, [about('b')]);
+  t.same((await typed(cluster(), 'resource stop a', 'n')).questions, ['b']);
   t.same((await typed(cluster(), 'resource stop g', 'n')).questions, []);
   t.same((await typed(cluster(), 'resource move a n2', 'n')).questions, []);
 });
@@ -69,9 +73,9 @@ t.test('a member of a group stops the later ones unasked, but moves with them', 
 for (const line of ['resource stop db', 'resource ban db n1', 'resource restart db']) {
   t.test(`a yes to ${line} covers only what it has shown`, async (t) => {
     const order = await typed(shop(t), line, 'y', 'crm configure order late Mandatory: db other');
-    t.match(order, { status: 0, questions: [about('web'), about('other')] });
+    t.match(order, { status: 0, questions: ['web', 'other'] });
     const harmless = await typed(shop(t), line, 'y', 'crm configure property batch-limit=9');
-    t.same(harmless.questions, [about('web')]);
+    t.same(harmless.questions, ['web']);
   });
 }
 
@@ -104,4 +108,11 @@ t.test('a user who may not read the status can still make a change at the prompt
   const id = /Plan id: (\w+)/.exec((await cluster.run(`crm --dry-run ${line}`)).output)![1];
   t.match(await cluster.run(`crm --if-plan ${id} ${line}`, { user: 'joe' }), { status: 1, output: 'the plan is now' });
   t.match(await cluster.run(`crm ${line}`, { prompter, user: 'joe' }), { status: 0, output: 'ACLs hide the status' });
+});
+
+t.test('the question names first what would stay down, even if the verb has requested the stop', async (t) => {
+  const cluster = await after(t, 'configure location only other -inf: n2', 'resource move web n2');
+  const questions: string[] = [];
+  await cluster.run('crm node standby n1', { prompter: async (question) => (questions.push(question) > 0 ? 'n' : '') });
+  t.same(questions, ['This leaves other down, and interrupts web. Do you want to go on (y/n)? ']);
 });

@@ -2,7 +2,6 @@ import t from 'tap';
 import { type Effect, foldedImpactText, GROUPS, type Impact } from '../../../lib/editing/impact.js';
 import { finding } from '../../../lib/health/codes.js';
 import { foldFindings } from '../../../lib/health/fold.js';
-import { ActionLines } from '../../../shell/change/action-lines.js';
 import { bench, SMALL } from '../harness.js';
 
 const SHOP = { id: 'shop', members: ['a', 'b', 'c'] };
@@ -31,7 +30,7 @@ t.test('only the same action shares a line', async (t) => {
     ),
     ['Stop group shop on n1 (why)', 'Stop d on n1 (why)'],
   );
-  t.equal(linesOf(...[...'defghijklmn'].map((id) => stop(id, { cause: 'why' })))?.[1], 'Stop e on n1 (same cause)');
+  t.equal(linesOf(...[...'defghijklmn'].map((id) => stop(id, { cause: 'why' })))?.[1], 'Stop e on n1');
   for (const other of [
     { what: 'Restart' },
     { from: 'n2' },
@@ -44,22 +43,6 @@ t.test('only the same action shares a line', async (t) => {
     t.match(linesOf(stop('a'), stop('b'), stop('c', other)), [/^Stop a, b on n1$/, /^\w+ c /]);
   t.same(linesOf(...SHOP.members.flatMap((id) => [stop(`${id}:0`), stop(`${id}:1`, { from: 'n2' })])), [
     'Stop 2 instances of group shop on n1, n2',
-  ]);
-});
-
-t.test('the prompt folds the actions of a whole group, but no failure', async (t) => {
-  const lines: string[] = [];
-  const actions = new ActionLines((line) => lines.push(line.trim().replace(/ +/g, ' ')));
-  actions.foldFor(planOf([...SHOP.members, ...'defghijk'].map((id) => stop(id))));
-  const add = (action: string, resource: string, failed = false) =>
-    actions.add({ action, resource, failed, node: 'n1', interval: 0, took: 1000, result: 'Error' });
-  for (const id of ['c', 'b', 'a']) add('stop', id);
-  add('start', 'a');
-  add('start', 'b', true);
-  t.same(lines, [
-    'stop group shop on n1: ok (3.0 s)',
-    'start a on n1: ok (1.0 s)',
-    'start b on n1: FAILED: Error (1.0 s)',
   ]);
 });
 
@@ -105,10 +88,7 @@ t.test('a terminal gets the folded plan, then the warnings, then the question', 
   await run(...EDITS, 'plan');
   t.match(output(), /actions:\n {2}\* Stop +group shop on alpha.*\nTotal: 0 started, 12 stopped/);
   await run('commit');
-  t.match(
-    output(),
-    /^Planned actions:\n.*group shop.*\nTotal.*\n(?:WARNING.*\n)+Running resources will be interrupted/,
-  );
+  t.match(output(), /^Planned actions:\n.*group shop.*\nTotal.*\n(?:WARNING.*\n)+This .*Do you want to go on/);
 });
 
 t.test('a pipe gets every action', async (t) => {

@@ -35,7 +35,10 @@ t.test('the prompt asks before an outage', { skip: !haveTerminals() && NO_TERMIN
   const terminal = new Terminal([...CRM, 'lab', 'sh', 'node1', 'crm'], { env, cwd: directory, columns: 120 });
   t.teardown(() => terminal.close());
   await terminal.shows(/# $/);
-  await terminal.dialogue(['cluster stop node3\r', /Stop +ledger.*This leaves ledger down. Stop anyway.*\? $/s]);
+  await terminal.dialogue([
+    'cluster stop node3\r',
+    /Stop +ledger.*This leaves ledger down. Do you want to go on.*\? $/s,
+  ]);
   t.match(await terminal.dialogue(['n\r', /stopped[\s\S]*# $/]), /No node was stopped/);
 });
 

@@ -42,7 +42,7 @@ t.test('commit asks only if something is interrupted', async (t) => {
   t.match(saved(), 'both2');
   output();
   t.notOk(await run('delete vip', 'commit'));
-  t.match(output(), /Stop +vip on alpha[\s\S]*Running resources will be interrupted\. Do you want to commit/);
+  t.match(output(), /Stop +vip on alpha[\s\S]*This interrupts vip\. Do you want to go on/);
   t.match(saved(), 'primitive id="vip"');
   t.ok(await run('commit'), output());
   t.notMatch(saved(), 'primitive id="vip"');
@@ -69,7 +69,7 @@ t.test('a forced deletion needs no confirmation', async (t) => {
   t.ok(await run('configure property stonith-enabled=false'));
   output();
   t.notOk(await run('configure delete vip'));
-  t.match(output(), /Running resources will be interrupted/);
+  t.match(output(), /Do you want to go on/);
   t.ok(await run('configure delete --force vip'), output());
   t.equal(output(), '');
   t.notMatch(saved(), 'primitive id="vip"');

@@ -57,3 +57,19 @@ t.test('related: finds an agent through a template', async (t) => {
   await run('configure show related:Dummy');
   t.match(output(), 'primitive user @base');
 });
+
+t.test('in a shadow copy, undo goes on after a commit to the copy', async (t) => {
+  const { run, output } = clusterBench(t.testdir(), { cib: CLUSTER });
+  const lines = ['cib new draft', 'configure', 'tag one: vip', 'rename vip address', 'commit', 'tag two: g', 'commit'];
+  for (const line of lines) t.ok(await run(line), `${line}: ${output()}`);
+  const shownAfterUndo = async (): Promise<string[]> => {
+    t.ok(await run('undo'), output());
+    output();
+    await run('show type:tag');
+    return output().match(/^tag (one|two).*/gm) ?? [];
+  };
+  t.same(await shownAfterUndo(), ['tag one address']);
+  t.same(await shownAfterUndo(), ['tag one vip']);
+  t.same(await shownAfterUndo(), []);
+  t.notOk(await run('undo'));
+});
