@@ -60,7 +60,6 @@ const embedder = (session: Session, name: string, { input, cib = () => session.c
   env: session.env,
   now: session.now,
   sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
-  runner: () => session.runner(),
   askHidden: session.console.askHidden,
   input,
   cib,

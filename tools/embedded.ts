@@ -7,15 +7,12 @@ import type { Context } from '../lib/command/context.js';
 import type { Daemons } from '../lib/command/daemons.js';
 import { type MakeContext, type ResultReceiver, runCommand, type Streams } from '../lib/command/run.js';
 import type { ToolRun } from '../lib/hosts/context.js';
-import type { Runner } from '../lib/hosts/runner.js';
 import { TOOLS } from './registry.js';
 
 /** The environment and connections that the caller shares with a tool. */
 export interface Embedder extends Daemons, Pick<Context, 'env' | 'now' | 'sleep' | 'cib' | 'askHidden'> {
   /** The tool's standard input. */
   readonly input?: string | undefined;
-  /** Reaches other nodes with the caller's SSH settings. */
-  runner?(): Promise<Runner>;
 }
 
 export interface ToolAnswer extends ToolRun {

@@ -2,6 +2,7 @@ import { Element, type Node } from '../xml/element.js';
 import { type Match, select } from '../xpath/select.js';
 import { unpackAcl } from './acl.js';
 import { Marks } from './marks.js';
+import { maskPasswords } from './passwords.js';
 
 /** A copy of the readable part of a document, with a map back to the original nodes. */
 export class View {
@@ -9,8 +10,10 @@ export class View {
   /** Undefined if nothing is readable. */
   readonly root: Element | undefined;
 
-  constructor(root: Element, marks: Marks) {
+  constructor(root: Element, marks: Marks, ignoresMasks = false) {
     this.root = this.copy(root, marks, false);
+    if (this.root && !ignoresMasks)
+      maskPasswords(this.root, (copy) => marks.may(this.originals.get(copy) as Element, 'write'));
   }
 
   /**

@@ -10,7 +10,7 @@ import type { Cluster } from './model/cluster.js';
 import { bundleOf, within } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 import { Role } from './model/role.js';
-import { faultText, secretFaults } from './secret-faults.js';
+import { faultText, remedyText, secretFaults } from './secret-faults.js';
 
 export interface Block {
   readonly kind:
@@ -146,7 +146,7 @@ function* nodesWithoutSecret(cluster: Cluster): IterableIterator<Block> {
       kind: 'secret',
       resource: withoutInstance(fault.resource.id),
       text: `${fault.node.name} ${faultText(fault)}, and cannot run it`,
-      release: `While ${fault.node.name} is up, run on a node that has the current secret: cibsecret sync`,
+      release: `Store it: ${remedyText(fault)}`,
     };
 }
 

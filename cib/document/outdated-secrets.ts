@@ -1,11 +1,11 @@
-/** The nodes that have missed a change of a resource's secret. See docs/design/secrets.md. */
+/**
+ * 0.8.0's marks for the nodes that have missed a change of a secret. The import of the secrets obeys them, and deletes
+ * them. See docs/design/secrets.md.
+ */
 import type { Element } from '../xml/element.js';
 
 /** A child of the status section, with a `resource` and a `node` name. It outlasts a restart of all nodes. */
 export const OUTDATED_SECRET = 'outdated_secret';
-
-/** Begins the id of the constraint that stands for a record in Pacemaker, and in a CIB that 0.7.0 has stored. */
-export const SECRET_BAN_PREFIX = 'cibsecret-outdated-';
 
 export interface OutdatedSecret {
   /** For a ban, the top-level resource. */
@@ -16,7 +16,7 @@ export interface OutdatedSecret {
 }
 
 export const isSecretBan = ({ name, id }: Element): boolean =>
-  name === 'rsc_location' && id?.startsWith(SECRET_BAN_PREFIX) === true;
+  name === 'rsc_location' && id?.startsWith('cibsecret-outdated-') === true;
 
 const read = (xml: Element, attribute: string): OutdatedSecret => ({
   resource: xml.get(attribute) ?? '',
@@ -32,4 +32,13 @@ export function outdatedSecretsIn(cib: Element): OutdatedSecret[] {
     ...records.map((record) => read(record, 'resource')),
     ...constraints.filter(isSecretBan).map((ban) => read(ban, 'rsc')),
   ];
+}
+
+/** The nodes whose files of a primitive's secrets do not count. */
+export function outdatedNodes(cib: Element, instance: string): string[] {
+  const [id] = instance.split(':');
+  const services = cib.child('configuration')?.child('resources')?.elements() ?? [];
+  const names = (resource: string): boolean =>
+    resource === id || services.some((top) => top.id === resource && top.some((part) => part.id === id));
+  return outdatedSecretsIn(cib).flatMap(({ resource, node }) => (names(resource) ? node : []));
 }

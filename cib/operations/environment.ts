@@ -13,6 +13,8 @@ import type { Origin, Request } from './request.js';
 export interface PerformEnv {
   /** Milliseconds since 1970-01-01 UTC, for `cib-last-written`. */
   readonly now: number;
+  /** Store a mask like any other value, as 0.8.0 does. */
+  readonly ignoresMasks?: boolean;
   /** Reject a CIB whose feature set is newer than ours. Files are not checked. */
   readonly checkFeatureSet?: boolean;
   /**

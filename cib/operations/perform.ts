@@ -6,6 +6,7 @@ import { compareSchemas } from '../schema/versions.js';
 import type { Element } from '../xml/element.js';
 import { isPlain, loadEngine } from '../xpath/select.js';
 import type { Access, PerformEnv, Upgraded } from './environment.js';
+import { keepMaskedValues } from './masks.js';
 import type { QueryOperation, UpdateContext, UpdateOperation } from './operation.js';
 import type { Request, Version } from './request.js';
 import { isChange, isForTransactions, keepsVersion, OPERATIONS } from './table.js';
@@ -90,6 +91,7 @@ function change(
   };
   const check = () => {
     cib.budget = undefined;
+    if (editor.dirty && !env.ignoresMasks && (editor.changesConfiguration || access)) keepMaskedValues(editor);
     access?.check(editor);
     if (!editor.dirty) return undefined;
     // Even edits that cancel out would increment the version, and could start a trial.

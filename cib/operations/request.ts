@@ -23,6 +23,36 @@ export interface Request {
   readonly trial?: TrialRequest | undefined;
   /** The daemon adds this to the origin. */
   readonly note?: Note | undefined;
+  /** For the operation `secret`. */
+  readonly secret?: SecretRequest | undefined;
+}
+
+/** The value of a parameter that the CIB shows as a placeholder. */
+export interface StoredSecret {
+  readonly resource: string;
+  readonly name: string;
+  readonly value: string;
+  /** When it was set or imported, in Unix milliseconds. */
+  readonly time: number;
+}
+
+/** `offer` and `give` pass only between CIB managers. See docs/design/secrets.md. */
+export const SECRET_STEPS = ['list', 'get', 'set', 'delete', 'sync', 'offer', 'give'] as const;
+
+export interface SecretRequest {
+  readonly step: (typeof SECRET_STEPS)[number];
+  readonly resource?: string | undefined;
+  readonly name?: string | undefined;
+  /** For `delete`: the request fails if the secret has another value. */
+  readonly value?: string | undefined;
+  /** For `get`: the answer includes every change that was acknowledged before the request. */
+  readonly isOrdered?: boolean | undefined;
+  /** Send values between the nodes even without encryption. */
+  readonly isForced?: boolean | undefined;
+  /** For `sync`: the node whose files are right. */
+  readonly from?: string | undefined;
+  /** Set by a CIB manager: its own files for `offer` and `give`, and otherwise the set to begin with if the CIB has none. */
+  readonly imports?: readonly StoredSecret[] | undefined;
 }
 
 /** `abandon` is the CIB manager's report that the owner is gone. */
@@ -71,6 +101,8 @@ export type Operation =
   | 'follow'
   /** Record a step of the pending trial's rollback. */
   | 'rollback'
+  /** Read or change the secrets. Only the daemon answers. */
+  | 'secret'
   | 'noop'
   | 'ping';
 
@@ -106,6 +138,8 @@ export interface Origin {
   readonly client: string;
   /** Node the request was made on. */
   readonly node?: string;
+  /** The remote node whose connection has relayed the request. Only the receiving daemon knows it. */
+  readonly remoteNode?: string;
   /** Command line, for the journal. */
   readonly command?: string;
   /** The caller of sudo, as the client claims. Only for display: it must never decide access. */

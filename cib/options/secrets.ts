@@ -4,14 +4,20 @@ import type { Element, Node } from '../xml/element.js';
 /** Replaces a secret in any output. */
 export const HIDDEN = '******';
 
+/** Replaces a digest of parameters that a user sees masked, from which a password could be guessed. */
+export const WITHHELD_DIGEST = 'withheld';
+
 /** The placeholder in the CIB for a value that `cibsecret` stores. */
 export const SECRET = 'lrm://';
 
 /**
- * The result of an action whose secret cannot be read. Unlike "not configured", "invalid parameter" bans the resource
- * only from this node. Others may have the secret.
+ * The result of an action whose secret is not stored. "Invalid parameter" bans the resource from this node, and makes
+ * a probe count as "not running".
  */
 export const SECRETS_FAILURE = { status: 'done', exit: 2, reason: 'Unable to load CIB secrets' } as const;
+
+/** The CIB manager has not answered, so the agent was not run. The controller has the action scheduled again. */
+export const SECRETS_TIMEOUT = { status: 'error', exit: 1, reason: 'Timed out waiting for CIB secrets' } as const;
 
 const SECRET_WORDS =
   /passw|passphrase|secret|(?:token|cookie|community|hexadecimal_kg)$|(?<![a-z])(?:pass|pwd)$|(?:api|access|auth)[_-]?key$/;

@@ -23,6 +23,7 @@ export interface FrozenDocument {
   readonly term: number;
   readonly configurationTerm: number;
   readonly lineage?: Lineage | undefined;
+  readonly secretSet?: string | undefined;
   readonly attributes: readonly string[];
   /** The document as the CIB file has it: indented, without the status, num_updates at 0. */
   readonly document: readonly string[];
@@ -60,9 +61,9 @@ export async function writeCheckpoint(
   const { files, directory } = target;
   const pathOf = (name: string) => `${directory}/${name}`;
   const { digest, slices } = await encodeAndHash(frozen.document, target.pause);
-  const { sequence, boot, term, configurationTerm, lineage, attributes, status } = frozen;
+  const { sequence, boot, term, configurationTerm, lineage, secretSet, attributes, status } = frozen;
   const state = await encodeSliced(
-    { sequence, boot, digest, term, configurationTerm, lineage, attributes },
+    { sequence, boot, digest, term, configurationTerm, lineage, secretSet, attributes },
     status,
     target.pause,
   );

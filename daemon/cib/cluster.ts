@@ -3,16 +3,17 @@ import { parseXml } from '../../cib/xml/parse.js';
 import { RequestReader, writeRequest } from '../../lib/clients/cib/protocol.js';
 import { aloneMembership } from '../../lib/clients/membership/alone.js';
 import { DeliveryClock } from '../../lib/clients/membership/delivery-clock.js';
-import type {
-  GroupMember,
-  Member,
-  MemberKey,
-  Membership,
-  MembershipView,
+import {
+  type GroupMember,
+  type Member,
+  type MemberKey,
+  type Membership,
+  type MembershipView,
+  memberKey,
 } from '../../lib/clients/membership/membership.js';
 import { type Agreement, MessageGroup } from '../../lib/clients/membership/messages.js';
 import type { Log } from '../../lib/os/logging/log.js';
-import { CAPABILITY_MARKS, isMislabelled } from '../../lib/os/previous-release.js';
+import { CAPABILITY_MARKS, isBeforeSecrets, isMislabelled } from '../../lib/os/previous-release.js';
 import {
   type DocumentState,
   type Entry,
@@ -22,6 +23,7 @@ import {
   type Ordered,
   type Ordering,
   type Peers,
+  type Replicas,
   TICK_MS,
 } from './ordering.js';
 import type { FencingState } from './replication/custody.js';
@@ -118,6 +120,18 @@ class ClusterOrdering implements Ordering {
     return { self: membership.self.name, present, silent };
   }
 
+  get replicas(): Replicas | undefined {
+    const { replication, configured } = this;
+    if (!replication.isSynchronised || configured.length === 0) return undefined;
+    const active = this.members.filter((member) => !replication.excludedMembers.includes(memberKey(member)));
+    const absent = configured.filter(({ id }) => !active.some(({ node }) => node === id));
+    return { present: this.namesOf(active.map(memberKey)), absent: absent.map(({ name }) => name) };
+  }
+
+  get isBeforeSecrets(): boolean {
+    return isBeforeSecrets(this.group.version);
+  }
+
   private namesOf(members: readonly MemberKey[]): string[] {
     const nameOf = (node: number) => this.membership.view.members.find(({ id }) => id === node)?.name ?? `${node}`;
     return members.map((member) => nameOf(Number.parseInt(member, 10)));
@@ -181,7 +195,8 @@ class ClusterOrdering implements Ordering {
         void joining.then(() => this.step({ kind: 'changed', members, joined }));
       },
       received: (message, from, version) => {
-        void joining.then(() => this.step({ kind: 'received', message, from, isMislabelled: isMislabelled(version) }));
+        const label = { isMislabelled: isMislabelled(version), isBeforeSecrets: isBeforeSecrets(version) };
+        void joining.then(() => this.step({ kind: 'received', message, from, ...label }));
       },
       agreed: this.agreed,
       echoed: () => this.delivery.echoed(),

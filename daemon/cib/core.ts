@@ -354,5 +354,6 @@ export class Core {
 function requiresDurability({ request }: Job, change: CommittedUpdate | undefined): boolean {
   if (change) return change.configuration || change.changesTickets === true;
   if (request.options?.dryRun) return false;
+  if (request.secret) return request.secret.step === 'delete' || request.secret.step === 'sync';
   return isChange(request.operation) && request.origin?.client.startsWith('pacemaker-') !== true;
 }

@@ -6,7 +6,7 @@ import { FEATURE_SET } from '../../cib/document/empty.js';
 import { configurationOf } from '../../cib/merge/configuration.js';
 import type { Access } from '../../cib/operations/environment.js';
 import { type OperationOutput, performNow } from '../../cib/operations/perform.js';
-import { isPrivileged, type Origin, type Request } from '../../cib/operations/request.js';
+import { isPrivileged, type Origin, type Request, type StoredSecret } from '../../cib/operations/request.js';
 import { configuredOptions } from '../../cib/options/read.js';
 import { diff } from '../../cib/patch/diff.js';
 import { patchsetText } from '../../cib/patch/text.js';
@@ -21,14 +21,16 @@ import type { Lineage } from '../../lib/store/entry.js';
 import { type PendingConfirmation, ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import { changePayload, signature } from '../../lib/store/record.js';
 import type { Terms } from '../../lib/store/recovery.js';
+import type { SecretSet } from '../../lib/store/secret-sets.js';
 import type { FrozenDocument } from './checkpoint.js';
 import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';
-import type { DocumentState, Entry, Job } from './ordering.js';
+import type { DocumentState, Job, RequestEntry } from './ordering.js';
 import { provenanceOf, type Rank, rankAfter } from './rank.js';
 import type { Received } from './replication/events.js';
 import type { ReplicaDocument } from './replication/message.js';
 import { adoptStatus } from './running-status.js';
+import { afterRenames, answerSecrets, changeOfSecrets, newSet } from './secrets/requests.js';
 import { SerializedCache } from './serialized-cache.js';
 import { describeTrial } from './trial-query.js';
 
@@ -64,8 +66,6 @@ const NO_QUORUM =
 
 const NO_LINEAGE: Lineage = { lastChanges: {} };
 
-type RequestEntry = Extract<Entry, { kind: 'request' }>;
-
 const changesConfiguration = ({ edits, from, version }: OperationOutput): boolean =>
   edits !== undefined &&
   (edits.changesConfiguration || from.epoch !== version.epoch || from.adminEpoch !== version.adminEpoch);
@@ -88,6 +88,8 @@ export class LiveDocument {
     private readonly cib: Cib,
     { term, configurationTerm, lineage = NO_LINEAGE, isNewerEdit = false }: Terms,
     private readonly log: Log,
+    /** Undefined while each node uses its own files. The driver may discard it. */
+    public secrets?: SecretSet,
   ) {
     this.term = term;
     this.isNewerEdit = isNewerEdit;
@@ -115,16 +117,41 @@ export class LiveDocument {
 
   /** Perform a request. A bug in an operation fails only that request, and leaves the document unchanged. */
   perform(entry: RequestEntry, pending: PendingConfirmation | undefined): Performed | Promise<Performed> {
-    const { request, now } = entry.job;
+    const { request } = entry.job;
+    if (request.operation === 'secret') return this.performSecret(entry);
     if (request.operation === 'ping')
       return { kind: 'ok', version: this.cib.version, output: [serializePretty(this.pong())], change: undefined };
     if (request.operation === 'trial') return this.answerTrial(entry.job, pending);
-    const done = (outcome: OperationOutput) => this.finishRequest(outcome, entry);
+    return this.performRequest(entry, request);
+  }
+
+  private performSecret(entry: RequestEntry): Performed | Promise<Performed> {
+    const { cib, secrets } = this;
+    const { secret = { step: 'list' } } = entry.job.request;
+    const unchanged = { kind: 'ok', version: cib.version, output: undefined, change: undefined } as const;
+    if (secret.step === 'get' || secret.step === 'list')
+      return { ...unchanged, output: [JSON.stringify(answerSecrets(secrets, secret, cib.root))] };
+    try {
+      const change = changeOfSecrets(secrets, entry, cib.root);
+      return change ? this.performRequest(entry, change.request, change.secrets) : unchanged;
+    } catch (error) {
+      return this.errorResult(error);
+    }
+  }
+
+  /** @param secrets replace the present ones if the request succeeds */
+  private performRequest(
+    entry: RequestEntry,
+    request: Request,
+    secrets?: readonly StoredSecret[],
+  ): Performed | Promise<Performed> {
+    const done = (outcome: OperationOutput) => this.finishRequest(outcome, entry, secrets);
+    const environment = daemonEnvironment(this.validation, entry.job.now, entry.isBeforeSecrets);
     try {
       for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
       // The check of quorum needs the edits, so `finishRequest` rolls a dry run back.
       const real = request.options?.dryRun ? { ...request, options: { ...request.options, dryRun: false } } : request;
-      const outcome = performNow(this.cib, real, daemonEnvironment(this.validation, now));
+      const outcome = performNow(this.cib, real, environment);
       return outcome instanceof Promise ? outcome.then(done).catch((error) => this.errorResult(error)) : done(outcome);
     } catch (error) {
       return this.errorResult(error);
@@ -142,6 +169,7 @@ export class LiveDocument {
     this.validation.reset();
     this.term = term;
     this.isNewerEdit = false;
+    this.secrets = document.secrets;
     return this.buildResult({ version: this.cib.version, from, edits: editor }, { origin: CLUSTER }, now, {
       configurationTerm,
       lineage,
@@ -162,6 +190,7 @@ export class LiveDocument {
       sequence,
       configurationTerm,
       quorateEpoch,
+      secretSet: this.secrets?.id ?? '',
       hasTrial: pending !== undefined,
       hasTickets: this.cib.root.child('status')?.child('tickets') !== undefined,
       provenance: {
@@ -182,11 +211,12 @@ export class LiveDocument {
   }
 
   capture(): ReplicaDocument {
-    return { text: this.serialized.document().join(''), ...this.rank };
+    return { text: this.serialized.document().join(''), ...this.rank, secrets: this.secrets };
   }
 
   freeze(boot: string, sequence: number): FrozenDocument {
-    return { ...frozenCopy(this.cib.root, this.serialized, boot, sequence), term: this.term, ...this.rank };
+    const frozen = frozenCopy(this.cib.root, this.serialized, boot, sequence);
+    return { ...frozen, term: this.term, ...this.rank, secretSet: this.secrets?.id };
   }
 
   private answerTrial({ request, now }: Job, pending: PendingConfirmation | undefined): Performed | Promise<Performed> {
@@ -214,11 +244,16 @@ export class LiveDocument {
     return pong;
   }
 
-  private finishRequest(outcome: OperationOutput, entry: RequestEntry): Performed {
+  private finishRequest(
+    outcome: OperationOutput,
+    entry: RequestEntry,
+    newSecrets?: readonly StoredSecret[],
+  ): Performed {
     const { quorate, established, isProvisional } = entry;
     const { request, now } = entry.job;
     const { edits } = outcome;
-    const needsQuorum = edits?.changesConfiguration && !request.options?.withoutQuorum;
+    const isConfiguring = edits !== undefined && (edits.changesConfiguration || newSecrets !== undefined);
+    const needsQuorum = isConfiguring && !request.options?.withoutQuorum;
     if (needsQuorum && !quorate && !this.ignoresQuorum(now)) {
       edits.rollback();
       return { kind: 'error', error: new CibError('no_quorum', NO_QUORUM) };
@@ -227,7 +262,7 @@ export class LiveDocument {
       edits.rollback();
       return { kind: 'ok', version: outcome.version, output: undefined, change: undefined };
     }
-    if (edits?.changesConfiguration && !established && quorate && !isProvisional) {
+    if (isConfiguring && !established && quorate && !isProvisional) {
       edits.rollback();
       return { kind: 'early' };
     }
@@ -239,6 +274,9 @@ export class LiveDocument {
       cib: this.cib.root,
     };
     const { rank } = this;
+    // Only privileged users change secrets or record renames, so the size limit never reverts this.
+    const secrets = newSecrets ?? (isConfiguring ? afterRenames(this.secrets, request.origin?.renames) : undefined);
+    if (secrets) this.secrets = newSet(secrets, this.term, entry);
     const performed = this.buildResult(outcome, request, now, rankAfter(rank, step));
     if (!edits || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
     this.rank = rank;
@@ -267,7 +305,7 @@ export class LiveDocument {
 
   private buildResult(
     outcome: OperationOutput,
-    { origin, confirmWithin, trial }: Pick<Request, 'origin' | 'confirmWithin' | 'trial'>,
+    { origin, confirmWithin, trial, secret }: Pick<Request, 'origin' | 'confirmWithin' | 'trial' | 'secret'>,
     now: number,
     rank: Rank | undefined,
   ): Performed {
@@ -278,12 +316,13 @@ export class LiveDocument {
     this.validation.commit();
     const patch = patchsetText(edits.patchset(), (element) => this.root.text(element));
     this.size += patch.length;
-    // The history lists a rollback even if later changes have left it nothing to do.
-    const undo = edits.changesConfiguration || origin?.client === ROLLBACK ? this.inverse(edits) : undefined;
+    // The history lists the change of a secret, and a rollback even if later changes have left it nothing to do.
+    const undo = edits.changesConfiguration || origin?.client === ROLLBACK || secret ? this.inverse(edits) : undefined;
     this.rank = rank ?? this.rank;
     const isFromDaemon = origin?.client.startsWith('pacemaker-') === true;
+    const recorded = rank && { ...rank, secretSet: this.secrets?.id };
     const change: CommittedUpdate = {
-      payload: changePayload(this.signatureOf(origin), now, from, version, patch, undo, rank),
+      payload: changePayload(this.signatureOf(origin), now, from, version, patch, undo, recorded),
       configuration: changesConfiguration(outcome),
       isRoutine: rank === undefined && isFromDaemon,
       changesTickets: !isFromDaemon && /[/<]tickets\b/.test(patch),

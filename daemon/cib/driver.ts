@@ -15,6 +15,7 @@ import { readCustodians, writeCustodians } from '../../lib/store/custodians.js';
 import { verbOf } from '../../lib/store/entry.js';
 import { type PendingConfirmation, readPending, writePending } from '../../lib/store/pending-confirmation.js';
 import { recover } from '../../lib/store/recovery.js';
+import { secretSetName } from '../../lib/store/secret-sets.js';
 import { Core } from './core.js';
 import { LiveDocument } from './document.js';
 import { Losses } from './dropped.js';
@@ -24,6 +25,8 @@ import { Interests } from './interests.js';
 import { LateEdit, loadEditMerge } from './late-edit.js';
 import { MAX_NOTICES, NoticeFile, type NoticeKind } from './notice-file.js';
 import { type Job, NO_CLIENT, type OpenOrdering, type Ordering } from './ordering.js';
+import { SecretsDriver, type SecretsHost } from './secrets/driver.js';
+import { SetStorage } from './secrets/storage.js';
 import { storageNotices } from './storage-notices.js';
 import { asRollbackOf, isFinalWrite } from './trial-steps.js';
 import { TrialWatch } from './trial-watch.js';
@@ -44,7 +47,7 @@ const FAILED_ROLLBACKS: NoticeKind<FailedRollback> = {
 };
 
 /** The driver's injected dependencies. */
-export interface CibHost extends Omit<WriterOptions, 'historyBytes'> {
+export interface CibHost extends Omit<WriterOptions, 'historyBytes'>, SecretsHost {
   readonly settings: Settings & { readonly historyBytes: number };
   readonly openOrdering: OpenOrdering;
   /** Runs the process that rolls a trial back, until it exits. */
@@ -68,6 +71,8 @@ export class Driver {
   private readonly dropped: Losses;
   private readonly failedRollbacks: NoticeFile<FailedRollback>;
   private readonly watch: TrialWatch;
+  private readonly secrets: SecretsDriver;
+  private secretSets!: SetStorage;
   private ordering!: Ordering;
   private writer!: Writer;
   /** The sequence number of the last performed change. */
@@ -92,6 +97,12 @@ export class Driver {
     this.dropped = new Losses(host);
     this.failedRollbacks = new NoticeFile(FAILED_ROLLBACKS, host);
     this.watch = new TrialWatch(host.now());
+    this.secrets = new SecretsDriver(host, document.secrets !== undefined, () => ({
+      document,
+      ordering: this.ordering,
+      answer: (job) => this.answer(job),
+      refuse: (job, error) => this.refuse(job, error),
+    }));
     this.performed = sequence;
   }
 
@@ -103,11 +114,11 @@ export class Driver {
     const { files, directory, boot, log, settings } = host;
     await files.makeDirectory(directory);
     const recovered = await recover(files, directory, boot, log);
-    const { root, sequence, digest, terms } = recovered;
+    const { root, sequence, digest, terms, secrets, secretFiles } = recovered;
     if (terms.isNewerEdit) await loadEditMerge();
     const pending = await readPending(files, directory, sequence);
     const custodians = await readCustodians(files, directory, terms.term);
-    const document = new LiveDocument(new Cib(root), terms, log);
+    const document = new LiveDocument(new Cib(root), terms, log, secrets);
     const driver = new Driver(host, document, sequence, pending);
     driver.rejected = recovered.rejected;
     await driver.dropped.load();
@@ -115,6 +126,7 @@ export class Driver {
     const step = (event: Event): void => driver.step(event);
     const options = { ...host, historyBytes: settings.historyBytes };
     driver.writer = new Writer(options, sequence, digest, step, () => driver.checkIdle());
+    driver.secretSets = new SetStorage(files, directory, (run) => driver.writer.append({ run }), secretFiles, secrets);
     driver.ordering = host.openOrdering(sequence, terms.term, step, custodians);
     driver.noteFencing();
     step({ kind: 'started' });
@@ -140,13 +152,18 @@ export class Driver {
     const { operation } = request;
     if (this.core.isSlotReserved(job))
       this.refuse(job, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
+    else if (request.secret) this.secrets.submit(job);
     else if (operation === 'follow') this.nameOwner(client, id);
     else if (request.options?.overrulesAbsent) this.overrule(job);
     else if (endsTrial(operation) && this.document.ignoresQuorum(job.now)) {
       this.ordering.submit({ ...job, request: { ...request, options: { ...request.options, withoutQuorum: true } } });
     } else if (isFinalWrite(request)) this.ordering.submit({ ...job, request: asRollbackOf(this.core.trial, request) });
     else if (isChange(operation) || endsTrial(operation)) this.ordering.submit(job);
-    else this.step({ kind: 'entry', entry: { kind: 'request', job, quorate: true, established: true } });
+    else this.answer(job);
+  }
+
+  private answer(job: Job): void {
+    this.step({ kind: 'entry', entry: { kind: 'request', job, quorate: true, established: true } });
   }
 
   /** The absent nodes may have reached a later term, so only a higher `admin_epoch` is sure to outrank their CIB. */
@@ -233,6 +250,7 @@ export class Driver {
       this.dropped.recordRejected(this.rejected, this.document.element, peers.self);
       this.rejected = undefined;
     }
+    this.secrets.tick();
     this.examineLosses();
     this.publishNotices(this.dropped.changes);
     this.publishNotices(this.dropped.configurations);
@@ -294,6 +312,7 @@ export class Driver {
     await this.saveAtStop().catch((error: Error) =>
       this.host.log('error', `cannot write the CIB file: ${error.message}`),
     );
+    await this.secrets.stop();
     await this.writer.close();
   }
 
@@ -305,11 +324,15 @@ export class Driver {
     const frozen = this.document.freeze(boot, hasFailed ? this.performed : this.writer.lastStored);
     // A CIB that is stored without its trial would count as confirmed.
     if (hasFailed) await writePending(files, directory, this.core.trial);
+    const { secrets } = this.document;
+    if (secrets) await this.secretSets.write(secrets);
     await this.writer.save(frozen);
+    await this.secretSets.prune(new Set(secrets && [secretSetName(secrets.id)]));
   }
 
   /** Events caused by effects are queued, which keeps effects in order and avoids recursion. */
   private step(event: Event): void {
+    if (event.kind === 'checkpointed' && event.ok) this.secretSets.afterCheckpoint();
     this.events.push(event);
     if (this.events.length > 1) return;
     for (let i = 0; i < this.events.length; i++) {
@@ -346,6 +369,7 @@ export class Driver {
       case 'begin':
         this.performed = effect.sequence;
         this.document.begin(effect.term);
+        this.secrets.beginTerm();
         return;
       case 'stored':
         this.ordering.stored(effect.sequence);
@@ -363,6 +387,7 @@ export class Driver {
         this.notify(effect.clients, effect.change, effect.job);
         return;
       case 'checkpoint':
+        this.secretSets.beforeCheckpoint(this.document.secrets);
         this.writer.append({ frozen: this.document.freeze(this.host.boot, effect.sequence) });
         return;
       case 'pending':
@@ -387,6 +412,7 @@ export class Driver {
   }
 
   private append({ record, sequence, payload }: Extract<Effect, { kind: 'append' }>): void {
+    this.secretSets.beforeRecord(this.document.secrets);
     this.writer.append({ ...(record !== undefined && { kind: record }), sequence, payload });
   }
 
@@ -401,10 +427,18 @@ export class Driver {
       if (result.kind === 'ok' && result.change?.configuration) this.writer.markEnd();
       this.step({ kind: 'performed', result, now: this.host.now() });
       if (result.kind === 'ok' && result.change?.payload.includes('crm_config')) this.noteFencing();
+      const job = entry.kind === 'request' ? entry.job : undefined;
+      if (job?.request.secret || (result.kind === 'ok' && result.change?.configuration) || !job)
+        this.secrets.performed(job);
     };
     switch (entry.kind) {
       case 'describe':
         this.ordering.described(this.document.state(this.performed, pending));
+        return;
+      case 'discard-secrets':
+        this.secrets.discard(entry.files);
+        if (this.document.secrets) this.secretSets.discard();
+        this.document.secrets = undefined;
         return;
       case 'capture':
         this.ordering.captured(entry.sequence, { ...this.document.capture(), pending });

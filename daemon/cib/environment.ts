@@ -81,13 +81,14 @@ function* changesOf(editor: Editor): Iterable<EditedElement> {
   for (const element of reordered) yield { element };
 }
 
-export function daemonEnvironment(validation: Validation, now: number): PerformEnv {
+export function daemonEnvironment(validation: Validation, now: number, ignoresMasks = false): PerformEnv {
   return {
     now,
+    ignoresMasks,
     checkFeatureSet: true,
     checkStorable,
     validate: (_, editor) => validation.check(editor),
-    access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now) : undefined),
+    access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now, { ignoresMasks }) : undefined),
     upgrade: async (root, schema) => {
       const { root: upgraded, failure } = await upgrade(root, schema === undefined ? {} : { to: schema });
       return { root: upgraded, error: failure };

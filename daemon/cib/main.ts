@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { CibError } from '../../cib/result/error.js';
+import { SecretFiles } from '../../lib/agents/secret-files.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
 import { connectWithRetry } from '../../lib/clients/retry.js';
@@ -7,6 +8,7 @@ import { ownName, systemAccounts } from '../../lib/os/accounts.js';
 import { lockDirectory } from '../../lib/os/fs/directory-lock.js';
 import { systemFiles } from '../../lib/os/fs/files.js';
 import { withTimeouts } from '../../lib/os/fs/timeouts.js';
+import { isLab } from '../../lib/os/lab.js';
 import { openLog } from '../../lib/os/logging/log.js';
 import { onSignals, runId, yieldToEventLoop } from '../../lib/os/processes/process.js';
 import { openNodeLog } from '../../lib/os/settings.js';
@@ -41,6 +43,11 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
     throw error;
   }
 }
+
+const runsNode = (env: NodeJS.ProcessEnv): boolean => isLaunched(env) || isLab(env) || Boolean(env['PCMK_secrets_dir']);
+
+const isEncrypted = async (cluster: Membership): Promise<boolean> =>
+  cluster.isAlwaysPrivate === true || ((await cluster.value('totem.crypto_cipher')) ?? 'none') !== 'none';
 
 async function runRollback(socket: string): Promise<void> {
   const { startDaemon } = await import('../../lib/os/processes/subdaemon.js');
@@ -88,6 +95,8 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       now: Date.now,
       pause: yieldToEventLoop,
       runRollback: () => runRollback(socket),
+      secretDirectory: runsNode(process.env) ? SecretFiles.of(process.env) : undefined,
+      isUnencrypted: cluster !== undefined && !(await isEncrypted(cluster)),
       openOrdering: cluster
         ? clusterOrdering(cluster, process.pid, log, lost, enforcingAgreements(cluster, log))
         : aloneOrdering(self, process.pid, log),

@@ -1,7 +1,7 @@
 import type { Request, Version } from '../../cib/operations/request.js';
 import type { Custodians } from '../../lib/store/custodians.js';
 import type { FencingState, Objection } from './replication/custody.js';
-import type { Received } from './replication/events.js';
+import type { Received, WithoutSecrets } from './replication/events.js';
 import type { Provenance, ReplicaDocument } from './replication/message.js';
 
 export const TICK_MS = 1000;
@@ -40,6 +40,8 @@ export type Entry =
       readonly isDoubtful?: boolean;
       /** See `isMislabelled` in lib/os/previous-release.ts. */
       readonly isMislabelled?: boolean;
+      /** See `isBeforeSecrets` there. */
+      readonly isBeforeSecrets?: boolean;
     }
   /** Begin a term. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
@@ -47,12 +49,16 @@ export type Entry =
   | ({ readonly kind: 'install'; readonly sequence: number; readonly term: number } & Received)
   /** A member of the round has seen the pending trial confirmed. */
   | { readonly kind: 'confirmed' }
+  /** The CIB has no set of secrets after the round, so each node's files count. */
+  | { readonly kind: 'discard-secrets'; readonly files: WithoutSecrets }
   /** Store the custodians, before any later entry. */
   | { readonly kind: 'custodians'; readonly custodians: Custodians }
   /** Report the document's current version and digest. */
   | { readonly kind: 'describe' }
   /** Serialise the current document for peers. */
   | { readonly kind: 'capture'; readonly sequence: number };
+
+export type RequestEntry = Extract<Entry, { kind: 'request' }>;
 
 /** The partition has quorum, but a merge could undo its changes: those up to `sequence`, and all provisional ones. */
 export interface Contested extends Omit<Objection, 'absent'> {
@@ -89,6 +95,8 @@ export interface DocumentState {
   readonly hasTrial: boolean;
   readonly hasTickets: boolean;
   readonly provenance: Provenance;
+  /** The id of the set of secrets; empty if there is none. */
+  readonly secretSet: string;
 }
 
 /** Names of nodes, as one daemon sees them. */
@@ -98,6 +106,12 @@ export interface Peers {
   readonly present: readonly string[];
   /** The members whose daemon is excluded because it does not respond. */
   readonly silent: readonly string[];
+}
+
+/** The names of the configured nodes, by whether their CIB managers take part. */
+export interface Replicas {
+  readonly present: readonly string[];
+  readonly absent: readonly string[];
 }
 
 /** Gives changes the total order in which every replica performs them: the process group's message order. */
@@ -128,6 +142,10 @@ export interface Ordering {
   readonly isStalled: boolean;
   /** Undefined if the daemon is not synchronised. */
   readonly peers: Peers | undefined;
+  /** Undefined if the daemon is not synchronised, or has not read the node list. */
+  readonly replicas: Replicas | undefined;
+  /** A member runs 0.8.0. */
+  readonly isBeforeSecrets: boolean;
 }
 
 /** Creates an ordering that continues from this sequence number and term. */

@@ -79,6 +79,7 @@ export class Session {
   /** A chunk of input is being processed. */
   private reading = false;
   private closed = false;
+  private remoteNode: string | undefined;
 
   private readonly connection: SocketConnection;
 
@@ -174,6 +175,7 @@ export class Session {
         this.flush();
       });
     } else if (kind === FRAME.hello) this.acceptClient(acceptHello(id), readHello(body.toString()));
+    else if (kind === FRAME.relayed) this.remoteNode ??= body.toString();
     else if (kind === FRAME.ping) this.close();
     else throw new CibError('EPROTO', `unexpected message ${kind}`);
   }
@@ -191,6 +193,7 @@ export class Session {
       // Only a privileged client may name another node.
       node: (identity.privileged ? node : undefined) ?? this.daemon.node,
       ...(command !== undefined && { command }),
+      ...(this.remoteNode !== undefined && { remoteNode: this.remoteNode }),
       // An unprivileged client must not attribute its changes to a colleague.
       ...(sudoUser && identity.privileged && { sudoUser }),
     };

@@ -7,10 +7,8 @@ import { overlapNotes, type PendingConfirmation } from '../../lib/store/pending-
 import { versionText } from '../../lib/store/record.js';
 import type { Reply } from './acknowledgements.js';
 import { type Effect, fail, log, type Performed } from './effects.js';
-import type { Entry, Job } from './ordering.js';
+import type { Job, RequestEntry } from './ordering.js';
 import { afterStep, continues, isFinalWrite, whyNotConfirmed, whyNotReverted, whyNotThis } from './trial-steps.js';
-
-type RequestEntry = Extract<Entry, { kind: 'request' }>;
 
 const NOT_CONFIRMED = 'This partition has no quorum: confirm on a node with quorum, or the change will be rolled back';
 

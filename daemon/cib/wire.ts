@@ -27,7 +27,7 @@ function decode(bytes: Buffer): ReplicaMessage<Update> {
   return { ...message, document: { ...message.document, text: payload.slice(end + 1) } };
 }
 
-const ORIGIN = objectFor<Origin>({
+const ORIGIN = objectFor<Omit<Origin, 'remoteNode'>>({
   user: text(),
   groups: maybe(listOf(text())),
   client: text(),

@@ -1,5 +1,4 @@
 import { Exit } from '../../cib/cluster/history/operation.js';
-import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import type { Secret } from '../../cib/options/secret-text.js';
 import { SECRET, SECRETS_FAILURE } from '../../cib/options/secrets.js';
@@ -10,12 +9,12 @@ import { agentLimits, resourceEnvironment } from '../../lib/agents/environment.j
 import {
   alreadyEnded,
   type Execution,
-  missingAgentResult,
   type RunningOperation,
   serviceClass,
   startOperation,
 } from '../../lib/agents/execute.js';
 import { readMetadata } from '../../lib/agents/read.js';
+import type { SecretValues } from '../../lib/agents/secret-source.js';
 import { revealSecrets } from '../../lib/agents/secrets.js';
 import { type AlertRun, isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
@@ -51,7 +50,7 @@ export function hostAgents(
   const watch: WatchOptions = { clock: systemClock, log };
   const systemd: Systemd = { journalctl: journalctl(env), identify: (unit) => units.identify(unit) };
   return {
-    start(action) {
+    start(action, revealed = {}) {
       const { type } = action.agent;
       const standard = action.agent.standard.toLowerCase();
       const kind = standard === 'service' ? serviceClass(type, env) : standard;
@@ -63,7 +62,7 @@ export function hostAgents(
         return nodes.watchContainer(action, running);
       }
       if (kind === 'ocf' || kind === 'lsb') {
-        const running = journal.track(action, (onSpawn) => startProgramAgent(action, env, watch, onSpawn));
+        const running = journal.track(action, (onSpawn) => startProgramAgent(action, revealed, env, watch, onSpawn));
         const onEnd = isLab(env) ? undefined : units.loginSessions.begin(action);
         if (onEnd) running.ended.then(onEnd, onEnd);
         return nodes.watchContainer(action, running);
@@ -71,7 +70,7 @@ export function hostAgents(
       // Any other failure of the probe would be followed by a failed stop, and so by fencing.
       return alreadyEnded({ status: 'notInstalled', exit: 5, reason: `Unsupported resource standard '${standard}'` });
     },
-    secretsOf: (action) => actionSecrets(action, env),
+    secretsOf: (action, revealed) => actionSecrets(action, env, revealed),
     executorOf: (node) => nodes.executorOf(node),
     alert: (alert, sequence) => runAlert(alert, sequence, env),
     metadata: ({ standard, provider, type }) => readMetadata(agentName(standard, provider, type), env),
@@ -80,15 +79,15 @@ export function hostAgents(
 
 function startProgramAgent(
   action: ResourceAction,
+  revealed: SecretValues,
   env: Environment,
   watch: WatchOptions,
   onSpawn?: (pid: number) => void,
 ): RunningOperation {
   const parameters = new Map(Object.entries(action.parameters));
-  const keepsRemoved = action.action !== 'start' && !isProbe(action.action, action.interval);
-  const failure = revealSecrets(parameters, action.resource, action.action, env, { keepsRemoved });
+  const failure = revealSecrets(parameters, action.action, revealed);
   const agent = startWithSecrets(action, parameters, failure, env, onSpawn);
-  const secrets = (): Secret[] => actionSecrets(action, env);
+  const secrets = (): Secret[] => actionSecrets(action, env, revealed);
   return withDiagnostics(action, agent, new AgentMessages(action.resource, agent, env['HA_LOGFILE'], secrets), watch);
 }
 
@@ -106,10 +105,6 @@ function startWithSecrets(
   onSpawn?: (pid: number) => void,
 ): RunningOperation {
   const { agent, resource, timeout } = action;
-  // The scheduler treats a probe's "invalid parameter" as "stopped", but the agent has not run.
-  // Without the agent, the stop after a failed probe would fail too, and get the node fenced.
-  if (secretsFailure && isProbe(action.action, action.interval))
-    return alreadyEnded(missingAgentResult(agent, env) ?? NO_SECRETS);
   if (secretsFailure) return alreadyEnded(secretsFailure);
   const operation = {
     action: action.action,

@@ -1,6 +1,7 @@
 import { outputMask, type Secret } from '../../cib/options/secret-text.js';
 import { CibError } from '../../cib/result/error.js';
 import { alreadyEnded, failureOf, type RunningOperation } from '../../lib/agents/execute.js';
+import type { SecretSource, SecretValues } from '../../lib/agents/secret-source.js';
 import type { AgentReference, AlertRun, Executor, ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { ExecutorEvent, ExecutorRequest } from '../../lib/clients/executor/live.js';
 import type { Caller, DaemonService } from '../../lib/ipc/service.js';
@@ -12,6 +13,7 @@ import { endText, type ProgramEnd } from '../../lib/os/processes/program.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
 import type { ActionJournal } from './journal.js';
+import { withSecrets } from './secrets.js';
 import type { StartedFiles } from './started-files.js';
 import type { Survivor } from './survivors.js';
 
@@ -24,9 +26,9 @@ export interface SurvivingAgent extends Survivor {
 
 /** Runs agents, and reads their metadata. */
 export interface Agents {
-  start(action: ResourceAction): RunningOperation;
+  start(action: ResourceAction, revealed?: SecretValues): RunningOperation;
   /** The values to mask in an action's output. */
-  secretsOf?(action: ResourceAction): readonly Secret[];
+  secretsOf?(action: ResourceAction, revealed: SecretValues): readonly Secret[];
   /**
    * Run an alert agent.
    * @param sequence later ones have higher numbers
@@ -48,6 +50,7 @@ export interface DriverOptions {
   /** The journal in which `agents` record their actions. */
   readonly journal?: ActionJournal;
   readonly started?: StartedFiles;
+  readonly secrets?: SecretSource | undefined;
 }
 
 /** A result carries at most this many characters from the end of the agent's output. */
@@ -300,17 +303,22 @@ export class ExecutorDriver implements DaemonService {
     this.options.log('warning', describeIgnored(event), event);
   }
 
-  private start(action: ResourceAction): RunningOperation {
+  private start(action: ResourceAction, onRevealed: (values: SecretValues) => void): RunningOperation {
+    const { agents, secrets } = this.options;
+    const start = (values: SecretValues): RunningOperation => {
+      onRevealed(values);
+      return agents.start(action, values);
+    };
     try {
-      return this.track(action, () => this.options.agents.start(action));
+      return this.track(action, () => withSecrets(action, secrets, start));
     } catch (error) {
       return alreadyEnded(failureOf(error));
     }
   }
 
-  private outputOf(action: ResourceAction, printed: string): string {
+  private outputOf(action: ResourceAction, revealed: SecretValues, printed: string): string {
     const secrets =
-      printed === '' || action.action === 'meta-data' ? [] : (this.options.agents.secretsOf?.(action) ?? []);
+      printed === '' || action.action === 'meta-data' ? [] : (this.options.agents.secretsOf?.(action, revealed) ?? []);
     // Masking comes before the final cut, which could leave half of a secret.
     return (secrets.length > 0 ? outputMask(secrets)(printed.slice(-2 * OUTPUT_LIMIT)) : printed).slice(-OUTPUT_LIMIT);
   }
@@ -322,17 +330,20 @@ export class ExecutorDriver implements DaemonService {
     log(level, `executing - rsc:${resource} action:${name} call_id:${call}`);
     const began = clock.monotonic();
     const startedAt = seconds(clock.now());
-    const operation = this.start(action);
+    let revealed: SecretValues = {};
+    const operation = this.start(action, (values) => {
+      revealed = values;
+    });
     this.runs.set(run, operation);
     void operation.ended.catch(failureOf).then(({ status, exit, reason: given, stdout, stderr, diagnostics }) => {
       this.runs.delete(run);
-      const reason = this.outputOf(action, given?.slice(0, OUTPUT_LIMIT / 2) ?? '');
+      const reason = this.outputOf(action, revealed, given?.slice(0, OUTPUT_LIMIT / 2) ?? '');
       const how = status === 'done' ? `exited with status ${exit}` : `could not be executed: ${status}`;
       const pid = operation.pid === undefined ? '' : `, PID ${operation.pid}`;
       const why = reason === '' ? '' : ` (${reason})`;
       const took = Math.round(clock.monotonic() - began);
       log(level, `${resource} ${name} (call ${call}${pid}) ${how}${why} (execution time ${took}ms)`);
-      const output = this.outputOf(action, stderr ?? stdout ?? '');
+      const output = this.outputOf(action, revealed, stderr ?? stdout ?? '');
       for (const line of (stderr === undefined ? '' : output).trimEnd().split('\n'))
         if (line !== '')
           log('info', `${resource}_${name}_${interval}${pid.replace(', PID ', '[')}] error output [ ${line} ]`);

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { hostSecrets } from '../../lib/agents/secrets.js';
 import { nodeClock } from '../../lib/agents/stand-ins/clock.js';
 import { CopyStore } from '../../lib/agents/stand-ins/store.js';
 import {
@@ -130,7 +131,15 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     const copy = CopyStore.of(env);
     const standIns = copy && new (await import('./stand-ins.js')).StandInAgents(copy, env, { devices, nodes });
     const agents = standIns ?? hostAgents(env, { devices, units, nodes }, journal, log);
-    const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: nodeClock(env), log, journal, started });
+    const secrets = standIns ? undefined : hostSecrets(process.env, name, systemClock);
+    const driver: ExecutorDriver = new ExecutorDriver({
+      agents,
+      clock: nodeClock(env),
+      log,
+      journal,
+      started,
+      secrets,
+    });
     const close = await open(settings, driver, directory);
     standIns?.watchInjectedFaults(driver);
     return async () => {

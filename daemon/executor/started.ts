@@ -1,5 +1,6 @@
 import { Execution, Exit, effectiveExit, isMasked, isRejection } from '../../cib/cluster/history/operation.js';
 import { isProbe } from '../../cib/cluster/operations/key.js';
+import { SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import { isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { RunResult } from './core.js';
 
@@ -20,7 +21,7 @@ function showsActive(request: ResourceAction, { status, exitStatus }: RunResult)
 /** The resources that this boot of the node has started or found running, and has not seen stopped since. */
 export class StartedResources {
   private readonly ids: Set<string>;
-  /** The resources whose last start has found no agent. */
+  /** The resources whose last start or probe has found no agent, or lacked a secret. */
   private readonly neverRun = new Set<string>();
 
   constructor(
@@ -43,9 +44,11 @@ export class StartedResources {
     // These end with the daemons.
     if (agent.standard === 'stonith' || isRemoteNode(agent)) return outcome;
     const isMissing = outcome.status === 'notInstalled';
-    if (action === 'start') this.neverRun[isMissing ? 'add' : 'delete'](resource);
+    const lacksSecret = outcome.exitReason === SECRETS_FAILURE.reason;
+    if (action === 'start') this.neverRun[isMissing || lacksSecret ? 'add' : 'delete'](resource);
+    else if (lacksSecret && isProbe(action, interval)) this.neverRun.add(resource);
     // There is nothing to stop, and a failure would get the node fenced.
-    if (action === 'stop' && isMissing && this.neverRun.has(resource) && !this.ids.has(resource))
+    if (action === 'stop' && (isMissing || lacksSecret) && this.neverRun.has(resource) && !this.ids.has(resource))
       return { ...outcome, status: 'done', exitStatus: Exit.ok, exitReason: '' };
     const isActive = showsActive(request, outcome);
     if (isActive !== undefined) this.set(resource, isActive);

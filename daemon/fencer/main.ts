@@ -1,5 +1,6 @@
 import { judgeWatchdogTimeout, selfFencingTime, watchdogSeconds } from '../../cib/options/watchdog.js';
 import type { Element } from '../../cib/xml/element.js';
+import { hostSecrets } from '../../lib/agents/secrets.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { guarded } from '../../lib/clients/cib/guard.js';
 import { openLive } from '../../lib/clients/cib/live.js';
@@ -36,7 +37,12 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     await prepareReset();
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
     const membership = await connectWithRetry(() => openMembership({ ...env, ...engine }, clock), clock);
-    const { run, describe } = hostFenceAgents(env, log, records);
+    const { run, describe } = hostFenceAgents(
+      env,
+      log,
+      records,
+      standAlone ? undefined : hostSecrets(env, NAME, clock),
+    );
     const driver = await FencerDriver.start({
       membership,
       clock,

@@ -1,5 +1,6 @@
 import { dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { SECRETS_DIRECTORY, secretsDirectory } from '../../lib/agents/secret-values.js';
 import { openAdministration } from '../../lib/clients/membership/open.js';
 import { connectWithRetry } from '../../lib/clients/retry.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../lib/ipc/location.js';
@@ -9,9 +10,11 @@ import { isDetailLogDisabled, logFile, nodeDirectories } from '../../lib/os/fs/d
 import { isLab } from '../../lib/os/lab.js';
 import { EVENTS_FILE } from '../../lib/os/logging/events.js';
 import {
+  closeFiles,
   dropPrivileges,
   handOver,
   handOverDirectory,
+  handOverPrivateTree,
   handOverTree,
   isReadableBy,
 } from '../../lib/os/processes/privileges.js';
@@ -45,10 +48,16 @@ export async function switchToDaemonUser(name: string, env: Environment): Promis
   handOverDirectory(dirname(directories.cib), account);
   handOverDirectory(directories.logs, account);
   if (daemon.owns) handOverTree(directories[daemon.owns], account);
+  if (daemon.owns === 'cib') {
+    const secrets = secretsDirectory(env);
+    // The cibsecret of Pacemaker and 0.8.0 also creates the parent for root alone.
+    handOverPrivateTree(secrets === SECRETS_DIRECTORY ? dirname(secrets) : secrets, account);
+  }
   if (!isDetailLogDisabled(env)) handOver(logFile(env), account, 0o660);
   handOver(join(dirname(logFile(env)), EVENTS_FILE), account, 0o600);
   if (daemon.needsCluster && env['METRONOME_ENGINE'] !== 'alone') await grantClusterAccess(name, account, env);
   dropPrivileges(account);
+  if (daemon.owns) closeFiles(directories[daemon.owns]);
 }
 
 /** Corosync only serves root and the users in its configuration map, which it forgets when it restarts. */

@@ -1,11 +1,11 @@
 import { type Secret, SecretSearch } from '../../cib/options/secret-text.js';
-import { secretsOf } from '../../cib/options/secrets.js';
+import { SECRET, secretsOf } from '../../cib/options/secrets.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import { configuredSecrets } from '../command/crm-conf.js';
 import type { Environment } from '../os/environment.js';
 import type { Operation } from './execute.js';
+import type { SecretValues } from './secret-source.js';
 import { secretValue } from './secret-values.js';
-import { lastRevealed, SECRET } from './secrets.js';
 
 /**
  * The values to mask in an action's output. A reader could not do that: by then they may have been changed, and those
@@ -14,11 +14,12 @@ import { lastRevealed, SECRET } from './secrets.js';
 export function actionSecrets(
   { resource, parameters }: Pick<ResourceAction, 'resource' | 'parameters'>,
   env: Environment,
+  revealed: SecretValues = {},
 ): Secret[] {
   const names = configuredSecrets(env);
   return Object.entries(parameters).flatMap(([label, configured]) => {
     if (configured !== SECRET) return secretsOf(label, configured, names);
-    const text = lastRevealed(resource, label, env) ?? secretValue(resource, label, env);
+    const text = revealed[label] ?? secretValue(resource, label, env);
     return [{ label, text }, ...secretsOf(label, text, names)];
   });
 }

@@ -5,7 +5,7 @@ import type { Environment } from '../os/environment.js';
 import { maskedRun } from './action-secrets.js';
 import { resourceEnvironment } from './environment.js';
 import { type Execution, type Operation, startOperation } from './execute.js';
-import { revealSecrets } from './secrets.js';
+import { revealSecrets, storedValues } from './secrets.js';
 
 /** An action of an agent. Secrets among its parameters are still placeholders. */
 export interface AgentCall extends Operation {
@@ -16,7 +16,7 @@ export interface AgentCall extends Operation {
 export async function runAgent(call: AgentCall, env: Environment, variables: Environment = {}): Promise<Execution> {
   const parameters = new Map(call.parameters);
   const execution =
-    revealSecrets(parameters, call.instance, call.action, env) ??
+    revealSecrets(parameters, call.action, storedValues(parameters, call.instance, env)) ??
     (await startOperation(call.agent, { ...call, parameters }, { ...resourceEnvironment(env), ...variables }).ended);
   return maskedRun(execution, call, env);
 }

@@ -14,7 +14,7 @@ import { type Execution, initAction, lsbExit, ocfExit, ocfVariables, TIMED_OUT }
 import { FENCER_PARAMETERS, fenceProgram } from './fence.js';
 import { initScript, ocfDirectory, unitName } from './list.js';
 import type { AgentCall } from './run.js';
-import { READ_ATTEMPTS, SECRETS_DIRECTORY } from './secrets.js';
+import { SECRETS_DIRECTORY } from './secret-values.js';
 
 /** Runs a program on the agent's host. */
 type Run = (argv: readonly string[], input?: string) => Promise<{ status: number; stdout: string; stderr: string }>;
@@ -25,12 +25,9 @@ export const SHELL_STANDARDS: ReadonlySet<string> = new Set(['ocf', 'lsb', 'syst
 const TIMEOUT_STATUSES = [124, 137];
 const UNIT_INACTIVE = 3;
 
-/** The equivalent of `SecretStore.verify`. It sets `value` to the secret in the file `$1`. */
+/** The equivalent of `SecretFiles.read`. It sets `value` to the secret in the file `$1`. */
 const READ_SECRET = `read_secret() {
-  for attempt in $(seq ${READ_ATTEMPTS}); do
-    value=$(cat "$1") && [ "$(printf %s "$value" | md5sum | cut -c -32)" = "$(cat "$1.sign")" ] && return
-  done
-  return 1
+  value=$(cat "$1") && [ "$(printf %s "$value" | md5sum | cut -c -32)" = "$(cat "$1.sign")" ]
 }`;
 
 /** @param call for one of `SHELL_STANDARDS` */

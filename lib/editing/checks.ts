@@ -7,7 +7,6 @@ export { CODES as FINDING_CODES, type FindingCode } from './checks/codes.js';
 export { areLastFenceDevices } from './checks/fencing.js';
 export { type CheckFinding, type Culprit, finding, withHint } from './checks/finding.js';
 export { heuristicsWarnings, mayFenceNothing } from './checks/heuristics.js';
-export { placeholdersIn } from './checks/missing-secrets.js';
 export { withoutRepeats } from './checks/repeated.js';
 export { retiredOptions } from './checks/retired.js';
 export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';

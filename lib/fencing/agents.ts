@@ -7,7 +7,8 @@ import { fenceInput, fenceProgram, plainOutput } from '../agents/fence.js';
 import { agentFile } from '../agents/list.js';
 import { parseAgentXml } from '../agents/metadata-xml.js';
 import { readMetadata } from '../agents/read.js';
-import { revealSecrets } from '../agents/secrets.js';
+import { type SecretSource, secretNamesIn } from '../agents/secret-source.js';
+import { revealSecrets, storedValues } from '../agents/secrets.js';
 import { runFenceStandIn } from '../agents/stand-ins/fence.js';
 import { CopyStore } from '../agents/stand-ins/store.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
@@ -27,8 +28,11 @@ const MAX_DIAGNOSTICS_LENGTH = 2048;
 const fileOf = (agent: string, env: Environment): string | undefined =>
   agentFile({ standard: 'stonith', type: fenceProgram(agent) }, env);
 
-/** Fence agents of this host. */
-export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecords) {
+/**
+ * Fence agents of this host.
+ * @param source without it, the secrets come from this node's files
+ */
+export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecords, source?: SecretSource) {
   const agentEnvironment = daemonEnvironment(env, 'pacemaker-fenced');
   const labCopy = CopyStore.of(env);
   return {
@@ -40,8 +44,12 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
         return { status: 'notInstalled', exitStatus: 5, reason: `Fence agent ${agent} is not installed`, output: '' };
       }
       const values = new Map(Object.entries(parameters));
-      const keepsRemoved = action !== 'monitor';
-      const unreadable = revealSecrets(values, device, parameters['action'] ?? '', env, { keepsRemoved });
+      const purpose = action === 'monitor' ? 'monitor' : 'other';
+      const secrets =
+        source && secretNamesIn(parameters).length > 0
+          ? await source.valuesOf({ resource: device, node: undefined, parameters, purpose })
+          : storedValues(values, device, env);
+      const unreadable = revealSecrets(values, action, secrets ?? {});
       if (unreadable) return { status: 'noSecrets', exitStatus: 1, reason: 'Failed to get CIB secrets', output: '' };
       if (!agent.startsWith('fence_')) values.set('plugin', agent);
       // Parameters go to standard input, so that `ps` does not show passwords.
@@ -60,7 +68,7 @@ export function hostFenceAgents(env: Environment, log: Log, records?: AgentRecor
       else signal?.addEventListener('abort', program.kill);
       const ended = await program.ended;
       removeRecord?.();
-      const mask = outputMask(actionSecrets({ resource: device, parameters }, env));
+      const mask = outputMask(actionSecrets({ resource: device, parameters }, env, secrets));
       const printed = (text: string): string => mask(plainOutput(text).slice(-MAX_PRINTED_LENGTH));
       const stderr = printed(ended.stderr);
       for (const line of stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import {
+  cpSync,
   existsSync,
   lstatSync,
   mkdirSync,
@@ -14,6 +15,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { SECRETS_DIRECTORY } from '../agents/secret-values.js';
 import { CopyStore } from '../agents/stand-ins/store.js';
 import { untrustedReason } from '../clients/listener.js';
 import { parseDocument, setAt, writeDocument } from '../corosync/document.js';
@@ -132,6 +134,15 @@ export class LabLayout {
     if (!settings.isCopy) this.linkAgents();
   }
 
+  /** The nodes of a lab of 0.8.0 have shared one directory of secrets. */
+  distributeSecrets(): void {
+    const shared = join(this.directory, 'secrets');
+    if (!existsSync(shared)) return;
+    for (const node of this.settings.nodes)
+      cpSync(shared, join(this.nodeDirectory(node), SECRETS_DIRECTORY), { recursive: true, force: false });
+    rmSync(shared, { recursive: true });
+  }
+
   /** Deletes the lab's files, but no others in its directory. */
   remove(): void {
     const nodes = (this.copy?.nodes ?? this.settings.nodes).map((node) => basename(this.nodeDirectory(node)));
@@ -191,8 +202,8 @@ export class LabLayout {
       METRONOME_DIR: this.settings.nodes.map((node) => this.nodeDirectory(node)).join(':'),
       COROSYNC_MAIN_CONFIG_FILE: this.corosyncFile,
       CIB_shadow_dir: join(this.directory, 'shadow'),
-      // Shared, so secrets need no synchronization.
-      PCMK_secrets_dir: join(this.directory, 'secrets'),
+      // Each node has its own.
+      PCMK_secrets_dir: undefined,
       PCMK_authkey_location: env['PCMK_authkey_location'] ?? join(this.directory, 'remote-key'),
       ...this.copyEnvironment(env),
     };

@@ -30,3 +30,6 @@ export const isMislabelled = (version: number): boolean => version < 4;
 /** Whether 0.8.0 is certain to read an attribute pattern as POSIX does. The sender expands any other. */
 export const isPortablePattern = (source: string): boolean =>
   !/\[[.=]|[*+?}][*+?{]|\)/.test(source.replace(/(?<!\\)\(([^()\\[\]]*)\)/g, 'x$1x'));
+
+/** 0.8.0 has no replicated secrets, and its CIB managers give masks no meaning. */
+export const isBeforeSecrets = (version: number): boolean => version < 5;

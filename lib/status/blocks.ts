@@ -1,13 +1,12 @@
 import { blockWarnings } from '../../cib/cluster/blocks.js';
 import { IN_FLIGHT } from '../../cib/cluster/history/in-flight.js';
-import { isWithoutSecret } from '../../cib/cluster/history/missing-secret.js';
-import { Execution, MAY_BE_ACTIVE, MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
+import { MAY_BE_ACTIVE, MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { type RefusalNotice, readRefusals, readWaits } from '../../cib/document/blocks.js';
 import { FENCED_BOOT, isInFencedBoot } from '../../cib/document/boots.js';
 import { FENCING_RECORD, FENCING_RECORDS } from '../../cib/document/fencings.js';
 import { MIGRATION, TRACKED } from '../../cib/document/migrations.js';
-import { OUTDATED_SECRET } from '../../cib/document/outdated-secrets.js';
+import { SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
@@ -18,9 +17,8 @@ const FENCED_BOOTS = `/cib/status/${FENCED_BOOT}`;
 const MARKER_PATHS = [
   `${FENCING_RECORDS}[@outcome='held']`,
   `${STATES}/lrm[@${IN_FLIGHT}]`,
-  `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_ACTIVE} or @${MAY_BE_PROMOTED} or @op-status='${Execution.noSecrets}']`,
+  `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_ACTIVE} or @${MAY_BE_PROMOTED} or @exit-reason='${SECRETS_FAILURE.reason}']`,
   `/cib/status/${MIGRATION}[not(@${TRACKED})]`,
-  `/cib/status/${OUTDATED_SECRET}`,
 ];
 
 export interface BlockReport {
@@ -39,8 +37,7 @@ const isMarked = (element: Element): boolean =>
   element.has(IN_FLIGHT) ||
   element.has(MAY_BE_ACTIVE) ||
   element.has(MAY_BE_PROMOTED) ||
-  isWithoutSecret(element) ||
-  element.name === OUTDATED_SECRET ||
+  element.get('exit-reason') === SECRETS_FAILURE.reason ||
   element.name === FENCING_RECORD ||
   (element.name === MIGRATION && !element.has(TRACKED));
 

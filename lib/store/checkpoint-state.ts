@@ -15,6 +15,7 @@ export interface CheckpointState {
   readonly term?: number;
   readonly configurationTerm?: number;
   readonly lineage?: Lineage | undefined;
+  readonly secretSet?: string | undefined;
   /** Attributes of the root: name, value, name, value … */
   readonly attributes: readonly string[];
   /** The status section, as XML. */

@@ -53,6 +53,8 @@ export interface JournalEntry {
   /** The configuration's term and lineage after this change, if it affects them. */
   readonly configurationTerm?: number;
   readonly lineage?: Lineage;
+  /** With `lineage`: the id of the set of secrets, if the CIB has one. */
+  readonly secretSet?: string | undefined;
   /** The journal lacks configuration changes after this one, and resumes at this version. It is set when reading. */
   readonly resumesAt?: Version;
   /** The members changed after this entry. It is set when reading. */

@@ -69,7 +69,7 @@ export function changePayload(
   to: Version,
   patch: string,
   undo?: string,
-  rank?: Pick<JournalEntry, 'configurationTerm' | 'lineage'>,
+  rank?: Pick<JournalEntry, 'configurationTerm' | 'lineage' | 'secretSet'>,
 ): string {
   const inverse = undo === undefined ? '' : `"undo":${JSON.stringify(undo)},`;
   // `join` gives a flat string, which encoding needs anyway.

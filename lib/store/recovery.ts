@@ -17,6 +17,7 @@ import type { JournalEntry, Lineage } from './entry.js';
 import { type ReadSegment, readSegments } from './journal.js';
 import { adoptFile, type Predecessor } from './offline-edit.js';
 import { decodeEntry, RECORD, readTerm } from './record.js';
+import { isSecretSetName, readSecretSet, type SecretSet, secretSetName } from './secret-sets.js';
 
 /** The CIB as it was when the daemon stopped or crashed. */
 export interface Recovered {
@@ -28,6 +29,9 @@ export interface Recovered {
   readonly digest: string | undefined;
   /** The content of `cib.xml`, if that did not match its signature. */
   readonly rejected: Element | undefined;
+  readonly secrets?: SecretSet | undefined;
+  /** The names of all files with secrets. */
+  readonly secretFiles: readonly string[];
 }
 
 /** The current term, and the term of the last configuration change; 0 outside a cluster. */
@@ -35,6 +39,8 @@ export interface Terms {
   readonly term: number;
   readonly configurationTerm: number;
   readonly lineage?: Lineage | undefined;
+  /** The id of the set of secrets. */
+  readonly secretSet?: string | undefined;
   /** The file is an edit with a higher epoch of a configuration without provisional changes. It is not stored. */
   readonly isNewerEdit?: boolean;
 }
@@ -77,6 +83,7 @@ export async function recover(files: Files, directory: string, boot: string, log
   const candidate = current ?? (await readBackup(store));
   const digest = current?.intact ? current.digest : undefined;
   const result = candidate && (await catchUp(store, candidate, segments));
+  const secretFiles = names.filter(isSecretSetName);
   if (!result) {
     if (!candidate)
       log(sequence > 0 ? 'warning' : 'notice', `No usable CIB in ${directory}: starting with an empty CIB`);
@@ -90,12 +97,21 @@ export async function recover(files: Files, directory: string, boot: string, log
     const terms = current ? adoptFile(root, predecessor) : { ...NO_TERMS, term: predecessor?.term ?? 0 };
     if (terms.lineage?.isEdited) log('notice', `${directory}/${CIB_FILE} was edited while the node was stopped`);
     // The file takes a sequence number, so that its base file is the newest.
-    return { root, sequence: predecessor ? sequence + 1 : sequence, terms, digest, rejected };
+    return { root, sequence: predecessor ? sequence + 1 : sequence, terms, digest, rejected, secretFiles };
   }
   const { root, replayed, boot: last, term, configurationTerm, lineage } = result;
   if (last !== boot && dropStatus(root)) log('info', 'Daemons have restarted; discarding the status section');
   log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
-  return { root, sequence, terms: { term, configurationTerm, lineage }, digest, rejected };
+  const secrets = await readSecrets(store, result.secretSet);
+  return { root, sequence, terms: { term, configurationTerm, lineage }, digest, rejected, secrets, secretFiles };
+}
+
+/** A daemon deletes the file when it discards the set. */
+async function readSecrets({ files, directory, names, log }: Store, id?: string): Promise<SecretSet | undefined> {
+  if (id === undefined || !names.includes(secretSetName(id))) return undefined;
+  const set = await readSecretSet(files, directory, id);
+  if (!set) log('error', `Ignoring corrupt file ${directory}/${secretSetName(id)}`);
+  return set;
 }
 
 /** `cib.xml` with the journal applied, without repairing anything; undefined if the journal adds nothing to it. */
@@ -340,11 +356,11 @@ function section(root: Element, name: string): Element {
 /** Apply the journal records after a checkpoint, up to the first gap. */
 function replay(
   root: Element,
-  { sequence, boot, term = 0, configurationTerm = 0, lineage, configurationOnly = false }: Start,
+  { sequence, boot, term = 0, configurationTerm = 0, lineage, secretSet, configurationOnly = false }: Start,
   segments: readonly ReadSegment[],
   log: Log,
 ): Replayed {
-  const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence };
+  const state = { root, replayed: 0, boot, term, configurationTerm, lineage, secretSet, sequence };
   const abortReplay = (at: string, problem: string): Replayed => {
     log('error', `Could not replay the journal from ${at}: ${problem}`);
     return state;
@@ -367,6 +383,7 @@ function replay(
       if (problem !== undefined) return abortReplay(`change ${record.sequence} in ${name}`, problem);
       state.replayed++;
       state.lineage = entry?.lineage ?? state.lineage;
+      if (entry?.lineage) state.secretSet = entry.secretSet;
       if (entry) state.configurationTerm = configurationTermAfter(entry, state);
     }
   }

@@ -15,7 +15,7 @@ const READ_ATTEMPTS = 5;
 
 /** Whether a file depends on `cib.xml`, and so must be deleted when that is replaced or removed. */
 export const dependsOnCibFile = (name: string): boolean =>
-  /^(?:base-|journal-|synced-|dropped-(?:changes|configurations)$|failed-rollbacks$|custodians$|unconfirmed$)/.test(
+  /^(?:base-|journal-|secrets-|synced-|dropped-(?:changes|configurations)$|failed-rollbacks$|custodians$|unconfirmed$)/.test(
     name,
   );
 

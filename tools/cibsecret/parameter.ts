@@ -5,7 +5,7 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import { CibError } from '../../cib/result/error.js';
 import { type Definition, resourcesIn, settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import { SECRET } from '../../lib/agents/secrets.js';
+import { SECRET } from '../../cib/options/secrets.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { setAttribute } from '../../lib/editing/edits.js';
 import { changeCib } from '../../lib/editing/workspace.js';

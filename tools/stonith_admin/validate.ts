@@ -4,7 +4,7 @@ import { runFenceAgent } from '../../lib/agents/fence.js';
 import { agentFile } from '../../lib/agents/list.js';
 import { parseAgentXml } from '../../lib/agents/metadata-xml.js';
 import { readMetadata } from '../../lib/agents/read.js';
-import { revealSecrets } from '../../lib/agents/secrets.js';
+import { revealSecrets, storedValues } from '../../lib/agents/secrets.js';
 import { agentParameters, makeDevice, traitsOf, UNKNOWN_AGENT } from '../../lib/fencing/device.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { isLabCopy } from '../../lib/os/lab.js';
@@ -44,7 +44,7 @@ export async function validate(
     for (const [name, value] of Object.entries(agentParameters(configured, 'validate-all', ANY_TARGET)))
       input.set(name, value);
     // A missing secret keeps its placeholder, which the agent may reject.
-    if (device !== undefined) revealSecrets(input, device, 'validate-all', env);
+    if (device !== undefined) revealSecrets(input, 'validate-all', storedValues(input, device, env));
   }
   const run = await runFenceAgent(file, 'validate-all', input, timeoutMs);
   const { exit, stdout, stderr } = maskedRun(run, { instance: device ?? '', action: 'validate-all', parameters }, env);

@@ -1,6 +1,7 @@
 import { md5 } from '../../digest/md5.js';
 import { FEATURE_SET } from '../../document/empty.js';
 import { int } from '../../number/int.js';
+import { WITHHELD_DIGEST } from '../../options/secrets.js';
 import { compareVersions } from '../../rules/compare.js';
 import { formatInterval } from '../../time/interval.js';
 import type { Element } from '../../xml/element.js';
@@ -192,13 +193,22 @@ export function digestsOf(resource: Resource, node: Node, query: DigestQuery): O
   return found;
 }
 
+/** For a user whom ACLs show masked parameters. Without a secure digest, no change can be detected. */
+function compareSecureDigests(resource: Resource, node: Node, query: DigestQuery): OperationDigest {
+  const digest = calculateDigests(resource, node, { ...query, secure: true });
+  const recorded = query.operation?.get('op-secure-digest') ?? WITHHELD_DIGEST;
+  digest.comparison = recorded === WITHHELD_DIGEST || recorded === digest.secure ? 'match' : 'restart';
+  return digest;
+}
+
 /** Compares an operation's recorded digests with those of its current parameters. */
 export function compareDigests(resource: Resource, node: Node, operation: Element): OperationDigest {
   const { cluster, id } = resource;
   const task = operation.get('operation') ?? '';
   const intervalMs = Math.max(0, int(operation.get('interval'), 0));
-  const digest = digestsOf(resource, node, { task, intervalMs, operation, secure: cluster.run.sanitized === true });
   const recorded = operation.get('op-digest');
+  if (recorded === WITHHELD_DIGEST) return compareSecureDigests(resource, node, { task, intervalMs, operation });
+  const digest = digestsOf(resource, node, { task, intervalMs, operation, secure: cluster.run.sanitized === true });
   const expired = cluster.expiredOperations.has(operation);
   const restart = expired ? 'calculated-failure-timeout' : operation.get('op-restart-digest');
   const magic = operation.get('transition-magic');

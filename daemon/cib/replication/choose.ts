@@ -78,8 +78,9 @@ const compareHistories: Order = (a, b) =>
  * 4. An edit of a stopped node's file. It loses to a running cluster, and is then submitted as a change.
  * 5. Provisional changes, made without quorum.
  * 6. The CIB without a pending trial: the other has missed the confirmation, and would roll the change back.
- * 7. The status that more nodes have shared, then the one with more updates.
- * 8. The CIB that more members hold, which outvotes a replica that has diverged.
+ * 7. The CIB without a set of secrets: 0.8.0 may have changed the files since the other's set was made.
+ * 8. The status that more nodes have shared, then the one with more updates.
+ * 9. The CIB that more members hold, which outvotes a replica that has diverged.
  */
 function orderWithinHistory(states: readonly ReplicaState[]): Order {
   const copies = (state: ReplicaState) => states.filter(({ digest }) => digest === state.digest).length;
@@ -91,6 +92,7 @@ function orderWithinHistory(states: readonly ReplicaState[]): Order {
     Number(a.provenance.isEdited) - Number(b.provenance.isEdited) ||
     a.version.epoch - b.version.epoch ||
     Number(b.hasTrial) - Number(a.hasTrial) ||
+    Number(!a.secretSet) - Number(!b.secretSet) ||
     a.companions - b.companions ||
     a.version.numUpdates - b.version.numUpdates ||
     copies(a) - copies(b);

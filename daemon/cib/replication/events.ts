@@ -10,6 +10,8 @@ export interface Change<Update> extends Conditions {
   readonly from: GroupMember;
   /** See `isMislabelled` in lib/os/previous-release.ts. */
   readonly isMislabelled: boolean;
+  /** See `isBeforeSecrets` there. */
+  readonly isBeforeSecrets: boolean;
 }
 
 /** The CIB that has won a round. */
@@ -18,6 +20,9 @@ export interface Received {
   /** The text of the running partition's CIB, whose status replaces that of `document`. */
   readonly running?: string;
 }
+
+/** Whether a node keeps its files of the secrets, also gives them to others, or takes those of another node. */
+export type WithoutSecrets = 'keeps' | 'gives' | 'takes';
 
 /** The part of a replica's report that comes from its CIB. */
 export type Description = Omit<
@@ -34,6 +39,7 @@ export type ReplicationEvent<Update> =
       readonly message: ReplicaMessage<Update>;
       readonly from: GroupMember;
       readonly isMislabelled?: boolean;
+      readonly isBeforeSecrets?: boolean;
     }
   /** The answer to `describe`. */
   | { readonly kind: 'described'; readonly state: Description }
@@ -65,6 +71,8 @@ export type ReplicationEffect<Update> =
   | { readonly kind: 'diverged'; readonly sequence: number }
   /** A member of the round has seen the pending trial confirmed. */
   | { readonly kind: 'confirmed' }
+  /** The CIB has no set of secrets after the round. */
+  | { readonly kind: 'discard-secrets'; readonly files: WithoutSecrets }
   | { readonly kind: 'capture'; readonly sequence: number }
   /** Replace the local CIB. The replaced version stays in the history. */
   | ({ readonly kind: 'install'; readonly sequence: number; readonly term: number } & Received)

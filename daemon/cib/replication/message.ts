@@ -16,6 +16,7 @@ import {
 import { CUSTODIANS } from '../../../lib/store/custodians.js';
 import type { Lineage } from '../../../lib/store/entry.js';
 import type { PendingConfirmation } from '../../../lib/store/pending-confirmation.js';
+import { type SecretSet, STORED_SECRETS } from '../../../lib/store/secret-sets.js';
 
 const VERSION = objectFor<Version>({ adminEpoch: number(), epoch: number(), numUpdates: number() });
 
@@ -76,6 +77,8 @@ const REPLICA_STATE = object({
   custodians: maybe(CUSTODIANS),
   /** It has run ever since the custodians' term. */
   isWitness: maybe(flag()),
+  /** The id of its set of secrets; empty if it has none, and absent from a member that runs 0.8.0. */
+  secretSet: maybe(text()),
 });
 export type ReplicaState = ValueOf<typeof REPLICA_STATE>;
 
@@ -86,6 +89,7 @@ const REPLICA_DOCUMENT = object({
   configurationTerm: number(),
   lineage: maybe(LINEAGE),
   pending: maybe(PENDING_CONFIRMATION),
+  secrets: maybe(objectFor<SecretSet>({ id: text(), secrets: STORED_SECRETS })),
 });
 export type ReplicaDocument = ValueOf<typeof REPLICA_DOCUMENT>;
 

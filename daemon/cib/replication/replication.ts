@@ -222,10 +222,11 @@ export class Replication<Update> {
     }
   }
 
-  private receiveInTerm({ message, from, isMislabelled = false }: Delivery<Update>, winner: Winner): void {
+  private receiveInTerm(delivery: Delivery<Update>, winner: Winner): void {
+    const { message, from, isMislabelled = false, isBeforeSecrets = false } = delivery;
     switch (message.kind) {
       case 'update':
-        this.perform({ update: message.update, from, isMislabelled, ...this.term.conditions });
+        this.perform({ update: message.update, from, isMislabelled, isBeforeSecrets, ...this.term.conditions });
         return;
       case 'presence':
         if (message.term === this.term.number) this.handleAnnouncement(message);
@@ -385,6 +386,7 @@ export class Replication<Update> {
     this.merges.finishRound();
     this.disks.reset();
     this.reports = [...result.reports];
+    if (result.withoutSecrets) this.effects.push({ kind: 'discard-secrets', files: result.withoutSecrets });
     this.beginTerm(result.lastTerm + 1, sequence);
     if (!this.isSynchronised) this.reportDoubtful();
     if (result.isConfirmed && (this.isSynchronised || sender === self)) this.effects.push({ kind: 'confirmed' });

@@ -1,7 +1,7 @@
 import { type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import { chooseDocument, chooseStatus, isTrialOver } from './choose.js';
-import type { Change, Received } from './events.js';
+import type { Change, Received, WithoutSecrets } from './events.js';
 import type { ReplicaDocument, ReplicaState } from './message.js';
 
 /** The result of a round, which is the same on all members. */
@@ -22,6 +22,8 @@ interface Choice {
   readonly lastTerm: number;
   /** The winning CIB has missed the confirmation of its trial. */
   readonly isConfirmed: boolean;
+  /** What this replica does because the CIB has no set of secrets after the round. */
+  readonly withoutSecrets: WithoutSecrets | undefined;
   readonly reports: readonly ReplicaState[];
 }
 
@@ -90,7 +92,9 @@ export class Round<Update> {
   choose(members: readonly MemberKey[]): Choice | undefined {
     const { state } = this;
     if (state.name !== 'comparing' || !members.every((key) => state.reports.has(key))) return undefined;
-    const reports = new Map(members.map((key) => [key, state.reports.get(key)!]));
+    // 0.8.0 can neither send nor receive a set of secrets.
+    const discarded = members.some((key) => state.reports.get(key)!.secretSet === undefined) ? { secretSet: '' } : {};
+    const reports = new Map(members.map((key) => [key, { ...state.reports.get(key)!, ...discarded }]));
     const chosen = reports.get(chooseDocument(reports))!;
     const all = [...reports.values()];
     // Skip one number: a replica that installs the CIB uses it for the new term's journal entry.
@@ -100,7 +104,8 @@ export class Round<Update> {
       : { name: 'receiving', winner, backlog: [] };
     this.countCompanions();
     const lastTerm = Math.max(...all.map(({ term }) => term));
-    return { winner, lastTerm, isConfirmed: isTrialOver(chosen, all), reports: all };
+    const withoutSecrets = chosen.secretSet ? undefined : roleWithoutSecrets(this.self, members, state.reports, chosen);
+    return { winner, lastTerm, isConfirmed: isTrialOver(chosen, all), withoutSecrets, reports: all };
   }
 
   /** The members whose CIB this replica waits for. */
@@ -147,6 +152,26 @@ export class Round<Update> {
   }
 }
 
+/** A member whose set belongs to another configuration gets the files of a member that has the winning one. */
+function roleWithoutSecrets(
+  self: MemberKey,
+  members: readonly MemberKey[],
+  reports: ReadonlyMap<MemberKey, ReplicaState>,
+  { configurationTerm, version }: ReplicaState,
+): WithoutSecrets | undefined {
+  const setOf = (key: MemberKey): string | undefined => reports.get(key)?.secretSet;
+  const isCurrent = (key: MemberKey): boolean => {
+    const own = reports.get(key)!;
+    const isSameEpoch = own.version.adminEpoch === version.adminEpoch && own.version.epoch === version.epoch;
+    return isSameEpoch && own.configurationTerm === configurationTerm;
+  };
+  const giver = members.find((key) => setOf(key) !== undefined && isCurrent(key));
+  const takers = giver === undefined ? [] : members.filter((key) => setOf(key) && !isCurrent(key));
+  if (takers.includes(self)) return 'takes';
+  if (giver === self && takers.length > 0) return 'gives';
+  return setOf(self) ? 'keeps' : undefined;
+}
+
 function rolesOf(reports: ReadonlyMap<MemberKey, ReplicaState>, chosen: ReplicaState): Omit<Winner, 'sequence'> {
   const members = [...reports.keys()];
   const holdersOf = (state: ReplicaState) => members.filter((key) => isSame(reports.get(key)!, state));
@@ -163,6 +188,7 @@ function rolesOf(reports: ReadonlyMap<MemberKey, ReplicaState>, chosen: ReplicaS
 /** Identical CIBs from different terms count as different, because the next round compares their terms. */
 const isSame = (a: ReplicaState, b: ReplicaState): boolean =>
   a.digest === b.digest &&
+  a.secretSet === b.secretSet &&
   a.configurationTerm === b.configurationTerm &&
   a.version.adminEpoch === b.version.adminEpoch &&
   a.version.epoch === b.version.epoch &&

@@ -1,6 +1,7 @@
 import { Exit, failureId } from '../../../cib/cluster/history/operation.js';
 import { operationName } from '../../../cib/cluster/operations/key.js';
 import { int } from '../../../cib/number/int.js';
+import { SECRET, SECRETS_TIMEOUT } from '../../../cib/options/secrets.js';
 import {
   type ActionResult,
   type AgentReference,
@@ -15,9 +16,7 @@ import type { Cancellation, OperationEffect, OperationEvent } from './effects.js
 import type { OperationResult } from './entry.js';
 import { FailedStartStops } from './failed-start-stops.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
-import { NeedlessStops } from './needless-stops.js';
 import { changesState, NodeHistory, type NodeKind } from './node-history.js';
-import { withOutdatedSecret } from './outdated-secret.js';
 import { logResult } from './result-log.js';
 
 const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
@@ -55,7 +54,6 @@ export class NodeOperations {
   private readonly cancelling = new Map<string, Cancellation>();
   /** Actions whose results were lost, by the transition key of the probe that checks on them. */
   private readonly unreported = new Map<string, ResourceAction>();
-  private readonly needlessStops = new NeedlessStops();
   private readonly failedStartStops = new FailedStartStops();
   /** The remote node, as the executor's requests name it. */
   private readonly remoteNode: string | undefined;
@@ -203,8 +201,12 @@ export class NodeOperations {
         call: -1,
       } as const;
       // Ignore `record-pending=false` for actions that change a resource's state: safety depends on their pending
-      // entries.
-      this.record(pending, changesState(request) || action.parameters['CRM_meta_record_pending'] !== 'false');
+      // entries. A remote node gets a secret only for a resource in its history.
+      const needsSecret = this.remoteNode !== undefined && Object.values(request.parameters).includes(SECRET);
+      this.record(
+        pending,
+        changesState(request) || needsSecret || action.parameters['CRM_meta_record_pending'] !== 'false',
+      );
     }
     if (!isPostponed(request)) this.pending.set(key, request);
     this.effects.push({ kind: 'execute', action: this.firstAttempt(request) });
@@ -269,6 +271,10 @@ export class NodeOperations {
   }
 
   private end(result: ActionResult): void {
+    if (result.exitReason === SECRETS_TIMEOUT.reason) {
+      this.withdraw(result.request, result.exitReason);
+      return;
+    }
     const next = this.failedStartStops.next(result);
     if ('result' in next) {
       this.finish(next.result);
@@ -306,19 +312,7 @@ export class NodeOperations {
         this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.error, refused: 'cancelled' } });
     } else if (UNRECORDED.has(action)) {
       this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.ok } });
-    } else this.recordEnd(result);
-  }
-
-  private recordEnd(ended: ActionResult): void {
-    const reported = withOutdatedSecret(ended);
-    const isNeedless = this.needlessStops.includes(reported);
-    if (isNeedless) {
-      const what = `${reported.request.resource} on ${this.node.name}`;
-      this.log('notice', `Treating ${what} as stopped: its stop needs the secret, and nothing shows that it runs`);
-    }
-    const result: ActionResult = isNeedless ? { ...reported, status: 'done', exitStatus: Exit.ok } : reported;
-    this.needlessStops.note(result);
-    this.record(result);
+    } else this.record(result);
   }
 
   /** Whether the DC's order or a change of state explains the end of a recurring operation. */

@@ -152,7 +152,7 @@ export function trackRole(
   if (parameters['CRM_meta_clone_max'] === undefined || status === 'pending') return;
   const exit = effectiveExit(exitStatus);
   const isUnpromoted = status === 'done' && UNPROMOTED_EXITS.has(exit);
-  const isDoubtful = PROMOTED_EXITS.has(exit) || (interval === 0 && (hasUnknownPast || status === 'noSecrets'));
+  const isDoubtful = PROMOTED_EXITS.has(exit) || (interval === 0 && hasUnknownPast);
   if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) promoted.delete(resource);
   else if (action === 'promote' || (action === 'monitor' && isDoubtful)) promoted.add(resource);
   if (!promoted.has(resource)) return;

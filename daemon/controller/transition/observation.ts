@@ -1,4 +1,3 @@
-import { OUTDATED_SECRET } from '../../../cib/document/outdated-secrets.js';
 import type { Element } from '../../../cib/xml/element.js';
 
 /** A change of the CIB, classified for the DC. */
@@ -29,7 +28,6 @@ function observeChange(change: Element): Observation[] {
   const name = subject?.name;
   if (path.startsWith('/cib/configuration') || name === 'configuration') return changed('Configuration change', path);
   if (path.includes('/tickets') || name === 'tickets') return changed('Ticket attribute change', path);
-  if (path.includes(`/${OUTDATED_SECRET}[`) || name === OUTDATED_SECRET) return changed('Outdated secret change', path);
   const node = /\/node_state\[@id='([^']*)'\]/.exec(path)?.[1];
   if (path.includes('/transient_attributes[') || name === 'transient_attributes') {
     return operation === 'delete' && node !== undefined

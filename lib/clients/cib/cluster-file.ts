@@ -43,7 +43,7 @@ export function writeClusterFile(path: string, root: Element, now: number): void
   for (const child of root.children) {
     if (child.kind !== 'element' || child.name !== 'status') stored.children.push(child);
   }
-  writeDurably(path, serializePretty(stored));
+  writeDurably(path, serializePretty(stored), 0o600);
   writeDurably(signatureOf(path), diskDigest(stored));
 }
 

@@ -7,6 +7,9 @@ import {
   type Origin,
   type Request,
   ROLLBACK_STEPS,
+  SECRET_STEPS,
+  type SecretRequest,
+  type StoredSecret,
   type TrialRequest,
   type Version,
 } from '../../../cib/operations/request.js';
@@ -41,7 +44,7 @@ export interface Welcome {
 
 const OPERATIONS: ReadonlySet<string> = new Set<Operation>([
   ...(['query', 'create', 'modify', 'replace', 'delete', 'erase', 'bump', 'upgrade'] as const),
-  ...(['patch', 'sync', 'transaction', 'confirm', 'trial', 'follow', 'rollback', 'noop', 'ping'] as const),
+  ...(['patch', 'sync', 'transaction', 'confirm', 'trial', 'follow', 'rollback', 'secret', 'noop', 'ping'] as const),
 ]);
 const OPTIONS: readonly (keyof CallOptions)[] = [
   ...(['multiple', 'canCreate', 'noChildren', 'addressOnly', 'dryRun', 'scoreUpdate', 'noModificationTime'] as const),
@@ -60,12 +63,13 @@ interface Header {
   readonly confirmWithin?: number | undefined;
   readonly trial?: TrialRequest | undefined;
   readonly note?: Note | undefined;
+  readonly secret?: SecretRequest | undefined;
   /** The parts of a transaction, each with its input as text. */
   readonly requests?: readonly (Header & { readonly input?: string | undefined })[] | undefined;
 }
 
 function headerOf(request: Request): Header {
-  const { operation, section, xpath, schema, options, confirmWithin, trial, note, requests } = request;
+  const { operation, section, xpath, schema, options, confirmWithin, trial, note, secret, requests } = request;
   return {
     operation,
     section,
@@ -75,6 +79,7 @@ function headerOf(request: Request): Header {
     confirmWithin,
     trial,
     note,
+    secret,
     requests: requests?.map((item) => ({ ...headerOf(item), input: item.input && serialize(item.input) })),
   };
 }
@@ -174,6 +179,8 @@ function readHeader(
     request.confirmWithin = confirmWithin;
   }
   if (header['trial'] !== undefined) request.trial = readTrial(header['trial']);
+  if (operation === 'secret' || (operation === 'noop' && header['secret'] !== undefined))
+    request.secret = readSecret(header['secret']);
   if (input !== undefined) request.input = parse(input);
   if (header['requests'] !== undefined) {
     if (depth > 0 || !Array.isArray(header['requests'])) throw malformed('requests');
@@ -196,6 +203,22 @@ function readTrial(given: unknown): TrialRequest {
     overlap: printableField(given, 'overlap', MAX_OVERLAP_LENGTH),
   };
 }
+
+function readSecret(given: unknown): SecretRequest {
+  if (!isJsonObject(given)) throw malformed('secret');
+  const step = SECRET_STEPS.find((each) => each === given['step']);
+  const { imports } = given;
+  const isList = Array.isArray(imports) && imports.every(isStoredSecret);
+  if (!step || (imports !== undefined && !isList)) throw malformed('secret');
+  const [resource, name, value, from] = ['resource', 'name', 'value', 'from'].map((key) => optionalString(given, key));
+  const flags = { isOrdered: given['isOrdered'] === true, isForced: given['isForced'] === true };
+  return { step, resource, name, value, from, ...flags, ...(isList && { imports }) };
+}
+
+const isStoredSecret = (item: unknown): item is StoredSecret =>
+  isJsonObject(item) &&
+  typeof item['time'] === 'number' &&
+  ['resource', 'name', 'value'].every((key) => typeof item[key] === 'string');
 
 function readOptions(given: unknown): CallOptions {
   if (!isJsonObject(given)) throw malformed('options');

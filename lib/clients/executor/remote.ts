@@ -181,8 +181,7 @@ function relay(connection: Connection, node: string, env: LocationEnvironment): 
       const { stream } = await connectToDaemon(socketPaths(daemon, env));
       channels.set(channel, stream);
       stream.listen((data) => connection.send(channel, data), closeChannel);
-      // CIB requests do not depend on the client's node.
-      if (daemon !== 'cib') stream.write(encodeFrame(FRAME.relayed, 0, node));
+      stream.write(encodeFrame(FRAME.relayed, 0, node));
       for (const data of buffered.get(channel) ?? []) forward(channel, data);
     } catch {
       connection.send(channel, Buffer.alloc(0));

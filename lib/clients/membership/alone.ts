@@ -11,6 +11,7 @@ export function aloneMembership(self: Member, pid: number): Membership {
   return {
     self,
     view,
+    isAlwaysPrivate: true,
     onView: () => {},
     onClosed: () => {},
     value: async () => undefined,

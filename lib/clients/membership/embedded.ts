@@ -79,6 +79,7 @@ export async function embeddedMembership(connection: Connection, pid: number): P
 
   return {
     self,
+    isAlwaysPrivate: true,
     get view() {
       return current ?? view;
     },

@@ -33,7 +33,7 @@ export const isSharedPath = (path: string): boolean =>
 const ENVIRONMENT_FILES = ['/etc/sysconfig/pacemaker', '/etc/default/pacemaker'];
 
 /** Where a node's daemons read the secrets. A `SharedFile` always names the default directory. */
-async function secretsDirectoryOf(node: NodeAccess, resolvePath = (path: string) => path): Promise<string> {
+export async function secretsDirectoryOf(node: NodeAccess, resolvePath = (path: string) => path): Promise<string> {
   for (const file of ENVIRONMENT_FILES) {
     const directory = settingOf({ text: String((await node.read(resolvePath(file))) ?? '') }, 'PCMK_secrets_dir');
     if (directory) return directory;

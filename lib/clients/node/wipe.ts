@@ -1,9 +1,11 @@
-/** Erases a stopped node's cluster state. Shadow copies, secrets and the settings of sbd and booth stay. */
-import { join } from 'node:path';
+/** Erases a stopped node's cluster state. Shadow copies and the settings of sbd and booth stay. */
+
+import { dirname, join } from 'node:path';
 import { parseLeniently, valuesAt } from '../../corosync/document.js';
 import { UNITS } from '../../corosync/stack.js';
 import { dependsOnCibFile } from '../../store/stored.js';
 import { makePrivateDirectory, type NodeAccess, NODE_PATHS as PATHS } from './access.js';
+import { secretsDirectoryOf } from './shared-files.js';
 
 /** Debian's Corosync package configures a one-node cluster on loopback. */
 export const isSampleConfiguration = (text = ''): boolean =>
@@ -48,7 +50,16 @@ export async function backUp(node: NodeAccess, now: number): Promise<string | un
 
 export const eraseCib = async (node: NodeAccess): Promise<unknown> => node.remove(await listCibFiles(node));
 
-/** `join` prepares a host for a new cluster. `leave` also erases scheduler inputs and unfinished operations. */
+/** Removing the parent follows no link that hacluster could have made. Another directory may hold other files too. */
+async function eraseSecrets(node: NodeAccess): Promise<void> {
+  const directory = await secretsDirectoryOf(node);
+  if (directory === PATHS.secrets) await node.remove([dirname(directory)]);
+  else await node.script(ERASE_SIGNED, ['erase-secrets', directory]);
+}
+
+const ERASE_SIGNED = `[ ! -d "$1" ] || find "$1" -name '*.sign' -execdir sh -c 'rm -f "\${1%.sign}" "$1"' erase {} ';'`;
+
+/** `join` prepares a host for a new cluster. `leave` also erases secrets, scheduler inputs and unfinished operations. */
 export type WipeReason = 'join' | 'leave';
 
 /**
@@ -62,6 +73,7 @@ export async function wipe(node: NodeAccess, reason: WipeReason, now: number): P
   const history = reason === 'leave' ? ['/var/lib/pacemaker/pengine', '/var/lib/corosync', PATHS.records] : [];
   await eraseCib(node);
   for (const directory of history) await node.remove(await listPaths(node, directory));
+  if (reason === 'leave') await eraseSecrets(node);
   await node.remove([
     PATHS.outdated,
     PATHS.qdevice,

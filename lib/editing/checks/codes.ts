@@ -69,8 +69,9 @@ export const CODES = {
   'cluster-name-differs': ['warning', '`cluster-name` is not the name of the cluster. A note in `check`.'],
   'secret-missing': [
     'error',
-    'A new `lrm://` has no secret on this node. A warning if the resource will not start, and a note on a snapshot.',
+    'A new `lrm://` has no stored secret. A warning if the resource will not start, and a note on a snapshot.',
   ],
+  'secret-reused': ['note', "A new resource's `lrm://` finds a secret that was stored earlier under its id."],
   'setting-unsupported': ['warning', "The snapshot's Pacemaker lacks a setting, so a commit there would be refused."],
 
   // Agents

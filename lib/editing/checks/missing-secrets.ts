@@ -1,9 +1,13 @@
-/** Secrets are stored under a primitive's id, so a new or renamed primitive has none. */
+/** Secrets are stored under a primitive's id, so a new primitive has none, or that of a deleted one. */
+
 import { booleanValue } from '../../../cib/options/boolean.js';
+import { SECRET } from '../../../cib/options/secrets.js';
+import { ignoreCode } from '../../../cib/result/error.js';
 import { clusterOptions, mayBe, type ResourceView, resourcesIn, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { SECRET, SecretStore, storeAdvice } from '../../agents/secrets.js';
-import { liveSource } from '../../clients/cib/client.js';
+import { SecretFiles, storeAdvice } from '../../agents/secret-files.js';
+import { type LiveClient, liveSource, runsPacemaker } from '../../clients/cib/client.js';
+import { readSecrets } from '../../clients/cib/secrets.js';
 import { isLabCopy } from '../../os/lab.js';
 import { type CheckFinding, findingOn } from './finding.js';
 import { deployedCib, isOnSnapshot, type Scope } from './scope.js';
@@ -15,7 +19,7 @@ interface Placeholder {
 }
 
 /** Includes those that a primitive inherits or refers to. */
-export function placeholdersIn(cib: Element): Placeholder[] {
+function placeholdersIn(cib: Element): Placeholder[] {
   if (!sectionIn(cib, 'resources')?.some((pair) => pair.get('value') === SECRET)) return [];
   return resourcesIn(cib).flatMap((resource) => {
     const { element, parameters } = resource;
@@ -28,39 +32,62 @@ export function placeholdersIn(cib: Element): Placeholder[] {
 
 const keyOf = ({ resource, name }: Placeholder): string => `${resource.id} ${name}`;
 
-/** Reports only the placeholders that a change adds, and knows only this node's secrets. */
-export function secretFindings(scope: Scope): CheckFinding[] {
-  const { workspace, client, settings } = scope;
-  const isLive = liveSource(client) !== undefined;
-  const all = !isLabCopy(settings.env) && (isLive || isOnSnapshot(scope)) ? placeholdersIn(workspace.cib) : [];
-  if (all.length === 0) return [];
-  const known = new Set(placeholdersIn(deployedCib(scope)).map(keyOf));
-  const store = SecretStore.of(settings.env);
-  const guarded = guardedIn(workspace.cib);
-  return all
-    .filter((each) => !known.has(keyOf(each)))
-    .flatMap(({ resource, name }): CheckFinding[] => {
-      const { id } = resource;
-      const report = (level: CheckFinding['level'], problem: string): CheckFinding[] => [
-        {
-          ...findingOn(id, 'secret-missing', `${problem}: ${storeAdvice(id, name)}`),
-          level,
-          serious: level === 'error',
-          object: id,
-          word: name,
-        },
-      ];
-      const unverified = `cannot check whether the secret for ${name} is stored`;
-      if (!isLive) return report('note', unverified);
-      // Each instance of a unique clone has its own.
-      const isStored = (resource.parent && store.has(`${id}:0`, name)) || store.has(id, name);
-      if (isStored === undefined) return report('warning', unverified);
-      const level = wouldStart(resource) && !guarded.has(id) ? 'error' : 'warning';
-      return isStored ? [] : report(level, `this node has no secret for ${name}`);
-    });
+/** When a secret was stored: 0 if that is not known, false if it is missing, undefined if the caller cannot tell. */
+type Lookup = (id: string, name: string) => number | false | undefined;
+
+async function lookupIn(client: LiveClient, { settings, edits }: Scope): Promise<Lookup> {
+  const { secrets } = (await runsPacemaker(client))
+    ? { secrets: undefined }
+    : await readSecrets(client, { step: 'list' });
+  const files = SecretFiles.of(settings.env);
+  if (!secrets) return (id, name) => files.has(id, name) && 0;
+  const timeOf = (id: string, name: string): number | undefined =>
+    secrets.find((each) => each.resource.split(':')[0] === id && each.name === name)?.time;
+  const formerIds = new Map(edits.renames?.map(([before, after]) => [after, before]));
+  // The CIB manager follows only the renames of a user who may also read the values.
+  const follows = formerIds.size > 0 && (await readSecrets(client, { step: 'get' }).catch(ignoreCode('EACCES')));
+  return (id, name) =>
+    follows && timeOf(formerIds.get(id) ?? '', name) !== undefined ? 0 : (timeOf(id, name) ?? false);
 }
 
-/** A bundle's primitive reads the secrets of its container, not those of this node. */
+/** Reports only the placeholders that a change adds. */
+export async function secretFindings(scope: Scope): Promise<CheckFinding[]> {
+  const { workspace, client, settings } = scope;
+  const live = liveSource(client);
+  const all = !isLabCopy(settings.env) && (live || isOnSnapshot(scope)) ? placeholdersIn(workspace.cib) : [];
+  const deployed = all.length > 0 ? deployedCib(scope) : undefined;
+  const known = new Set(deployed && placeholdersIn(deployed).map(keyOf));
+  const added = all.filter((each) => !known.has(keyOf(each)));
+  if (!deployed || added.length === 0) return [];
+  const lookup = live && (await lookupIn(live, scope));
+  const guarded = guardedIn(workspace.cib);
+  const existing = new Set(resourcesIn(deployed).map(({ id }) => id));
+  return added.flatMap(({ resource, name }): CheckFinding[] => {
+    const { id } = resource;
+    const report = (level: CheckFinding['level'], problem: string): CheckFinding[] => [
+      {
+        ...findingOn(id, 'secret-missing', `${problem}: ${storeAdvice(id, name)}`),
+        level,
+        serious: level === 'error',
+        object: id,
+        word: name,
+      },
+    ];
+    const unverified = `cannot check whether the secret for ${name} is stored`;
+    if (!lookup) return report('note', unverified);
+    const own = lookup(id, name);
+    // Each instance of a unique clone has its own.
+    const time = own === false && resource.parent ? lookup(`${id}:0`, name) : own;
+    if (time === undefined) return report('warning', unverified);
+    const level = wouldStart(resource) && !guarded.has(id) ? 'error' : 'warning';
+    if (time === false) return report(level, `no secret is stored for ${name}`);
+    if (time === 0 || existing.has(id)) return [];
+    const text = `${name} is the secret that was stored under this id on ${new Date(time).toISOString().slice(0, 16).replace('T', ' at ')} UTC`;
+    return [{ ...findingOn(id, 'secret-reused', text), object: id, word: name }];
+  });
+}
+
+/** A bundle's primitive may find its secret in the files of its container. */
 function wouldStart({ element, meta, top }: ResourceView): boolean {
   const options = clusterOptions(element);
   const switches = [meta.usual('maintenance'), options.usual('maintenance-mode'), options.usual('stop-all-resources')];

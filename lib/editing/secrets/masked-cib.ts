@@ -13,13 +13,13 @@ import {
   HIDDEN,
   hasMaskedPart,
   maskedValue,
+  SECRET,
   secretFields,
   secretsOf,
   withMaskedParts,
 } from '../../../cib/options/secrets.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { SECRET } from '../../agents/secrets.js';
 import { UNFENCING_TASK } from '../../scheduler/actions/fence.js';
 import { ownerOf } from '../workspace/hidden.js';
 

@@ -159,7 +159,7 @@ export class ShadowStore {
   /** Write a file with the owner and mode of the copy: it holds the same passwords. */
   private writeLikeCopy(file: string, text: string): void {
     const copy = statSync(this.file, { throwIfNoEntry: false });
-    writeDurably(file, text, copy && copy.mode & 0o666);
+    writeDurably(file, text, copy ? copy.mode & 0o666 : 0o600);
     if (!copy) return;
     try {
       chmodSync(file, copy.mode & 0o666);

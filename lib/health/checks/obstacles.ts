@@ -4,8 +4,7 @@ import { failures } from '../../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, primitivesOf, printableId, withinAll } from '../../../cib/cluster/model/relations.js';
-import { faultText, secretFaults } from '../../../cib/cluster/secret-faults.js';
-import { outdatedSecretsIn } from '../../../cib/document/outdated-secrets.js';
+import { faultText, remedyText, secretFaults } from '../../../cib/cluster/secret-faults.js';
 import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
@@ -56,23 +55,20 @@ function* constraints({ cib, locations }: Cluster): Iterable<Obstacle> {
 }
 
 function* secrets(cluster: Cluster): Iterable<Obstacle> {
-  const marks = outdatedSecretsIn(cluster.cib);
   for (const fault of secretFaults(cluster)) {
-    const { kind, node } = fault;
+    const { node } = fault;
     const resource = configuredId(fault.resource);
-    const own = marks.filter((mark) => mark.node === node.name).map(({ xml }) => xml.id);
     const isFailure = (element: Element): boolean =>
       element.name === 'lrm_resource'
         ? element.id === printableId(fault.resource)
         : element.get('name')?.split(/[:#]/)[0] === `fail-count-${resource}`;
     yield {
-      finding: finding(
-        'secret-missing',
-        `${faultText(fault)}, and cannot run it: run \`cibsecret sync\` on a node that has the current one`,
-        { node: node.name, resource },
-      ),
-      name: `the ${kind} secret of ${resource} on ${node.name}`,
-      matches: (element) => own.includes(element.id ?? '') || (isFailure(element) && isOfNode(element, node)),
+      finding: finding('secret-missing', `${faultText(fault)}, and cannot run it: run \`${remedyText(fault)}\``, {
+        node: node.name,
+        resource,
+      }),
+      name: `the missing secret of ${resource} on ${node.name}`,
+      matches: (element) => isFailure(element) && isOfNode(element, node),
     };
   }
 }

@@ -26,7 +26,7 @@ function deprioritise(pid: number, hasOwnSession: boolean): void {
 export async function bzip2To(path: string, text: string): Promise<void> {
   // The existing file may be a link to another user's.
   await rm(path, { force: true });
-  const file = await open(path, 'wx', 0o640);
+  const file = await open(path, 'wx', 0o600);
   await compress(text, file.fd, path).finally(() => file.close());
 }
 

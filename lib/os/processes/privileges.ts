@@ -1,10 +1,12 @@
 import {
+  chmodSync,
   closeSync,
   constants,
   existsSync,
   fchmodSync,
   fchownSync,
   fstatSync,
+  lstatSync,
   mkdirSync,
   openSync,
   readdirSync,
@@ -12,7 +14,7 @@ import {
 import { join } from 'node:path';
 import type { Account } from '../accounts.js';
 
-const { O_CREAT, O_NOFOLLOW, O_NONBLOCK, O_RDONLY } = constants;
+const { O_CREAT, O_DIRECTORY, O_NOFOLLOW, O_NONBLOCK, O_RDONLY } = constants;
 
 /**
  * Changes the owner of a root-owned file or directory. Links are skipped, because members of haclient can create them
@@ -54,6 +56,44 @@ export function handOverTree(path: string, account: Account): void {
   handOverDirectory(path, account);
   for (const entry of canRead(path) ? readdirSync(path, { withFileTypes: true }) : [])
     (entry.isDirectory() ? handOverTree : handOver)(join(path, entry.name), account);
+}
+
+/**
+ * Like `handOverTree`, for a directory that the account could replace by a link. No link is followed, and
+ * each step starts from an open directory.
+ */
+export function handOverPrivateTree(path: string, account: Account): void {
+  const visit = (entry: string): void => {
+    const fd = openSync(entry, O_RDONLY | O_NOFOLLOW | O_DIRECTORY);
+    try {
+      const opened = `/proc/self/fd/${fd}`;
+      for (const child of readdirSync(opened, { withFileTypes: true })) {
+        if (child.isDirectory()) visit(`${opened}/${child.name}`);
+        else handOver(`${opened}/${child.name}`, account);
+      }
+      handOver(`${opened}/.`, account);
+    } finally {
+      closeSync(fd);
+    }
+  };
+  try {
+    if (!existsSync(path)) mkdirSync(path, { recursive: true, mode: 0o700 });
+    visit(path);
+  } catch {
+    // The daemon reports a directory that it cannot use.
+  }
+}
+
+/** Closes a directory's files to their group and to others. Copies of the CIB have passwords, which ACLs may hide. */
+export function closeFiles(directory: string): void {
+  for (const name of canRead(directory) ? readdirSync(directory) : []) {
+    try {
+      const status = lstatSync(join(directory, name));
+      if (status.isFile() && (status.mode & 0o077) !== 0) chmodSync(join(directory, name), status.mode & 0o700);
+    } catch {
+      // It is gone, or another user's.
+    }
+  }
 }
 
 function canRead(path: string): boolean {

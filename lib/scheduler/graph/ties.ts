@@ -26,12 +26,8 @@ type Tie = (operation: OperationInFlight, graph: WholeGraph) => Action[];
 const arrives = (action: Action): boolean =>
   changesPrimitive(action) && action.task !== 'stop' && action.task !== 'demote';
 
-/** No resource lists the stop that follows a probe without the secret. */
-const byResource: Tie = (operation, { cluster, flow: { actions } }) =>
-  (cluster.precautions.length > 0
-    ? actions
-    : actionsWithin(operation.resource && outermost(operation.resource))
-  ).filter((action) => overlaps(operation, action));
+const byResource: Tie = (operation) =>
+  actionsWithin(operation.resource && outermost(operation.resource)).filter((action) => overlaps(operation, action));
 
 const bySerialization: Tie = ({ resource, changesState }, { cluster }) => {
   if (!resource || !changesState) return [];

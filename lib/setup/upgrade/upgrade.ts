@@ -7,6 +7,7 @@ import { reportStep, runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
 import type { Setup } from '../../hosts/setup.js';
+import { isBeforeSecrets } from '../../os/previous-release.js';
 import {
   checkMaintenanceSettable,
   liveOrStoredCib,
@@ -16,8 +17,9 @@ import {
   removeStaleRecord,
 } from '../migration/record.js';
 import { selectStack } from '../migration/service.js';
-import type { StackTools } from '../migration/stack.js';
+import { StackTools } from '../migration/stack.js';
 import { EMPTY_RECORD, finishNodes, healthyState, type Maintenance } from '../rolling/maintenance.js';
+import { importSecretsStep } from '../rolling/secrets.js';
 import { checkSbdWatchers } from '../sbd/watchers.js';
 import { isExecutable, type NodeBuild, previousBuild, savePreviousBuild, surveyNode } from './builds.js';
 import { checkUpgradable, installedBuild, planRestarts } from './plan.js';
@@ -126,10 +128,14 @@ async function plan(
     const maintenance = maintenanceWith(index === 0 ? record : undefined);
     return batchSteps(maintenance, batch, { prefix, target }, `[${index + 1}/${batches.length}]`);
   });
+  const isOn = ({ node, running }: (typeof surveys)[number]): boolean =>
+    selected.includes(node) || running.every(({ id }) => id === target.id);
+  const isLast = !isBeforeSecrets(target.protocol.max) && surveys.every(isOn);
   return [
     cleanupStep,
     ...(replaced ? [savePreviousStep(setup, members, replaced)] : []),
     ...(batches.length > 0 ? restarts : finishSteps(maintenanceWith(record), [])),
+    ...(isLast ? [importSecretsStep(() => new StackTools(setup, stackOf(target)))] : []),
     reportStep(() => setup.note(result)),
   ];
 }

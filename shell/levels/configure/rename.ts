@@ -1,26 +1,13 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
 import { isValidId } from '../../../lib/editing/objects.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { existingId, free } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { command } from '../../level.js';
-import type { Session } from '../../session.js';
 
 const OPTIONS = {
   recursive: { flags: ['-r', '--recursive'], summary: 'also rename the ids that contain the name' },
 } as const;
-
-async function warnOfSecrets(session: Session, element: Element | undefined, from: string, to: string): Promise<void> {
-  const { SECRET, SecretStore, storeAdvice } = await import('../../../lib/agents/secrets.js');
-  const { resourceView } = await import('../../../cib/view/resource.js');
-  const parameters = element?.name === 'primitive' ? resourceView(element).parameters : undefined;
-  for (const name of parameters?.names() ?? []) {
-    if (!parameters?.get(name).definitions.some(({ value }) => value === SECRET)) continue;
-    if (SecretStore.of(session.env).has(to, name)) continue;
-    session.say('warning', `a secret stays stored under ${from}, so ${to} cannot start: ${storeAdvice(to, name)}`);
-  }
-}
 
 export const RENAME = command({
   name: 'rename',
@@ -44,7 +31,5 @@ export const RENAME = command({
         .filter((id) => derived.length === 0 || editor.find(id)),
     );
     for (const [old, fresh] of derived) session.say('info', `renamed ${old} to ${fresh}`);
-    for (const [old, fresh] of renames)
-      await warnOfSecrets(session, workspace.findResource(fresh)?.element, old, fresh);
   },
 });

@@ -53,8 +53,15 @@ async function run(request: Request, session: Session): Promise<CommandResult<At
   const id = await selectedOne(session, request.resource);
   if (value !== undefined && MASK.test(value)) await refuseMask(session, id, name, value);
   if (!isQuery(request) && (await session.cib()).backend !== 'live')
-    throw new CibError('ENOTCONN', `${action} requires a running cluster: it changes files on the nodes, not this CIB`);
-  const args = [action, '--', id, name, ...(value === undefined ? [] : [value])];
+    throw new CibError('ENOTCONN', `${action} requires a running cluster: the secrets are not part of this CIB`);
+  const args = [
+    action,
+    ...(session.options.force ? ['--force'] : []),
+    '--',
+    id,
+    name,
+    ...(value === undefined ? [] : [value]),
+  ];
   const input = isQuery(request) ? {} : { cib: () => committingCib(session) };
   if (!session.answer) return succeeded(await showTool(session, 'cibsecret', args, input));
   const { status, elements, errorOutput } = await askTool(session, 'cibsecret', args, input);
@@ -66,7 +73,7 @@ async function run(request: Request, session: Session): Promise<CommandResult<At
 export const SECRET = command({
   name: 'secret',
   summary: 'Manage secret parameters, which are stored outside the CIB',
-  help: 'A secret is stored in a file on each node, with only a placeholder in the CIB. On a terminal, `set` without a value asks for it and does not show it. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies the checksum of the file.',
+  help: 'The cluster replicates a secret outside the CIB, which has only a placeholder. On a terminal, `set` without a value asks for it and does not show it. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies that it is stored. A new value restarts nothing: the agent gets it with its next action.',
   examples: ['secret fence1 set passwd s3cret', 'secret fence1 stash passwd'],
   skill: 'administrator',
   effect: (request) => (isQuery(request) ? 'inspects' : 'operates'),

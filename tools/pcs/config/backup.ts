@@ -1,7 +1,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { CibError } from '../../../cib/result/error.js';
+import type { StoredSecret } from '../../../cib/operations/request.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { SecretFiles } from '../../../lib/agents/secret-files.js';
+import { runsPacemaker } from '../../../lib/clients/cib/client.js';
+import { readSecrets } from '../../../lib/clients/cib/secrets.js';
 import { tar } from '../../../lib/history/report/files.js';
 import { compress } from '../../../lib/os/fs/compression.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
@@ -15,6 +19,9 @@ import { placeOf } from '../system/settings.js';
 
 /** The content of an archive's `version.txt`. */
 export const VERSION = '1';
+
+/** The archive's directory of secrets, with a file `RESOURCE/PARAMETER` for each. */
+export const SECRETS = 'secrets';
 
 /** A file or directory in a backup. */
 export interface BackupPart {
@@ -66,6 +73,23 @@ async function currentCib(context: PcsContext, directory: string): Promise<strin
   }
 }
 
+/** Prefers the running cluster's, because this node's files may lag behind. */
+async function currentSecrets(context: PcsContext): Promise<readonly StoredSecret[]> {
+  const client = await context.cib().catch(ignoreCibError);
+  const isOurs = client?.backend === 'live' && !(await runsPacemaker(client));
+  const { secrets } = isOurs ? await readSecrets(client, { step: 'list' }) : { secrets: undefined };
+  if (!client || !secrets) {
+    const files = SecretFiles.of(context.env);
+    return files.readAll().catch((error: unknown) => {
+      throw new Refused(`unable to create tarball: ${reasonOf(error, files.directory)}`);
+    });
+  }
+  const all: StoredSecret[] = [];
+  for (const resource of new Set(secrets.map((each) => each.resource)))
+    all.push(...((await readSecrets(client, { step: 'get', resource })).secrets ?? []));
+  return all;
+}
+
 async function filesOf(context: PcsContext): Promise<Map<string, Buffer>> {
   const files = new Map([['version.txt', Buffer.from(VERSION)]]);
   for (const { name, path, isRequired } of partsOf(context)) {
@@ -78,10 +102,12 @@ async function filesOf(context: PcsContext): Promise<Map<string, Buffer>> {
       throw new Refused(`unable to create tarball: ${reasonOf(error, path)}`);
     }
   }
+  for (const { resource, name, value } of await currentSecrets(context))
+    files.set(`${SECRETS}/${resource}/${name}`, Buffer.from(value));
   return files;
 }
 
-/** `pcs config backup`: writes a `.tar.bz2` file or standard output. The archive contains the keys. */
+/** `pcs config backup`: writes a `.tar.bz2` file or standard output. The archive contains the keys and secrets. */
 export async function backup([name, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
   const path = name === undefined || name.endsWith('.tar.bz2') ? name : `${name}.tar.bz2`;

@@ -1,6 +1,7 @@
 import { lchownSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
+import { SecretFiles, whyNotStorable } from '../../../lib/agents/secret-files.js';
 import { parseDocument } from '../../../lib/corosync/document.js';
 import { type Files, untar } from '../../../lib/history/report/files.js';
 import { systemAccounts } from '../../../lib/os/accounts.js';
@@ -17,7 +18,7 @@ import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { requestOrReport } from '../pcsd/client.js';
 import { localServices } from '../system/services.js';
-import { type BackupPart, partsOf, VERSION } from './backup.js';
+import { type BackupPart, partsOf, SECRETS, VERSION } from './backup.js';
 
 /** Restores an archive from `pcs config backup`. */
 
@@ -81,6 +82,7 @@ async function restoreLocal(context: PcsContext, files: Files): Promise<void> {
     throw new Refused(`Cluster is currently running on this node (${listed(running)}). ${STOP_ADVICE}`);
   }
   try {
+    await restoreSecrets(context, files);
     for (const part of partsOf(context)) {
       for (const [name, content] of files) {
         if (name !== part.name && !name.startsWith(`${part.name}/`)) continue;
@@ -96,6 +98,20 @@ async function restoreLocal(context: PcsContext, files: Files): Promise<void> {
   const isDisabled = (await services.state(undefined, 'pacemaker')).enabled === 'disabled';
   if (isDisabled && pathOf(context) === PATHS.corosync)
     context.reports.warning("The cluster does not start at boot on this node: run 'pcs cluster enable'");
+}
+
+/** The cluster imports the files when it starts. A backup without secrets leaves them as they are. */
+async function restoreSecrets({ env }: PcsContext, files: Files): Promise<void> {
+  const secrets = [...files].flatMap(([path, content]) => {
+    const [top, resource = '', name = '', ...more] = path.split('/');
+    const value = String(content);
+    const isSecret = top === SECRETS && more.length === 0 && !whyNotStorable(resource, name, value);
+    return isSecret ? [{ resource, name, value, time: 0 }] : [];
+  });
+  if (secrets.length === 0) return;
+  const stored = SecretFiles.of(env);
+  await stored.setAside(secrets);
+  await stored.writeAll(secrets);
 }
 
 /** @param skipChown true in a lab, where the current user owns all of the node's files */

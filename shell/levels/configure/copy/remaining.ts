@@ -1,8 +1,8 @@
 /** Lists the values that a copy shares with the original, and which of them must differ. */
-import { maskedValue } from '../../../../cib/options/secrets.js';
+import { maskedValue, SECRET } from '../../../../cib/options/secrets.js';
 import { mayBe, type ResourceView, resourceView } from '../../../../cib/view/view.js';
 import { findAgent } from '../../../../lib/agents/read.js';
-import { SECRET, storeAdvice } from '../../../../lib/agents/secrets.js';
+import { storeAdvice } from '../../../../lib/agents/secret-files.js';
 import { type ConfiguredObject, objectAt, valuesOf } from '../../../../lib/editing/objects.js';
 import type { Workspace } from '../../../../lib/editing/workspace.js';
 import type { Message } from '../../../level.js';

@@ -77,10 +77,10 @@ function secretsIn(data: ResourcesData, read: SecretReader): Map<string, Secrets
 
 /** Creates a reader for local secrets. An unreadable secret causes a warning, and only its name is shown. */
 async function secretReader({ env, reports }: PcsContext): Promise<SecretReader> {
-  const { SecretStore } = await import('../../../../lib/agents/secrets.js');
-  const store = SecretStore.of(env);
+  const { SecretFiles } = await import('../../../../lib/agents/secret-files.js');
+  const files = SecretFiles.of(env);
   return (resource, name) => {
-    const { value } = store.verify(resource, name);
+    const { value } = files.read(resource, name);
     if (value === undefined) reports.warning(`Unable to get secret '${name}' for resource '${resource}'`);
     return value;
   };

@@ -1,0 +1,108 @@
+/** Connects the importer and this node's files to the CIB manager. */
+import { CibError } from '../../../cib/result/error.js';
+import type { Log } from '../../../lib/os/logging/log.js';
+import type { LiveDocument } from '../document.js';
+import type { Job, Ordering } from '../ordering.js';
+import type { WithoutSecrets } from '../replication/events.js';
+import { SecretCopy, type SecretDirectory } from './copy.js';
+import { Importer, type ImporterEffect, type Situation } from './importer.js';
+
+export interface SecretsHost {
+  /** Absent for a daemon that does not run a node. It imports nothing, because it could not see the node's files. */
+  readonly secretDirectory?: SecretDirectory | undefined;
+  /** Whether the cluster layer sends messages in clear text. */
+  readonly isUnencrypted?: boolean;
+  readonly log: Log;
+  now(): number;
+}
+
+export interface Replica {
+  readonly document: LiveDocument;
+  readonly ordering: Ordering;
+  answer(job: Job): void;
+  refuse(job: Job, error: CibError): void;
+}
+
+export class SecretsDriver {
+  private readonly importer = new Importer();
+  private readonly copy: SecretCopy | undefined;
+  private isStopping = false;
+
+  constructor(
+    private readonly host: SecretsHost,
+    hasSet: boolean,
+    private readonly replica: () => Replica,
+  ) {
+    const { secretDirectory, log } = host;
+    this.copy = secretDirectory && new SecretCopy(secretDirectory, !hasSet, log, () => this.advance());
+  }
+
+  submit(job: Job): void {
+    const { situation } = this;
+    const isChange = job.request.secret?.step !== 'get' && job.request.secret?.step !== 'list';
+    if (isChange && !this.copy && !situation.hasSet)
+      this.replica().refuse(job, new CibError('ENOTSUP', 'This CIB manager runs no node: set PCMK_secrets_dir for it'));
+    else this.execute(this.importer.submit(job, situation));
+  }
+
+  /** 0.8.0's `cibsecret` may have changed the files in the last term. */
+  beginTerm(): void {
+    this.importer.reset();
+    if (this.copy) this.copy.own = undefined;
+  }
+
+  /** Called before the CIB loses its set. */
+  discard(files: WithoutSecrets): void {
+    const { secrets } = this.replica().document;
+    // A node that has just started has not brought its files up to date yet.
+    if (secrets) this.copy?.follow(secrets);
+    this.importer.discard(files);
+  }
+
+  /** @param job undefined for the installation of the cluster's CIB */
+  performed(job: Job | undefined): void {
+    if (job) this.execute(this.importer.noteOffer(job));
+    this.follow();
+    this.advance();
+  }
+
+  tick(): void {
+    this.follow();
+    this.execute(this.importer.tick(this.situation));
+  }
+
+  async stop(): Promise<void> {
+    this.isStopping = true;
+    await this.copy?.finish();
+  }
+
+  /** The set that a node starts with may be older than its files, until a round has confirmed it. */
+  private follow(): void {
+    const { document, ordering } = this.replica();
+    if (ordering.peers) this.copy?.follow(document.secrets);
+  }
+
+  private advance(): void {
+    if (!this.isStopping) this.execute(this.importer.advance(this.situation));
+  }
+
+  private get situation(): Situation {
+    const { document, ordering } = this.replica();
+    const { node, replicas, leads, hasQuorum, isBeforeSecrets } = ordering;
+    const { host } = this;
+    const own = { node, now: host.now(), own: this.copy?.own, isEncrypted: !host.isUnencrypted };
+    const hasSet = document.secrets !== undefined;
+    return { ...own, cib: document.element, hasSet, replicas, leads, hasQuorum, isBeforeSecrets };
+  }
+
+  private execute(effects: readonly ImporterEffect[]): void {
+    const replica = this.replica();
+    for (const effect of effects) {
+      if (effect.kind === 'order') replica.ordering.submit(effect.job);
+      else if (effect.kind === 'answer') replica.answer(effect.job);
+      else if (effect.kind === 'refuse') replica.refuse(effect.job, effect.error);
+      else if (effect.kind === 'adopt') this.copy?.replace(effect.secrets);
+      else this.host.log('warning', effect.text);
+    }
+  }
+}
