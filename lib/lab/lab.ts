@@ -101,6 +101,7 @@ export class Lab {
       changesKind || isPortTaken || nodes.length > known.length || this.layout.unconfiguredAmong(nodes).length > 0;
     if (isChanged) this.layout.write({ ...before, nodes, port, netns, engine });
     else if (!copy) this.layout.linkAgents();
+    if (!isUp) this.layout.distributeSecrets();
     if (netns) this.machines.open();
     if (isChanged) this.reload();
     if (copy && !isUp) await this.heal();

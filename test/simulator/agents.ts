@@ -7,6 +7,7 @@ import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remo
 import { StartedFiles } from '../../daemon/executor/started-files.js';
 import { SystemdUnits } from '../../daemon/executor/systemd.js';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
+import type { SecretSource, SecretValues } from '../../lib/agents/secret-source.js';
 import type { Connection } from '../../lib/clients/connection.js';
 import {
   type AlertRun,
@@ -64,8 +65,10 @@ export class Reality {
   readonly revoked = new Set<string>();
   /** Milliseconds that an action takes, if it is slow by nature. */
   durationOf = (_node: string, _action: ResourceAction): number | undefined => undefined;
-  /** The result of an action that changes nothing, because the node's secret is missing or wrong. */
-  secretFailure = (_node: string, _action: ResourceAction): Execution | undefined => undefined;
+  /** An executor begins an action, before it has the secrets. */
+  onRun = (_node: string, _action: ResourceAction): void => {};
+  /** The result of an action that changes nothing, for example because the node's secret is missing or wrong. */
+  secretFailure = (_node: string, _action: ResourceAction, _secrets: SecretValues): Execution | undefined => undefined;
   needsDisk = (_resource: string): boolean => true;
   /** The action that an agent is performing, by `NODE RESOURCE`. */
   readonly performing = new Map<string, string>();
@@ -201,7 +204,7 @@ class SimulatedAgents implements Agents {
   }
   metadata = async (): Promise<string> => METADATA;
 
-  start(action: ResourceAction): RunningOperation {
+  start(action: ResourceAction, secrets: SecretValues = {}): RunningOperation {
     const { nodes, units, devices } = this.builtIn;
     if (nodes && isRemoteNode(action.agent)) {
       this.reality.onConnection(action);
@@ -212,7 +215,7 @@ class SimulatedAgents implements Agents {
       return this.journal.track(action, () => units.start(action));
     }
     if (devices && action.agent.standard === 'stonith') return this.runDevice(action, devices);
-    const failure = this.reality.secretFailure(this.node, action);
+    const failure = this.reality.secretFailure(this.node, action, secrets);
     if (failure) {
       const ended = new Promise<Execution>((end) => this.host.after(this.random.between(0, 300), () => end(failure)));
       return { ended, kill() {} };
@@ -347,6 +350,7 @@ export function executorDriver(
   world: World,
   connect?: RemoteNodesOptions['connect'],
   openFencer?: () => Promise<Fencer>,
+  secrets?: SecretSource,
 ): ExecutorDriver {
   const nodes =
     connect &&
@@ -368,7 +372,11 @@ export function executorDriver(
   const devices = openFencer && new FenceDevices(host.clock, openFencer, () => driver.recheck(['stonith']));
   const builtIn = { nodes, units, devices };
   const agents = new SimulatedAgents(node, host, random, reality, (...run) => world.fault(...run), journal, builtIn);
-  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log, journal, started });
+  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log, journal, started, secrets });
+  driver.track = (action, start) => {
+    reality.onRun(node, action);
+    return start();
+  };
   return driver;
 }
 

@@ -2,6 +2,7 @@ import type { Request, Version } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
 import { clusterOrdering } from '../../daemon/cib/cluster.js';
 import { Driver } from '../../daemon/cib/driver.js';
+import type { SecretDirectory } from '../../daemon/cib/secrets/copy.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { withTimeouts } from '../../lib/os/fs/timeouts.js';
 import type { Disk } from '../daemon/cib/disk.js';
@@ -36,6 +37,7 @@ export async function startCib(
   log: (text: string) => void,
   health: DiskHealth = new DiskHealth(),
   runRollback: (driver: Driver) => Promise<void> = () => Promise.reject(new Error('not simulated')),
+  secretDirectory?: SecretDirectory,
 ): Promise<SimulatedCib> {
   const wait = (longest: number) => new Promise<void>((resolve) => host.after(random.between(0, longest), resolve));
   const driver: Driver = await Driver.start({
@@ -47,6 +49,7 @@ export async function startCib(
     now: host.clock.now,
     pause: () => wait(0),
     runRollback: () => runRollback(driver),
+    secretDirectory,
     openOrdering: clusterOrdering(
       membership,
       pid,

@@ -1,17 +1,13 @@
-import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { hostname } from 'node:os';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { CibError } from '../../cib/result/error.js';
 import { FileClient } from '../../lib/clients/cib/file.js';
 import { withCall } from '../../lib/clients/cib/forced.js';
 import { NO_DAEMONS } from '../../lib/command/daemons.js';
-import { markedCommand } from '../../lib/hosts/login-shell.js';
 import { cibsecret } from '../../tools/cibsecret/main.js';
 import { runEmbedded } from '../../tools/embedded.js';
-import type { PcsContext } from '../../tools/pcs/cli/context.js';
-import { setupContext } from '../../tools/pcs/system/setup-context.js';
-import { pairs, primitive, type Sections } from '../harness/cib.js';
+import type { Sections } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 
 const SECTIONS: Sections = {
@@ -50,12 +46,14 @@ t.test('stash and unstash', async (t) => {
 t.test('a secret whose change of the CIB is declined is not stored', async (t) => {
   const file = await FileClient.open('file', cib.path, { program: 'test' });
   const declining = withCall(file, async (request) => {
-    if (request.operation === 'patch') throw new CibError('ECANCELED');
+    if (request.operation === 'patch') {
+      t.ok(existsSync(join(secrets, 'bare', 'pin')), 'it comes before its placeholder');
+      throw new CibError('ECANCELED');
+    }
     return file.call(request);
   });
   const embedder = { ...NO_DAEMONS, env: world, now: () => new Date(), cib: async () => declining };
   t.not((await runEmbedded(embedder, 'cibsecret', ['set', 'bare', 'pin', 's3'])).status, 0);
-  t.ok(existsSync(join(secrets, 'bare')), 'it had been written');
   t.notOk(existsSync(join(secrets, 'bare', 'pin')));
 });
 
@@ -87,80 +85,6 @@ t.test('without the CIB', async (t) => {
   t.equal(cib.text, before);
 });
 
-t.test('other nodes get a copy', async (t) => {
-  cib.reset({ ...SECTIONS, nodes: '<node id="1" uname="up"/><node id="2" uname="down"/>' });
-  const bin = join(cib.directory, 'bin');
-  const log = join(cib.directory, 'log');
-  const program = (name: string, body: string) => {
-    writeFileSync(join(bin, name), `#!/bin/sh\n${body}\n`);
-    chmodSync(join(bin, name), 0o755);
-  };
-  mkdirSync(bin);
-  const file = join(secrets, 'bare', 'key');
-  t.match(await run('set bare key s5'), { code: 5, stderr: 'Please install ssh\n' });
-  t.notMatch(cib.text, 'bare-instance_attributes-key', 'nothing is done by halves');
-
-  // The peer shares this machine's files, so it runs an empty script instead.
-  const succeed = `exec ${markedCommand('', [])}`;
-  program('ssh', `case $* in *' down '*) exit 255;; esac; printf '%s\\n' "$*" >> ${log}; ${succeed}`);
-  program('sh', 'PATH=/usr/bin:/bin exec /bin/sh "$@"');
-  const banned = 'Banned bare from down until `cibsecret sync` updates the secret';
-  t.same(await run('set bare key s5'), {
-    ...done,
-    stdout: `Node down is down - you'll need to update it with \`cibsecret sync\` later\n${banned}\nSyncing ${file} to up ...\n`,
-  });
-  t.match(readFileSync(log, 'utf8'), `set-secret ${secrets} bare key'`, 'one command changes both files');
-  t.notMatch(readFileSync(log, 'utf8'), /StrictHostKeyChecking=no|\bs5\b/);
-  writeFileSync(log, '');
-  t.match(await run('sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
-  t.match(readFileSync(log, 'utf8'), `unpack ${secrets}'`);
-  t.match(await run('--no-cib sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
-
-  const ban = '<rsc_location id="cibsecret-outdated-bare-on-down" rsc="bare" node="down" score="-INFINITY"/>';
-  const record = '<outdated_secret id="bare:down" resource="bare" node="down"/>';
-  t.match(cib.text, record, 'a secret that is new here may have an older copy there');
-  t.notMatch((await run('set bare key s5')).stdout, 'Banned', 'an unchanged secret leaves no outdated copy');
-  t.match(await run('set bare key s6'), { code: 0, stdout: /Banned bare from down until `cibsecret sync`/ });
-  t.match(cib.text, ban, 'the node that keeps the old secret may not run the resource');
-  t.equal(cib.text.split('<rsc_location').length, 2);
-  await run('sync');
-  t.match(cib.text, ban, 'while it is down');
-  program('ssh', `printf '%s\\n' "$*" >> ${log}; ${succeed}`);
-  t.match(await run('sync'), { code: 0, stdout: /\.\.\.\nRemoved the ban of bare from down\n$/ });
-  t.notMatch(cib.text, /rsc_location|outdated_secret/);
-
-  const saved = readFileSync(file);
-  rmSync(file);
-  t.match(await run('sync'), { code: 0 }, 'no node has that secret');
-  program('ssh', `case $* in *lacks-secret*) exec ${markedCommand('exit 1', [])};; esac; ${succeed}`);
-  t.match(await run('sync'), { code: 1, stderr: /this node lacks the secret key of bare, which up has/ });
-  writeFileSync(file, saved);
-  program('ssh', `printf '%s\\n' "$*" >> ${log}; ${succeed}`);
-
-  const env = { ...world, CRM_CONFIG_FILE: join(cib.directory, 'crm.conf') };
-  writeFileSync(env.CRM_CONFIG_FILE, '[core]\nhosts = alice@up\n');
-  const ofPcs = await setupContext({ env, world: { terminal: false } } as unknown as PcsContext).runner();
-  for (const connect of [() => run('sync', '', env), () => ofPcs.run('up', ['true'])]) {
-    writeFileSync(log, '');
-    await connect();
-    const login = `-- alice@up ${process.getuid?.() === 0 ? 'sudo' : 'sh'} `;
-    t.match(readFileSync(log, 'utf8'), login, 'core.hosts names the user, and only root gets sudo');
-  }
-
-  // A node name must not inject options into root's ssh.
-  const evil = '-oProxyCommand=reboot';
-  cib.reset({ ...SECTIONS, nodes: `<node id="1" uname="up"/><node id="3" uname="${evil}"/>` });
-  writeFileSync(log, '');
-  t.match(await run('sync'), { code: 0, stdout: `Node ${evil} is down` });
-  t.notMatch(readFileSync(log, 'utf8'), 'Proxy');
-
-  program('ssh', 'echo no route >&2; exit 255');
-  const status = '<node_state id="1" uname="up" in_ccm="true" crmd="online" join="member" expected="member"/>';
-  cib.reset({ ...SECTIONS, nodes: '<node id="1" uname="up"/>', status });
-  t.match(await run('delete bare key'), { code: 1, stderr: /no route\nup is online/ });
-  t.ok(existsSync(file));
-});
-
 t.test('usage errors', async (t) => {
   const subcommands = 'check, delete, get, set, stash, sync, unstash';
   const cases: [string, RegExp | string][] = [
@@ -175,30 +99,13 @@ t.test('usage errors', async (t) => {
   for (const [line, stderr] of cases) t.match(await run(line), { code: 64, stdout: '', stderr }, line);
 });
 
-t.test('the node that has missed a change does not spread its old secret', async (t) => {
-  const ban = `<rsc_location id="cibsecret-outdated-bare-on-me" rsc="bare" node="${hostname()}" score="-INFINITY"/>`;
-  cib.reset({ ...SECTIONS, nodes: `<node id="1" uname="up"/><node id="2" uname="${hostname()}"/>`, constraints: ban });
-  t.match(await run('sync'), { code: 1, stdout: /^$/, stderr: /missed a change.*cibsecret-outdated-bare-on-me/s });
-  const status = `<outdated_secret id="bare:me" resource="bare" node="${hostname()}"/>`;
-  cib.reset({ ...SECTIONS, nodes: `<node id="1" uname="up"/><node id="2" uname="${hostname()}"/>`, status });
-  t.match(await run('sync'), { code: 1, stderr: /missed a change.*<outdated_secret id="bare:me"/s }, 'without its ban');
-});
-
-t.test('without quorum, a secret changes although no ban can be added', async (t) => {
-  const resources = primitive('bare', pairs('instance_attributes', 'p', { key: 'lrm://' }));
-  cib.reset({ resources, nodes: '<node id="1" uname="down"/>' });
-  await run('--no-cib set bare key old');
-  writeFileSync(join(cib.directory, 'bin', 'ssh'), '#!/bin/sh\nexit 255\n');
-  const withoutQuorum: typeof cibsecret = {
-    ...cibsecret,
-    async run(args, context) {
-      const client = await context.cib();
-      const call: typeof client.call = (request) =>
-        request.operation === 'query' ? client.call(request) : Promise.reject(new CibError('no_quorum'));
-      return cibsecret.run(args, { ...context, cib: async () => ({ ...client, call }) });
-    },
-  };
-  const result = await cib.run(withoutQuorum, 'set bare key new', { env: world });
-  t.match(result, { code: 0, stderr: /^warning: cannot ban bare from down without quorum/ });
-  t.same(await run('get bare key'), { ...done, stdout: 'new\n' });
+t.test('the files do not change where the cluster would not see that', async (t) => {
+  const node = t.testdir({ cib: { 'secrets-0': '' } });
+  const env = { ...world, METRONOME_DIR: node };
+  t.match(await run('-C set bare key s5', '', env), { code: 102, stderr: /without the running cluster/ });
+  const file = await FileClient.open('shadow', cib.path, { program: 'test' });
+  const embedder = { ...NO_DAEMONS, env: world, now: () => new Date(), cib: async () => file };
+  for (const line of ['set bare key s5', 'unstash bare key', 'delete bare key'])
+    t.match(await runEmbedded(embedder, 'cibsecret', line.split(' ')), { status: 102, errorOutput: /shadow copy/ });
+  t.same(await run('-C get bare key'), { ...done, stdout: 's4\n' });
 });

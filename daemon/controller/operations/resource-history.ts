@@ -17,6 +17,7 @@ import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js'
 import { failureIdentity, PASSED_FAILURE } from '../../../cib/cluster/history/passed-failure.js';
 import { exitOf } from '../../../cib/cluster/history/record.js';
 import { timeOf } from '../../../cib/cluster/history/running.js';
+import { SECRETS_FAILURE } from '../../../cib/options/secrets.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { AgentReference, ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { OperationResult } from './entry.js';
@@ -145,14 +146,15 @@ export function findsActive({ request, status, exitStatus }: OperationResult): b
 export function trackRole(
   promoted: Set<string>,
   hasUnknownPast: boolean,
-  { request, status, exitStatus, mayBeActive }: OperationResult,
+  { request, status, exitStatus, exitReason, mayBeActive }: OperationResult,
   entries: readonly Element[],
 ): void {
   const { resource, action, interval, parameters } = request;
   if (parameters['CRM_meta_clone_max'] === undefined || status === 'pending') return;
   const exit = effectiveExit(exitStatus);
   const isUnpromoted = status === 'done' && UNPROMOTED_EXITS.has(exit);
-  const isDoubtful = PROMOTED_EXITS.has(exit) || (interval === 0 && hasUnknownPast);
+  const isDoubtful =
+    PROMOTED_EXITS.has(exit) || (interval === 0 && (hasUnknownPast || exitReason === SECRETS_FAILURE.reason));
   if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) promoted.delete(resource);
   else if (action === 'promote' || (action === 'monitor' && isDoubtful)) promoted.add(resource);
   if (!promoted.has(resource)) return;

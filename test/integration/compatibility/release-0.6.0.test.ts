@@ -5,13 +5,12 @@
  * `new` failed just after it had switched the link.
  */
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { readDelays } from '../../../cib/document/blocks.js';
 import { snapshotIn } from '../../../cib/document/snapshot.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { SecretStore } from '../../../lib/agents/secrets.js';
+import { SecretFiles } from '../../../lib/agents/secret-files.js';
 import { rolledBackBy } from '../../../lib/clients/cib/trial.js';
 import { parseBase } from '../../../lib/editing/shadow/base.js';
 import { eventText } from '../../../lib/history/timeline/event-text.js';
@@ -79,9 +78,7 @@ t.test('the changes of an unfinished live test', async (t) => {
 t.test('an interrupted change of a secret', async (t) => {
   const cwd = copyFixture(t);
   execFileSync('tar', ['-xf', 'secrets.tar'], { cwd });
-  const store = SecretStore.of({ PCMK_secrets_dir: join(cwd, 'secrets') });
-  t.equal(store.verify('web', 'password').value, 'new');
-  store.remove('web', 'other');
-  t.same(readdirSync(store.directory, { recursive: true }).sort(), ['web', 'web/password', 'web/password.sign']);
-  t.equal(store.verify('web', 'password').value, 'new', 'the next change has finished it');
+  const store = SecretFiles.of({ PCMK_secrets_dir: join(cwd, 'secrets') });
+  t.equal(store.read('web', 'password').value, 'new');
+  t.same(await store.readAll(), [{ resource: 'web', name: 'password', value: 'new', time: 0 }], 'the import takes it');
 });

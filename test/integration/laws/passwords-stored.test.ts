@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { SecretStore } from '../../../lib/agents/secrets.js';
+import { SecretFiles } from '../../../lib/agents/secret-files.js';
 import type { ShellOptions } from '../../../shell/session.js';
 import { runCommandLine } from '../../harness/command-line.js';
 import { fc } from '../../harness/property.js';
@@ -31,7 +31,7 @@ const withSecrets = (id: string, agent: string): string =>
 const RESOURCES =
   withSecrets('loud', 'class="ocf" provider="laws" type="Loud"') +
   withSecrets('power', 'class="stonith" type="fence_loud"');
-for (const id of ['loud', 'power']) SecretStore.of(env).set(id, 'key', 'Zq2x');
+for (const id of ['loud', 'power']) await SecretFiles.of(env).write(id, 'key', 'Zq2x');
 
 /** The executor knows only the built-in names, and an older one masks nothing. */
 const failed = (await run('crm_simulate -x $HOME/cib.xml --in-place --op-fail vip_monitor_10000@n1=1', plain)).cib;

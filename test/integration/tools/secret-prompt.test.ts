@@ -1,7 +1,7 @@
 /** The hidden prompt for a secret, on a pseudo-terminal. */
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { SecretStore } from '../../../lib/agents/secrets.js';
+import { SecretFiles } from '../../../lib/agents/secret-files.js';
 import { built, CRM, MAIN } from '../../harness/crm.js';
 import { haveTerminals, NO_TERMINALS, Terminal } from '../../harness/pty.js';
 import { startSite } from '../lib/editing/shadow/site.js';
@@ -15,7 +15,7 @@ function open(t: Test, program: readonly string[], more: Record<string, string> 
   const env = { PATH: process.env['PATH'] ?? '', HOME: cwd, PCMK_secrets_dir: join(cwd, 'secrets'), ...more };
   const terminal = new Terminal(program, { env, cwd });
   t.teardown(() => terminal.close());
-  return { terminal, stored: () => SecretStore.of(env).get('db', 'password') };
+  return { terminal, stored: () => SecretFiles.of(env).read('db', 'password').value };
 }
 
 const PROGRAMS = { 'the executable': built('cibsecret'), 'Node.js': [process.execPath, MAIN, 'cibsecret'] };

@@ -1,17 +1,15 @@
 import t from 'tap';
 import { outputMask, publicWordsOf, SecretSearch, secretsIn } from '../../../cib/options/secret-text.js';
-import { SECRET_NAMES } from '../../../cib/options/secrets.js';
+import { SECRET, SECRET_NAMES } from '../../../cib/options/secrets.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { actionSecrets, maskedRun } from '../../../lib/agents/action-secrets.js';
-import { revealSecrets, SECRET, SecretStore } from '../../../lib/agents/secrets.js';
+import { SecretFiles } from '../../../lib/agents/secret-files.js';
 
 t.test('output is masked with the secrets that the agent got', async (t) => {
   const env = { PCMK_secrets_dir: t.testdir() };
   const parameters = { licence: SECRET, password: 'pw', url: 'db://me:s3cret@host', user: 'admin' };
-  SecretStore.of(env).set('db', 'licence', 'first-line\nsecond-line');
-  revealSecrets(new Map(Object.entries(parameters)), 'db', 'start', env);
-  SecretStore.of(env).set('db', 'licence', 'changed meanwhile');
-  const mask = outputMask(actionSecrets({ resource: 'db', parameters }, env));
+  await SecretFiles.of(env).write('db', 'licence', 'changed meanwhile');
+  const mask = outputMask(actionSecrets({ resource: 'db', parameters }, env, { licence: 'first-line\nsecond-line' }));
   t.equal(mask('> first-line\n> second-line\nadmin pw pwd s3cret'), '> ******\n> ******\nadmin ****** pwd ******');
 });
 

@@ -67,7 +67,13 @@ function openSession(driver: Driver, id: number, send: (data: Buffer) => void): 
  * which takes real time and would make runs irreproducible.
  * @param id unique among that daemon's clients
  */
-export function cibClient(driver: Driver, socket: Socket, id: number, program: string): LiveClient {
+export function cibClient(
+  driver: Driver,
+  socket: Socket,
+  id: number,
+  program: string,
+  remoteNode?: string,
+): LiveClient {
   const waiting = new Map<number, Waiter>();
   const listeners = new Set<(change: Notification) => void>();
   let lastRequest = 0;
@@ -87,6 +93,7 @@ export function cibClient(driver: Driver, socket: Socket, id: number, program: s
     }
   });
   const feed = openSession(driver, id, (data) => reader.push(data));
+  if (remoteNode) feed(encodeFrame(FRAME.relayed, 0, remoteNode));
   feed(encodeFrame(FRAME.hello, helloId(), writeHello({ program })));
   const exchange = (kind: FrameKind, body: string) =>
     socket.call<Answer>((reply, fail) => {

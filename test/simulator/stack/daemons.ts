@@ -1,4 +1,5 @@
 /** The `main` of each daemon: it connects the real driver to the simulated host. */
+
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { AttributesDriver } from '../../../daemon/attributes/driver.js';
@@ -6,6 +7,7 @@ import { StatusSection } from '../../../daemon/attributes/status.js';
 import type { Driver } from '../../../daemon/cib/driver.js';
 import type { ControllerDriver } from '../../../daemon/controller/driver.js';
 import { startController } from '../../../daemon/controller/startup.js';
+import { SecretSource } from '../../../lib/agents/secret-source.js';
 import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { executorOver } from '../../../lib/clients/executor/live.js';
@@ -70,7 +72,9 @@ async function runCib(spawned: Spawned): Promise<Driver> {
   const run = env['METRONOME_RUN'] as string;
   const { runRollback } = site;
   const rollBack = runRollback && (() => runRollback(machine));
-  return (await startCib(process, site.random, machine.disk, run, membership, system.pid, log, health, rollBack))
+  const files = site.secretFiles.of(name);
+  const { pid } = system;
+  return (await startCib(process, site.random, machine.disk, run, membership, pid, log, health, rollBack, files))
     .driver;
 }
 
@@ -113,6 +117,11 @@ async function runExecutor({ site, machine, process }: Spawned): Promise<DaemonS
     site.configuration.runsDevices
       ? async () => fencerOver(await machine.connect(process, 'fencer', 'pacemaker-execd'))
       : undefined,
+    new SecretSource({
+      clock: process.clock,
+      connect: reconnecting(() => machine.openCib(process, 'pacemaker-execd'), process.clock),
+      readFile: (resource, parameter) => site.secretFiles.read(name, resource, parameter),
+    }),
   );
   process.onStop = () => {
     machine.closeSocket('executor');

@@ -211,12 +211,12 @@ export class Machine {
   }
 
   /** @throws CibError `ENOTCONN` */
-  async openCib(client: Process, program: string): Promise<LiveClient> {
+  async openCib(client: Process, program: string, remoteNode?: string): Promise<LiveClient> {
     const cib = this.services.get('cib') as Driver | undefined;
     if (!cib) throw new CibError('ENOTCONN');
     const socket = new Socket(client, this.processes.get('cib') as Process, this.site.random);
     this.cibSockets.set(program, socket);
-    return cibClient(cib, socket, ++this.lastClient, program);
+    return cibClient(cib, socket, ++this.lastClient, program, remoteNode);
   }
 
   /**

@@ -1,5 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { RemoteService } from '../../../daemon/executor/remote.js';
+import { SecretSource } from '../../../lib/agents/secret-source.js';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { executorOver, type RemoteGreeting } from '../../../lib/clients/executor/live.js';
 import type { RemoteExecutor } from '../../../lib/clients/executor/remote.js';
 import { executorDriver } from '../agents.js';
@@ -62,7 +64,16 @@ export class RemoteHost {
   private startDaemon(): void {
     const process = new Process(this.site.timeline);
     this.open = [];
-    this.running = { process, service: new RemoteService(executorDriver(this.name, process, this.site), () => {}) };
+    const connect = () => this.openCib(process);
+    const secrets = new SecretSource({ clock: process.clock, connect, isRemote: true, readFile: () => undefined });
+    const driver = executorDriver(this.name, process, this.site, undefined, undefined, secrets);
+    this.running = { process, service: new RemoteService(driver, () => {}) };
+  }
+
+  private async openCib(process: Process): Promise<LiveClient> {
+    const machine = this.site.machineOf(this.host ?? '');
+    if (!machine) throw new CibError('ENOTCONN');
+    return machine.openCib(process, 'pacemaker-remoted', this.name);
   }
 
   powerOff(): void {

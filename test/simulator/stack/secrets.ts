@@ -1,40 +1,45 @@
 /**
- * One node's secret is missing or outdated, while an operator goes on working. The oracle reads only what the agents do,
- * and which hosts are switched off.
+ * A secret changes while nodes crash, split and return. The oracle reads only the operator's replies, the values that
+ * the agents get, and which hosts are switched off. Each value is a number, and a later one is higher.
  */
+
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadEngine } from '../../../cib/xpath/select.js';
+import type { Execution } from '../../../lib/agents/execute.js';
+import type { SecretValues } from '../../../lib/agents/secret-source.js';
 import type { ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
+import { Disk } from '../../daemon/cib/disk.js';
+import { DISK_FAULTS } from '../disk-health.js';
 import { Random } from '../random.js';
 import { REMOTE } from './configuration.js';
-import { type Program, playUntil } from './crm.js';
+import { playUntil } from './crm.js';
 import type { Machine } from './machine.js';
-import { cleanUp, metaAttributes, refresh, remove } from './operator.js';
-import { SecretFiles } from './secret-files.js';
+import { refresh } from './operator.js';
 import { CONNECTION, drawShape, type Shape } from './secret-shapes.js';
 import { TrialShop } from './trial-shop.js';
 
 const QUIET_MS = 12_000;
-const SLOW_PROBE_MS = 8000;
-const TRIAL_MS = 60_000;
+const ROUNDS = 4;
+const PREFIX = 'MadeUp-';
+const DENIED: Execution = { status: 'done', exit: 1, reason: 'access denied' };
 
-type Step = () => Promise<void>;
+/** Begins a fault of one node. */
+type Fault = (node: Member) => void;
 
 class SecretRun extends TrialShop {
-  private readonly facts: string[] = [];
+  private readonly facts = new Set<string>();
   private readonly violations: string[] = [];
-  private readonly files: SecretFiles;
   private readonly hasRemote: boolean;
-  /** The node whose secret is wrong. */
-  private victim = '';
-  private isVictimUp = true;
-  private isVictimLost = false;
-  /** Nothing that runs on another node may be interrupted. */
-  private isWatching = false;
+  private lastValue = 0;
+  private acknowledged = 0;
+  /** What was acknowledged when each node's executor began its last action of `db`. */
+  private readonly due = new Map<string, number>();
+  /** The nodes that may be fenced. */
+  private readonly lost = new Set<string>();
 
   constructor(
     random: Random,
@@ -44,279 +49,208 @@ class SecretRun extends TrialShop {
     super(random);
     const { site } = this;
     this.hasRemote = random.chance(0.4);
-    const nodes = [...site.nodelist.map(({ name }) => name), ...(this.hasRemote ? [REMOTE] : [])];
-    this.files = new SecretFiles(nodes, { probe: random.chance(0.6), stop: random.chance(0.8) });
-    site.reality.secretFailure = (node, action) => this.begin(node, action);
-    // The DC plans around a slow probe, so another node's failure can come first.
-    const probeMs = random.pick([undefined, SLOW_PROBE_MS]);
-    site.reality.durationOf = (_, { resource, action, interval }) =>
-      resource === 'db' && action === 'monitor' && interval === 0 ? probeMs : undefined;
+    site.reality.onRun = (node, { resource }) => resource === 'db' && this.due.set(node, this.acknowledged);
+    site.reality.secretFailure = (node, action, secrets) => this.logIn(node, action, secrets);
     site.reality.onChange(() => this.checkCopies());
     site.onFenced = (name) => {
-      if (name !== this.victim || !this.isVictimLost) this.violations.push(`healthy ${name} was fenced`);
+      if (!this.lost.has(name)) this.violations.push(`healthy ${name} was fenced`);
       site.powerOff(name);
     };
   }
 
-  private begin(node: string, request: ResourceAction): ReturnType<SecretFiles['failure']> {
-    const { resource, action } = request;
-    const interrupts = (action === 'stop' || action === 'demote') && this.site.reality.of(node).has(resource);
-    if (interrupts && this.isWatching && node !== this.victim)
-      this.violations.push(`${action} of healthy ${resource} on ${node}`);
-    const failure = this.files.failure(node, request);
-    if (failure && action === 'start') this.violations.push(`start of ${resource} on ${node} without its secret`);
-    return failure;
-  }
-
-  private get primaries(): string[] {
-    const { reality } = this.site;
-    return reality.places('db').filter((node) => !this.shape.isCloned || reality.of(node).get('db') === 'promoted');
+  private logIn(
+    node: string,
+    { resource, action, interval }: ResourceAction,
+    secrets: SecretValues,
+  ): Execution | undefined {
+    if (resource !== 'db') return undefined;
+    const value = Number(secrets['password']?.slice(PREFIX.length) ?? 0);
+    const isStartOrProbe = action === 'start' || (action === 'monitor' && interval === 0);
+    const due = isStartOrProbe && !this.site.isCutOff(node) ? (this.due.get(node) ?? 0) : 1;
+    if (isStartOrProbe && value > 1)
+      this.facts.add(`${action} with a new value${node === REMOTE ? ' on a remote node' : ''}`);
+    if (value >= due) return undefined;
+    this.violations.push(`${action} on ${node} got the old value ${value} after ${due} was acknowledged`);
+    return DENIED;
   }
 
   private checkCopies(): void {
-    if (this.primaries.length > 1) this.violations.push(`db runs twice, on ${this.primaries.join(' and ')}`);
-  }
-
-  /** A node that has the secret. */
-  private get console(): Machine {
-    return [...this.site.machines.values()].find(({ node }) => node.name !== this.victim) as Machine;
-  }
-
-  private get member(): Member {
-    return this.site.nodelist.find(({ name }) => name === this.victim) as Member;
+    const { reality } = this.site;
+    const places = reality
+      .places('db')
+      .filter((node) => !this.shape.isCloned || reality.of(node).get('db') === 'promoted');
+    if (places.length > 1) this.violations.push(`db runs twice, on ${places.join(' and ')}`);
   }
 
   private async pass(milliseconds: number): Promise<void> {
     let isOver = false;
     this.site.timeline.after(milliseconds, () => (isOver = true));
     await playUntil(this.site, this.programs, () => isOver);
-  }
-
-  private async quiet(): Promise<void> {
-    const { site } = this;
-    const isIdle = (): boolean =>
-      this.isVictimUp || this.victim === REMOTE ? site.isIdle : site.dc?.controller?.controller.state === 'S_IDLE';
-    await this.pass(QUIET_MS);
-    await playUntil(site, this.programs, () => isIdle() || this.violations.length > 0);
     assert.deepEqual(this.violations, []);
   }
 
-  private async execute<T>(name: string, work: (program: Program) => Promise<T>): Promise<T> {
-    this.site.note(`*** ${name}`);
-    const program = this.spawn(this.console);
-    const result = work(program).finally(() => (program.isDone = true));
-    result.catch(() => {});
-    await playUntil(this.site, this.programs, () => program.isDone);
-    program.process.exit(0);
-    await this.quiet();
-    return result;
+  private async quiet(): Promise<void> {
+    await this.pass(QUIET_MS);
+    await playUntil(this.site, this.programs, () => this.site.isIdle || this.violations.length > 0);
+    assert.deepEqual(this.violations, []);
   }
 
   private async crm(line: string): Promise<void> {
-    const { status } = await this.execute(line, (program) => program.crm(this.home, line, { force: true }));
+    this.site.note(`*** ${line}`);
+    const program = this.spawn(this.site.dc as Machine);
+    const result = program.crm(this.home, line, { force: true });
+    await playUntil(this.site, this.programs, () => program.isDone);
+    program.process.exit(0);
+    const { status } = await result;
     assert.equal(status.code, 0, `${line}: ${JSON.stringify(status)}`);
+    await this.quiet();
   }
 
-  private cibsecret(subcommand: string, value?: string): Promise<void> {
-    const down = this.isVictimUp ? [] : [this.victim];
-    const local = this.console.node.name;
-    return this.execute(`cibsecret ${subcommand}`, (program) =>
-      this.files.cibsecret(program, local, down, subcommand, value),
-    );
+  /** Waits for the reply, unless the node is lost first. */
+  private async setSecret(machine: Machine): Promise<boolean> {
+    const { site } = this;
+    const value = ++this.lastValue;
+    site.note(`*** set ${value} on ${machine.node.name}`);
+    const secret = { step: 'set', resource: 'db', name: 'password', value: `${PREFIX}${value}` } as const;
+    let reply: boolean | undefined;
+    void site.change(machine, { operation: 'secret', secret }).then((isAcknowledged) => {
+      site.note(`*** ${value} is ${isAcknowledged ? '' : 'not '}acknowledged`);
+      if (isAcknowledged) this.acknowledged = value;
+      reply = isAcknowledged;
+    });
+    await playUntil(site, this.programs, () => reply !== undefined || machine.system.hasCrashed);
+    return reply === true;
   }
 
-  /** Writes the operator's file, which knows nothing of the secret's state. */
-  private save(...more: string[]): string {
+  /** Writes the operator's file, in which `db` prefers one node. */
+  private save(favourite: string): string {
     const file = join(this.home, 'cluster.crm');
-    const hosts = this.files.nodes.join(' ');
     const statements = [
       'property cib-bootstrap-options: dc-deadtime=15s fencing-loop-limit=0',
-      'rsc_defaults resource-stickiness=100',
-      `primitive fence stonith:fence_simulated params pcmk_host_list="${hosts}"`,
+      `primitive fence stonith:fence_simulated params pcmk_host_list="${this.hosts.join(' ')}"`,
       ...(this.hasRemote ? [CONNECTION] : []),
       ...this.shape.statements,
-      ...more,
+      `location wish ${this.shape.top} 5000: ${favourite}`,
     ];
     writeFileSync(file, `${statements.join('\n')}\n`);
     return file;
   }
 
-  private async leave(): Promise<void> {
-    const { site, victim } = this;
-    this.isVictimUp = false;
-    if (victim === REMOTE) return this.crm(`resource stop ${REMOTE}`);
-    site.note(`*** stop the cluster on ${victim}`);
-    site.machineOf(victim)?.shutDown();
-    await playUntil(site, this.programs, () => !site.machineOf(victim));
-    await this.quiet();
+  private get hosts(): string[] {
+    return [...this.site.nodelist.map(({ name }) => name), ...(this.hasRemote ? [REMOTE] : [])];
   }
 
-  private async join(): Promise<void> {
-    this.isVictimUp = true;
-    if (this.victim === REMOTE) return this.crm(`resource start ${REMOTE}`);
-    this.site.boot(this.member);
-    await this.quiet();
-    this.isVictimLost = false;
-  }
-
-  private async rejoin(): Promise<void> {
-    if (this.isVictimUp) await this.leave();
-    await this.join();
-  }
-
-  private steps(file: string): Record<string, Step> {
-    const { site, victim } = this;
-    const during = async (on: string, off: string): Promise<void> => {
-      if (this.isVictimUp) await this.leave();
-      await this.crm(on);
-      await this.join();
-      await this.crm(off);
-    };
-    // The file enables a stopped connection.
-    const deploy = async (command: string): Promise<void> => {
-      this.isVictimUp ||= victim === REMOTE;
-      await this.crm(`configure ${command} ${file}`);
-    };
-    const act = async (name: string, action: () => unknown): Promise<void> => {
-      site.note(`*** ${name}`);
-      action();
-      await this.quiet();
+  private get faults(): Record<string, Fault> {
+    const { site, random, lost } = this;
+    // A remote node can lose its connection with its host.
+    const lose = (name: string): unknown => lost.add(name).add(REMOTE);
+    const crash: Fault = ({ name }) => {
+      lose(name);
+      site.powerOff(name);
     };
     return {
-      rejoin: () => this.rejoin(),
-      apply: () => deploy('apply'),
-      'load replace': () => deploy('load replace'),
-      'deleted ban': () =>
-        act('delete the ban', () =>
-          site.change(this.console, remove('rsc_location', `cibsecret-outdated-${this.shape.top}-on-${victim}`)),
-        ),
-      cleanup: () => act('clean up', () => cleanUp(site)),
-      refresh: () => act('refresh db', () => refresh(site, 'db')),
-      ...(victim !== REMOTE && {
-        maintenance: () =>
-          during('configure property maintenance-mode=true', 'configure property maintenance-mode=false'),
-        'node maintenance': () => during(`node maintenance ${victim}`, `node ready ${victim}`),
-        fencing: () => this.crash(),
-      }),
+      crash,
+      'empty disk'(node) {
+        crash(node);
+        site.disks.set(node.id, new Disk());
+        site.secretFiles.byNode.delete(node.name);
+      },
+      split({ id, name }) {
+        lose(name);
+        site.cutOff = [id];
+        site.rewire();
+      },
+      shutdown: ({ name }) => site.machineOf(name)?.shutDown(),
+      'disk fault'({ name }) {
+        site.secretFiles.full.add(name);
+        site.diskFaults.of(name).set(random.pick(DISK_FAULTS));
+      },
+      'paused CIB manager'({ name }) {
+        const process = site.machineOf(name)?.processes.get('cib');
+        process?.freeze();
+        site.timeline.after(random.between(1000, 9000), () => process?.thaw());
+      },
+      'power failure'() {
+        for (const node of site.nodelist) crash(node);
+        site.powerOff(REMOTE);
+      },
     };
   }
 
-  private async crash(): Promise<void> {
-    if (!this.isVictimUp) await this.join();
-    this.site.note(`*** ${this.victim} crashes`);
-    this.isVictimLost = true;
-    this.isVictimUp = false;
-    this.site.powerOff(this.victim);
-    await this.pass(QUIET_MS);
-    await this.quiet();
-    await this.join();
-  }
-
-  /** `db` may be blocked afterwards, so this comes last. */
-  private async restartAll(): Promise<void> {
+  private async repair(): Promise<void> {
     const { site } = this;
-    this.facts.push('full restart');
-    this.isWatching = false;
-    site.note('*** restart all nodes');
-    for (const machine of site.machines.values()) machine.shutDown();
-    await playUntil(site, this.programs, () => site.machines.size === 0);
-    for (const node of site.nodelist) site.boot(node);
-    await this.quiet();
-  }
-
-  private async beginTrial(): Promise<void> {
-    const request = { ...metaAttributes('app', { note: 'trial' }), confirmWithin: TRIAL_MS };
-    assert(await this.reply(this.site.change(this.console, request)));
-  }
-
-  /** The victim is down while its secret is lost or changed. */
-  private async spoil(): Promise<void> {
-    const { random } = this;
-    const fault = random.pick(['missing', 'missing', 'outdated', 'outdated', 'deleted and set']);
-    const isInTrial = fault === 'outdated' && random.chance(0.4);
-    this.facts.push(fault, ...(isInTrial ? ['rollback'] : []));
-    if (isInTrial) await this.beginTrial();
-    if (fault === 'deleted and set') await this.cibsecret('delete');
-    if (fault === 'missing') this.files.values.delete(this.victim);
-    else await this.cibsecret('set', 'second');
-    this.isWatching = true;
-    if (!isInTrial) return;
-    await this.pass(TRIAL_MS);
-    await this.quiet();
-    assert.doesNotMatch((await this.reply(this.site.query(this.console))) ?? '', /value="trial"/);
-  }
-
-  /** The victim loses its secret while its stack is stopped and `db` runs there. */
-  private async hide(): Promise<void> {
-    this.facts.push('running unseen');
-    await this.crm('configure property maintenance-mode=true');
-    await this.leave();
-    this.files.values.delete(this.victim);
-    this.isVictimUp = true;
-    this.site.restart(this.member);
-    await this.quiet();
-    await this.crm('configure property maintenance-mode=false');
-  }
-
-  private async disturb(): Promise<void> {
-    const { random, site, shape, victim } = this;
-    this.facts.push(victim === REMOTE ? 'on a remote node' : 'on a cluster node');
-    await this.leave();
-    const others = this.files.nodes.filter((node) => node !== victim);
-    const wishes = [
-      `location wish ${shape.top} 5000: ${victim}`,
-      `location home ${shape.top} 1000: ${random.pick(others)}`,
-    ];
-    const file = this.save(...wishes);
-    await this.crm(`configure load update ${this.saveOnly(wishes)}`);
-    await this.spoil();
-    if (site.reality.places('db').includes(REMOTE)) this.facts.push('running on a remote node');
-    const steps = Object.entries(this.steps(file));
-    for (let left = 3; left > 0; left--) {
-      const [name, step] = random.pick(steps);
-      this.facts.push(name);
-      await step();
+    site.note('*** repair');
+    site.cutOff = [];
+    site.rewire();
+    for (let attempt = 0; attempt < 2 || site.machines.size < site.nodelist.length; attempt++) {
+      site.bootAll();
+      await this.pass(2 * QUIET_MS);
     }
-    if (!this.isVictimUp) await this.join();
-    if (random.chance(0.3)) await this.restartAll();
+    await this.quiet();
+    this.lost.clear();
+    site.diskFaults.repair();
+    site.secretFiles.full.clear();
+    await this.pass(QUIET_MS);
   }
 
-  private saveOnly(statements: readonly string[]): string {
-    const file = join(this.home, 'part.crm');
-    writeFileSync(file, `${statements.join('\n')}\n`);
-    return file;
-  }
-
-  private async story(): Promise<void> {
+  /** The fault comes shortly before, during or after the change. Every node then probes again. */
+  private async round(): Promise<void> {
     const { random, site } = this;
-    site.remote.boot();
-    await this.setUp('', '');
-    await this.crm(`configure load replace ${this.save()}`);
-    const [primary = REMOTE] = this.primaries;
-    const hides = primary !== REMOTE && random.chance(0.2);
-    this.victim = hides ? primary : this.hasRemote && random.chance(0.4) ? REMOTE : random.pick(site.nodelist).name;
-    await (hides ? this.hide() : this.disturb());
-    this.isWatching = false;
-    await this.cibsecret('sync');
-    const places = site.reality.places('db');
-    assert(hides ? places.length > 0 : places.includes(this.victim), `after the sync, db runs on '${places}'`);
-    assert.equal(site.reality.places('app').length, 1, 'copies of app');
+    const victim = random.pick(site.nodelist);
+    await this.crm(
+      `configure ${random.pick(['apply', 'load replace'])} ${this.save(random.pick([victim.name, ...this.hosts]))}`,
+    );
+    const [name, fault] = random.pick(Object.entries(this.faults));
+    const begin = (): void => {
+      site.note(`*** ${name}: ${victim.name}`);
+      fault(victim);
+    };
+    if (random.chance(0.5)) site.timeline.after(random.between(0, 60), begin);
+    else {
+      begin();
+      await this.pass(random.pick([1, 500, 3000, 20_000]));
+    }
+    const machines = [...site.machines.values()];
+    const isAcknowledged = machines.length > 0 && (await this.setSecret(random.pick(machines)));
+    this.facts.add(name).add(isAcknowledged ? `acknowledged with ${name}` : 'not acknowledged');
+    if (site.dc && random.chance(0.7)) refresh(site, 'db');
+    await this.pass(random.pick([100, 30_000]));
+    await this.repair();
+    refresh(site, 'db');
+    await this.quiet();
+    this.checkEnd();
+  }
+
+  private checkEnd(): void {
+    const { site } = this;
+    assert(site.reality.places('db').length > 0, 'db runs nowhere');
+    const values = site.nodelist.map(({ name }) => site.secretFiles.read(name, 'db', 'password'));
+    assert.equal(new Set(values).size, 1, `the nodes' files differ: ${values}`);
+    assert(Number(values[0]?.slice(PREFIX.length)) >= this.acknowledged, `the files have the old value ${values[0]}`);
+    for (const disk of site.disks.values())
+      for (const path of disk.paths.filter((each) => !each.includes('/secrets-')))
+        assert(!disk.get(path)?.includes(PREFIX), `${path} has a value`);
   }
 
   /** @returns what has happened */
   async play(): Promise<string[]> {
+    const { site } = this;
     try {
-      await this.story();
+      site.remote.boot();
+      await this.setUp('', '');
+      assert(await this.setSecret(site.dc as Machine));
+      for (let left = ROUNDS; left > 0; left--) await this.round();
     } catch (error) {
-      const setting = [...this.shape.statements, `${this.victim}: ${this.facts.join(', ')}`];
-      throw new Error([(error as Error).message, ...setting, ...this.site.log.slice(-70)].join('\n'), { cause: error });
+      throw new Error([(error as Error).message, ...this.shape.statements, ...site.log.slice(-90)].join('\n'), {
+        cause: error,
+      });
     }
     return [this.shape.name, ...this.facts];
   }
 }
 
 /**
- * @throws if a healthy node is fenced, a healthy resource is interrupted, or `db` runs twice
+ * @throws if a start or probe gets an old value, a healthy node is fenced, or `db` runs twice
  */
 export async function playSecret(seed: number): Promise<string[]> {
   await loadEngine();

@@ -22,6 +22,7 @@ import { Outlets } from './outlets.js';
 import { Qdevice } from './qdevice.js';
 import { RemoteHost } from './remote.js';
 import { AgentScores } from './scores.js';
+import { SecretFiles } from './secret-files.js';
 import { SLOW_RESOURCE, stallOf } from './timings.js';
 
 /** Not the pid of a daemon. */
@@ -87,6 +88,7 @@ export class Site {
   /** By node, the boot that was last fenced from the shared disk. */
   private readonly revokedBoots = new Map<string, number>();
   readonly disks = new Map<number, Disk>();
+  readonly secretFiles = new SecretFiles();
   readonly diskFaults = new DiskFaults(this);
   /** With two nodes, those that have seen the other since they booted (`wait_for_all`). */
   private readonly hasMetPeer = new Set<number>();

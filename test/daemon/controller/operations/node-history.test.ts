@@ -57,7 +57,7 @@ t.test('a failed stop says whether its instance may still be promoted', async (t
   let kind: NodeKind = 'cluster';
   const isMarkedAfter = (...steps: readonly (readonly [string, number, string?])[]) => {
     const history = new NodeHistory({ id: '1', name: 'n1' }, kind, () => {});
-    for (const [action, exitStatus, status = 'done'] of [...steps, ['stop', 1] as const]) {
+    for (const [action, exitStatus, exitReason = ''] of [...steps, ['stop', 1] as const]) {
       const agent = { standard: 'lsb', type: 'db' };
       const parameters = { CRM_meta_clone_max: '3' };
       const request = {
@@ -71,14 +71,17 @@ t.test('a failed stop says whether its instance may still be promoted', async (t
         userData: '',
       };
       history.record(
-        { request: request as ResourceAction, call: 1, status, exitStatus, exitReason: '' } as OperationResult,
+        { request: request as ResourceAction, call: 1, status: 'done', exitStatus, exitReason } as OperationResult,
         undefined,
       );
     }
     return history.get('db')?.entries.get('db_last_0')?.get('may-be-promoted') === 'true';
   };
   t.notOk(isMarkedAfter(['monitor', 1]), 'a failed probe of an instance that never ran');
-  t.ok(isMarkedAfter(['monitor', 1, 'noSecrets']), 'a probe that could not look, after a restart in maintenance mode');
+  t.ok(
+    isMarkedAfter(['monitor', 2, 'Unable to load CIB secrets']),
+    'a probe that could not look, after a restart in maintenance mode',
+  );
   t.ok(isMarkedAfter(['promote', 0], ['monitor', 1]), 'a failed probe of a primary');
   t.ok(isMarkedAfter(['monitor', 8], ['demote', 1]), 'a failed demotion');
   t.ok(isMarkedAfter(['start', 0], ['promote', 1], ['demote', 1]));

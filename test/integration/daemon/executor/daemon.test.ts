@@ -9,7 +9,7 @@ import { FenceDevices } from '../../../../daemon/executor/fencing.js';
 import { ActionJournal, localJournalHost } from '../../../../daemon/executor/journal.js';
 import { RemoteNodes } from '../../../../daemon/executor/remote-nodes.js';
 import { SystemdUnits } from '../../../../daemon/executor/systemd.js';
-import { SecretStore } from '../../../../lib/agents/secrets.js';
+import { SecretFiles } from '../../../../lib/agents/secret-files.js';
 import type { ActionResult, ResourceAction } from '../../../../lib/clients/executor/executor.js';
 import { connectExecutor } from '../../../../lib/clients/executor/live.js';
 import { serve } from '../../../../lib/ipc/service.js';
@@ -111,7 +111,7 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
   const secret = { color: 'lrm://' };
   t.match(await perform('start', { parameters: secret }), { exitStatus: 2, exitReason: 'Unable to load CIB secrets' });
   t.match(await perform('monitor', { parameters: secret }), { status: 'noSecrets', exitStatus: 1 }, 'state unknown');
-  new SecretStore(env.PCMK_secrets_dir).set('thing', 'color', 'blue');
+  await new SecretFiles(env.PCMK_secrets_dir).write('thing', 'color', 'blue');
   t.match(await perform('start', { parameters: secret }), { exitStatus: 0 });
   t.equal(readFileSync(join(directory, 'run', 'resource-agents', 'thing'), 'utf8'), 'blue  \n');
 

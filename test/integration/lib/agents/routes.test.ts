@@ -5,7 +5,7 @@ import t, { type Test } from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { agentEnvironment, hostAgents, type OtherAgents } from '../../../../daemon/executor/agents.js';
 import type { ActionJournal } from '../../../../daemon/executor/journal.js';
-import { SecretStore } from '../../../../lib/agents/secrets.js';
+import { SecretFiles } from '../../../../lib/agents/secret-files.js';
 import { runThroughShell } from '../../../../lib/agents/shell-run.js';
 import { actionAttributes } from '../../../../lib/scheduler/graph/attributes.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
@@ -54,7 +54,7 @@ async function open(t: Test, host: string, ...statements: string[]) {
     rmSync(file);
     return Object.fromEntries(entries.map((entry) => entry.split(/=(.*)/s)));
   };
-  return { ...shell, env, runner, commandLines, received, secrets: SecretStore.of(env) };
+  return { ...shell, env, runner, commandLines, received, secrets: SecretFiles.of(env) };
 }
 
 const RESOURCE = [
@@ -92,7 +92,7 @@ async function byExecutor({ env, saved, received }: Awaited<ReturnType<typeof op
 t.test("each command gives the agent the executor's environment", async (t) => {
   const shell = await open(t, 'alpha', ...RESOURCE);
   const { session, env, run, received } = shell;
-  shell.secrets.set('a', 'password', PASSWORD);
+  await shell.secrets.write('a', 'password', PASSWORD);
   const expected = await byExecutor(shell);
   t.has(expected, { OCF_RESKEY_x: 'here', OCF_RESKEY_password: PASSWORD, OCF_RESKEY_CRM_meta_timeout: '33000' });
   t.has(expected, { OCF_RESKEY_CRM_meta_promoted_max: '1', OCF_CHECK_LEVEL: '10', umask: '0026' });
@@ -133,7 +133,7 @@ for (const host of ['alpha', 'other']) {
 
   t.test(`from ${host}: only a stop runs without its secret`, async (t) => {
     const { run, output, secrets } = await open(t, host, 'primitive a ocf:t:A params password=lrm://');
-    secrets.set('a', 'password', 'right');
+    await secrets.write('a', 'password', 'right');
     writeFileSync(secrets.fileOf('a', 'password'), 'tampered\n');
     t.notOk(await run('configure rsctest a'));
     t.match(output(), 'not clean at alpha\nERROR: Unable to load CIB secrets\n');
@@ -150,7 +150,7 @@ t.test('an action on another node ends at its timeout', async (t) => {
 
 t.test("a fence agent gets its secret on standard input, and none of the fencer's parameters", async (t) => {
   const { runner, env, secrets } = await open(t, 'other');
-  secrets.set('f', 'password', "it's");
+  await secrets.write('f', 'password', "it's");
   const parameters = new Map(Object.entries({ ip: 'a\nb', password: 'lrm://', pcmk_host_list: 'alpha' }));
   const call = { agent: { standard: 'stonith', type: 'fence_cat' }, action: 'monitor', instance: 'f', parameters };
   const { stdout } = await runThroughShell({ ...call, timeoutMs: 60_000 }, env, (argv, input) =>

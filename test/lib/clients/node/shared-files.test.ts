@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { SecretStore } from '../../../../lib/agents/secrets.js';
+import { SecretFiles } from '../../../../lib/agents/secret-files.js';
 import { installSharedFiles, isSharedPath, readSharedFiles } from '../../../../lib/clients/node/shared-files.js';
 import { nodeFile } from '../../../../lib/os/lab.js';
 import { accessTo } from '../../../../lib/pcsd/host.js';
@@ -12,14 +12,14 @@ const directory = t.testdir();
 
 function nodeOf(name: string) {
   const env = { PATH: process.env['PATH'], METRONOME_DIR: join(directory, name) };
-  return { env, secrets: SecretStore.of(env), access: accessTo(systemHost(env, Date.now, () => {})) };
+  return { env, secrets: SecretFiles.of(env), access: accessTo(systemHost(env, Date.now, () => {})) };
 }
 
 const member = nodeOf('member');
 const node = nodeOf('new');
-member.secrets.set('db', 'password', 'two words');
+await member.secrets.write('db', 'password', 'two words');
 await installSharedFiles(node.access, await readSharedFiles(member.access, (path) => nodeFile(member.env, path)));
-t.equal(node.secrets.verify('db', 'password').value, 'two words');
+t.equal(node.secrets.read('db', 'password').value, 'two words');
 t.same(
   ['', 'db', 'db/password'].map((path) => statSync(join(node.secrets.directory, path)).mode & 0o777),
   [0o700, 0o700, 0o600],
@@ -30,7 +30,7 @@ const moved = nodeOf('moved');
 const next = nodeOf('next');
 await moved.access.write('/etc/default/pacemaker', '# PCMK_secrets_dir=/no\nPCMK_secrets_dir="/var/lib/a/"\n');
 await next.access.write('/etc/sysconfig/pacemaker', 'PCMK_secrets_dir=/var/lib/b\n');
-new SecretStore(nodeFile(moved.env, '/var/lib/a')).set('db', 'password', 'elsewhere');
+await new SecretFiles(nodeFile(moved.env, '/var/lib/a')).write('db', 'password', 'elsewhere');
 await installSharedFiles(next.access, await readSharedFiles(moved.access, (path) => nodeFile(moved.env, path)));
-const copy = new SecretStore(nodeFile(next.env, '/var/lib/b')).verify('db', 'password');
+const copy = new SecretFiles(nodeFile(next.env, '/var/lib/b')).read('db', 'password');
 t.equal(copy.value, 'elsewhere', 'each node has them in the directory that its daemons read');

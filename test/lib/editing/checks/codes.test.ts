@@ -42,6 +42,8 @@ const RUNNING = cibOf({
   active: { a: 'n1', b: 'n1', c: 'n1' },
 });
 
+const STORED = JSON.stringify({ secrets: [{ resource: 'former', name: 'password', value: '', time: 1e12 }] });
+
 /**
  * Statements for a live cluster.
  * @param replaces all other objects are deleted
@@ -52,7 +54,7 @@ const staged =
     const workspace = new Workspace(parseXml(xml));
     const drafts = readText(text.replaceAll('; ', '\n'), parseContextFor(workspace));
     update(workspace, drafts, replaces ? workspace.objects : [], () => {}, true);
-    const client: CibClient = { ...documentClient(parseXml(xml), 0), backend: 'live' };
+    const client: CibClient = { ...documentClient(parseXml(xml), 0), backend: 'live', queryText: async () => STORED };
     const checks = defaultChecks({ OCF_ROOT: directory, PCMK_secrets_dir: directory, ...env });
     const agents = { ...checks.agents, isInstalled: async ({ type }: { type: string }) => type === 'Broken' };
     return JSON.stringify(
@@ -109,6 +111,7 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'cluster-foreign': staged('property cluster-name=staging; node s1; node s2'),
   'cluster-name-differs': staged('property cluster-name=former'),
   'secret-missing': staged('primitive x Web params password=lrm://'),
+  'secret-reused': staged('primitive former Web params password=lrm://'),
   async 'setting-unsupported'(directory) {
     const snapshot = join(directory, 'snapshot.xml');
     await withAgent(directory, { cib: RUNNING }).run(`snapshot ${snapshot} configured`);

@@ -71,7 +71,11 @@ t.test('a change is refused only where it would do harm', async (t) => {
   for (const [target, text, expected] of CHANGES) {
     const cib = parseXml(target === 'new' ? CIB.replace(/<primitive.*<\/primitive>/s, '') : CIB);
     const backend = target === 'file' || target === 'shadow' ? target : 'live';
-    const client = { backend, call: async () => ({ output: cib.clone() }) } as unknown as CibClient;
+    const client = {
+      backend,
+      call: async () => ({ output: cib.clone() }),
+      queryText: async () => '{}',
+    } as unknown as CibClient;
     const workspace = new Workspace(cib);
     update(workspace, readText(text, parseContextFor(workspace)), [], () => {}, true);
     const env = { PCMK_secrets_dir: directory, ...(target === 'lab' && { METRONOME_DIR: directory }) };
