@@ -24,6 +24,8 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'masks every stored secret, whether or not it is in effect',
     'cib/options/secret-text.ts',
     'lib/agents/secret-values.ts',
+    'daemon/cib/secrets/import.ts',
+    'lib/setup/rolling/secrets.ts',
   ],
   [
     'has the element of an unpacked resource, whose template is expanded',

@@ -24,7 +24,7 @@ const HOST_COMMANDS = [
 export const GROUPS = {
   /** Runs for every change. */
   core: {
-    tests: below('system', 'first-cluster previous-release.test shadow-copies'),
+    tests: below('system', 'first-cluster previous-release.test secrets-upgrade shadow-copies'),
     paths: [],
   },
   /** Corosync, systemd, SBD, quorum devices and real agents. */

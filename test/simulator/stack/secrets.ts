@@ -49,7 +49,8 @@ class SecretRun extends TrialShop {
     super(random);
     const { site } = this;
     this.hasRemote = random.chance(0.4);
-    site.reality.onRun = (node, { resource }) => resource === 'db' && this.due.set(node, this.acknowledged);
+    site.reality.onRun = (node, { resource }) =>
+      resource === 'db' && this.due.set(node, this.hasQuorum(node) ? this.acknowledged : 1);
     site.reality.secretFailure = (node, action, secrets) => this.logIn(node, action, secrets);
     site.reality.onChange(() => this.checkCopies());
     site.onFenced = (name) => {
@@ -66,12 +67,18 @@ class SecretRun extends TrialShop {
     if (resource !== 'db') return undefined;
     const value = Number(secrets['password']?.slice(PREFIX.length) ?? 0);
     const isStartOrProbe = action === 'start' || (action === 'monitor' && interval === 0);
-    const due = isStartOrProbe && !this.site.isCutOff(node) ? (this.due.get(node) ?? 0) : 1;
+    const due = isStartOrProbe ? (this.due.get(node) ?? 0) : 1;
     if (isStartOrProbe && value > 1)
       this.facts.add(`${action} with a new value${node === REMOTE ? ' on a remote node' : ''}`);
     if (value >= due) return undefined;
     this.violations.push(`${action} on ${node} got the old value ${value} after ${due} was acknowledged`);
     return DENIED;
+  }
+
+  private hasQuorum(node: string): boolean {
+    const { site } = this;
+    const host = node === REMOTE ? (site.remote.host ?? '') : node;
+    return !site.isCutOff(host) && site.machineOf(host)?.controller?.controller.isQuorate() === true;
   }
 
   private checkCopies(): void {

@@ -1,0 +1,55 @@
+/** A lab whose agents record the password of each action, in a file outside the lab. */
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Test } from 'tap';
+import { readText } from '../../lib/os/fs/text.js';
+import { put } from '../integration/docs/help/site.js';
+import { startLab } from './lab-shell.js';
+
+const agent = (log: string): string => `#!/bin/sh
+state=$HA_RSCTMP/login-$OCF_RESOURCE_INSTANCE
+[ "$1" != meta-data ] || { echo '<resource-agent name="Login"><version>1</version><parameters><parameter name="key">
+  <content type="string"/></parameter></parameters><actions/></resource-agent>'; exit; }
+action=$1; [ "$1\${OCF_RESKEY_CRM_meta_interval:-0}" != monitor0 ] || action=probe
+echo "$action $OCF_RESOURCE_INSTANCE $OCF_RESKEY_CRM_meta_on_node $OCF_RESKEY_key" >>${log}
+case $1 in start) touch "$state" ;; stop) rm -f "$state" ;; monitor) [ -e "$state" ] || exit 7 ;; esac
+`;
+
+const fenceAgent = (log: string): string => `#!/bin/sh
+while IFS== read -r name value; do case $name in action) action=$value ;; key) key=$value ;; esac; done
+[ "$action" = metadata ] || { echo "$action power $METRONOME_NODE $key" >>${log}; exit; }
+echo '<resource-agent name="fence_login"><parameters><parameter name="key"><content type="string"/></parameter>
+  </parameters><actions><action name="reboot"/><action name="monitor"/></actions></resource-agent>'
+`;
+
+export async function startSecretLab(t: Test, nodes: number) {
+  const started = await startLab(t, nodes);
+  const { directory } = started;
+  const log = join(directory, 'actions');
+  put(directory, { 'lab/ocf/resource.d/test/Login': agent(log), 'lab/fence/fence_login': fenceAgent(log) });
+  return {
+    ...started,
+    /** @returns the output */
+    async must(script: string, node?: string): Promise<string> {
+      const { status, output } = await started.sh(script, node);
+      t.equal(status, 0, script, { output });
+      return output;
+    },
+    /** The lines `ACTION RESOURCE NODE PASSWORD` since the last `forget`. */
+    actions: (): string => readFileSync(log, { encoding: 'utf8', flag: 'a+' }),
+    forget: (): void => rmSync(log, { force: true }),
+    /** The files that hold a text, with their modes. Compressed files are searched too. */
+    async filesWith(text: string): Promise<string[]> {
+      const found: string[] = [];
+      for (const name of readdirSync(directory, { recursive: true }).map(String).sort()) {
+        const path = join(directory, name);
+        const status = statSync(path, { throwIfNoEntry: false });
+        if (!status?.isFile() || path === log || /^lab\/(?:ocf|fence)\//.test(name)) continue;
+        const content = name.endsWith('.bz2') ? await readText(path) : readFileSync(path, 'latin1');
+        if (content.includes(text))
+          found.push(`${name.replace(/-[0-9a-f]{32}$/, '-ID')} ${(status.mode & 0o777).toString(8)}`);
+      }
+      return found;
+    },
+  };
+}

@@ -1,0 +1,99 @@
+/** The daemons of a lab replicate a secret. The oracle is what the agents get, and what the files hold. */
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import t from 'tap';
+import { eventually } from '../../../harness/eventually.js';
+import { startSecretLab } from '../../../harness/secret-lab.js';
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return port;
+}
+
+const copiesOn = (node: string, resource: string): string[] => [
+  `lab/${node}/cib/secrets-ID 600`,
+  `lab/${node}/var/lib/pacemaker/lrm/secrets/${resource}/key 600`,
+];
+
+t.test('the life of a secret', { timeout: 0 }, async (t) => {
+  const { lab, sh, must, actions, forget, filesWith } = await startSecretLab(t, 3);
+  const got = (line: RegExp): Promise<unknown> => eventually(`${line}`, () => line.test(actions()));
+  await must('crm -w configure primitive power stonith:fence_login pcmk_host_list="node1 node2 node3"');
+  await must('crm -w configure property fencing-enabled=true');
+
+  t.match(await sh('crm configure primitive db ocf:test:Login key=lrm://'), { output: /no secret is stored for key/ });
+  await must('crm -F -w configure primitive db ocf:test:Login key=lrm:// op monitor interval=1s');
+  t.match(await must('crm resource why db || true'), 'cibsecret set db', 'a forced placeholder without a value');
+  t.equal(actions().match(/ db /), null, 'its agent has not run');
+  await lab('stop', 'node3');
+  await must('cibsecret set db key MadeUp1 && crm_resource --wait');
+  await got(/start db node\d MadeUp1/);
+
+  forget();
+  t.match(await must('cibsecret set db key MadeUp2', 'node2'), 'is not restarted');
+  await got(/monitor db node\d MadeUp2/);
+  await must('cibsecret --no-cib set power key MadeUp3 && crm -w resource param power set key lrm://');
+  await must('crm_resource --wait; cibsecret set power key MadeUp4');
+  t.notMatch(actions(), /(?:start|stop) db/, 'a new value restarts nothing');
+  await must('stonith_admin --query power; pcs cluster cib $T/old.xml');
+  await got(/monitor power node\d MadeUp4/);
+
+  forget();
+  await lab('start', 'node3');
+  await got(/probe db node3 MadeUp2/);
+  t.match(await must('cibsecret sync', 'node3'), 'Nothing to do');
+  t.equal(await must('cibsecret get power key', 'node3'), 'MadeUp4\n', 'the node that was down');
+  t.notMatch(actions(), 'MadeUp1');
+
+  await must(
+    'crm_resource --wait; cibadmin --query --scope configuration | cibadmin --replace --scope configuration -p',
+  );
+  await must('crm -F -w configure rename db main');
+  await got(/start main node\d MadeUp2/);
+  await must('crm -F -w configure delete main; crm -F -w cib undo');
+  t.equal(await must('cibsecret get main key'), 'MadeUp2\n', 'renamed, deleted and restored');
+  await must('cibsecret delete db key');
+  t.match(await sh('CIB_user=nobody cibsecret get main key'), { status: 4, output: /Only root and hacluster/ });
+
+  await must('crm cib new copy; crm snapshot $T/snapshot.xml; crm report -S -Q -d $T/report; crm cib log >$T/log');
+  const expected = ['node1', 'node2', 'node3'].flatMap((node) => copiesOn(node, 'main'));
+  await eventually('the older sets are deleted', async () => (await filesWith('MadeUp2')).length <= expected.length);
+  t.same(await filesWith('MadeUp2'), expected);
+  t.same(await filesWith('MadeUp1'), []);
+
+  await must('pcs config backup $T/backup; cibsecret set main key MadeUp5');
+  await lab('down');
+  for (const node of ['node1', 'node2', 'node3']) await must('pcs config restore --local $T/backup.tar.bz2', node);
+  forget();
+  await lab('up');
+  await got(/start main node\d MadeUp2/);
+  t.equal(await must('cibsecret sync >/dev/null; cibsecret get power key', 'node2'), 'MadeUp4\n');
+
+  await must('crm_resource --wait');
+  await lab('stop', 'node3');
+  await lab('stop', 'node2');
+  t.match(await sh('cibsecret set main key MadeUp6'), { output: /no quorum/ });
+});
+
+t.test('a remote node gets a value with its action, and stores none', { timeout: 0 }, async (t) => {
+  const { sh, must, actions, filesWith } = await startSecretLab(t, 1);
+  const got = (line: RegExp): Promise<unknown> => eventually(`${line}`, () => line.test(actions()));
+  await must('crm configure property fencing-enabled=false; head -c 64 /dev/urandom >$PCMK_authkey_location');
+  const remote = 'env METRONOME_DIR=$T/remote PCMK_remote_address=127.0.0.1';
+  const port = await freePort();
+  await must(`mkdir -p $T/remote/run; ${remote} pacemaker-remoted --port ${port} >/dev/null 2>&1 & echo $! >$T/pid`);
+  t.teardown(() => sh('kill $(cat $T/pid)'));
+  await must(`crm -w configure primitive far ocf:pacemaker:remote server=127.0.0.1 port=${port}`);
+  await must('cibsecret -C set db key MadeUp1; cibsecret -C set other key MadeUp2');
+  await must(
+    `printf '%s\\n' 'primitive db ocf:test:Login key=lrm:// op monitor interval=1s' 'location l db inf: far' commit | crm configure`,
+  );
+  await got(/start db far MadeUp1/);
+  await must('cibsecret set db key MadeUp3');
+  await got(/monitor db far MadeUp3/);
+  t.same(await filesWith('MadeUp3'), copiesOn('node1', 'db'));
+  t.match(await sh(`${remote} cibsecret -C get other key`), { status: 4, output: /has had no action of other/ });
+});
