@@ -32,4 +32,6 @@ export const isPortablePattern = (source: string): boolean =>
   !/\[[.=]|[*+?}][*+?{]|\)/.test(source.replace(/(?<!\\)\(([^()\\[\]]*)\)/g, 'x$1x'));
 
 /** 0.8.0 has no replicated secrets, and its CIB managers give masks no meaning. */
-export const isBeforeSecrets = (version: number): boolean => version < 5;
+export const SECRETS_VERSION = 5;
+
+export const isBeforeSecrets = (version: number): boolean => version < SECRETS_VERSION;

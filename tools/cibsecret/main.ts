@@ -1,3 +1,4 @@
+import { requireUpgradedRemoteNodes } from './remote-nodes.js';
 import type { SecretRequest } from '../../cib/operations/request.js';
 import { CibError, ignoreCode } from '../../cib/result/error.js';
 import { Element, Text } from '../../cib/xml/element.js';
@@ -47,7 +48,7 @@ Sub-commands:
   options: {
     'no-cib': flag("Don't read or write the resource's parameter, so the resource need not exist", { short: 'C' }),
     from: value('NODE', "With sync: take this node's value where the nodes differ, and do not wait for absent nodes"),
-    force: flag('Replicate the secrets even if Corosync does not encrypt'),
+    force: flag('Replicate the secrets even if Corosync does not encrypt, or a remote node runs 0.8.0'),
   },
   examples: [{ text: 'Move the password of a fence device out of the CIB', command: 'cibsecret stash fence_a passwd' }],
   async run(args, context): Promise<CommandResult<Value>> {
@@ -74,6 +75,8 @@ Sub-commands:
       }
       const cib = await context.cib().catch(isLocal ? ignoreCode('ENOTCONN') : undefined);
       const store = await openStore(cib, { isForced: args.has('force'), from: args.value('from') }, context, note);
+      if ((name === 'set' || name === 'stash') && cib?.backend === 'live' && !args.has('force'))
+        await requireUpgradedRemoteNodes(cib, context);
       const job = { client: isLocal ? undefined : cib, store, context, note };
       const secret = await subcommand.run(job, ...(words as [string, string, string?]));
       return { value: { ...(secret === undefined ? {} : { secret }), notes } };
