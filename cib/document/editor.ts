@@ -68,6 +68,12 @@ export class Editor extends UndoLog {
     return this.unchanged;
   }
 
+  /** Count as a change of the configuration, for a change that is stored beside it. */
+  touchConfiguration(): void {
+    this.touched = true;
+    this.configuration = true;
+  }
+
   recordUnchanged(element: Element): void {
     if (this.tracksUnchanged) this.unchanged.add(element);
   }

@@ -32,11 +32,11 @@ const erase: UpdateOperation = {
   },
 };
 
-/** Raise the epoch. */
+/** Raise the epoch. The CIB manager also gives the change of a secret its revision this way. */
 const bump: UpdateOperation = {
   changes: true,
   transaction: true,
-  run: ({ editor }) => raise(editor, 'epoch'),
+  run: ({ editor, request }) => (request.secret ? editor.touchConfiguration() : raise(editor, 'epoch')),
 };
 
 /** The operations that are a function of the CIB and the request alone. */

@@ -252,8 +252,7 @@ export class LiveDocument {
     const { quorate, established, isProvisional } = entry;
     const { request, now } = entry.job;
     const { edits } = outcome;
-    const isConfiguring = edits !== undefined && (edits.changesConfiguration || newSecrets !== undefined);
-    const needsQuorum = isConfiguring && !request.options?.withoutQuorum;
+    const needsQuorum = edits?.changesConfiguration && !request.options?.withoutQuorum;
     if (needsQuorum && !quorate && !this.ignoresQuorum(now)) {
       edits.rollback();
       return { kind: 'error', error: new CibError('no_quorum', NO_QUORUM) };
@@ -262,7 +261,7 @@ export class LiveDocument {
       edits.rollback();
       return { kind: 'ok', version: outcome.version, output: undefined, change: undefined };
     }
-    if (isConfiguring && !established && quorate && !isProvisional) {
+    if (edits?.changesConfiguration && !established && quorate && !isProvisional) {
       edits.rollback();
       return { kind: 'early' };
     }
@@ -275,7 +274,8 @@ export class LiveDocument {
     };
     const { rank } = this;
     // Only privileged users change secrets or record renames, so the size limit never reverts this.
-    const secrets = newSecrets ?? (isConfiguring ? afterRenames(this.secrets, request.origin?.renames) : undefined);
+    const secrets =
+      newSecrets ?? (edits?.changesConfiguration ? afterRenames(this.secrets, request.origin?.renames) : undefined);
     if (secrets) this.secrets = newSet(secrets, this.term, entry);
     const performed = this.buildResult(outcome, request, now, rankAfter(rank, step));
     if (!edits || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
@@ -305,7 +305,7 @@ export class LiveDocument {
 
   private buildResult(
     outcome: OperationOutput,
-    { origin, confirmWithin, trial, secret }: Pick<Request, 'origin' | 'confirmWithin' | 'trial' | 'secret'>,
+    { origin, confirmWithin, trial }: Pick<Request, 'origin' | 'confirmWithin' | 'trial'>,
     now: number,
     rank: Rank | undefined,
   ): Performed {
@@ -316,8 +316,8 @@ export class LiveDocument {
     this.validation.commit();
     const patch = patchsetText(edits.patchset(), (element) => this.root.text(element));
     this.size += patch.length;
-    // The history lists the change of a secret, and a rollback even if later changes have left it nothing to do.
-    const undo = edits.changesConfiguration || origin?.client === ROLLBACK || secret ? this.inverse(edits) : undefined;
+    // The history lists a rollback even if later changes have left it nothing to do.
+    const undo = edits.changesConfiguration || origin?.client === ROLLBACK ? this.inverse(edits) : undefined;
     this.rank = rank ?? this.rank;
     const isFromDaemon = origin?.client.startsWith('pacemaker-') === true;
     const recorded = rank && { ...rank, secretSet: this.secrets?.id };

@@ -32,7 +32,7 @@ export async function startSecretLab(t: Test, nodes: number) {
     /** @returns the output */
     async must(script: string, node?: string): Promise<string> {
       const { status, output } = await started.sh(script, node);
-      t.equal(status, 0, script, { output });
+      if (status !== 0) throw new Error(`${script}: ${output}`);
       return output;
     },
     /** The lines `ACTION RESOURCE NODE PASSWORD` since the last `forget`. */

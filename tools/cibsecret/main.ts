@@ -1,4 +1,3 @@
-import { requireUpgradedRemoteNodes } from './remote-nodes.js';
 import type { SecretRequest } from '../../cib/operations/request.js';
 import { CibError, ignoreCode } from '../../cib/result/error.js';
 import { Element, Text } from '../../cib/xml/element.js';
@@ -15,6 +14,7 @@ import { systemFiles } from '../../lib/os/fs/files.js';
 import { isSecretSetName } from '../../lib/store/secret-sets.js';
 import { cleanUpFailures } from './cleanup.js';
 import { readSecret, SUBCOMMANDS, type SubCommand } from './commands.js';
+import { requireUpgradedRemoteNodes } from './remote-nodes.js';
 import { clusterStore, fileStore, type Store } from './store.js';
 
 interface Value {

@@ -40,10 +40,9 @@ export function changeOfSecrets(
   cib: Element,
 ): SecretChange | undefined {
   const { request, now } = entry.job;
-  const { origin, options } = request;
   const secret = request.secret as SecretRequest;
   const { step, resource = '', name = '', value } = secret;
-  const bump: Request = { operation: 'bump', origin, options };
+  const bump: Request = { ...request, operation: 'bump' };
   if (entry.isBeforeSecrets) throw new CibError('EBUSY', STILL_ON_FILES);
   const before = set?.secrets ?? secret.imports?.map((each) => ({ ...each, time: now }));
   if (!before) throw new CibError('EAGAIN', 'The membership changed before the secrets were imported: try again');

@@ -52,6 +52,12 @@ export function undoable({ entries }: Journal, revision: string): JournalEntry {
   if (!entry) throw notInHistory(revision, entries);
   if (entry.undo === undefined)
     throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`, {}, lastGap(entries));
+  if (
+    entry.secretSet !== undefined &&
+    entry.secretSet !== entries[entries.indexOf(entry) - 1]?.secretSet &&
+    !entry.undo.includes('<change')
+  )
+    throw new CibError('ENOTSUP', `${revision} changed only a secret, whose former value is not kept: set it again`);
   return entry;
 }
 

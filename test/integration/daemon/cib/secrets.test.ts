@@ -53,7 +53,7 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   );
   await must('crm -F -w configure rename db main');
   await got(/start main node\d MadeUp2/);
-  await must('crm -F -w configure delete main; crm -F -w cib undo');
+  await must(`crm -F -w configure delete main; crm -F -w cib undo $(crm cib log | tail -1 | cut -d' ' -f1)`);
   t.equal(await must('cibsecret get main key'), 'MadeUp2\n', 'renamed, deleted and restored');
   await must('cibsecret delete db key');
   t.match(await sh('CIB_user=nobody cibsecret get main key'), { status: 4, output: /Only root and hacluster/ });
