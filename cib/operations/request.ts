@@ -34,6 +34,8 @@ export interface StoredSecret {
   readonly value: string;
   /** When it was set or imported, in Unix milliseconds. */
   readonly time: number;
+  /** Its resource has been in the configuration since. Otherwise it was stored in advance. */
+  readonly wasUsed?: boolean | undefined;
 }
 
 /** `offer` and `give` pass only between CIB managers. See docs/design/secrets.md. */

@@ -30,7 +30,7 @@ import { provenanceOf, type Rank, rankAfter } from './rank.js';
 import type { Received } from './replication/events.js';
 import type { ReplicaDocument } from './replication/message.js';
 import { adoptStatus } from './running-status.js';
-import { afterRenames, answerSecrets, changeOfSecrets, newSet } from './secrets/requests.js';
+import { afterEdit, answerSecrets, changeOfSecrets, newSet } from './secrets/requests.js';
 import { SerializedCache } from './serialized-cache.js';
 import { describeTrial } from './trial-query.js';
 
@@ -272,14 +272,14 @@ export class LiveDocument {
       changesConfiguration: changesConfiguration(outcome),
       cib: this.cib.root,
     };
-    const { rank } = this;
-    // Only privileged users change secrets or record renames, so the size limit never reverts this.
-    const secrets =
-      newSecrets ?? (edits?.changesConfiguration ? afterRenames(this.secrets, request.origin?.renames) : undefined);
-    if (secrets) this.secrets = newSet(secrets, this.term, entry);
+    const { rank, secrets } = this;
+    const edited = edits?.changesConfiguration ? (newSecrets ?? secrets?.secrets) : undefined;
+    const next = edited && afterEdit(edited, request.origin?.renames, this.cib.root);
+    if (next && next !== secrets?.secrets) this.secrets = newSet(next, this.term, entry);
     const performed = this.buildResult(outcome, request, now, rankAfter(rank, step));
     if (!edits || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
     this.rank = rank;
+    this.secrets = secrets;
     edits.rollback();
     this.validation.reset();
     return {

@@ -8,7 +8,7 @@ import { ownName, systemAccounts } from '../../lib/os/accounts.js';
 import { lockDirectory } from '../../lib/os/fs/directory-lock.js';
 import { systemFiles } from '../../lib/os/fs/files.js';
 import { withTimeouts } from '../../lib/os/fs/timeouts.js';
-import { isLab } from '../../lib/os/lab.js';
+import { isLab, NODE_MARK } from '../../lib/os/lab.js';
 import { openLog } from '../../lib/os/logging/log.js';
 import { onSignals, runId, yieldToEventLoop } from '../../lib/os/processes/process.js';
 import { openNodeLog } from '../../lib/os/settings.js';
@@ -46,8 +46,11 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
 
 const runsNode = (env: NodeJS.ProcessEnv): boolean => isLaunched(env) || isLab(env) || Boolean(env['PCMK_secrets_dir']);
 
-const isEncrypted = async (cluster: Membership): Promise<boolean> =>
-  cluster.isAlwaysPrivate === true || ((await cluster.value('totem.crypto_cipher')) ?? 'none') !== 'none';
+/** A lab's messages do not leave its host. */
+const isPrivate = async (cluster: Membership): Promise<boolean> =>
+  cluster.isAlwaysPrivate === true ||
+  process.env[NODE_MARK] !== undefined ||
+  ((await cluster.value('totem.crypto_cipher')) ?? 'none') !== 'none';
 
 async function runRollback(socket: string): Promise<void> {
   const { startDaemon } = await import('../../lib/os/processes/subdaemon.js');
@@ -96,7 +99,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       pause: yieldToEventLoop,
       runRollback: () => runRollback(socket),
       secretDirectory: runsNode(process.env) ? SecretFiles.of(process.env) : undefined,
-      isUnencrypted: cluster !== undefined && !(await isEncrypted(cluster)),
+      isUnencrypted: cluster !== undefined && !(await isPrivate(cluster)),
       openOrdering: cluster
         ? clusterOrdering(cluster, process.pid, log, lost, enforcingAgreements(cluster, log))
         : aloneOrdering(self, process.pid, log),

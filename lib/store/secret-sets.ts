@@ -3,7 +3,7 @@ import type { StoredSecret } from '../../cib/operations/request.js';
 import { type Files, replaceFile } from '../os/fs/files.js';
 import { tryParseJson } from '../os/json.js';
 import { fits } from '../shape/check.js';
-import { listOf, number, object, objectFor, text } from '../shape/shape.js';
+import { flag, listOf, maybe, number, object, objectFor, text } from '../shape/shape.js';
 import { checksum } from './checksum.js';
 
 /** All secrets of a cluster at one revision. */
@@ -14,7 +14,7 @@ export interface SecretSet {
 }
 
 export const STORED_SECRETS = listOf(
-  objectFor<StoredSecret>({ resource: text(), name: text(), value: text(), time: number() }),
+  objectFor<StoredSecret>({ resource: text(), name: text(), value: text(), time: number(), wasUsed: maybe(flag()) }),
 );
 
 const FILE = object({ checksum: number(), secrets: STORED_SECRETS });

@@ -3,6 +3,7 @@ import { CibError, ignoreCode } from '../../cib/result/error.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { isFileName, SecretFiles } from '../../lib/agents/secret-files.js';
 import { type CibClient, runsPacemaker } from '../../lib/clients/cib/client.js';
+import { forced } from '../../lib/clients/cib/forced.js';
 import { findPacemaker } from '../../lib/clients/pacemaker/commands.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
@@ -48,7 +49,7 @@ Sub-commands:
   options: {
     'no-cib': flag("Don't read or write the resource's parameter, so the resource need not exist", { short: 'C' }),
     from: value('NODE', "With sync: take this node's value where the nodes differ, and do not wait for absent nodes"),
-    force: flag('Replicate the secrets even if Corosync does not encrypt, or a remote node runs 0.8.0'),
+    force: flag('Change a secret without quorum, without encryption by Corosync, or while a remote node runs 0.8.0'),
   },
   examples: [{ text: 'Move the password of a fence device out of the CIB', command: 'cibsecret stash fence_a passwd' }],
   async run(args, context): Promise<CommandResult<Value>> {
@@ -73,7 +74,8 @@ Sub-commands:
         if (name === 'set') words[2] ??= await readSecret(context, resource, parameter);
         return { value: { notes: (await pacemaker.run('cibsecret', [name, ...words])).split('\n').filter(Boolean) } };
       }
-      const cib = await context.cib().catch(isLocal ? ignoreCode('ENOTCONN') : undefined);
+      const opened = await context.cib().catch(isLocal ? ignoreCode('ENOTCONN') : undefined);
+      const cib = opened && args.has('force') ? forced(opened) : opened;
       const store = await openStore(cib, { isForced: args.has('force'), from: args.value('from') }, context, note);
       if ((name === 'set' || name === 'stash') && cib?.backend === 'live' && !args.has('force'))
         await requireUpgradedRemoteNodes(cib, context);

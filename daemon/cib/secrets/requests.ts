@@ -63,19 +63,29 @@ const deletionOf = ({ name, id = '', parent }: Element): Request => ({
 });
 
 /**
- * Copies the values of renamed resources, including those of a unique clone's instances.
- * @returns undefined if none has any
+ * Follows a change of the configuration. No value is changed or deleted, except that of a rename's new id.
+ * @returns the same list if nothing is to be done
  */
-export function afterRenames(set: SecretSet | undefined, record: string | undefined): Secrets | undefined {
-  if (!set || record === undefined) return undefined;
+export function afterEdit(before: Secrets, record: string | undefined, cib: Element): Secrets {
+  const secrets = afterRenames(before, record);
+  if (secrets.every(({ wasUsed }) => wasUsed)) return secrets;
+  const ids = new Set([...(cib.child('configuration')?.child('resources')?.walk() ?? [])].map(({ id }) => id));
+  const isNowUsed = ({ resource, wasUsed }: StoredSecret): boolean => !wasUsed && ids.has(resource.split(':')[0]);
+  return secrets.some(isNowUsed)
+    ? secrets.map((each) => (isNowUsed(each) ? { ...each, wasUsed: true } : each))
+    : secrets;
+}
+
+/** Copies the values of renamed resources, including those of a unique clone's instances. */
+function afterRenames(secrets: Secrets, record: string | undefined): Secrets {
   const renames = new Map(parseRenames(record));
-  const copies = set.secrets.flatMap((secret) => {
+  const copies = secrets.flatMap((secret) => {
     const [id = ''] = secret.resource.split(':');
     const to = renames.get(id);
     return to === undefined ? [] : [{ ...secret, resource: to + secret.resource.slice(id.length) }];
   });
-  if (copies.length === 0) return undefined;
-  return [...set.secrets.filter((secret) => !copies.some((copy) => isSameSecret(copy, secret))), ...copies];
+  if (copies.length === 0) return secrets;
+  return [...secrets.filter((secret) => !copies.some((copy) => isSameSecret(copy, secret))), ...copies];
 }
 
 /** Two partitions can have the same term and sequence number, but not the same requesting node. */

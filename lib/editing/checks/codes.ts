@@ -71,7 +71,7 @@ export const CODES = {
     'error',
     'A new `lrm://` has no stored secret. A warning if the resource will not start, and a note on a snapshot.',
   ],
-  'secret-reused': ['note', "A new resource's `lrm://` finds a secret that was stored earlier under its id."],
+  'secret-reused': ['warning', "A new resource's `lrm://` gets the secret of a former resource with its id."],
   'setting-unsupported': ['warning', "The snapshot's Pacemaker lacks a setting, so a commit there would be refused."],
 
   // Agents

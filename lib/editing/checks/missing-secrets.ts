@@ -32,7 +32,7 @@ function placeholdersIn(cib: Element): Placeholder[] {
 
 const keyOf = ({ resource, name }: Placeholder): string => `${resource.id} ${name}`;
 
-/** When a secret was stored: 0 if that is not known, false if it is missing, undefined if the caller cannot tell. */
+/** When a former resource's secret was stored: 0 for any other secret, false if it is missing, undefined if the caller cannot tell. */
 type Lookup = (id: string, name: string) => number | false | undefined;
 
 async function lookupIn(client: LiveClient, { settings, edits }: Scope): Promise<Lookup> {
@@ -41,8 +41,10 @@ async function lookupIn(client: LiveClient, { settings, edits }: Scope): Promise
     : await readSecrets(client, { step: 'list' });
   const files = SecretFiles.of(settings.env);
   if (!secrets) return (id, name) => files.has(id, name) && 0;
-  const timeOf = (id: string, name: string): number | undefined =>
-    secrets.find((each) => each.resource.split(':')[0] === id && each.name === name)?.time;
+  const timeOf = (id: string, name: string): number | undefined => {
+    const secret = secrets.find((each) => each.resource.split(':')[0] === id && each.name === name);
+    return secret && (secret.wasUsed ? secret.time : 0);
+  };
   const formerIds = new Map(edits.renames?.map(([before, after]) => [after, before]));
   // The CIB manager follows only the renames of a user who may also read the values.
   const follows = formerIds.size > 0 && (await readSecrets(client, { step: 'get' }).catch(ignoreCode('EACCES')));
@@ -82,7 +84,8 @@ export async function secretFindings(scope: Scope): Promise<CheckFinding[]> {
     const level = wouldStart(resource) && !guarded.has(id) ? 'error' : 'warning';
     if (time === false) return report(level, `no secret is stored for ${name}`);
     if (time === 0 || existing.has(id)) return [];
-    const text = `${name} is the secret that was stored under this id on ${new Date(time).toISOString().slice(0, 16).replace('T', ' at ')} UTC`;
+    const date = new Date(time).toISOString().slice(0, 10);
+    const text = `${name} is the secret of a former resource with this id, from ${date}: \`cibsecret set\` replaces it`;
     return [{ ...findingOn(id, 'secret-reused', text), object: id, word: name }];
   });
 }

@@ -11,6 +11,7 @@ import { writeChange } from '../workspace/write.js';
 import { droppedChanges, storedEntry } from './dropped.js';
 import { isStatusChange } from './gaps.js';
 import { entryOf, type Journal, notInHistory, patched, readJournal, revisionOf, versionsAround } from './past.js';
+import { refuseSecret } from './undo.js';
 
 /**
  * Reapply the change with this revision. A dropped change takes precedence over the oldest match in the history.
@@ -28,11 +29,13 @@ export async function redoChange(client: CibClient, revision: string, commit: Co
   if (notices.length === 0) {
     const entry = journal.entries.find(({ to }) => revisionOf(to) === revision);
     if (!entry) throw notInHistory(revision, journal.entries);
+    refuseSecret(entry, revision);
     if (isStatusChange(entry)) await writeChange(client, readPatchset(parseXml(entry.patch)), () => []);
     else await commit(redoEdits(journal, entry));
     return;
   }
   const entry = await storedEntry(client, notices);
+  refuseSecret(entry, revision);
   await commit(droppedEdits(journal, entry));
   await client.call(resolveRequest([entry.id], 'redone'));
 }

@@ -46,18 +46,19 @@ export function lastUndoable({ cib, entries }: Journal): JournalEntry | undefine
   return undefined;
 }
 
+/** @throws CibError if the entry changed a secret, whose values the history does not have */
+export function refuseSecret({ client, command = '', patch }: JournalEntry, revision: string): void {
+  if ((client === 'cibsecret' || / secret\b/.test(command)) && !patch.includes('path="/cib/'))
+    throw new CibError('ENOTSUP', `${revision} changed only a secret, whose value is not in the history: set it again`);
+}
+
 /** @throws CibError unless the journal can revert the change that led to a revision */
 export function undoable({ entries }: Journal, revision: string): JournalEntry {
   const entry = entryOf(entries, revision);
   if (!entry) throw notInHistory(revision, entries);
   if (entry.undo === undefined)
     throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`, {}, lastGap(entries));
-  if (
-    entry.secretSet !== undefined &&
-    entry.secretSet !== entries[entries.indexOf(entry) - 1]?.secretSet &&
-    !entry.undo.includes('<change')
-  )
-    throw new CibError('ENOTSUP', `${revision} changed only a secret, whose former value is not kept: set it again`);
+  refuseSecret(entry, revision);
   return entry;
 }
 

@@ -53,7 +53,10 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   );
   await must('crm -F -w configure rename db main');
   await got(/start main node\d MadeUp2/);
-  await must(`crm -F -w configure delete main; crm -F -w cib undo $(crm cib log | tail -1 | cut -d' ' -f1)`);
+  const undone = await must(
+    `crm -F -w configure delete main; crm -F -w cib undo $(crm cib log | tail -1 | cut -d' ' -f1)`,
+  );
+  t.match(undone, 'secret of a former resource');
   t.equal(await must('cibsecret get main key'), 'MadeUp2\n', 'renamed, deleted and restored');
   await must('cibsecret delete db key');
   t.match(await sh('CIB_user=nobody cibsecret get main key'), { status: 4, output: /Only root and hacluster/ });
@@ -76,6 +79,8 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   await lab('stop', 'node3');
   await lab('stop', 'node2');
   t.match(await sh('cibsecret set main key MadeUp6'), { output: /no quorum/ });
+  await must('cibsecret --force set main key MadeUp6');
+  t.match(await sh(`crm cib undo $(crm cib log | tail -1 | cut -d' ' -f1)`), { output: /changed only a secret/ });
 });
 
 t.test('a remote node gets a value with its action, and stores none', { timeout: 0 }, async (t) => {

@@ -42,7 +42,9 @@ const RUNNING = cibOf({
   active: { a: 'n1', b: 'n1', c: 'n1' },
 });
 
-const STORED = JSON.stringify({ secrets: [{ resource: 'former', name: 'password', value: '', time: 1e12 }] });
+const STORED = JSON.stringify({
+  secrets: [{ resource: 'former', name: 'password', value: '', time: 1e12, wasUsed: true }],
+});
 
 /**
  * Statements for a live cluster.
