@@ -8,7 +8,7 @@ import { ownName, systemAccounts } from '../../lib/os/accounts.js';
 import { lockDirectory } from '../../lib/os/fs/directory-lock.js';
 import { systemFiles } from '../../lib/os/fs/files.js';
 import { withTimeouts } from '../../lib/os/fs/timeouts.js';
-import { isLab, NODE_MARK } from '../../lib/os/lab.js';
+import { isLab } from '../../lib/os/lab.js';
 import { openLog } from '../../lib/os/logging/log.js';
 import { onSignals, runId, yieldToEventLoop } from '../../lib/os/processes/process.js';
 import { openNodeLog } from '../../lib/os/settings.js';
@@ -49,7 +49,7 @@ const runsNode = (env: NodeJS.ProcessEnv): boolean => isLaunched(env) || isLab(e
 /** A lab's messages do not leave its host. */
 const isPrivate = async (cluster: Membership): Promise<boolean> =>
   cluster.isAlwaysPrivate === true ||
-  process.env[NODE_MARK] !== undefined ||
+  process.env['METRONOME_LAB'] !== undefined ||
   ((await cluster.value('totem.crypto_cipher')) ?? 'none') !== 'none';
 
 async function runRollback(socket: string): Promise<void> {
