@@ -37,6 +37,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
   [
     'runs in a daemon, which must read a CIB as its peers of other releases do',
     'cib/acl/access.ts',
+    'cib/acl/passwords.ts',
     'daemon/cib/document.ts',
     'daemon/controller/cib/option-reader.ts',
     'daemon/controller/driver.ts',

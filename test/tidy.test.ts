@@ -128,7 +128,6 @@ const UNVERIFIED: Readonly<Record<string, string>> = {
   'lib/setup/bootstrap/remove.ts': 'the host driver checks its own steps',
   'lib/setup/configure.ts': 'the configuration is still incomplete',
   'tools/cibsecret/cleanup.ts': 'a cleanup changes no configuration',
-  'tools/cibsecret/outdated.ts': 'a low-level tool',
   'tools/cibsecret/parameter.ts': 'a low-level tool',
   'shell/levels/configure/upgrade.ts': 'an upgrade keeps the meaning of the configuration',
   'tools/crm_resource/job.ts': 'a low-level tool',

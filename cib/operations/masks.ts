@@ -42,7 +42,8 @@ export function keepMaskedValues(editor: Editor): void {
   const elements = maskedBy(editor);
   if (elements.length === 0) return;
   const before = new Map<string, Set<string>>();
-  for (const field of fieldsOf(editor.before(), () => true))
+  // In the copy, a removed element has its parent again.
+  for (const field of fieldsOf(editor.before().clone(), () => true))
     for (const key of keysOf(field)) before.set(key, (before.get(key) ?? new Set<string>()).add(field.value));
   for (const element of elements) {
     for (const own of fieldsOf(element.cloneShallow(), (_, value) => isMasked(value))) {

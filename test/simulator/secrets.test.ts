@@ -8,7 +8,7 @@ const FACTS = [
   ...['crash', 'empty disk', 'split', 'shutdown', 'disk fault', 'paused CIB manager'].map(
     (name) => `acknowledged with ${name}`,
   ),
-  ...['power failure', 'not acknowledged', 'start with a new value', 'monitor with a new value'],
+  ...['power failure', 'not acknowledged', 'no answer in time', 'start with a new value', 'monitor with a new value'],
   'start with a new value on a remote node',
 ];
 

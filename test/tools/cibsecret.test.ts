@@ -60,7 +60,7 @@ t.test('a secret whose change of the CIB is declined is not stored', async (t) =
 t.test('a secret is set, found damaged, and deleted', async (t) => {
   t.same(await run('set bare key s3'), done);
   t.match(cib.text, '<nvpair id="bare-instance_attributes-key" name="key" value="lrm://"/>');
-  t.same(await run(['set', 'bare', 'key'], 'from stdin\n'), done);
+  t.match(await run(['set', 'bare', 'key'], 'from stdin\n'), { code: 0, stdout: /bare is not restarted/ });
   t.same(await run('get bare key'), { ...done, stdout: 'from stdin\n' });
   writeFileSync(join(secrets, 'bare', 'key'), 'other\n');
   t.match(await run('check bare key'), { code: 104, stderr: 'Checksum mismatch for resource bare parameter key\n' });

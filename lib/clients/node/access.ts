@@ -9,6 +9,7 @@ export const NODE_PATHS = {
   pacemakerKey: '/etc/pacemaker/authkey',
   state: CIB_DIRECTORY,
   secrets: '/var/lib/pacemaker/lrm/secrets',
+  secretsParent: '/var/lib/pacemaker/lrm',
   booth: '/etc/booth',
   knownHosts: KNOWN_HOSTS_PATH,
   settings: '/var/lib/pcsd/pcs_settings.conf',

@@ -1,6 +1,6 @@
 /** Erases a stopped node's cluster state. Shadow copies and the settings of sbd and booth stay. */
 
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { parseLeniently, valuesAt } from '../../corosync/document.js';
 import { UNITS } from '../../corosync/stack.js';
 import { dependsOnCibFile } from '../../store/stored.js';
@@ -53,7 +53,7 @@ export const eraseCib = async (node: NodeAccess): Promise<unknown> => node.remov
 /** Removing the parent follows no link that hacluster could have made. Another directory may hold other files too. */
 async function eraseSecrets(node: NodeAccess): Promise<void> {
   const directory = await secretsDirectoryOf(node);
-  if (directory === PATHS.secrets) await node.remove([dirname(directory)]);
+  if (directory === PATHS.secrets) await node.remove([PATHS.secretsParent]);
   else await node.script(ERASE_SIGNED, ['erase-secrets', directory]);
 }
 

@@ -25,7 +25,7 @@ const TEXT = `<cib validate-with="none" have-quorum="1" admin_epoch="0" epoch="1
     <acl_target id="owner"><role id="read"/><role id="own"/></acl_target>
   </acls></configuration><status>
   <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><lrm><lrm_resources>
-    <lrm_resource id="db" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="db_last_0" operation="start"
+    <lrm_resource id="db" class="ocf" provider="pacemaker" type="Dummy"><lrm_rsc_op id="db_last_0" operation="start"
       interval="0" rc-code="0" op-status="0" call-id="1" transition-key="1:1:0:term" op-digest="${DIGEST}"/>
   </lrm_resource></lrm_resources></lrm></node_state></status></cib>`;
 

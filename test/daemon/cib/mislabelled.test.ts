@@ -1,8 +1,10 @@
 /** A replica of 0.8.0 can label a change with protocol 1, and then performs it differently. */
+
 import t from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { Membership } from '../../../lib/clients/membership/membership.js';
+import { PROTOCOL_VERSIONS } from '../../../lib/os/versions.js';
 import { Host } from '../../simulator/host.js';
 import { FakeMembership } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
@@ -16,13 +18,15 @@ const NODES = [1, 2, 3].map((id) => ({ id, name: `node${id}` }));
 const PROMPT_MS = 1500;
 const SETTLE_MS = 30_000;
 
+const CURRENT = `"version":${PROTOCOL_VERSIONS.max}}`;
+
 const rewritten = (data: Buffer, edit: (text: string) => string): Buffer => Buffer.from(edit(data.toString()));
 
 /** Sends protocol 1, and compares no digests because of it. What it takes for `old`, the others take for `new`. */
 function asPreviousRelease(membership: Membership): Membership {
-  const read = (text: string) => text.replace('"version":1}', '"version":4}');
+  const read = (text: string) => text.replace('"version":1}', CURRENT);
   const write = (text: string) =>
-    text.includes('"kind":"update"') ? text.replace('"version":4}', '"version":1}').replace('"old', '"new') : text;
+    text.includes('"kind":"update"') ? text.replace(CURRENT, '"version":1}').replace('"old', '"new') : text;
   const join: Membership['join'] = async (name, listener) => {
     const group = await membership.join(name, {
       ...listener,

@@ -7,6 +7,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { SECRETS_TIMEOUT } from '../../../cib/options/secrets.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { Execution } from '../../../lib/agents/execute.js';
 import type { SecretValues } from '../../../lib/agents/secret-source.js';
@@ -67,6 +68,10 @@ class SecretRun extends TrialShop {
     if (resource !== 'db') return undefined;
     const value = Number(secrets['password']?.slice(PREFIX.length) ?? 0);
     const isStartOrProbe = action === 'start' || (action === 'monitor' && interval === 0);
+    if (isStartOrProbe && this.random.chance(0.05)) {
+      this.facts.add('no answer in time');
+      return SECRETS_TIMEOUT;
+    }
     const due = isStartOrProbe ? (this.due.get(node) ?? 0) : 1;
     if (isStartOrProbe && value > 1)
       this.facts.add(`${action} with a new value${node === REMOTE ? ' on a remote node' : ''}`);
@@ -223,6 +228,7 @@ class SecretRun extends TrialShop {
     if (site.dc && random.chance(0.7)) refresh(site, 'db');
     await this.pass(random.pick([100, 30_000]));
     await this.repair();
+    assert(!(await this.reply(site.query(site.dc)))?.includes(SECRETS_TIMEOUT.reason), 'a timeout counts as a failure');
     refresh(site, 'db');
     await this.quiet();
     this.checkEnd();
