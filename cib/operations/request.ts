@@ -140,7 +140,7 @@ export interface Origin {
   readonly client: string;
   /** Node the request was made on. */
   readonly node?: string;
-  /** The remote node whose connection has relayed the request. Only the receiving daemon knows it. */
+  /** The remote node whose connection has relayed the request. Only the daemon that receives it reads this. */
   readonly remoteNode?: string;
   /** Command line, for the journal. */
   readonly command?: string;

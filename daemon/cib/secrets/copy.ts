@@ -36,8 +36,13 @@ export class SecretCopy {
     });
   }
 
-  /** Takes effect with the next `follow`. */
-  replace(secrets: readonly StoredSecret[]): void {
+  /** Takes another node's files, with the next `follow`. This node's values may be the last of a dropped set. */
+  adopt(secrets: readonly StoredSecret[]): void {
+    this.isOriginal = true;
+    this.replace(secrets);
+  }
+
+  private replace(secrets: readonly StoredSecret[]): void {
     this.unwritten = secrets;
     this.own = undefined;
   }

@@ -51,11 +51,7 @@ export class SecretsDriver {
     if (this.copy) this.copy.own = undefined;
   }
 
-  /** Called before the CIB loses its set. */
   discard(files: WithoutSecrets): void {
-    const { secrets } = this.replica().document;
-    // A node that has just started has not brought its files up to date yet.
-    if (secrets) this.copy?.follow(secrets);
     this.importer.discard(files);
   }
 
@@ -101,7 +97,7 @@ export class SecretsDriver {
       if (effect.kind === 'order') replica.ordering.submit(effect.job);
       else if (effect.kind === 'answer') replica.answer(effect.job);
       else if (effect.kind === 'refuse') replica.refuse(effect.job, effect.error);
-      else if (effect.kind === 'adopt') this.copy?.replace(effect.secrets);
+      else if (effect.kind === 'adopt') this.copy?.adopt(effect.secrets);
       else this.host.log('warning', effect.text);
     }
   }

@@ -36,6 +36,8 @@ export type ImporterEffect =
 /** Longer than a round that has to exclude a silent member. */
 const OFFER_TIMEOUT_TICKS = 30;
 
+const RETRY_TICKS = 3;
+
 const UNENCRYPTED =
   'Corosync does not encrypt, so the secrets would cross the network in clear text: set crypto_cipher, or use --force';
 
@@ -46,6 +48,8 @@ export class Importer {
   private hasOffered = false;
   /** This replica has made, or given up, its own attempt in this term. */
   private hasTried = false;
+  /** The ticks until it repeats an import that has had no effect, for example because the term was not established. */
+  private retryTicks = 0;
   /** The changes that wait for the offers. */
   private waiting: { readonly job: Job; ticks: number }[] = [];
 
@@ -88,6 +92,7 @@ export class Importer {
 
   tick(situation: Situation): ImporterEffect[] {
     if (typeof this.awaitedFiles === 'number' && --this.awaitedFiles === 0) this.awaitedFiles = undefined;
+    if (this.retryTicks > 0 && --this.retryTicks === 0) this.hasTried = false;
     const late = this.waiting.filter((waiting) => ++waiting.ticks > OFFER_TIMEOUT_TICKS);
     this.waiting = this.waiting.filter((waiting) => !late.includes(waiting));
     const error = new CibError('ETIME', "Cannot import the nodes' secrets: see the CIB managers' logs");
@@ -114,6 +119,7 @@ export class Importer {
     if ([...this.offers.values()].every(({ length }) => length === 0)) return [];
     const merged = mergeOffers(this.offers, replicas.absent, situation.cib, {});
     if (merged instanceof CibError) return [{ kind: 'log', text: [merged.message, ...merged.details].join('; ') }];
+    this.retryTicks = RETRY_TICKS;
     return [{ kind: 'order', job: ownJob({ step: 'sync', imports: merged }, situation) }];
   }
 

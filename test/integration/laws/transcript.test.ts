@@ -43,7 +43,7 @@ const onTerminal = (flags: string[], script: string) => onFile(flags, script, { 
 /** Each row has a text that shows that its line reaches the check. */
 const CASES: readonly (readonly [route: typeof onCluster, line: string, shows: RegExp])[] = [
   [onCluster, 'configure node 7: n1', /can get it fenced/],
-  [onCluster, 'configure set vip.params.port lrm://', /has no secret for port/],
+  [onCluster, 'configure set vip.params.port lrm://', /no secret is stored for port/],
   [onCluster, 'configure delete lone', /lone is running on/],
   [onCluster, '-o core.delete_running=refuse configure delete lone', /stop it first/],
   [onFile, 'configure order o Mandatory: vip:promote lone', /vip is not promotable/],

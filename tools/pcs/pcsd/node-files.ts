@@ -57,11 +57,13 @@ export function pcsdNodeFiles(
       const change = { known_hosts_add: parseKnownHosts(String(content)).known_hosts, known_hosts_remove: {} };
       return void (await request(node, 'known_hosts_change', { data_json: JSON.stringify(change) }));
     }
-    await requestIfSupported(node, 'put_shared_file', {
+    const reply = await requestIfSupported(node, 'put_shared_file', {
       path,
       mode: `${mode}`,
       data: content.toString('base64'),
     });
+    if (reply === undefined && path.startsWith(PATHS.secrets) && !path.endsWith('.sign'))
+      reports.warning(`${node}: Its pcsd cannot store the secret ${path}: run 'cibsecret sync'`);
   };
   return {
     async wipe(node, reason) {

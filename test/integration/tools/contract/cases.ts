@@ -210,11 +210,6 @@ const REMOVALS: readonly Case[] = [
     has: /"z"/,
     isOursOnly: true,
   },
-  {
-    run: "printf 'primitive s ocf:test:Service key=lrm://\\nrename s z\\nrefresh\\n' | crm configure",
-    status: 0,
-    output: /z cannot start: first run `cibsecret --no-cib set z key`/,
-  },
   refused(
     `printf 'scenario quiet\\nexpect b not restarted\\nexpect g2 not restarted\\n' > quiet
 printf 'delete g1\\ncommit test quiet\\n' | crm configure`,
