@@ -37,12 +37,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     await prepareReset();
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
     const membership = await connectWithRetry(() => openMembership({ ...env, ...engine }, clock), clock);
-    const { run, describe } = hostFenceAgents(
-      env,
-      log,
-      records,
-      standAlone ? undefined : hostSecrets(env, NAME, clock),
-    );
+    const { run, describe } = hostFenceAgents(env, log, records, hostSecrets(env, NAME, clock));
     const driver = await FencerDriver.start({
       membership,
       clock,

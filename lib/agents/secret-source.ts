@@ -25,8 +25,8 @@ export type SecretValues = Readonly<Record<string, string>>;
 
 export interface SecretSourceOptions {
   readonly clock: Clock;
-  /** Returns the connection, or makes a new one. */
-  connect(): Promise<CibClient>;
+  /** Returns the connection, or makes a new one. Undefined for a daemon that runs without a CIB manager. */
+  readonly connect: (() => Promise<CibClient>) | undefined;
   /** A remote node's files are no copy of the cluster's secrets. */
   readonly isRemote?: boolean;
   /** The value in this node's own files. */
@@ -83,6 +83,7 @@ export class SecretSource {
   /** Repeats a query that fails, as it can when the members change. */
   private ask(resource: string, isOrdered: boolean, timeoutMs: number): Promise<SecretsReply | undefined> {
     const { clock, connect } = this.options;
+    if (!connect) return Promise.resolve({});
     return new Promise((resolve, reject) => {
       let isOver = false;
       const cancel = clock.after(timeoutMs, () => {

@@ -10,8 +10,9 @@ import { SecretSource, type SecretValues } from './secret-source.js';
 /** The source of a daemon that runs agents. */
 export function hostSecrets(env: Environment, program: string, clock: Clock): SecretSource {
   const files = SecretFiles.of(env);
-  const connect = reconnecting(() => openLive(env, program, { command: program }), clock);
   const isRemote = program === 'pacemaker-remoted';
+  const hasCluster = isRemote || env['METRONOME_RUN'] !== undefined;
+  const connect = hasCluster ? reconnecting(() => openLive(env, program, { command: program }), clock) : undefined;
   return new SecretSource({ clock, connect, isRemote, readFile: (resource, name) => files.read(resource, name).value });
 }
 

@@ -125,6 +125,7 @@ t.test(`the console, the documents and the journal (SEED=${seed})`, async (t) =>
     (name) => `${directory}/lab/node1/${name}`,
   );
   const stored = files
+    .filter((file) => !/\/cib\/secrets-\w+$|\/lrm\/secrets\/vip\/pin$/.test(file))
     .flatMap((file) => (statSync(file, { throwIfNoEntry: false })?.isFile() ? readFileSync(file, 'latin1') : []))
     .join('\n');
   t.match(stored, 'resource secret vip set pin ******', 'the journal is among the files');

@@ -72,19 +72,20 @@ t.test('crm asks for a missing value', { skip }, async (t) => {
   await crm('configure property stonith-enabled=false');
   await crm('configure primitive db lsb:db');
   const line = 'resource secret db set password';
+  const stored = async (): Promise<string> => (await crm('resource secret db show password')).trim();
   t.match(await refused(line), 'Missing value', 'not without a terminal');
 
   await t.test('in a single command', async (t) => {
-    const { terminal, stored } = open(t, [...CRM, ...line.split(' ')], env);
+    const { terminal } = open(t, [...CRM, ...line.split(' ')], env);
     await terminal.shows(QUESTION);
     terminal.type('-a\\b"\r');
     t.equal(await terminal.ended, 0);
-    t.equal(stored(), '-a\\b"');
+    t.equal(await stored(), '-a\\b"');
     t.match(await crm('cib show xml live db'), 'lrm://');
   });
 
   await t.test('at the prompt, whose editor does not get the keys', async (t) => {
-    const { terminal, stored } = open(t, CRM, env);
+    const { terminal } = open(t, CRM, env);
     await terminal.shows(/# $/);
     await terminal.dialogue([`${line}\r`, QUESTION], ['Example1\x03', /No value was entered.*# $/s]);
     await terminal.dialogue(
@@ -94,7 +95,7 @@ t.test('crm asks for a missing value', { skip }, async (t) => {
     );
     terminal.type('quit\r');
     t.equal(await terminal.ended, 0);
-    t.equal(stored(), 'Example2');
+    t.equal(await stored(), 'Example2');
     t.notMatch(terminal.raw, 'Example');
   });
 });

@@ -85,7 +85,7 @@ async function byExecutor({ env, saved, received }: Awaited<ReturnType<typeof op
   const parameters = Object.fromEntries(actionAttributes(start, true));
   const agent = { standard: 'ocf', provider: 't', type: 'A' };
   const request = { resource: 'a', action: 'start', interval: 0, timeout: 33_000, startDelay: 0, userData: '' };
-  await agents.start({ ...request, agent, parameters }).ended;
+  await agents.start({ ...request, agent, parameters }, { password: PASSWORD }).ended;
   return Object.fromEntries(Object.entries(received('start')).filter(([name]) => !UNCOMPARED.test(name)));
 }
 
@@ -134,7 +134,7 @@ for (const host of ['alpha', 'other']) {
   t.test(`from ${host}: only a stop runs without its secret`, async (t) => {
     const { run, output, secrets } = await open(t, host, 'primitive a ocf:t:A params password=lrm://');
     await secrets.write('a', 'password', 'right');
-    writeFileSync(secrets.fileOf('a', 'password'), 'tampered\n');
+    writeFileSync(join(secrets.directory, 'a', 'password'), 'tampered\n');
     t.notOk(await run('configure rsctest a'));
     t.match(output(), 'not clean at alpha\nERROR: Unable to load CIB secrets\n');
     t.ok(await run('maintenance action a stop ssh'), output());
