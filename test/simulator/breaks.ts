@@ -552,8 +552,8 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'with record-pending=false, a start on a remote node is not repeated elsewhere',
     file: `${CONTROLLER}/operations/operations.js`,
-    from: 'changesState(request) || action.parameters',
-    to: 'action.parameters',
+    from: 'changesState(request) || needsSecret',
+    to: 'needsSecret',
     violation: /r runs on \w+ and/,
   },
   {

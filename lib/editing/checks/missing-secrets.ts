@@ -36,9 +36,8 @@ const keyOf = ({ resource, name }: Placeholder): string => `${resource.id} ${nam
 type Lookup = (id: string, name: string) => number | false | undefined;
 
 async function lookupIn(client: LiveClient, { settings, edits }: Scope): Promise<Lookup> {
-  const { secrets } = (await runsPacemaker(client))
-    ? { secrets: undefined }
-    : await readSecrets(client, { step: 'list' });
+  const listing = (await runsPacemaker(client)) ? undefined : readSecrets(client, { step: 'list' });
+  const secrets = (await listing?.catch(ignoreCode('EPROTONOSUPPORT')))?.secrets;
   const files = SecretFiles.of(settings.env);
   if (!secrets) return (id, name) => files.has(id, name) && 0;
   const timeOf = (id: string, name: string): number | undefined => {

@@ -10,6 +10,7 @@ import { ActionJournal, localJournalHost } from '../../../../daemon/executor/jou
 import { RemoteNodes } from '../../../../daemon/executor/remote-nodes.js';
 import { SystemdUnits } from '../../../../daemon/executor/systemd.js';
 import { SecretFiles } from '../../../../lib/agents/secret-files.js';
+import { hostSecrets } from '../../../../lib/agents/secrets.js';
 import type { ActionResult, ResourceAction } from '../../../../lib/clients/executor/executor.js';
 import { connectExecutor } from '../../../../lib/clients/executor/live.js';
 import { serve } from '../../../../lib/ipc/service.js';
@@ -74,7 +75,12 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
   const log = (_: string, text: string) => {
     if (text === 'Alert mail completed') alerted();
   };
-  const driver = new ExecutorDriver({ agents, clock: systemClock, log });
+  const driver = new ExecutorDriver({
+    agents,
+    clock: systemClock,
+    log,
+    secrets: hostSecrets(env, 'test', systemClock),
+  });
   const options = { path: `${directory}/run/executor`, mode: 0o600, accounts: systemAccounts, log: () => {} };
   const close = await serve(driver, options);
   const executor = await connectExecutor(env, 'test');
