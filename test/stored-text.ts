@@ -24,6 +24,8 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'masks every stored secret, whether or not it is in effect',
     'cib/options/secret-text.ts',
     'lib/agents/secret-values.ts',
+    'daemon/cib/secrets/import.ts',
+    'lib/setup/rolling/secrets.ts',
   ],
   [
     'has the element of an unpacked resource, whose template is expanded',
@@ -35,6 +37,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
   [
     'runs in a daemon, which must read a CIB as its peers of other releases do',
     'cib/acl/access.ts',
+    'cib/acl/passwords.ts',
     'daemon/cib/document.ts',
     'daemon/controller/cib/option-reader.ts',
     'daemon/controller/driver.ts',
