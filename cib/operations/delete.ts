@@ -1,6 +1,6 @@
 import { CibError } from '../result/error.js';
 import { findLike } from './find.js';
-import { inputOf, selectFor, type UpdateContext, type UpdateOperation } from './operation.js';
+import { equalIgnoringCase, inputOf, selectFor, type UpdateContext, type UpdateOperation } from './operation.js';
 
 /** Delete the matching nodes. No match is not an error. */
 export const deletion: UpdateOperation = {
@@ -12,12 +12,14 @@ export const deletion: UpdateOperation = {
   },
 };
 
-function deleteLike({ cib, editor, request, access }: UpdateContext): void {
+/** As in Pacemaker, the values may differ in case, but an exact match comes first. */
+function deleteLike({ cib, editor, request, access, isProtocol4 }: UpdateContext): void {
   const input = inputOf(request);
   const top = cib.section(request.section);
   if (!top) return;
   for (const search of input.name === request.section ? input.elements() : [input]) {
-    const found = findLike(cib, top, search, access?.canRead);
+    const exact = isProtocol4 ? undefined : findLike(cib, top, search, Object.is, access?.canRead);
+    const found = exact ?? findLike(cib, top, search, equalIgnoringCase, access?.canRead);
     if (found) editor.remove(found);
   }
 }

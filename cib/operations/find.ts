@@ -1,6 +1,5 @@
 import { type Cib, isWithin } from '../document/cib.js';
 import type { Element } from '../xml/element.js';
-import { equalIgnoringCase } from './operation.js';
 
 /** The first element at or below `top` with this name and id. An undefined id matches only elements without one. */
 export function findSame(cib: Cib, top: Element, name: string, id: string | undefined): Element | undefined {
@@ -16,28 +15,27 @@ export function findBelow(cib: Cib, top: Element, name: string, id: string | und
 }
 
 /**
- * The first element below `top` that has the name and all attributes of `search`. The case of values counts only to
- * choose among several.
+ * The first element below `top` that has the name and all attributes of `search`.
  * @param canRead an unreadable element can match only by its id
  */
 export function findLike(
   cib: Cib,
   top: Element,
   search: Element,
+  isEqual: (wanted: string, found: string | undefined) => boolean,
   canRead: (element: Element) => boolean = () => true,
 ): Element | undefined {
   const attributes = search.attributes();
   const testsAttributes = attributes.some(([name]) => name !== 'id');
-  const find = (isEqual: typeof equalIgnoringCase): Element | undefined => {
-    const matches = (element: Element): boolean =>
-      element !== top &&
-      element.name === search.name &&
-      (!testsAttributes || canRead(element)) &&
-      attributes.every(([name, value]) => isEqual(value, element.get(name)));
-    if (search.id === undefined) return first(cib, top, matches);
-    return cib.byFoldedId(search.id).find((element) => matches(element) && isWithin(element, top));
+  const matches = (element: Element): boolean => {
+    if (element === top || element.name !== search.name || (testsAttributes && !canRead(element))) return false;
+    for (const [name, value] of attributes) {
+      if (!isEqual(value, element.get(name))) return false;
+    }
+    return true;
   };
-  return find(Object.is) ?? find(equalIgnoringCase);
+  if (search.id === undefined) return first(cib, top, matches);
+  return cib.byFoldedId(search.id).find((element) => matches(element) && isWithin(element, top));
 }
 
 function first(cib: Cib, top: Element, matches: (element: Element) => boolean): Element | undefined {

@@ -16,8 +16,8 @@ export interface UpgradeOptions {
   /** Defaults to the built-in validator, which is loaded lazily. */
   readonly validate?: Validate;
   /**
-   * Correct the faults of Pacemaker's conversion from 3.10: invalid ids, dangling references and lost scores. Only for
-   * a copy in memory: every node performs a stored upgrade itself, so changing its result needs a protocol version.
+   * Correct the faults of Pacemaker's conversion from 3.10: invalid ids, dangling references and lost scores. Every
+   * node performs a stored upgrade itself, and 0.8.0 does not correct it.
    */
   readonly corrected?: boolean;
 }

@@ -81,16 +81,20 @@ function* changesOf(editor: Editor): Iterable<EditedElement> {
   for (const element of reordered) yield { element };
 }
 
-export function daemonEnvironment(validation: Validation, now: number, ignoresMasks = false): PerformEnv {
+export function daemonEnvironment(validation: Validation, now: number, isProtocol4 = false): PerformEnv {
   return {
     now,
-    ignoresMasks,
+    isProtocol4,
     checkFeatureSet: true,
     checkStorable,
     validate: (_, editor) => validation.check(editor),
-    access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now, { ignoresMasks }) : undefined),
+    access: (cib, origin) =>
+      needsAcl(origin.user) ? accessOf(cib, origin, now, { ignoresMasks: isProtocol4 }) : undefined,
     upgrade: async (root, schema) => {
-      const { root: upgraded, failure } = await upgrade(root, schema === undefined ? {} : { to: schema });
+      const { root: upgraded, failure } = await upgrade(root, {
+        corrected: !isProtocol4,
+        ...(schema !== undefined && { to: schema }),
+      });
       return { root: upgraded, error: failure };
     },
   };

@@ -42,3 +42,14 @@ t.test('pcs exports a colocation set without a score as 0', async (t) => {
   cib.reset({ ...SECTIONS, constraints: `<rsc_colocation id="near">${set}</rsc_colocation>` });
   t.match((await cib.pcs('constraint config --output-format=cmd')).stdout, 'setoptions id=near score=0');
 });
+
+t.test('the upgrade of the schema keeps the score of a location with a lifetime', async (t) => {
+  const lifetime =
+    '<lifetime><rule id="r" score="0"><date_expression id="d" operation="gt" start="2020-01-01"/></rule></lifetime>';
+  cib.reset({
+    ...SECTIONS,
+    constraints: `<rsc_location id="l" rsc="db" node="n1" score="77">${lifetime}</rsc_location>`,
+  });
+  t.match(await cib.run(cibadmin, '--upgrade --force'), { code: 0 });
+  t.match(cib.text, /<rsc_location id="l"[^>]*>\s*<rule [^>]*score="77"/);
+});

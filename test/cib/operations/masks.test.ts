@@ -36,7 +36,7 @@ function open(ignoresMasks = false) {
     const { output } = await perform(
       cib,
       { ...request, origin: { user, client: 'test' } },
-      { now: 0, access, ignoresMasks },
+      { now: 0, access, isProtocol4: ignoresMasks },
     );
     return output ? serialize(output) : '';
   };
