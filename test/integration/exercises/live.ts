@@ -33,7 +33,7 @@ export const LIVE: Exercises = {
     ['crm expect db promoted instances 1', /^$/],
     ['! crm expect manual started --timeout 1s', /within 1s: manual is not running.*target-role/s],
     ['pcs status cluster', /^Cluster Status:.*2 nodes configured/s],
-    ['crm cluster health --cib-only', /the configuration is valid/],
+    ['! crm cluster health --cib-only', /the configuration is valid.*fencing-disabled/s],
     ['crm cluster patch --status', /No /],
     ['pcs status --full', /Node node1 \(1\).*Node Attributes/s],
     ['crm corosync status ring', /Local node ID 1/],

@@ -77,7 +77,7 @@ export function cibFor({
     .replace('</configuration>', alerts ? `<alerts>${alerts}</alerts>$&` : '$&')
     .replace(/<node_state id="2"[^>]*/, stateOfN2 ? `<node_state id="2" uname="n2" ${stateOfN2}` : '$&')
     .replace('<tags></tags>', topology ? `<fencing-topology>${topology}</fencing-topology>` : '')
-    .replace('<lrm id="2"><lrm_resources>', probe ? `$&${probed}` : '$&');
+    .replace('<lrm id="2"><lrm_resources>', probe === undefined ? '$&' : `$&${probed}`);
 }
 
 export const factsFor = ({ nodes = NODES, membership, facts, onN2 }: Variation): NodeFacts[] =>
@@ -493,6 +493,7 @@ export const BROKEN: Broken = {
   'a unit enabled at boot': [unit('enabled'), 'unit-enabled'],
   'a probe that misses software': [{ probe: 5 }, 'software-missing'],
   'a service whose recovery is pending': [{ probe: 1, active: {} }, 'resource-down', 'resource-failed'],
+  'a service that a probe finds on a second node': [{ probe: 0 }, 'resource-multi-active'],
   'a failed start on the spare node': [
     { ...PAIR, transient: { n2: { 'fail-count-web#start_0': 'INFINITY' } } },
     'fail-count',

@@ -87,7 +87,7 @@ t.test('a lab of two nodes', async (t) => {
     findings.find(({ code }) => code === 'fencing-device-failed'),
     { node: 'node1', text: /node2.*No such plug/ },
   );
-  t.equal((await sh('crm cluster health')).status, 0, 'readiness errors need --strict to fail the command');
+  t.equal((await sh('crm cluster health')).status, 1, 'a readiness error fails the command');
 
   await run(
     'crm configure role viewer read xpath:/cib; crm configure acl_target nobody viewer; crm configure property enable-acl=true',
