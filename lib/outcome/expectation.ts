@@ -22,15 +22,7 @@ import {
 import { willRun } from '../services/wanted.js';
 import type { Goal } from '../waiting/waiting.js';
 import { pendingActions, resourcesInFlight } from '../waiting/waiting.js';
-import {
-  type Excuse,
-  excuseOfAbsence,
-  excuseOfChange,
-  lastingExcess,
-  leftDownBy,
-  newlyWanted,
-  plannedOutages,
-} from './outages.js';
+import { type Excuse, excuseOfAbsence, excuseOfChange, leftDownBy, newlyWanted, plannedOutages } from './outages.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
 import type { ResultLog } from './result-log.js';
@@ -143,9 +135,7 @@ export async function expectationOf(
     ...probed,
   ]);
   const renamed = (need: ResourceExpectation): ResourceExpectation => ({ ...need, id: newIds.get(need.id) ?? need.id });
-  const ran = expectationsMetBy(before).filter(
-    ({ id }) => isObservable(before, id, absent) && lastingExcess(before, id).length === 0,
-  );
+  const ran = expectationsMetBy(before).filter(({ id }) => isObservable(before, id, absent));
   const relapsing = new Set(relapses.map(({ resource }) => resource));
   const worked = ran.filter((need) => isMet(before, need) && willRun(before, need) && !relapsing.has(need.id));
   const isColdStart = joining.length > 0 && !before.nodes.some(isReachable);

@@ -5,16 +5,17 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesIn } from '../../cib/cluster/model/relations.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { findNode } from '../../cib/cluster/nodes.js';
-import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { wantedRole } from '../../cib/cluster/placement/services.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { isRelocation } from '../../cib/references/relocation.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Impact } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
-import { excessAmong, excessText } from '../services/account.js';
+import { excessText } from '../services/account.js';
 import { causeLines, flattened } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
+import { lastingExcess } from '../services/excess.js';
 import {
   instancesNamed,
   isMet,
@@ -86,15 +87,12 @@ export const unmet = (
 ): Outage[] =>
   needs.flatMap((need) => {
     const { id } = need;
-    const excess = lastingExcess(cluster, id);
+    const excess = lastingExcess(instancesNamed(cluster, id));
     if (excess.length > 0) return { ...need, state: excessText(excess) };
     if (isMet(cluster, need)) return [];
     const lacking = started(id, isMet(cluster, started(id)));
     return isExcused(cluster, lacking) ? [] : { ...lacking, state: stateText(cluster, lacking) };
   });
-
-export const lastingExcess = (cluster: Cluster, id: string): Instance[] =>
-  excessAmong(instancesNamed(cluster, id)).filter((_, __, all) => all.some(({ primitive }) => !primitive.managed));
 
 /** The running resources whose promotion the constraints forbid. An agent may have its reasons to set no score. */
 export const barredAmong = (ids: readonly string[], cluster: Cluster): Outage[] =>

@@ -11,7 +11,7 @@ import { expectationsMetBy } from '../services/presence.js';
 import { awaitedLines, WaitTimeout } from '../waiting/waiting.js';
 import { isSpontaneous, loopingIn } from './expectation.js';
 import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS } from './follower.js';
-import { lastingExcess, type Outage, outageLines, toRun, unmet } from './outages.js';
+import { type Outage, outageLines, toRun, unmet } from './outages.js';
 import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
 import { relocations } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
@@ -48,7 +48,7 @@ export async function followRecovery(
     log.results
       .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
-  const needs = expectationsMetBy(expected.before).filter(({ id }) => lastingExcess(expected.before, id).length === 0);
+  const needs = expectationsMetBy(expected.before);
   if (kept.length > 0) needs.push(...outcome.failures.map(({ resource }) => toRun(resource)));
   const outagesIn = (cluster: Cluster, isAffected = affected()): Outage[] =>
     unmet(needs, cluster).filter(({ id }) => isAffected(id));

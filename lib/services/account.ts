@@ -12,7 +12,7 @@ import { configuredIdOf, governorsOf, promotedOf, wantedRole } from '../../cib/c
 import { holdOn } from '../../cib/cluster/waits/holds.js';
 import { isRemovalHold } from '../../cib/merge/holds.js';
 import { groupBy } from '../../cib/order/lists.js';
-import { excessOf } from './excess.js';
+import { excessAmong } from './excess.js';
 import { bansOn, thresholdNodes } from './holds.js';
 import { gapsOf, missingNeeds } from './needs.js';
 import type { ServiceState } from './states.js';
@@ -84,14 +84,6 @@ const works = ({ state, primitive }: Instance): boolean =>
 
 /** @param same a primitive, or all its instances in a clone */
 const workingOf = (same: readonly Primitive[]): Instance[] => same.flatMap(instancesWithin).filter(works);
-
-/** During a live migration, the status lists both nodes. */
-export const excessAmong = (same: readonly Resource[]): readonly Instance[] =>
-  excessOf(
-    same
-      .flatMap(instancesWithin)
-      .filter(({ state, primitive, place }) => state === 'active' && place !== primitive.migrationTarget),
-  );
 
 /** What a restart holds is wanted, unlike what an operator has stopped. */
 function roleWantedOf([first]: readonly Primitive[]): Role {

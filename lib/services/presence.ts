@@ -1,10 +1,12 @@
 /** Where a resource runs, and whether that is as expected. Goals, verdicts and `crm expect` all ask here. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { cloneOf, primitivesOf, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { decisiveParts, type Instance, instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { memoized } from '../../cib/order/memo.js';
+import { lastingExcess } from './excess.js';
 
 export interface Presence {
   readonly working: readonly Instance[];
@@ -58,11 +60,11 @@ export function isMet(cluster: Cluster, expectation: ResourceExpectation): boole
 export const instancesInService = (cluster: Cluster, id: string): Instance[] =>
   instancesNamed(cluster, id).flatMap(decisiveParts).flatMap(instancesWithin).filter(isInService);
 
-/** What a state fulfils: each primitive in service is started, or promoted. */
+/** What a state fulfils: each primitive in service is started, or promoted, unless it stays active too often. */
 export const expectationsMetBy = (cluster: Cluster): ResourceExpectation[] =>
   [...new Set(primitivesOf(cluster).flatMap(({ xml }) => xml.id ?? []))].flatMap((id) => {
     const instances = instancesInService(cluster, id);
-    return instances.length === 0
+    return instances.length === 0 || lastingExcess(instancesNamed(cluster, id)).length > 0
       ? []
       : started(
           id,

@@ -108,7 +108,9 @@ const STAGES: Record<string, Stage> = {
   async 'the drill reaches the other node through pcsd'(t, hosts) {
     await hosts.run('node1', 'ln -s /usr/bin/sleep /usr/local/bin/app');
     await hosts.run('node1', 'pcs resource create app ocf:heartbeat:anything binfile=/usr/local/bin/app --disabled');
-    const drilled = findingsIn(await hosts.run('node1', 'crm_resource --wait; crm -o json cluster health --drill || true'));
+    const drilled = findingsIn(
+      await hosts.run('node1', 'crm_resource --wait; crm -o json cluster health --drill || true'),
+    );
     t.same(
       drilled.filter(({ code }) => code?.startsWith('drill')).map(({ node, code }) => `${node} ${code}`),
       ['node1 drill-passed', 'node2 drill-failed'],

@@ -95,8 +95,9 @@ t.test('health --fix enables Pacemaker', async (t) => {
   // The session keeps its connection to the file, which now stands for the live CIB.
   delete session.env['CIB_file'];
   node('host').services.set('pacemaker', { active: true, enabled: false });
-  const { ok, said } = await step('cluster health --local --fix');
-  t.ok(ok, 'succeeds', { said });
+  const { said } = await step('cluster health --local --fix');
+  t.same(said.match(/(?<=^ERROR.*\[).*(?=\]$)/gm), ['fencing-disabled']);
+  t.match(said, /^OK .*pacemaker is now enabled at boot/m);
   t.ok(node('host').services.get('pacemaker')?.enabled);
 });
 

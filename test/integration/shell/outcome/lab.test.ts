@@ -188,7 +188,8 @@ t.test('a repeated apply fails if a resource of its files crashes during the soa
 });
 
 t.test('an outage that predates a deploy fails it, but causes no rollback', async (t) => {
-  const { status, output } = await sh(`crm -w configure primitive down ocf:own:Server params config=bad 2>/dev/null
+  const { status, output } =
+    await sh(`crm -w configure primitive down ocf:own:Server params config=bad 2>/dev/null || [ $? = 3 ]
     crm configure show down tried | sed s/config=next/config=last/ >$T/last.crm
     crm --rollback-on-failure configure apply $T/last.crm type:alert`);
   t.equal(status, 3);
