@@ -1,0 +1,15 @@
+/** The verdict on the start of a stopped cluster. */
+import t from 'tap';
+import { startLab } from '../../../harness/lab-shell.js';
+
+const { sh } = await startLab(t, 2);
+const RESTART = 'crm cluster stop --all; crm --follow cluster start --all';
+
+t.test('every enabled service has to start', async (t) => {
+  const setUp = 'crm configure property fencing-enabled=false; crm -w configure primitive a ocf:metronome:Dummy';
+  t.match(await sh(`${setUp}; ${RESTART}`), { status: 0, output: /went as planned/ });
+  t.match(await sh(`crm configure location net a rule -inf: not_defined net; ${RESTART}`), {
+    status: 3,
+    output: /not running: a /,
+  });
+});
