@@ -176,8 +176,9 @@ export const RESOURCE_ROWS: LevelRows = {
         changes: ['vip-params-ip value: 10.0.0.1 → 10.0.0.2'],
       },
       { run: 'resource param vip show ip', prints: '10.0.0.1\n' },
+      { run: 'resource param vip delete ip', fails: true, prints: /ERROR: vip: required parameter "ip" not defined/ },
       {
-        run: 'resource param vip delete ip',
+        run: 'resource param vip delete ip --force',
         prints: `WARNING: vip: required parameter "ip" not defined\nDeleted 'vip' option: id=vip-params-ip name=ip\n`,
         changes: ['- vip-params <nvpair id="vip-params-ip">'],
       },
