@@ -121,7 +121,7 @@ export function intervalOf(xml: Element): number {
 export const isProbeEntry = (xml: Element): boolean => xml.get('operation') === 'monitor' && intervalOf(xml) === 0;
 
 const LAST = '_last_0';
-const LAST_FAILURE = '_last_failure_0';
+export const LAST_FAILURE = '_last_failure_0';
 
 /** The entry of the last non-recurring operation. */
 export const lastId = (resource: string): string => resource + LAST;

@@ -1,6 +1,7 @@
 /** Changes that are valid, but that the present status turns against their author. */
 
 import { FENCING_REQUESTED } from '../../../cib/cluster/fence.js';
+import { LAST_FAILURE } from '../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { within } from '../../../cib/cluster/model/relations.js';
@@ -57,7 +58,7 @@ const CAUSES = [
   `${ABSENT}[@in_ccm!='false' and @in_ccm!='0']`,
   `${ABSENT}/${OPERATION}[@interval='0' and @operation!='stop' and not(@operation='monitor' and @rc-code='7')]`,
 ];
-const FAILURE = `${STATE}/${OPERATION}[contains(@id,'_last_failure_')]`;
+const FAILURE = `${STATE}/${OPERATION}[contains(@id,'${LAST_FAILURE}')]`;
 
 /** Whether the scheduler may have a reason to fence a node that is not lost. Asking it costs more than the rest of a commit. */
 async function hasCauseForFencing(client: CibClient, { base, cib }: Edits): Promise<boolean> {
