@@ -39,11 +39,12 @@ export function findRemedy(
   commandOf: (correction: Correction) => string,
   argumentsOf?: (correction: Correction) => string,
 ): Remedy | undefined {
-  const attempt: Attempt = (edit) => {
+  const attemptWith = (edit: Edit, plays: boolean): Success | undefined => {
     const cib = cluster.cib.clone();
     if (!edit.apply(cib)) return undefined;
     const first = schedule(cib, { now: cluster.run.now });
-    const runs = reactionTo(first, { agents: USUAL_AGENTS, origin: cluster }).transitions.map((each) => each.cluster);
+    const transitions = plays ? reactionTo(first, { agents: USUAL_AGENTS, origin: cluster }).transitions : [];
+    const runs = [first, ...transitions.slice(1).map((each) => each.cluster)];
     const after = subjectNamed(runs.at(-1) ?? first, findings.subject.id);
     if (!after || !altersResult(findings, after)) return undefined;
     const isHarmful = edit.corrections.some(
@@ -51,8 +52,9 @@ export function findRemedy(
     );
     return isHarmful ? undefined : { edit, after, runs };
   };
-  // If the pending actions suffice, any edit would seem to help.
-  if (attempt(NO_EDIT)) return undefined;
+  // If the pending actions suffice, any edit would seem to help in the end. Then only its first transition counts.
+  const plays = attemptWith(NO_EDIT, true) === undefined;
+  const attempt: Attempt = (edit) => attemptWith(edit, plays);
   const undoing = distinct(undoingEdits(cluster, findings));
   const found =
     firstOf(undoing, attempt) ??

@@ -117,7 +117,7 @@ t.test('with XML or JSON output, warnings are part of the document', async (t) =
     ['attrd_updater -n cpu -U many -z', "invalid value 'many'"],
     ['attrd_updater -n a -U 7 -d -1', '--delay is ignored'],
     ['crm_attribute -n maintenance-mode -v ture', "invalid value 'ture'"],
-    ['crm_resource --locate -r other -r web', 'more than once'],
+    ['crm_resource --why -r web -N n1 -N n2', 'more than once'],
     ['crm_resource --locate -rweb', 'Deprecated argument format'],
     ['crm_mon -1 --node n3', "unknown node 'n3'"],
   ] as const) {

@@ -1,4 +1,5 @@
 /** A tool acts on exactly what its arguments name. */
+import { writeFileSync } from 'node:fs';
 import t from 'tap';
 import { cibadmin } from '../../tools/cibadmin/main.js';
 import { crmResource } from '../../tools/crm_resource/main.js';
@@ -50,6 +51,7 @@ t.test('the upgrade of the schema keeps the score of a location with a lifetime'
     ...SECTIONS,
     constraints: `<rsc_location id="l" rsc="db" node="n1" score="77">${lifetime}</rsc_location>`,
   });
+  writeFileSync(cib.path, cib.text.replace('pacemaker-4.0', 'pacemaker-3.10'));
   t.match(await cib.run(cibadmin, '--upgrade --force'), { code: 0 });
   t.match(cib.text, /<rsc_location id="l"[^>]*>\s*<rule [^>]*score="77"/);
 });

@@ -47,6 +47,5 @@ export const chosenCommand = (args: Args<Name>): Occurrence<Name> | undefined =>
 
 export const ignoredOptions = (args: Args<Name>): string[] => [
   ...lastWins(args, competingOptions(args)),
-  ...lastWins(args, ['resource']),
   ...lastWins(args, ['node']),
 ];

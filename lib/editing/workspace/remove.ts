@@ -12,7 +12,7 @@ import {
   noSuchObject,
   objectAt,
 } from '../objects/configured.js';
-import { kindOf, TEMPLATE } from '../objects/kinds.js';
+import { kindOf, TAG, TEMPLATE } from '../objects/kinds.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, renameIn, replaceByMembers } from './constraints.js';
 
@@ -74,7 +74,8 @@ export function removeObjects(
   }
   // A tag that goes too needs no word about its members.
   const unlessGone: Remark = (text, object) => {
-    if (!object || !toRemove.has(object.element) || text !== lostReferences(object)) remark(text, object);
+    const isAboutMembers = object?.kind === TAG && text !== hanging(object);
+    if (!isAboutMembers || !toRemove.has(object.element)) remark(text, object);
   };
   // Remove containers first, which moves their members to the top level.
   for (const object of inDisplayOrder(found).reverse()) removeWithEmptyParents(editor, object, unlessGone);

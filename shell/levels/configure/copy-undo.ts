@@ -21,7 +21,8 @@ export async function undoInCopy(session: Session): Promise<string | undefined> 
   const { copy, workspaces = [] } = committed.get(session) ?? {};
   const last = copy === session.env['CIB_shadow'] ? workspaces.findLast(({ steps }) => steps > 0) : undefined;
   if (!last) return undefined;
-  const [base, before] = [last.cib.clone(), last.renames];
+  const base = last.cib.clone();
+  const before = last.renames;
   const label = last.undo();
   if (label === undefined) return undefined;
   const edits = { base, cib: last.cib.clone(), renames: chainRenames([invertRenames(before), last.renames]) };

@@ -18,22 +18,23 @@ const SCHEDULED_DEFAULTS = {
 const STRONG = /is overridden by \w+ in set strong/;
 const NO_OVERRIDE = /^(?!.*(?:is overridden|only while))/s;
 
-/** Without a pattern, there is no warning. */
-const CASES: readonly (readonly [Sections, line: string, warning?: RegExp])[] = [
-  [RESOURCE_DEFAULTS, 'crm configure rsc_defaults priority=3', STRONG],
+/** Without a pattern, there is no warning. A new property or default that another set overrides is refused. */
+const CASES: readonly (readonly [Sections, line: string, warning?: RegExp, status?: number])[] = [
+  [RESOURCE_DEFAULTS, 'crm configure rsc_defaults priority=3', STRONG, 1],
   [RESOURCE_DEFAULTS, 'crm configure rsc_defaults priority=2', NO_OVERRIDE],
   [RESOURCE_DEFAULTS, 'crm configure rsc_defaults strong: priority=3', NO_OVERRIDE],
-  [RESOURCE_DEFAULTS, 'pcs resource defaults set update weak meta priority=3', STRONG],
-  [RESOURCE_DEFAULTS, 'pcs resource defaults set create meta priority=3', STRONG],
+  [RESOURCE_DEFAULTS, 'pcs resource defaults set update weak meta priority=3', STRONG, 1],
+  [RESOURCE_DEFAULTS, 'pcs resource defaults set create meta priority=3', STRONG, 1],
   [RESOURCE_DEFAULTS, 'pcs resource defaults set create score=10 meta priority=3 rule resource ::Dummy', NO_OVERRIDE],
-  [OPERATION_DEFAULTS, 'crm configure op_defaults timeout=3', STRONG],
-  [OPERATION_DEFAULTS, 'pcs resource op defaults set update weak meta timeout=3', STRONG],
+  [OPERATION_DEFAULTS, 'crm configure op_defaults timeout=3', STRONG, 1],
+  [OPERATION_DEFAULTS, 'pcs resource op defaults set update weak meta timeout=3', STRONG, 1],
   [SCHEDULED_DEFAULTS, 'pcs resource defaults update priority=3', /only while the rule of set later/],
   [SCHEDULED_DEFAULTS, 'pcs resource defaults set update later meta priority=3', NO_OVERRIDE],
   [
     { crm_config: pairs('cluster_property_set', 'cib-bootstrap-options', { 'batch-limit': '1' }) },
     'crm configure property extra: batch-limit=2',
     /overridden by batch-limit in set cib-bootstrap-options/,
+    1,
   ],
   [STOPS_LATER, 'crm resource stop a'],
   [STOPS_LATER, 'crm resource start a', LATER],
@@ -61,8 +62,8 @@ const CASES: readonly (readonly [Sections, line: string, warning?: RegExp])[] = 
 ];
 
 const directory = t.testdir();
-for (const [sections, line, warning = /^(?!.*warning)/is] of CASES) {
-  t.match(await new SteppedCluster(directory, onlineCib(sections)).run(line), { status: 0, output: warning }, line);
+for (const [sections, line, warning = /^(?!.*warning)/is, status = 0] of CASES) {
+  t.match(await new SteppedCluster(directory, onlineCib(sections)).run(line), { status, output: warning }, line);
 }
 
 t.test('a value that was set beside a rule can be deleted again', async (t) => {

@@ -108,3 +108,15 @@ t.test('an unedited file or shadow copy reverts later changes only on request', 
     t.equal(await priority('db'), '');
   }
 });
+
+t.test('diff-against keeps a later change, and refuses one of the same value', async (t) => {
+  const push = 'pcs cluster cib-push $T/new.xml diff-against=$T/old.xml';
+  await configure();
+  await must(`pcs -f new.xml resource meta app priority=7; pcs resource meta db priority=1; ${push}`);
+  t.same([await priority('db'), await priority('app')], ['1\n', '7\n']);
+  await must('pcs cluster cib old.xml; cp old.xml new.xml; pcs -f new.xml resource meta db priority=2');
+  t.match(await sh(`pcs resource meta db priority=3; ${push}`), { status: 1, output: /conflicts with later changes/ });
+  t.equal(await priority('db'), '3\n');
+  await must(`${push} --force`);
+  t.equal(await priority('db'), '2\n');
+});

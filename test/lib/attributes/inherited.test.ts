@@ -1,4 +1,5 @@
 /** The tools on settings that come from a template or a shared set, also while other clients write. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -11,11 +12,13 @@ import { findNode } from '../../../lib/attributes/node.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { FileClient } from '../../../lib/clients/cib/file.js';
 import { withCall } from '../../../lib/clients/cib/forced.js';
+import type { Context } from '../../../lib/command/context.js';
 import { setAttribute } from '../../../lib/editing/edits.js';
 import { changeCib } from '../../../lib/editing/workspace.js';
 import { setCommand } from '../../../tools/crm_resource/attributes/change.js';
 import type { ResourceJob } from '../../../tools/crm_resource/job.js';
 import { Report } from '../../../tools/crm_resource/report.js';
+import { gatedClient } from '../../../tools/gated.js';
 import { CibFile } from '../../harness/cib-file.js';
 import { runCommandLine } from '../../harness/command-line.js';
 
@@ -115,7 +118,7 @@ t.test("another client's change is not a side effect of crm_resource", async (t)
   await setCommand({
     cib: base,
     version,
-    client,
+    client: gatedClient(client, { now: () => new Date(), env: {}, warn() {} } as unknown as Context, { force: false }),
     report,
     context: { now: () => new Date() },
     request: { attribute: { set: 'instance_attributes', name: 'x' }, newValue: '1' },

@@ -123,7 +123,7 @@ t.test("a terminal gets the warnings that upstream's exports lack", async (t) =>
   const constraints = `<rsc_colocation id="inert">${SETS}</rsc_colocation><rsc_order id="one" first="a" then="b"/>
     <rsc_order id="two" first="a" then="b"><lifetime>${rule}</lifetime></rsc_order>`;
   const { warnings } = await rebuild(t, { resources, constraints }, true);
-  t.match(warnings, /'inert'.*score=0.*\n.*'two'.*--force/);
+  t.match(warnings, /^Warning: Constraint 'two'.*--force/);
 });
 
 t.test('operations keep every time that the cluster reads', async (t) => {

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { holdsIn, withoutStaleHolds } from '../../../cib/merge/holds.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -23,7 +23,7 @@ import { pushRemovalPolicy } from '../resource/removal.js';
 import { verification } from '../status/cluster.js';
 import { verifyLevels } from '../stonith/levels.js';
 import { runTool } from '../system/tool.js';
-import { mergePushed, pushedName } from './push-merge.js';
+import { mergePushed, pushedName, refuseConflicts } from './push-merge.js';
 
 const SCOPES = [
   ...['acls', 'alerts', 'configuration', 'constraints', 'crm_config', 'fencing-topology', 'nodes', 'op_defaults'],
@@ -88,6 +88,10 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
     throw new Refused(`unable to push cib, scope '${scope}' not present in new cib`);
   }
   context.pushed = pushedName(context, file);
+  // The patch reports a base that cannot be read.
+  const original =
+    base === undefined || !existsSync(base) ? undefined : tryOrUndefined(() => parseXml(readPlainText(base)));
+  if (original) await refuseConflicts(context, original, cib);
   if (base === undefined) {
     if (!(await mergePushed(context, cib, context.pushed, scope))) await replace(context, file, scope);
   } else if (!(await patch(context, ['--original', base, '--new', file], pushRemovalPolicy(context)))) {

@@ -1,13 +1,17 @@
 /** Keeps `cib-push` from reverting the changes that were made after the file's export. */
+
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { configurationOf, isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { withoutStaleHolds } from '../../../cib/merge/holds.js';
+import { mergeThreeWay } from '../../../cib/merge/merge.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
+import { configuredSecrets } from '../../../lib/command/crm-conf.js';
 import { baseOfExport, readJournal, revisionIn } from '../../../lib/editing/journal.js';
+import { conflictText, readCurrent } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { pushRemovalPolicy } from '../resource/removal.js';
@@ -70,4 +74,23 @@ export async function mergePushed(
   }
   context.reports.info(`Merged with the changes since revision ${revisionIn(base)}`);
   return true;
+}
+
+/**
+ * A patch would overwrite a later change of the same value.
+ * @param original the file of `diff-against`
+ * @throws Refused unless forced
+ */
+export async function refuseConflicts(context: PcsContext, original: Element, file: Element): Promise<void> {
+  const client = await context.cib().catch(ignoreCibError);
+  if (!client || !liveSource(client) || ![original, file].every((each) => each.child('configuration'))) return;
+  const current = await readCurrent(client).catch(ignoreCibError);
+  if (!current) return;
+  const base = editedBy(original, original);
+  const versions = { base, mine: editedBy(original, file), theirs: editedBy(original, current.cib) };
+  const { conflicts } = mergeThreeWay(versions, { resolve: () => 'mine' });
+  if (conflicts.length === 0) return;
+  const lines = conflicts.map((conflict) => `\n  ${conflictText(conflict, configuredSecrets())}`);
+  context.reports.forceableError(`The file conflicts with later changes:${lines.join('')}\nNothing was pushed`);
+  context.reports.check();
 }

@@ -286,7 +286,7 @@ t.test('members of a group', async (t) => {
     ['modgroup g add d', 'd already in use at c: first use `delete c`, which keeps d'],
     [
       'modgroup g add vip',
-      'configure.modgroup: child vip listed more than once in g: to move it, add `after` or `before` and another member',
+      'configure.modgroup: child vip listed more than once in group g: to move it, add `after` or `before` and another member',
     ],
   ];
   for (const [command, message] of cases) {

@@ -58,7 +58,7 @@ t.test('a shadow copy interrupts nothing until it goes to the cluster', async (t
     /^INFO: tag:both updated.*\n(Planned actions after `cib commit`:\n {2}\* Stop +vip on alpha.*\nTotal: .*\n){2}$/,
   );
   t.notOk(await run('cib commit trial'));
-  t.match(output(), /^Planned actions:\n {2}\* Stop +vip on alpha.*\nTotal: .*\n.*Do you want to commit/);
+  t.match(output(), /^Planned actions:\n {2}\* Stop +vip on alpha.*\nTotal: .*\n.*Do you want to go on/);
   t.match(saved(), 'primitive id="vip"');
   t.ok(await run('cib commit trial'));
   t.notMatch(saved(), 'primitive id="vip"');
