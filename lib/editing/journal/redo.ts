@@ -1,5 +1,4 @@
 import { isNamed, nameOf, resolveRequest } from '../../../cib/document/dropped.js';
-import { withoutEndedHolds } from '../../../cib/merge/holds.js';
 import { parseRenames } from '../../../cib/merge/recorded.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -10,8 +9,9 @@ import type { CommitEdits, Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
 import { droppedChanges, storedEntry } from './dropped.js';
 import { isStatusChange } from './gaps.js';
-import { entryOf, type Journal, notInHistory, patched, readJournal, revisionOf, versionsAround } from './past.js';
+import { entryOf, type Journal, notInHistory, patched, readJournal, revisionOf } from './past.js';
 import { refuseSecret } from './undo.js';
+import { unheldVersionsAround } from './unheld.js';
 
 /**
  * Reapply the change with this revision. A dropped change takes precedence over the oldest match in the history.
@@ -42,8 +42,8 @@ export async function redoChange(client: CibClient, revision: string, commit: Co
 
 function redoEdits(journal: Journal, entry: JournalEntry): Edits {
   if (entry.undo === undefined) return { base: journal.cib, cib: patched(journal.cib, entry.patch) };
-  const { before, after } = versionsAround(journal, entry);
-  return { base: withoutEndedHolds(before, after), cib: after, renames: parseRenames(entry.renames) };
+  const { before, after } = unheldVersionsAround(journal, entry);
+  return { base: before, cib: after, renames: parseRenames(entry.renames) };
 }
 
 /** A dropped change's base configuration is gone, so rebuild it from the old values in the undo data. */

@@ -1,5 +1,5 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
-import { afterHolds, holdIds, withoutEndedHolds } from '../../../cib/merge/holds.js';
+import { afterHolds, holdIds } from '../../../cib/merge/holds.js';
 import { invertRenames, parseRenames } from '../../../cib/merge/recorded.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -9,7 +9,8 @@ import type { CommitEdits, Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
 import { isStatusChange } from './gaps.js';
 import { pastChanges } from './objects.js';
-import { entryOf, type Journal, lastGap, notInHistory, readJournal, versionsAround } from './past.js';
+import { entryOf, type Journal, lastGap, notInHistory, readJournal } from './past.js';
+import { unheldVersionsAround } from './unheld.js';
 
 /**
  * The edits that revert the configuration change that led to a revision.
@@ -17,10 +18,10 @@ import { entryOf, type Journal, lastGap, notInHistory, readJournal, versionsArou
  */
 export function undoEdits(journal: Journal, revision: string): Edits {
   const entry = undoable(journal, revision);
-  const { before, after } = versionsAround(journal, entry);
+  const { before, after } = unheldVersionsAround(journal, entry);
   return {
     base: after,
-    cib: withoutEndedHolds(before, after),
+    cib: before,
     renames: invertRenames(parseRenames(entry.renames)),
     purpose: 'undo',
   };

@@ -68,6 +68,18 @@ t.test('an interrupted removal puts the constraints and the order of a group bac
   t.equal(await must('cibadmin -Q -o configuration'), before);
 });
 
+t.test('the undo of a removal puts the constraints and the order of a group back', async (t) => {
+  await configure('group g fs app', 'order o Mandatory: db g');
+  const before = await must('cibadmin -Q -o configuration');
+  await must(`${remove("//primitive[@id!='app'] | //rsc_order")}; cibadmin --replace --xml-file new.xml`);
+  const after = await must('cibadmin -Q -o configuration');
+  const [revision] = (await must('crm cib log | tail -1')).split(' ');
+  await must(`crm -w cib undo ${revision}`);
+  t.equal(await must('cibadmin -Q -o configuration'), before);
+  await must(`crm -w cib redo ${revision}`);
+  t.equal(await must('cibadmin -Q -o configuration'), after);
+});
+
 t.test('the version of a request is judged before the first stop, and a higher admin_epoch is kept', async (t) => {
   await configure('group g fs db');
   await must(`${remove('//group')}; for n in 1 2 3; do crm_attribute -n batch-limit -v $n; done`);
