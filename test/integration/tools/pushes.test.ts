@@ -107,6 +107,16 @@ for (const save of ['pcs cluster cib mine.xml', 'cibadmin -Q >mine.xml'])
       t.equal(await priority('db'), '1\n');
     });
 
+for (const scope of ['--config', 'scope=resources'])
+  t.test(`cluster edit ${scope} keeps a change that a colleague makes meanwhile`, async (t) => {
+    await configure();
+    const editor = `#!/bin/sh\npcs resource meta db priority=1; sed -i 's/id="app"/& description="mine"/' "$1"\n`;
+    writeFileSync(join(directory, 'editor'), editor, { mode: 0o755 });
+    await must(`EDITOR=$T/editor pcs cluster edit ${scope}`);
+    t.equal(await priority('db'), '1\n');
+    t.match(await must('crm configure show app'), 'description=mine');
+  });
+
 t.test('an unedited file or shadow copy reverts later changes only on request', async (t) => {
   for (const [save, commit, request] of [
     ['pcs cluster cib mine.xml', 'pcs cluster cib-push $T/mine.xml --config', '--force'],

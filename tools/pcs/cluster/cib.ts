@@ -78,7 +78,10 @@ export async function showCib(words: readonly string[], context: PcsContext): Pr
 }
 
 /** `pcs cluster cib-push` */
-export async function pushCib(words: readonly string[], context: PcsContext): Promise<void> {
+export const pushCib = (words: readonly string[], context: PcsContext): Promise<void> => push(words, context);
+
+/** @param exported the CIB of which the file is an edited section */
+async function push(words: readonly string[], context: PcsContext, exported?: Element): Promise<void> {
   const { file, scope, 'diff-against': base } = parseTarget(words, context, ['scope', 'diff-against']);
   if (base !== undefined && scope !== undefined) throw new Refused('Cannot use both scope and diff-against');
   if (file === undefined) throw new CommandLineError();
@@ -89,7 +92,7 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
   }
   context.pushed = pushedName(context, file);
   if (base === undefined) {
-    if (!(await mergePushed(context, cib, context.pushed, scope))) await replace(context, file, scope);
+    if (!(await mergePushed(context, cib, context.pushed, scope, exported))) await replace(context, file, scope);
   } else if (!(await patch(context, ['--original', base, '--new', file], pushRemovalPolicy(context)))) {
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
     return;
@@ -111,12 +114,14 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
   const path = join(directory, 'cib.xml');
   const scopeWords = scope === undefined || context.has('config') ? [] : [`scope=${scope}`];
   try {
+    // A section does not tell its revision.
+    const exported = scope === undefined ? undefined : await queryCib(context);
     const before = `${(await showCib(scopeWords, context))?.text().join('\n')}\n`;
     writeDurably(path, before);
     const { error, status } = spawnSync(...userCommand(editor, path), { stdio: 'inherit' });
     if (error || status === 126 || status === 127) throw new Refused(`unable to open file with $EDITOR: ${editor}`);
     if (readFileSync(path, 'utf8') === before) context.reports.info('CIB not updated, no changes detected');
-    else await pushCib([path, ...scopeWords], context);
+    else await push([path, ...scopeWords], context, exported);
   } finally {
     rmSync(directory, { recursive: true });
   }

@@ -22,7 +22,7 @@ function editedBy(base: Element, file: Element, scope = 'configuration'): Elemen
   const configuration = cib.child('configuration') as Element;
   if (scope === 'configuration') {
     configuration.remove();
-    cib.append((file.child('configuration') as Element).clone());
+    cib.append((file.child('configuration') ?? file).clone());
   } else {
     const old = sectionIn(cib, scope);
     const position = old && configuration.children.indexOf(old);
@@ -35,6 +35,7 @@ function editedBy(base: Element, file: Element, scope = 'configuration'): Elemen
 
 /**
  * Merges a file's edits with the cluster's later changes.
+ * @param exported the CIB of which the file is an edited section
  * @returns false if the file can replace the configuration: nothing has changed since its export, or that is unknown
  * @throws Refused
  */
@@ -43,11 +44,12 @@ export async function mergePushed(
   file: Element,
   name: string,
   scope: string | undefined,
+  exported?: Element,
 ): Promise<boolean> {
   const client = await context.cib().catch(ignoreCibError);
-  if (!client || !liveSource(client) || !file.child('configuration')) return false;
+  if (!client || !liveSource(client) || !(exported ?? file).child('configuration')) return false;
   const journal = await readJournal(client, { configuration: true }).catch(ignoreCibError);
-  const base = journal && (await baseOfExport(journal, file, name).catch(ignoreCibError));
+  const base = exported ?? (journal && (await baseOfExport(journal, file, name).catch(ignoreCibError)));
   if (!journal || !base || isSameConfiguration(base, editedBy(base, journal.cib, scope))) return false;
   const [fileAdmin, fileEpoch] = revisionIn(file).split('.').map(Number) as [number, number];
   const [admin, epoch] = revisionIn(journal.cib).split('.').map(Number) as [number, number];
