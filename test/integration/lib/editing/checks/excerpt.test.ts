@@ -137,7 +137,11 @@ t.test('a stop reads only the neighbours of its resource, and no agent', async (
       .sort(),
     ['r6', 'r7', 'r8'],
   );
-  const settings = { ...defaultChecks({}), agents: { ...agents, metadata: () => Promise.reject() }, writer: 'command' as const };
+  const settings = {
+    ...defaultChecks({}),
+    agents: { ...agents, metadata: () => Promise.reject() },
+    writer: 'command' as const,
+  };
   t.ok(await isClearByExcerpt(edits, documentClient(base, 0), settings, NOW));
 });
 
