@@ -148,17 +148,18 @@ async function enable(words: readonly string[], context: PcsContext): Promise<vo
   const names = nodeNames(root);
   checkRequest(context, names, wanted);
   const { devices, options } = wanted;
-  const watchdogOf = (name: string): string => valuesFor(wanted.watchdogs, name)[0] ?? WATCHDOG;
   const disksOf = (name: string): readonly string[] => valuesFor(devices, name);
   const online = await onlineNodes(context, names);
   if (context.has('no-watchdog-validation')) reports.warning('Not validating the watchdog');
   const needsTieBreaker = !usesDisks(devices) && allowsTie(root);
   const fileOf = (name: string, former: SbdReport): string => {
-    const given = { ...Object.fromEntries(options), SBD_WATCHDOG_DEV: watchdogOf(name) };
+    const [watchdog] = valuesFor(wanted.watchdogs, name);
+    const given = { ...Object.fromEntries(options), ...(watchdog !== undefined && { SBD_WATCHDOG_DEV: watchdog }) };
     const disks = disksOf(name).join(';');
     if (former.configured) return withSbdSettings(former.text, { ...given, SBD_DEVICE: disks });
     const settings = {
       ...DEFAULT_SETTINGS,
+      SBD_WATCHDOG_DEV: WATCHDOG,
       ...given,
       SBD_OPTS: `"-n ${name}"`,
       ...(disks && { SBD_DEVICE: `"${disks}"` }),

@@ -215,10 +215,11 @@ t.test('pcs keeps diskless fencing, and waits for the longer timeout', async (t)
 
 t.test('pcs keeps the settings that it is not given', async (t) => {
   const cluster = new SbdCluster(['/dev/a'], 10);
-  cluster.editSettings(/$/, 'SBD_DELAY_START=71\n');
+  cluster.editSettings(/$/, 'SBD_DELAY_START=71\nSBD_WATCHDOG_DEV=/dev/watchdog1\n');
   await cluster.run(`${ENABLE} device=/dev/a SBD_STARTMODE=clean`);
   for (const line of ['SBD_DELAY_START=71', 'SBD_WATCHDOG_TIMEOUT=10', 'SBD_STARTMODE=clean', 'SBD_OPTS="-n beta"'])
     t.match(cluster.settings('beta'), line);
+  t.match(cluster.settings('beta'), 'SBD_WATCHDOG_DEV=/dev/watchdog1');
 });
 
 for (const [disks, line, code] of [
