@@ -68,6 +68,18 @@ t.test('an interrupted removal puts the constraints and the order of a group bac
   t.equal(await must('cibadmin -Q -o configuration'), before);
 });
 
+t.test('the undo of a removal puts the constraints and the order of a group back', async (t) => {
+  await configure('group g fs app', 'order o Mandatory: db g');
+  const before = await must('cibadmin -Q -o configuration');
+  await must(`${remove("//primitive[@id!='app'] | //rsc_order")}; cibadmin --replace --xml-file new.xml`);
+  const after = await must('cibadmin -Q -o configuration');
+  const [revision] = (await must('crm cib log | tail -1')).split(' ');
+  await must(`crm -w cib undo ${revision}`);
+  t.equal(await must('cibadmin -Q -o configuration'), before);
+  await must(`crm -w cib redo ${revision}`);
+  t.equal(await must('cibadmin -Q -o configuration'), after);
+});
+
 t.test('the version of a request is judged before the first stop, and a higher admin_epoch is kept', async (t) => {
   await configure('group g fs db');
   await must(`${remove('//group')}; for n in 1 2 3; do crm_attribute -n batch-limit -v $n; done`);
@@ -94,6 +106,16 @@ for (const save of ['pcs cluster cib mine.xml', 'cibadmin -Q >mine.xml'])
       t.match(await sh(push), { status: 1, output: /conflicts with later changes/ });
       t.equal(await priority('db'), '1\n');
     });
+
+for (const scope of ['--config', 'scope=resources'])
+  t.test(`cluster edit ${scope} keeps a change that a colleague makes meanwhile`, async (t) => {
+    await configure();
+    const editor = `#!/bin/sh\npcs resource meta db priority=1; sed -i 's/id="app"/& description="mine"/' "$1"\n`;
+    writeFileSync(join(directory, 'editor'), editor, { mode: 0o755 });
+    await must(`EDITOR=$T/editor pcs cluster edit ${scope}`);
+    t.equal(await priority('db'), '1\n');
+    t.match(await must('crm configure show app'), 'description=mine');
+  });
 
 t.test('an unedited file or shadow copy reverts later changes only on request', async (t) => {
   for (const [save, commit, request] of [
