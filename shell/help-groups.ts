@@ -21,14 +21,14 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
     legacy: 'cibstatus',
   },
   configure: {
-    examples: ['show related:web', 'set web.monitor.timeout 60s'],
+    examples: ['set web.monitor.timeout 60s'],
     tasks: {
-      Everyday: 'show set edit copy delete diff plan verify undo commit',
+      Everyday: 'show set edit delete diff plan verify undo commit',
       'Define resources': 'primitive group clone bundle rsc_template tag monitor ra',
       'Define constraints': 'location colocation order rsc_ticket',
       'Define cluster settings': 'property rsc_defaults op_defaults node fencing_topology alert',
       'Control access': 'role acl_target acl_group',
-      'Change objects': 'unset modgroup rename filter xpath xml assist erase',
+      'Change objects': 'copy unset modgroup rename filter xpath xml assist erase',
       Inspect: 'get_property graph blame history',
       Test: 'audit test rsctest',
       'Manage staged edits and commits': 'confirm resume cib',

@@ -188,7 +188,10 @@ export async function deleteAttribute(
       if (own) return reportDeleted(place, selection, own.entry.id ?? '(null)', log);
     }
     if (found.length === 0) throw new CibError('ENXIO');
-    if (found.length > 1) return reportMatches(found, selection, log);
+    if (found.length > 1) {
+      reportMatches(found, selection, log);
+      throw new CibError('ENOTUNIQ');
+    }
     id = found[0]?.id;
   }
   await client.call({

@@ -2,7 +2,7 @@
 export { adviceOn, isIgnored } from './checks/advice.js';
 export { agentOf, nearestAgent } from './checks/agents.js';
 export { otherNameOf } from './checks/aliases.js';
-export { intendedMeta } from './checks/attributes.js';
+export { checkNames, intendedMeta } from './checks/attributes.js';
 export { CODES as FINDING_CODES, type FindingCode } from './checks/codes.js';
 export { areLastFenceDevices } from './checks/fencing.js';
 export { type CheckFinding, type Culprit, finding, withHint } from './checks/finding.js';

@@ -2,7 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
-import { FAILED_VALIDATION, verifyCib } from '../editing/checks.js';
+import { checkNames, FAILED_VALIDATION, verifyCib, withHint } from '../editing/checks.js';
+import { Configuration } from '../editing/workspace.js';
 import type { SetupContext } from '../hosts/context.js';
 import { configurationFile } from '../hosts/corosync/file.js';
 import { onEach } from '../hosts/fanout.js';
@@ -162,8 +163,11 @@ export async function verifyConfiguration(context: SetupContext): Promise<Health
       remark: ignore,
       log: ignore,
     });
-    if (verdict === 'valid') found.set('the configuration is valid', 'ok');
-    else for (const text of notices) found.set(text, 'warning');
+    // The low-level tools store a mistyped name, which the scheduler ignores.
+    const typos = new Configuration(output).objects.flatMap(checkNames).filter(({ level }) => level === 'error');
+    for (const typo of typos) found.set(withHint(typo), 'warning');
+    if (verdict !== 'valid') for (const text of notices) found.set(text, 'warning');
+    else if (typos.length === 0) found.set('the configuration is valid', 'ok');
     // This summary follows any error, so it adds nothing to a specific one.
     if ([...found.values()].filter((state) => state === 'error').length > 1) found.delete(FAILED_VALIDATION);
   } catch (error) {

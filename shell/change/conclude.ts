@@ -92,10 +92,10 @@ async function follow(
     if (!answer) session.narrate(lines.map((text) => `${text}\n`).join(''));
   };
   const printVerdict = (outcome: Outcome): void => print(paintedLines(session, outcome, verdictLines(outcome)));
-  const follower = await Follower.of(log, change.written ?? {}, {
+  const follower: Follower = await Follower.of(log, change.written ?? {}, {
     ...(await followerContext(session, log)),
     isInterrupted,
-    onAction: (action) => (session.isOnTerminal ? showAction(session, action) : print([actionText(action)])),
+    onAction: (action) => (session.isOnTerminal ? showAction(session, action, follower) : print([actionText(action)])),
   });
   await warnIfRestricted(session, log.client);
   if (!answer) showPlan(session, change, follower);

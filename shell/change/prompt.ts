@@ -18,10 +18,10 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
   if (!log || !editor) return;
   // The output of a piped command is not on the screen yet.
   let isInFront = console.aside === undefined;
-  const follower = await Follower.of(log, written, {
+  const follower: Follower = await Follower.of(log, written, {
     ...(await followerContext(session, log)),
     ...untilClosed(session, editor),
-    onAction: (action) => isInFront && showAction(session, action),
+    onAction: (action) => isInFront && showAction(session, action, follower),
   });
   if (follower.expected.impact && follower.expected.scope.size === 0) return showRevision(session, written);
   showPlan(session, change, follower);

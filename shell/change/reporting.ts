@@ -1,5 +1,7 @@
 /** What --follow and the prompt share. */
 
+import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Effect } from '../../lib/editing/impact.js';
 import { revisionOf } from '../../lib/editing/journal.js';
 import type { Follower, FollowerContext } from '../../lib/outcome/follower.js';
 import { type ActionResult, actionText, isSuccess, type Outcome } from '../../lib/outcome/outcome.js';
@@ -49,10 +51,13 @@ export function paintedLines({ console }: Session, outcome: Outcome, [heading = 
   return [(isSuccess(outcome) ? (outcome.verdict === 'as-planned' ? ok : warn) : error)(heading), ...details];
 }
 
-/** On a terminal, only a failure stays on the screen. */
-export function showAction({ console }: Session, result: ActionResult): void {
-  console.progress?.(result.failed ? '' : actionText(result));
-  if (result.failed) console.out(`${actionText(result)}\n`);
+/** On a terminal, only a failure and what the plan has not shown stay on the screen. */
+export function showAction({ console }: Session, result: ActionResult, { expected: { impact } }: Follower): void {
+  const isPlanned = ({ subject }: Effect): boolean => withoutInstance(subject) === withoutInstance(result.resource);
+  const isRoutine = !['start', 'stop', 'promote', 'demote'].includes(result.action) || impact?.effects.some(isPlanned);
+  const stays = result.failed || !isRoutine;
+  console.progress?.(stays ? '' : actionText(result));
+  if (stays) console.out(`${actionText(result)}\n`);
 }
 
 /** For a commit that gets no verdict, which would name its revision. */

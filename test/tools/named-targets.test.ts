@@ -1,8 +1,11 @@
 /** A tool acts on exactly what its arguments name. */
+
 import { writeFileSync } from 'node:fs';
 import t from 'tap';
 import { cibadmin } from '../../tools/cibadmin/main.js';
+import { crmAttribute } from '../../tools/crm_attribute.js';
 import { crmResource } from '../../tools/crm_resource/main.js';
+import { pairs } from '../harness/cib.js';
 import { CibFile } from '../harness/cib-file.js';
 
 const primitive = (id: string): string =>
@@ -54,4 +57,10 @@ t.test('the upgrade of the schema keeps the score of a location with a lifetime'
   writeFileSync(cib.path, cib.text.replace('pacemaker-4.0', 'pacemaker-3.10'));
   t.match(await cib.run(cibadmin, '--upgrade --force'), { code: 0 });
   t.match(cib.text, /<rsc_location id="l"[^>]*>\s*<rule [^>]*score="77"/);
+});
+
+t.test('a deletion that is ambiguous fails', async (t) => {
+  const sets = ['one', 'two'].map((id) => pairs('cluster_property_set', id, { 'batch-limit': '3' }));
+  cib.reset({ crm_config: sets.join('') });
+  t.match(await cib.run(crmAttribute, '--name batch-limit --delete'), { code: 109 });
 });

@@ -29,7 +29,7 @@ for (const [level, { examples }] of Object.entries(HELP_LAYOUTS))
 
 t.test('a command without a group precedes the legacy ones', async (t) => {
   t.same(groupedByTask({ examples: [], tasks: {}, legacy: 'old' }, [{ name: 'old' }, { name: 'new' }]), [
-    ['Other', [{ name: 'new' }]],
+    ['More', [{ name: 'new' }]],
     ['Legacy', [{ name: 'old' }]],
   ]);
 });

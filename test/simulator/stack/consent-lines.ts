@@ -132,6 +132,10 @@ export const STORIES: Readonly<Record<string, readonly ((cast: Cast) => Story)[]
   ],
   'resource ban': [(c) => typed(`resource ban ${c.any} ${c.node}`), (c) => typed(`resource ban ${c.group} ${c.here}`)],
   'resource clear': [(c) => typed(`resource clear ${c.group}`, prefersHere(c), `resource ban ${c.group} ${c.here}`)],
+  'resource relocate': [
+    (c) =>
+      typed(`resource relocate ${c.random.pick([c.group, ''])}`, `configure location home ${c.group} 50: ${c.there}`),
+  ],
   'resource cleanup': [
     (c) => ({ ...typed(`resource cleanup ${c.random.pick([c.group, ''])}`, prefersHere(c)), fails: `${c.group}0` }),
   ],
