@@ -14,7 +14,8 @@ export const nodeBootId = (env: Readonly<Record<string, string | undefined>>): s
   env[NODE_MARK] === undefined ? bootId() : runId(env);
 
 /** The fields of /proc/PID/stat from the state on (proc(5)); none if the process is gone. */
-function statOf(pid: number | string): string[] {
+/** The fields of /proc/PID/stat, from the state on. */
+export function statOf(pid: number | string): string[] {
   try {
     // The command name is in parentheses and can contain any character.
     const [, rest = ''] = /.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];

@@ -1,0 +1,26 @@
+/** The node attributes of `ocf:metronome:PostgreSQL`. */
+
+export type ReplicaState =
+  | 'primary'
+  | 'streaming'
+  | 'catching-up'
+  | 'starting'
+  | 'replaying'
+  | 'candidate'
+  | 'rewinding'
+  | 'copying'
+  | 'waiting'
+  | 'failed';
+
+/** @param resource the primitive's id, without an instance number */
+export const replicaAttributes = (resource: string) =>
+  ({
+    state: `${resource}-state`,
+    lag: `${resource}-lag`,
+    reason: `${resource}-reason`,
+    /** Private. */
+    report: `${resource}-report`,
+    // An operator sets these, and the agent deletes them.
+    acceptLoss: `${resource}-accept-loss`,
+    copyAgain: `${resource}-copy-again`,
+  }) as const;

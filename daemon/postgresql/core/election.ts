@@ -1,0 +1,87 @@
+/** Whether a standby provably has every acknowledged write. */
+import { compareMemberships, countIn, newestList, witnessesNeeded } from './membership.js';
+import type { Step } from './step.js';
+import { comparePositions, compareTerms, isSameTerm, type Position, type Term } from './terms.js';
+import { isIntact, type Ledger, type Membership, positionOf, primaryOf, type Report, relatives, type View } from './view.js';
+
+/** A node whose last term is older than this many promotions is copied again. */
+const MAX_ERAS = 32;
+
+export interface Tally {
+  readonly isWon: boolean;
+  readonly membership: Membership;
+  /** Nodes with a later position. */
+  readonly ahead: readonly string[];
+  /** Members that have reported no position. */
+  readonly missing: readonly string[];
+}
+
+function tally(node: string, ledger: Ledger, position: Position, reports: readonly Report[]): Tally {
+  const membership = reports
+    .flatMap((report) => report.membership ?? [])
+    .reduce((a, b) => (compareMemberships(a, b) >= 0 ? a : b), ledger.membership);
+  const placed = reports.flatMap((report) =>
+    report.promised && report.position ? { node: report.node, lead: comparePositions(report.position, position) } : [],
+  );
+  const ahead = placed.filter(({ lead }) => lead > 0).map((report) => report.node);
+  const witnesses = [node, ...placed.filter(({ lead }) => lead <= 0).map((report) => report.node)];
+  const hasQuorums = membership.lists.every((list) => countIn(list, witnesses) >= witnessesNeeded(list));
+  const missing = [...new Set(membership.lists.flat())].filter((each) => ![...witnesses, ...ahead].includes(each));
+  return { isWon: hasQuorums && newestList(membership).includes(node), membership, ahead, missing };
+}
+
+/** How an election would end if no position changed. It binds nobody. */
+export function forecast(view: View): Tally | undefined {
+  const position = positionOf(view);
+  return position && view.ledger && isIntact(view) ? tally(view.node, view.ledger, position, relatives(view)) : undefined;
+}
+
+export function highestPromise(view: View): Term | undefined {
+  return [view.ledger, ...relatives(view)]
+    .flatMap((each) => each?.promised ?? [])
+    .sort(compareTerms)
+    .at(-1);
+}
+
+/** A candidate's next step. */
+export function campaign(view: View, ledger: Ledger, id: string): Step | undefined {
+  const { server } = view;
+  const position = positionOf(view);
+  if (!position || server.kind !== 'standby') return undefined;
+  const term = highestPromise(view) ?? ledger.promised;
+  if (term.id !== id) {
+    const promised = { epoch: term.epoch, number: term.number + 1, id };
+    return forecast(view)?.isWon ? { kind: 'store', ledger: { ...ledger, promised } } : undefined;
+  }
+  if (!server.isSealed) return undefined;
+  const answers = relatives(view).filter(({ promised, isSealed }) => isSealed && isSameTerm(promised, term));
+  const { isWon, membership } = tally(view.node, ledger, position, answers);
+  if (!isWon) return undefined;
+  const { lists } = membership;
+  return {
+    kind: 'store',
+    ledger: {
+      database: ledger.database,
+      promised: term,
+      lineage: [...ledger.lineage, { term, begin: position.lsn }].slice(-MAX_ERAS),
+      membership: { term, serial: 0, lists },
+      wasElected: true,
+      commitList: lists.length === 1 ? lists[0] : undefined,
+    },
+  };
+}
+
+/** A witness's next step. */
+export function answer(view: View, ledger: Ledger): Step | undefined {
+  const promised = relatives(view).find(
+    (peer) => peer.isCandidate && peer.promised && compareTerms(peer.promised, ledger.promised) > 0,
+  )?.promised;
+  return promised && { kind: 'store', ledger: { ...ledger, promised } };
+}
+
+/** Whether an attempt that has not won should end. */
+export function isRefused(view: View): boolean {
+  const result = forecast(view);
+  const isBehind = result !== undefined && !result.isWon && result.ahead.length > 0;
+  return view.attempt?.isOverdue === true || primaryOf(view) !== undefined || isBehind;
+}

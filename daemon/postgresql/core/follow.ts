@@ -1,0 +1,66 @@
+/** How a node becomes a standby of the current primary. */
+import { compareMemberships } from './membership.js';
+import type { Step } from './step.js';
+import { compareTerms, endOfTerm, erasUpTo, type Position } from './terms.js';
+import { isFollowing, isIntact, type Ledger, lastTerm, type Office, positionOf, type View } from './view.js';
+
+/** The ledger of a node whose WAL is a prefix of the primary's. */
+const ledgerUnder = (database: string, { term, lineage, membership, host, port }: Office): Ledger => ({
+  database,
+  promised: term,
+  lineage,
+  membership,
+  source: { host, port },
+});
+
+/** Whether the primary has all of a node's WAL, and still has the WAL that follows. */
+const canStream = ({ lineage, oldest }: Office, { term, lsn }: Position): boolean =>
+  lsn <= (endOfTerm(lineage, term) ?? -1) && lsn >= oldest;
+
+/** Removes the terms of which the node has no record. PostgreSQL would otherwise build on their timelines. */
+export function retract(view: View, ledger: Ledger, { lsn }: Position): Step | undefined {
+  const lineage = erasUpTo(ledger.lineage, lsn);
+  if (lineage.length === ledger.lineage.length || view.server.kind !== 'standby') return undefined;
+  if (ledger.source) return { kind: 'store', ledger: { ...ledger, source: undefined } };
+  return view.server.isSealed ? { kind: 'retract', lsn, ledger: { ...ledger, lineage } } : undefined;
+}
+
+/** @returns nothing also if the server must first start, or end its replay */
+export function follow(view: View, database: string, office: Office): Step | undefined {
+  const { ledger, server } = view;
+  if (ledger && compareTerms(ledger.promised, office.term) > 0) return undefined;
+  const joined = ledgerUnder(database, office);
+  const repaired: Ledger = { ...joined, repair: 'recovering' };
+  const hasSlot = office.slots.includes(view.node);
+  const copy = (keepsOld: boolean): Step | undefined =>
+    hasSlot ? { kind: 'copy', office, ledger: repaired, keepsOld } : undefined;
+  const position = positionOf(view);
+
+  if (!ledger) {
+    const isNewcomer = view.data?.database === database && !office.membership.lists.flat().includes(view.node);
+    if (!isNewcomer) return copy(true);
+    return position && (canStream(office, position) ? { kind: 'claim', ledger: joined } : copy(true));
+  }
+  // After an accepted loss, this node may have acknowledged writes that the primary lacks.
+  const isOtherEpoch = (position?.term ?? lastTerm(ledger))?.epoch !== office.term.epoch;
+  if (!isIntact(view)) return copy(isOtherEpoch || !view.data?.isStamped);
+  if (isFollowing(view)) {
+    if (compareMemberships(office.membership, ledger.membership) > 0)
+      return { kind: 'store', ledger: { ...ledger, membership: office.membership } };
+    return position && position.lsn < office.oldest ? copy(false) : undefined;
+  }
+  if (compareTerms(ledger.promised, office.term) < 0) return { kind: 'store', ledger: { ...ledger, promised: office.term } };
+  // Its primary was lost before the data became consistent.
+  if (ledger.repair === 'recovering' && server.kind === 'silent') return copy(isOtherEpoch);
+  if (!position || server.kind !== 'standby' || !server.isSealed) return undefined;
+
+  const fork = endOfTerm(office.lineage, position.term);
+  if (fork === undefined) return copy(true);
+  const isAbandoned = ledger.lineage.some(
+    ({ term, begin }) => begin >= position.lsn && endOfTerm(office.lineage, term) === undefined,
+  );
+  if (isAbandoned) return retract(view, ledger, position);
+  if (position.lsn <= fork) return canStream(office, position) ? { kind: 'store', ledger: joined } : copy(false);
+  if (isOtherEpoch || fork < office.oldest) return copy(true);
+  return office.isRewindable && hasSlot ? { kind: 'rewind', office, fork, before: ledger, ledger: repaired } : undefined;
+}

@@ -1,0 +1,130 @@
+/** What the cluster and the operator are told about a node. No safety rests on it. */
+import { type ReplicaState, replicaAttributes } from '../../../cib/cluster/replica-attributes.js';
+import { failureOf, replicationOf } from './decide.js';
+import { forecast } from './election.js';
+import { foundingObstacles, isInitialPrimary, lossToken } from './founding.js';
+import { countIn, newestList } from './membership.js';
+import {
+  hasWon,
+  isFollowing,
+  isIntact,
+  type Office,
+  positionOf,
+  primaryOf,
+  relatives,
+  type Standby,
+  type View,
+} from './view.js';
+
+export const SCORES = { primary: 1010, ready: 1000, second: 990, never: Number.NEGATIVE_INFINITY } as const;
+/** A node that is short of space ranks below all that are not. */
+const LOW_SPACE_PENALTY = 500;
+const MAX_READY_LAG_BYTES = 16 * 2 ** 20;
+
+export interface Standing {
+  readonly state: ReplicaState;
+  readonly score: number;
+  /** The score may rise as soon as the other nodes have reported. */
+  readonly isUndecided?: boolean;
+  /** Bytes of the primary's WAL that are not replayed. */
+  readonly lag?: number;
+  /** What is wrong, or what the node waits for. */
+  readonly reason?: string | undefined;
+}
+
+export interface Circumstances {
+  readonly resource: string;
+  readonly isLowOnSpace: boolean;
+  /** Nothing was received since the last observation. */
+  readonly isStalled: boolean;
+  /** The last error of the server, or of a step. */
+  readonly error: string | undefined;
+  readonly repair: 'rewind' | 'copy' | undefined;
+}
+
+const out = (state: ReplicaState, reason?: string): Standing => ({ state, score: SCORES.never, reason });
+
+export function standingOf(view: View, circumstances: Circumstances): Standing {
+  const standing = regardlessOfSpace(view, circumstances);
+  if (!circumstances.isLowOnSpace) return standing;
+  const reason = ['the data disk is almost full', standing.reason ?? []].flat().join('; ');
+  return { ...standing, score: standing.score - LOW_SPACE_PENALTY, reason };
+}
+
+function regardlessOfSpace(view: View, circumstances: Circumstances): Standing {
+  const { server } = view;
+  const { error, repair } = circumstances;
+  if (repair) return out(repair === 'copy' ? 'copying' : 'rewinding', error);
+  const failure = failureOf(view);
+  if (failure) return out('failed', error ? `${failure}: ${error}` : failure);
+  if (hasWon(view)) return { state: 'primary', score: SCORES.primary, reason: error ?? whyCommitsWait(view) };
+  if (server.kind === 'silent') return out('starting', error);
+  if (error !== undefined) return out('failed', error);
+  const primary = primaryOf(view);
+  const stranger = view.peers.find(({ office }) => office);
+  if (!primary && stranger) return out('waiting', `the primary on ${stranger.node} has another database than this node`);
+  if (server.kind !== 'standby') return out('waiting', primary ? undefined : whyNoData(view));
+  return primary ? underPrimary(view, server, primary.office, circumstances) : asCandidate(view, server, circumstances);
+}
+
+function whyCommitsWait(view: View): string | undefined {
+  const { server } = view;
+  if (server.kind !== 'primary') return undefined;
+  const { count, standbys } = replicationOf(view).commits;
+  const streaming = server.senders.map(({ node }) => node);
+  if (count === 0) return 'commits do not wait for a standby, so a failover can lose them';
+  if (countIn(standbys, streaming) < count) {
+    const members = view.ledger?.membership.lists.flat() ?? [];
+    const absent = [...new Set(members)].filter((node) => node !== view.node && !streaming.includes(node));
+    return `commits wait for a standby${absent.length > 0 ? `; not streaming: ${absent.join(', ')}` : ''}`;
+  }
+  return server.isBlocked ? 'a commit has waited over 10 s for the standbys' : undefined;
+}
+
+function whyNoData({ ledger, peers, policy, node }: View): string {
+  if (ledger || peers.some(({ promised }) => promised)) return 'it needs a primary to copy the database from';
+  if (policy.initialPrimary === undefined) return 'set initial_primary to the node that has the data';
+  return policy.initialPrimary === node
+    ? 'initial_primary names this node, but it has no database: run initdb'
+    : `it waits for the initial primary, ${policy.initialPrimary}`;
+}
+
+function underPrimary(view: View, server: Standby, office: Office, { isStalled }: Circumstances): Standing {
+  if (!isFollowing(view)) return out(server.isReplayed ? 'waiting' : 'replaying');
+  const lag = Math.max(0, office.lsn - server.replayed);
+  if (!server.isStreaming) {
+    const reason = `it is not connected to the primary at ${office.host}:${office.port}`;
+    return { ...(server.isReplayed ? out('waiting', reason) : out('replaying')), lag };
+  }
+  if (lag > MAX_READY_LAG_BYTES) return { ...out('catching-up'), lag };
+  if (!newestList(office.membership).includes(view.node)) return { ...out('streaming'), lag };
+  // When the primary dies, this ranks the standbys before the cluster has noticed.
+  const isSecond = isStalled && relatives(view).some(({ received = 0 }) => received > server.received);
+  return { state: 'streaming', score: isSecond ? SCORES.second : SCORES.ready, lag };
+}
+
+function asCandidate(view: View, server: Standby, { resource }: Circumstances): Standing {
+  const position = positionOf(view);
+  if (!position) {
+    const isNear = server.received - server.replayed <= MAX_READY_LAG_BYTES;
+    return { ...out('replaying', 'its replay has not ended'), isUndecided: isNear };
+  }
+  const { acceptLoss } = replicaAttributes(resource);
+  const command = `crm node status-attr ${view.node} set ${acceptLoss} ${lossToken(view, position)}`;
+  const risk = (why: string): Standing => out('waiting', `${why}. To promote it and accept a loss: ${command}`);
+  if (isInitialPrimary(view) && !view.peers.some(({ promised }) => promised))
+    return risk(`${foundingObstacles(view, position).join(', ')} may have newer data`);
+  if (!view.ledger) return out('waiting', whyNoData(view));
+  const result = forecast(view);
+  if (!result || !isIntact(view)) return risk('its data was replaced, so it may lack acknowledged writes');
+  const { isWon, ahead, missing, membership } = result;
+  if (isWon) return { state: 'candidate', score: ahead.length > 0 ? SCORES.second : SCORES.ready };
+  if (ahead.length > 0) return out('waiting', `${ahead.join(', ')} has later WAL`);
+  if (!newestList(membership).includes(view.node)) return risk('commits did not wait for this node');
+  const busy = relatives(view).filter(({ node, received }) => missing.includes(node) && received);
+  const waiting =
+    busy.length > 0
+      ? out('waiting', `it waits for the replay on ${busy.map(({ node }) => node).join(', ')}`)
+      : risk(`${missing.join(' or ')} may have acknowledged writes that it lacks`);
+  return { ...waiting, isUndecided: true };
+}

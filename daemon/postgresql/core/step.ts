@@ -1,0 +1,17 @@
+import type { Ledger, Office } from './view.js';
+
+/** What the core asks of the keeper. It observes again after each step. */
+export type Step =
+  | { readonly kind: 'launch' | 'halt' | 'promote' | 'restart-senders' }
+  | { readonly kind: 'store'; readonly ledger: Ledger }
+  /** Stores the ledger, and stamps the data as the one that it describes. */
+  | { readonly kind: 'claim'; readonly ledger: Ledger }
+  /** Stops the server, removes the timelines that begin at or after `lsn`, and stores the ledger. */
+  | { readonly kind: 'retract'; readonly lsn: number; readonly ledger: Ledger }
+  | Repair;
+
+/** Runs in the background with the server stopped, and stores `ledger` if it succeeds. */
+export type Repair = { readonly office: Office; readonly ledger: Ledger } & (
+  | { readonly kind: 'rewind'; readonly fork: number; readonly before: Ledger }
+  | { readonly kind: 'copy'; readonly keepsOld: boolean }
+);

@@ -1,0 +1,112 @@
+/** Rewinds or copies the database. The server is stopped. */
+import { existsSync, lstatSync, realpathSync, renameSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { listDirectory } from '../../../lib/os/fs/read.js';
+import { syncDirectory } from '../../../lib/os/fs/write.js';
+import { systemClock } from '../../../lib/os/time/clock.js';
+import type { Repair } from '../core/step.js';
+import { tablespaceProblem } from '../layout.js';
+import type { Settings } from '../run-files.js';
+import { putStandbySignal } from '../server/launch.js';
+import type { ServerLog } from '../server/log.js';
+import { connectionString, slotName } from '../server/names.js';
+import { runProgram } from '../server/programs.js';
+import { saveWalFrom } from '../server/wal.js';
+import { type Disk, freeBytes } from './disk.js';
+
+export interface Workplace {
+  readonly settings: Settings;
+  readonly passfile: string;
+  readonly disk: Disk;
+  readonly log: ServerLog;
+}
+
+/** Beyond the size of the databases, for WAL. */
+const SPARE_BYTES = 128 * 2 ** 20;
+const SIZE = `SELECT coalesce(sum(pg_database_size(oid)), 0) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT')`;
+
+const timestamp = (): string => new Date(systemClock.now()).toISOString().replaceAll(/[-:.]/g, '');
+const mib = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20)} MiB`;
+
+const sourceOf = ({ passfile }: Workplace, { office }: Repair): string =>
+  connectionString(office, passfile, 'metronome repair');
+
+async function ask(place: Workplace, repair: Repair, sql: string): Promise<string> {
+  const args = ['--no-psqlrc', '--no-password', '-Atc', sql, sourceOf(place, repair)];
+  return (await runProgram(place.settings.layout, 'psql', args)).stdout.trim();
+}
+
+/** The slot exists only as long as the server is the primary of that term. */
+async function checkTerm(place: Workplace, repair: Repair): Promise<void> {
+  const slot = slotName(place.settings.node, repair.office.term);
+  if ((await ask(place, repair, `SELECT count(*) FROM pg_replication_slots WHERE slot_name = '${slot}'`)) !== '1')
+    throw new Error(`${repair.office.host} is no longer the primary`);
+}
+
+async function rewind(place: Workplace, repair: Repair & { kind: 'rewind' }): Promise<void> {
+  const { disk, log } = place;
+  const { layout } = place.settings;
+  await checkTerm(place, repair);
+  const saved = join(disk.home, `wal-${timestamp()}`);
+  try {
+    saveWalFrom(layout, repair.fork, saved);
+  } catch (error) {
+    await rm(saved, { recursive: true, force: true });
+    throw error;
+  }
+  log.write(`the WAL that only this node had is in ${saved}`);
+  disk.store({ ...repair.before, repair: 'damaged' });
+  const args = ['--no-ensure-shutdown', '--target-pgdata', layout.datadir, '--source-server', sourceOf(place, repair)];
+  try {
+    const { stderr } = await runProgram(layout, 'pg_rewind', args);
+    if (stderr.includes('no rewind required')) throw new Error('pg_rewind found no fork');
+    await checkTerm(place, repair);
+  } finally {
+    // pg_rewind has brought the primary's stamp.
+    disk.restamp();
+  }
+  putStandbySignal(layout);
+  disk.store(repair.ledger);
+}
+
+/** The directory that pg_wal links to. */
+function walLinkOf(datadir: string): string | undefined {
+  const path = join(datadir, 'pg_wal');
+  return existsSync(path) && lstatSync(path).isSymbolicLink() ? realpathSync(path) : undefined;
+}
+
+async function removeDatabase(datadir: string): Promise<void> {
+  for (const path of [walLinkOf(datadir) ?? [], datadir].flat()) await rm(path, { recursive: true, force: true });
+}
+
+export const removeUnfinishedCopy = ({ home }: Disk): Promise<void> => removeDatabase(join(home, 'copy'));
+
+async function copy(place: Workplace, repair: Repair & { kind: 'copy' }): Promise<void> {
+  const { disk, log, settings } = place;
+  const { layout } = settings;
+  const { datadir } = layout;
+  const problem = tablespaceProblem(layout);
+  if (problem) throw new Error(problem);
+  await removeUnfinishedCopy(disk);
+  const needed = Number(await ask(place, repair, SIZE)) + SPARE_BYTES;
+  const free = freeBytes(disk.home);
+  if (free < needed) throw new Error(`a copy needs ${mib(needed)}, but ${disk.home} has ${mib(free)} free`);
+  const fresh = join(disk.home, 'copy');
+  const wal = walLinkOf(datadir)?.replace(/(?:\.\d{8}T\d+Z)?$/, `.${timestamp()}`);
+  const options = ['--no-password', '--no-manifest', '--checkpoint=fast', ...(wal ? ['--waldir', wal] : [])];
+  const source = ['--dbname', sourceOf(place, repair), '--slot', slotName(settings.node, repair.office.term)];
+  await runProgram(layout, 'pg_basebackup', [...options, ...source, '--pgdata', fresh]);
+  putStandbySignal({ ...layout, datadir: fresh });
+  disk.disown();
+  const old = join(disk.home, `data-${timestamp()}`);
+  if (listDirectory(datadir).length > 0) renameSync(datadir, old);
+  renameSync(fresh, datadir);
+  for (const directory of [disk.home, dirname(datadir)]) syncDirectory(directory);
+  disk.claim(repair.ledger);
+  if (!repair.keepsOld) await removeDatabase(old);
+  else if (existsSync(old)) log.write(`the previous data directory is now ${old}`);
+}
+
+export const runRepair = (place: Workplace, repair: Repair): Promise<void> =>
+  repair.kind === 'rewind' ? rewind(place, repair) : copy(place, repair);

@@ -1,0 +1,101 @@
+/** The server's settings. Our file includes the user's, which stays as it is. */
+import { statfsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { readIfPresent } from '../../../lib/os/fs/read.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
+import type { Replication } from '../core/decide.js';
+import type { Layout } from '../layout.js';
+import { type RunFiles, replace, type Settings } from '../run-files.js';
+import { connectionString, ROLE, slotName, standbyName } from './names.js';
+
+type Values = Readonly<Record<string, string>>;
+
+/** These are on the command line, where no file overrides them. */
+export const FIXED_SETTINGS: Values = {
+  fsync: 'on',
+  full_page_writes: 'on',
+  wal_log_hints: 'on',
+  hot_standby: 'on',
+  restart_after_crash: 'off',
+  restore_command: '',
+  recovery_min_apply_delay: '0',
+  recovery_target_timeline: 'latest',
+};
+
+/** No standby has this name, so commits wait. */
+const NO_STANDBY = 'no standby yet';
+const MAX_KEPT_WAL_MIB = 1024;
+
+/** The user's file can override these. */
+function defaultsFor({ datadir }: Layout): Values {
+  const { blocks, bsize } = statfsSync(dirname(datadir));
+  const mib = (share: number): number => Math.floor((blocks * bsize * share) / 2 ** 20);
+  return {
+    listen_addresses: '*',
+    wal_keep_size: `${Math.min(MAX_KEPT_WAL_MIB, mib(0.05))}MB`,
+    max_slot_wal_keep_size: `${Math.min(2 ** 31 - 1, mib(0.1))}MB`,
+    wal_retrieve_retry_interval: '1s',
+    wal_sender_timeout: '20s',
+    wal_receiver_timeout: '20s',
+  };
+}
+
+export function replicationSettings({ source, commits }: Replication, node: string, passfile: string): Values {
+  const names = commits.standbys.length > 0 ? commits.standbys.map(standbyName) : [NO_STANDBY];
+  const quoted = names.map((name) => `"${name}"`).join(', ');
+  return {
+    synchronous_standby_names: commits.count === 0 ? '' : `ANY ${commits.count} (${quoted})`,
+    primary_conninfo: source ? connectionString(source, passfile, standbyName(node)) : '',
+    primary_slot_name: source ? slotName(node, source.term) : '',
+  };
+}
+
+const quote = (text: string): string => `'${text.replaceAll(/['\\]/g, '$&$&')}'`;
+const lines = (values: Values): string[] => Object.entries(values).map(([name, value]) => `${name} = ${quote(value)}`);
+
+export class Configuration {
+  readonly path: string;
+  /** What the server must show. The revision tells a file from an earlier one with the same values. */
+  wanted: Values = {};
+  private written = '';
+
+  constructor(
+    private readonly files: RunFiles,
+    private readonly newRevision: () => string,
+  ) {
+    this.path = join(files.own, 'postgresql.conf');
+  }
+
+  write({ layout, node }: Settings, replication: Replication): void {
+    const values = replicationSettings(replication, node, this.files.passfile);
+    if (JSON.stringify(values) === this.written) return;
+    const wanted = { ...values, 'metronome.revision': this.newRevision() };
+    const text = [...lines(defaultsFor(layout)), `include ${quote(layout.config)}`, ...lines(wanted)];
+    replace(this.path, `# Written by ocf:metronome:PostgreSQL\n${text.join('\n')}\n`);
+    this.wanted = wanted;
+    this.written = JSON.stringify(values);
+  }
+
+  /** Removes what `ALTER SYSTEM` or `pg_basebackup -R` has put in the place of our settings. */
+  removeOverrides({ datadir }: Layout): void {
+    const path = join(datadir, 'postgresql.auto.conf');
+    const text = readIfPresent(path) ?? '';
+    const kept = text.replaceAll(new RegExp(`^[ \\t]*(?:${Object.keys(this.wanted).join('|')})\\b.*\\n?`, 'gim'), '');
+    if (kept !== text) writeDurably(path, kept);
+  }
+}
+
+const ACCESS_RULES = ['replication', 'postgres']
+  .map((database) => `host ${database} ${ROLE} all scram-sha-256 # added by ocf:metronome:PostgreSQL\n`)
+  .join('');
+
+/**
+ * Lets the other nodes log in, unless pg_hba.conf has rules for their role.
+ * @returns whether the file has changed
+ */
+export function allowReplication(path: string): boolean {
+  const text = readIfPresent(path);
+  if (text === undefined || new RegExp(`^[^#\\n]*\\b${ROLE}\\b`, 'm').test(text)) return false;
+  writeDurably(path, ACCESS_RULES + text);
+  return true;
+}

@@ -1,0 +1,90 @@
+/** Finds and stops the processes of a server. */
+import { readlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { realSleep } from '../../../lib/clients/cib/changes.js';
+import { listDirectory, readIfReadable } from '../../../lib/os/fs/read.js';
+import { unlessGone } from '../../../lib/os/processes/login-sessions.js';
+import { startTimeOf, statOf } from '../../../lib/os/processes/process.js';
+import { type ProcessId, sinceBoot } from '../run-files.js';
+
+const POLL_MS = 25;
+/** For an immediate shutdown, and again after SIGKILL. */
+const EXIT_TIMEOUT_MS = 5000;
+
+export const identify = (pid: number): ProcessId => ({ pid, start: startTimeOf(pid) });
+
+export const isAlive = (id: ProcessId | undefined): id is ProcessId =>
+  id?.start !== undefined && startTimeOf(id.pid) === id.start;
+
+export function signal(pid: number, name: NodeJS.Signals): void {
+  try {
+    process.kill(pid, name);
+  } catch {
+    // It has exited.
+  }
+}
+
+/** @returns whether the condition came to hold in time */
+export async function waitUntil(holds: () => boolean, timeoutMs: number): Promise<boolean> {
+  for (const deadline = sinceBoot() + timeoutMs; !holds(); await realSleep(POLL_MS))
+    if (sinceBoot() > deadline) return false;
+  return true;
+}
+
+const parentOf = (pid: number): number => Number(statOf(pid)[1]);
+
+const isPostgres = (pid: number): boolean =>
+  /^post(?:gres|master)$/m.test(readIfReadable(`/proc/${pid}/comm`) ?? '') && startTimeOf(pid) !== undefined;
+
+/** The pid file is not trusted: it outlives a boot, and the database's user can write it. */
+const servesFrom = (pid: number, datadir: string): boolean =>
+  unlessGone(() => readlinkSync(`/proc/${pid}/cwd`)) === datadir ||
+  (readIfReadable(`/proc/${pid}/cmdline`) ?? '').includes(`\0-D\0${datadir}\0`);
+
+/** Includes the children that a killed postmaster has left. */
+export function serverProcesses(datadir: string): number[] {
+  const all = listDirectory('/proc').map(Number).filter(Number.isInteger).filter(isPostgres);
+  const own = all.filter((pid) => servesFrom(pid, datadir));
+  return all.filter((pid) => own.includes(pid) || own.includes(parentOf(pid)));
+}
+
+export interface Postmaster {
+  readonly pid: number;
+  readonly port: number;
+  /** Empty until the server listens. */
+  readonly socketDirectory: string;
+}
+
+export function findPostmaster(datadir: string): Postmaster | undefined {
+  const lines = (readIfReadable(join(datadir, 'postmaster.pid')) ?? '').split('\n');
+  const pid = Number(lines[0]);
+  if (!isPostgres(pid) || !servesFrom(pid, datadir)) return undefined;
+  return { pid, port: Number(lines[3]), socketDirectory: lines[4] ?? '' };
+}
+
+export const isSuspended = (pid: number): boolean => /^[Tt]$/.test(statOf(pid)[0] ?? '');
+
+/** The CPU time of the server's processes, in ticks of 10 ms. */
+export const cpuTicks = (datadir: string): number =>
+  serverProcesses(datadir)
+    .flatMap((pid) => statOf(pid).slice(11, 15))
+    .reduce((sum, ticks) => sum + Number(ticks), 0);
+
+/**
+ * Asks for a fast shutdown, after `graceMs` for an immediate one, and then kills. Without a grace, it only kills.
+ * @returns whether all processes have ended
+ */
+export async function stopServer(datadir: string, graceMs: number): Promise<boolean> {
+  const postmaster = findPostmaster(datadir);
+  if (postmaster && graceMs > 0 && !isSuspended(postmaster.pid)) {
+    const id = identify(postmaster.pid);
+    signal(id.pid, 'SIGINT');
+    if (!(await waitUntil(() => !isAlive(id), graceMs))) signal(id.pid, 'SIGQUIT');
+    await waitUntil(() => !isAlive(id), EXIT_TIMEOUT_MS);
+  }
+  return waitUntil(() => {
+    const left = serverProcesses(datadir);
+    for (const pid of left) signal(pid, 'SIGKILL');
+    return left.length === 0;
+  }, EXIT_TIMEOUT_MS);
+}
