@@ -19,6 +19,7 @@ const DAEMONS: ReadonlyMap<string, () => Promise<Run>> = new Map([
   ['metronome-cibd', async () => (await import('./daemon/cib/main.js')).runDaemon],
   ['metronome-hold', async () => (await import('./daemon/launcher/hold.js')).runHold],
   ['metronome-page', async () => (await import('./web/main.js')).runLabPage],
+  ['metronome-postgresql', async () => (await import('./daemon/postgresql/main.js')).runPostgresql],
   ['metronome-rollback', async () => (await import('./daemon/cib/rollback-main.js')).runRollback],
   ['pacemaker-attrd', async () => (await import('./daemon/attributes/main.js')).runAttributes],
   ['pacemaker-based', async () => (await import('./daemon/cib/main.js')).runDaemon],

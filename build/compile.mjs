@@ -28,6 +28,7 @@ const OTHER_COMMANDS = [
   'crm',
   'crm_report',
   'metronome',
+  'metronome-postgresql',
   'pacemaker-attrd',
   'pacemaker-based',
   'pacemaker-execd',

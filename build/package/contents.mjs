@@ -118,7 +118,7 @@ function agents({ distributionAgents = [] }) {
   return [
     ...tree(own, `${LIBRARY}/agents/ocf/metronome`),
     ...tree(own, `${OCF}/metronome`),
-    ...compatible.filter(({ path }) => !distributionAgents.includes(basename(path))),
+    ...compatible.filter(({ path }) => ![...distributionAgents, 'PostgreSQL'].includes(basename(path))),
   ];
 }
 

@@ -323,6 +323,11 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     const source = this.nodes.nameOf(from.node) ?? `node ${from.node}`;
     const isOwn = memberKey(from) === this.self;
     for (const change of changes) {
+      // Agents exchange messages in private attributes, which may change every second, and are never written.
+      if (change.kind === 'value' && change.attribute.isPrivate && change.before && change.after) {
+        this.log('debug', changeText(change, source, this.idOf));
+        continue;
+      }
       const event = isOwn ? changeEvent(change) : undefined;
       this.log(change.kind === 'value' ? 'notice' : 'info', changeText(change, source, this.idOf), event);
       this.writer.changed(change, now);

@@ -44,14 +44,17 @@ function rhelClusters(root: string): Cluster[] {
     datadir: resolved(join(top, version, 'data')),
     version,
   }));
-  return existsSync(join(root, 'usr/bin/postgres')) ? [...community, { datadir: resolved(join(top, 'data')) }] : community;
+  return existsSync(join(root, 'usr/bin/postgres'))
+    ? [...community, { datadir: resolved(join(top, 'data')) }]
+    : community;
 }
 
 /** A second major version can be installed later, so the cluster that the agent has managed comes first. */
 function onlyCluster(clusters: readonly Cluster[]): Cluster {
   const managed = clusters.filter((cluster) => existsSync(homeOf(cluster)));
   const found = managed.length > 0 ? managed : clusters;
-  if (!found[0]) throw new CibError('ENOENT', 'No PostgreSQL installation found: install it, or set datadir and bindir');
+  if (!found[0])
+    throw new CibError('ENOENT', 'No PostgreSQL installation found: install it, or set datadir and bindir');
   if (found.length === 1) return found[0];
   throw new CibError('EINVAL', `Set datadir to one of ${found.map(({ datadir }) => datadir).join(', ')}`);
 }

@@ -61,7 +61,9 @@ export function failureOf(view: View): string | undefined {
   if (!hasWon(view)) return undefined;
   if (view.server.kind === 'stopped') return 'the server has exited';
   if (view.server.kind === 'frozen') return 'the server is frozen';
-  return isSameTerm(highestPromise(view), lastTerm(view.ledger)) ? undefined : 'another node has begun a later election';
+  return isSameTerm(highestPromise(view), lastTerm(view.ledger))
+    ? undefined
+    : 'another node has begun a later election';
 }
 
 export interface Replication {
@@ -74,7 +76,8 @@ export interface Replication {
 
 export function replicationOf(view: View): Replication {
   const { ledger, server, node } = view;
-  if (!ledger || !hasWon(view)) return { source: sourceOf(view), commits: { count: 1, standbys: [] }, slots: undefined };
+  if (!ledger || !hasWon(view))
+    return { source: sourceOf(view), commits: { count: 1, standbys: [] }, slots: undefined };
   const list = ledger.commitList ?? [];
   const standbys = list.filter((each) => each !== node);
   const needed = Math.max(1, standbysNeeded(list));

@@ -2,7 +2,16 @@
 import { compareMemberships, countIn, newestList, witnessesNeeded } from './membership.js';
 import type { Step } from './step.js';
 import { comparePositions, compareTerms, isSameTerm, type Position, type Term } from './terms.js';
-import { isIntact, type Ledger, type Membership, positionOf, primaryOf, type Report, relatives, type View } from './view.js';
+import {
+  isIntact,
+  type Ledger,
+  type Membership,
+  positionOf,
+  primaryOf,
+  type Report,
+  relatives,
+  type View,
+} from './view.js';
 
 /** A node whose last term is older than this many promotions is copied again. */
 const MAX_ERAS = 32;
@@ -33,7 +42,9 @@ function tally(node: string, ledger: Ledger, position: Position, reports: readon
 /** How an election would end if no position changed. It binds nobody. */
 export function forecast(view: View): Tally | undefined {
   const position = positionOf(view);
-  return position && view.ledger && isIntact(view) ? tally(view.node, view.ledger, position, relatives(view)) : undefined;
+  return position && view.ledger && isIntact(view)
+    ? tally(view.node, view.ledger, position, relatives(view))
+    : undefined;
 }
 
 export function highestPromise(view: View): Term | undefined {

@@ -49,7 +49,8 @@ export function follow(view: View, database: string, office: Office): Step | und
       return { kind: 'store', ledger: { ...ledger, membership: office.membership } };
     return position && position.lsn < office.oldest ? copy(false) : undefined;
   }
-  if (compareTerms(ledger.promised, office.term) < 0) return { kind: 'store', ledger: { ...ledger, promised: office.term } };
+  if (compareTerms(ledger.promised, office.term) < 0)
+    return { kind: 'store', ledger: { ...ledger, promised: office.term } };
   // Its primary was lost before the data became consistent.
   if (ledger.repair === 'recovering' && server.kind === 'silent') return copy(isOtherEpoch);
   if (!position || server.kind !== 'standby' || !server.isSealed) return undefined;
@@ -62,5 +63,7 @@ export function follow(view: View, database: string, office: Office): Step | und
   if (isAbandoned) return retract(view, ledger, position);
   if (position.lsn <= fork) return canStream(office, position) ? { kind: 'store', ledger: joined } : copy(false);
   if (isOtherEpoch || fork < office.oldest) return copy(true);
-  return office.isRewindable && hasSlot ? { kind: 'rewind', office, fork, before: ledger, ledger: repaired } : undefined;
+  return office.isRewindable && hasSlot
+    ? { kind: 'rewind', office, fork, before: ledger, ledger: repaired }
+    : undefined;
 }

@@ -31,5 +31,8 @@ export function found(view: View): Step | undefined {
   if (!isFirst && view.acceptedLoss !== lossToken(view, position)) return undefined;
   const term = { epoch: (highestPromise(view)?.epoch ?? 0) + 1, number: 0, id: view.node };
   const membership = { term, serial: 0, lists: [[view.node]] };
-  return { kind: 'claim', ledger: { database: view.data.database, promised: term, lineage: lineageOf(view), membership } };
+  return {
+    kind: 'claim',
+    ledger: { database: view.data.database, promised: term, lineage: lineageOf(view), membership },
+  };
 }

@@ -52,7 +52,9 @@ export function changeMembers(view: View, ledger: Ledger, server: Primary): Step
   }
   if (!server.isConfigured) return undefined;
   if (handover === undefined)
-    return server.senders.every(({ isFresh }) => isFresh) ? store({ handover: server.lsn }) : { kind: 'restart-senders' };
+    return server.senders.every(({ isFresh }) => isFresh)
+      ? store({ handover: server.lsn })
+      : { kind: 'restart-senders' };
   const holders = server.senders.filter(({ flushed }) => flushed >= handover).map(({ node }) => node);
   return isMajority(next, [view.node, ...holders])
     ? store({ membership: withLists(next), handover: undefined })

@@ -62,7 +62,8 @@ function regardlessOfSpace(view: View, circumstances: Circumstances): Standing {
   if (error !== undefined) return out('failed', error);
   const primary = primaryOf(view);
   const stranger = view.peers.find(({ office }) => office);
-  if (!primary && stranger) return out('waiting', `the primary on ${stranger.node} has another database than this node`);
+  if (!primary && stranger)
+    return out('waiting', `the primary on ${stranger.node} has another database than this node`);
   if (server.kind !== 'standby') return out('waiting', primary ? undefined : whyNoData(view));
   return primary ? underPrimary(view, server, primary.office, circumstances) : asCandidate(view, server, circumstances);
 }

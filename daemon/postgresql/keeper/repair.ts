@@ -1,4 +1,4 @@
-/** Rewinds or copies the database. The server is stopped. */
+/** Rewinds or copies the database. */
 import { existsSync, lstatSync, realpathSync, renameSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -22,6 +22,9 @@ export interface Workplace {
   readonly log: ServerLog;
 }
 
+/** Stops the server. It keeps running if the repair cannot begin. */
+type Halt = () => Promise<void>;
+
 /** Beyond the size of the databases, for WAL. */
 const SPARE_BYTES = 128 * 2 ** 20;
 const SIZE = `SELECT coalesce(sum(pg_database_size(oid)), 0) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT')`;
@@ -44,10 +47,11 @@ async function checkTerm(place: Workplace, repair: Repair): Promise<void> {
     throw new Error(`${repair.office.host} is no longer the primary`);
 }
 
-async function rewind(place: Workplace, repair: Repair & { kind: 'rewind' }): Promise<void> {
+async function rewind(place: Workplace, repair: Repair & { kind: 'rewind' }, halt: Halt): Promise<void> {
   const { disk, log } = place;
   const { layout } = place.settings;
   await checkTerm(place, repair);
+  await halt();
   const saved = join(disk.home, `wal-${timestamp()}`);
   try {
     saveWalFrom(layout, repair.fork, saved);
@@ -82,7 +86,7 @@ async function removeDatabase(datadir: string): Promise<void> {
 
 export const removeUnfinishedCopy = ({ home }: Disk): Promise<void> => removeDatabase(join(home, 'copy'));
 
-async function copy(place: Workplace, repair: Repair & { kind: 'copy' }): Promise<void> {
+async function copy(place: Workplace, repair: Repair & { kind: 'copy' }, halt: Halt): Promise<void> {
   const { disk, log, settings } = place;
   const { layout } = settings;
   const { datadir } = layout;
@@ -92,6 +96,7 @@ async function copy(place: Workplace, repair: Repair & { kind: 'copy' }): Promis
   const needed = Number(await ask(place, repair, SIZE)) + SPARE_BYTES;
   const free = freeBytes(disk.home);
   if (free < needed) throw new Error(`a copy needs ${mib(needed)}, but ${disk.home} has ${mib(free)} free`);
+  await halt();
   const fresh = join(disk.home, 'copy');
   const wal = walLinkOf(datadir)?.replace(/(?:\.\d{8}T\d+Z)?$/, `.${timestamp()}`);
   const options = ['--no-password', '--no-manifest', '--checkpoint=fast', ...(wal ? ['--waldir', wal] : [])];
@@ -108,5 +113,5 @@ async function copy(place: Workplace, repair: Repair & { kind: 'copy' }): Promis
   else if (existsSync(old)) log.write(`the previous data directory is now ${old}`);
 }
 
-export const runRepair = (place: Workplace, repair: Repair): Promise<void> =>
-  repair.kind === 'rewind' ? rewind(place, repair) : copy(place, repair);
+export const runRepair = (place: Workplace, repair: Repair, halt: Halt): Promise<void> =>
+  repair.kind === 'rewind' ? rewind(place, repair, halt) : copy(place, repair, halt);

@@ -10,7 +10,12 @@ const digest = (text: string): string => createHash('sha256').update(text).diges
 
 /** PostgreSQL ignores the case of these names, truncates them, and allows few characters in that of a slot. */
 export const standbyName = (node: string): string =>
-  /^[a-z\d_]{1,30}$/.test(node) ? node : `${node.toLowerCase().replaceAll(/[^a-z\d]/g, '_').slice(0, 30)}_${digest(node)}`;
+  /^[a-z\d_]{1,30}$/.test(node)
+    ? node
+    : `${node
+        .toLowerCase()
+        .replaceAll(/[^a-z\d]/g, '_')
+        .slice(0, 30)}_${digest(node)}`;
 
 export const slotName = (node: string, { epoch, number, id }: Term): string =>
   `${SLOT_PREFIX}${standbyName(node)}_${digest(`${epoch} ${number} ${id}`)}`;

@@ -34,7 +34,11 @@ export const oldestWal = (layout: Layout): number =>
   segmentsOf(layout).reduce((oldest, { begin }) => Math.min(oldest, begin), Number.MAX_SAFE_INTEGER);
 
 export const newestTimeline = (layout: Layout): number =>
-  hex(listDirectory(directoryOf(layout)).findLast((name) => /^[\dA-F]{8}/.test(name))?.slice(0, 8) ?? '1');
+  hex(
+    listDirectory(directoryOf(layout))
+      .findLast((name) => /^[\dA-F]{8}/.test(name))
+      ?.slice(0, 8) ?? '1',
+  );
 
 const prefixOf = (timeline: number): string => timeline.toString(16).toUpperCase().padStart(8, '0');
 

@@ -73,9 +73,9 @@ export function isReadableBy(path: string, { uid }: Account): boolean {
 }
 
 /** Switches this process to an account, irreversibly. */
-export function dropPrivileges({ name, uid, gid, home }: Account): void {
+export function dropPrivileges({ name, uid, gid, home }: Account, groups: number[] = [gid]): void {
   process.chdir('/');
-  process.setgroups?.([gid]);
+  process.setgroups?.(groups);
   process.setgid?.(gid);
   process.setuid?.(uid);
   Object.assign(process.env, { USER: name, LOGNAME: name, HOME: home });

@@ -1,0 +1,241 @@
+/** The background process of a started resource: it observes, publishes, and takes the core's next step. */
+import { realSleep } from '../../../lib/clients/cib/changes.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { decide, failureOf, replicationOf, reportOf } from '../core/decide.js';
+import { isRefused } from '../core/election.js';
+import { SCORES, type Standing, standingOf } from '../core/standing.js';
+import type { Step } from '../core/step.js';
+import { hasWon, isFollowing, type Report, type Server, type View } from '../core/view.js';
+import { type Orders, type RunFiles, type Status, sinceBoot } from '../run-files.js';
+import { putStandbySignal } from '../server/launch.js';
+import { ServerLog } from '../server/log.js';
+import { findPostmaster, identify, isAlive } from '../server/processes.js';
+import { type Bulletin, clusterNodes, isManaged } from './cluster.js';
+import { Disk } from './disk.js';
+import { removeUnfinishedCopy, type Workplace } from './repair.js';
+import { isDisruptive, Steps } from './steps.js';
+import { Watch } from './watch.js';
+
+/** The pause between observations is short for a while after each change. */
+const PAUSE_MS = { afterStep: 10, busy: 100, idle: 1000 };
+const BUSY_FOR_MS = 10_000;
+const CHORES_INTERVAL_MS = 5000;
+const STAMP_INTERVAL_MS = 60_000;
+const STALLED_AFTER_MS = 900;
+/** A standby keeps its score for this long after the primary has gone, so that a switchover goes as planned. */
+const SCORE_GRACE_MS = 5000;
+
+export class Keeper {
+  private status: Status;
+  private readonly disk: Disk;
+  private readonly log: ServerLog;
+  private readonly watch: Watch;
+  private readonly steps: Steps;
+  private server: Server = { kind: 'stopped' };
+  private nodes: string[] = [];
+  private acceptedLoss: string | undefined;
+  /** Why the next step is not taken. */
+  private obstacle: string | undefined;
+  private last: { report: Report; standing: Standing } | undefined;
+  private readonly times = { chores: 0, stamp: sinceBoot(), change: 0, received: 0, decided: 0, unmanaged: 0 };
+  private summary = '';
+
+  constructor(
+    private readonly files: RunFiles,
+    private orders: Orders,
+    private readonly bulletin: Bulletin,
+    private readonly cib: CibClient,
+  ) {
+    const { layout, user } = orders.settings;
+    this.status = files.status(orders.run) ?? { run: orders.run, at: 0 };
+    this.disk = new Disk(layout);
+    this.log = new ServerLog(layout);
+    this.watch = new Watch(files, user);
+    this.steps = new Steps(this.watch, (server) => this.note({ server }));
+  }
+
+  private note(change: Partial<Status>): void {
+    this.status = { ...this.status, ...change };
+    this.files.report(this.status);
+  }
+
+  /** Ends when the resource is stopped, or the link to the cluster is lost. A monitor then starts another keeper. */
+  async run(isLinked: () => boolean): Promise<void> {
+    let isPrepared = false;
+    while (isLinked() || this.steps.running) {
+      const orders = this.files.orders();
+      if (orders?.run !== this.status.run) return;
+      this.orders = orders;
+      let pause = PAUSE_MS.idle;
+      try {
+        if (!isPrepared) await this.prepare();
+        isPrepared = true;
+        pause = await this.turn();
+      } catch (error) {
+        await this.reportError(error as Error, isLinked());
+      }
+      await realSleep(pause);
+    }
+  }
+
+  private async prepare(): Promise<void> {
+    this.disk.create();
+    await removeUnfinishedCopy(this.disk);
+    // The previous keeper may have ended just after a launch.
+    const running = !this.status.server && findPostmaster(this.orders.settings.layout.datadir);
+    if (running) this.note({ server: identify(running.pid) });
+  }
+
+  private async reportError({ message }: Error, isLinked: boolean): Promise<void> {
+    if (message !== this.status.reason) this.log.write(message);
+    const failure = this.status.failure ?? (this.status.isStarted || !isLinked ? undefined : message);
+    this.note({ at: sinceBoot(), reason: message, failure });
+    if (!this.last || !isLinked) return;
+    const { report, standing } = this.last;
+    const score = report.office ? standing.score : SCORES.never;
+    await this.bulletin.publish(report, { ...standing, score, reason: message }).catch(() => {});
+  }
+
+  private get place(): Workplace {
+    return { settings: this.orders.settings, passfile: this.files.passfile, disk: this.disk, log: this.log };
+  }
+
+  /** @returns the pause before the next turn */
+  private async turn(): Promise<number> {
+    // A step that ends during the observation would leave parts of it from before, and parts from after.
+    const isBusy = this.steps.running !== undefined;
+    const view = await this.observe(isBusy);
+    const failure = this.status.failure ?? this.failureIn(view, isBusy);
+    const { attempt } = view;
+    if (attempt && !hasWon(view) && (failure !== undefined || isRefused(view))) this.note({ refused: attempt.id });
+    const current = { ...view, attempt: this.attempt() };
+    const step = isBusy || failure !== undefined ? undefined : await this.nextStep(current);
+    const standing = await this.publish(current, failure);
+    if (step) await this.steps.take(step, view, this.place);
+    const hasFailedToStart = !this.status.isStarted && this.steps.failed?.kind === 'launch';
+    this.note({
+      at: sinceBoot(),
+      failure: failure ?? (hasFailedToStart ? this.steps.failed?.error : undefined),
+      isStarted: true,
+      isFrozen: view.server.kind === 'frozen',
+      promoted: hasWon(view) && view.server.kind === 'primary' ? attempt?.id : this.status.promoted,
+      reason: standing.reason,
+    });
+    if (step) return PAUSE_MS.afterStep;
+    return sinceBoot() < this.times.change + BUSY_FOR_MS ? PAUSE_MS.busy : PAUSE_MS.idle;
+  }
+
+  private attempt(): View['attempt'] {
+    const { attempt } = this.orders;
+    if (!attempt || attempt.id === this.status.refused) return undefined;
+    return { id: attempt.id, isOverdue: sinceBoot() > attempt.deadline };
+  }
+
+  private async observe(isBusy: boolean): Promise<View> {
+    const { settings } = this.orders;
+    const peers = await this.bulletin.peers();
+    if (!isBusy) await this.doChores(peers);
+    const ledger = this.disk.ledger();
+    const { node, policy } = settings;
+    const data = isBusy ? undefined : this.disk.data(ledger);
+    const { nodes, acceptedLoss } = this;
+    const view: View = {
+      node,
+      policy,
+      nodes,
+      ledger,
+      data,
+      server: this.server,
+      peers,
+      attempt: this.attempt(),
+      acceptedLoss,
+    };
+    if (isBusy) return { ...view, server: { kind: 'silent' } };
+    const replication = replicationOf(view);
+    this.watch.configuration.write(settings, replication);
+    const server: Server = isAlive(this.status.server)
+      ? await this.watch.look(settings, replication, nodes, !isFollowing(view))
+      : { kind: 'stopped' };
+    if (server.kind === 'standby' && server.received !== this.last?.report.received) this.times.received = sinceBoot();
+    if (server.kind === 'primary' && hasWon(view)) putStandbySignal(settings.layout);
+    this.server = server;
+    return { ...view, server };
+  }
+
+  private async doChores(peers: readonly Report[]): Promise<void> {
+    const now = sinceBoot();
+    const hasPrimary = peers.some(({ office }) => office);
+    const isDue = now > this.times.chores + CHORES_INTERVAL_MS;
+    if (isDue || peers.some(({ node }) => !this.nodes.includes(node))) this.nodes = await clusterNodes(this.cib);
+    if (!isDue) return;
+    this.times.chores = now;
+    // It stands for a few turns only.
+    this.acceptedLoss = await this.bulletin.take('acceptLoss');
+    if ((await this.bulletin.take('copyAgain')) !== undefined && hasPrimary) this.disk.disown();
+    if (now < this.times.stamp + STAMP_INTERVAL_MS || !isAlive(this.status.server) || this.disk.space() === 'full')
+      return;
+    this.times.stamp = now;
+    this.disk.advanceStamp();
+  }
+
+  /** The keeper never restarts a server that has ended by itself: the cluster does, if it manages the resource. */
+  private failureIn(view: View, isBusy: boolean): string | undefined {
+    if (isBusy) return undefined;
+    if (view.server.kind === 'frozen') return 'the server is frozen';
+    if (!this.status.server || view.server.kind !== 'stopped') return failureOf(view);
+    return ['the server has exited', this.log.lastError() ?? []].flat().join(': ');
+  }
+
+  private async nextStep(view: View): Promise<Step | undefined> {
+    const step = decide(view);
+    this.obstacle = undefined;
+    if (!step) this.steps.failed = undefined;
+    if (!step || !this.steps.isDue(step)) return undefined;
+    if (step.kind === 'launch' && this.disk.space() === 'full') this.obstacle = 'the server starts once there is room';
+    else if (isDisruptive(step) && this.status.isStarted && !(await this.isManaged()))
+      this.obstacle = `the resource is unmanaged, so its ${step.kind} waits`;
+    return this.obstacle === undefined ? step : undefined;
+  }
+
+  private async isManaged(): Promise<boolean> {
+    if (sinceBoot() < this.times.unmanaged + CHORES_INTERVAL_MS) return false;
+    const { resource, node } = this.orders.settings;
+    if (await isManaged(this.cib, resource, node)) return true;
+    this.times.unmanaged = sinceBoot();
+    return false;
+  }
+
+  private standing(view: View, failure: string | undefined): Standing {
+    if (failure !== undefined) return { state: 'failed', score: SCORES.never, reason: failure };
+    const now = sinceBoot();
+    const running = this.steps.running?.kind;
+    const standing = standingOf(view, {
+      resource: this.orders.settings.resource,
+      isLowOnSpace: this.disk.space() !== 'ample',
+      isStalled: now > this.times.received + STALLED_AFTER_MS,
+      error: this.obstacle ?? this.steps.failed?.error ?? this.watch.problem,
+      repair: running === 'copy' || running === 'rewind' ? running : undefined,
+    });
+    if (!standing.isUndecided) this.times.decided = now;
+    const isInGrace = standing.isUndecided && now < this.times.decided + SCORE_GRACE_MS;
+    return isInGrace && this.last ? { ...standing, score: this.last.standing.score } : standing;
+  }
+
+  private async publish(view: View, failure: string | undefined): Promise<Standing> {
+    const { host, layout } = this.orders.settings;
+    const standing = this.standing(view, failure);
+    const fresh = reportOf(view, { host, port: findPostmaster(layout.datadir)?.port ?? 0 });
+    // A primary that is too busy to answer is still the primary.
+    const office = view.server.kind === 'silent' && hasWon(view) ? this.last?.report.office : fresh.office;
+    const report = { ...fresh, office: failure === undefined ? office : undefined };
+    await this.bulletin.publish(report, standing);
+    if (standing.state !== this.last?.standing.state || standing.reason !== this.last.standing.reason)
+      this.log.write([standing.state, standing.reason ?? []].flat().join(': '));
+    this.last = { report, standing };
+    const others = view.peers.map((peer) => [peer.promised, peer.membership, peer.isSealed, peer.office?.term]);
+    const summary = JSON.stringify([standing.state, view.attempt?.id, view.ledger, others]);
+    if (summary !== this.summary) this.times.change = sinceBoot();
+    this.summary = summary;
+    return standing;
+  }
+}

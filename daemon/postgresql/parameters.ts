@@ -1,0 +1,45 @@
+/** Reads the settings from an action's environment. */
+import { hostname } from 'node:os';
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { isTrue } from '../../cib/options/boolean.js';
+import type { Environment } from '../../lib/os/environment.js';
+import { findLayout, type Layout } from './layout.js';
+import type { Settings } from './run-files.js';
+
+export const parameter = (env: Environment, name: string): string | undefined => env[`OCF_RESKEY_${name}`] || undefined;
+
+export const resourceOf = (env: Environment): string => withoutInstance(env['OCF_RESOURCE_INSTANCE'] ?? 'PostgreSQL');
+
+export const nodeOf = (env: Environment): string => parameter(env, 'CRM_meta_on_node') ?? hostname();
+
+/**
+ * @param layout that of a started resource, which must not change with the installed packages
+ * @throws CibError if there is no installation, or several
+ */
+export function settingsOf(env: Environment, layout?: Layout): Settings {
+  const given = (name: string): string | undefined => parameter(env, name);
+  return {
+    resource: resourceOf(env),
+    node: nodeOf(env),
+    host: given('host') ?? nodeOf(env),
+    user: given('user') ?? 'postgres',
+    layout: layout ?? findLayout({ datadir: given('datadir'), bindir: given('bindir'), config: given('config') }),
+    policy: {
+      initialPrimary: given('initial_primary'),
+      waitsForStandby: !/^(?:false|no|off|n|0)$/i.test(given('wait_for_standby') ?? ''),
+      excluded: given('excluded_nodes')?.split(/[\s,]+/) ?? [],
+    },
+  };
+}
+
+/** Why the parameters are invalid on every node. */
+export function parameterProblem(env: Environment): string | undefined {
+  const password = parameter(env, 'password');
+  if (password === undefined) return 'The parameter password is required';
+  // Other characters would need SASLprep.
+  if (!/^[ -~]+$/.test(password)) return 'Invalid password: expected printable ASCII characters';
+  const path = ['datadir', 'bindir', 'config'].find((name) => parameter(env, name)?.startsWith('/') === false);
+  if (path) return `Invalid ${path} '${parameter(env, path)}': expected an absolute path`;
+  if (Number(parameter(env, 'CRM_meta_promoted_max') ?? 1) > 1) return 'Invalid promoted-max: expected 1';
+  return isTrue(parameter(env, 'CRM_meta_globally_unique')) ? 'Invalid globally-unique: expected false' : undefined;
+}
