@@ -16,7 +16,7 @@ export function switchoverCaveat(type: string, parameter: Parameter): string | u
 
 /** Whether the agent promotes a replica after a crash of the primary, instead of restarting the primary in place. */
 export const switchesAfterCrash = (type: string, parameter: Parameter): boolean =>
-  type === 'pgsql' || (isHana(type) && isTrue(parameter('PREFER_SITE_TAKEOVER') ?? 'true'));
+  ['pgsql', 'PostgreSQL'].includes(type) || (isHana(type) && isTrue(parameter('PREFER_SITE_TAKEOVER') ?? 'true'));
 
 /** Fence agents that require unfencing. Their `on` action works only on the target node itself. */
 export const UNFENCING_AGENTS: readonly string[] = ['fence_scsi', 'fence_mpath'];

@@ -55,11 +55,12 @@ export async function runKeeper(files: RunFiles, env: Environment): Promise<void
   if (!orders || !account) return;
   const { Keeper } = await import('./keeper/keeper.js');
   const { Bulletin } = await import('./keeper/cluster.js');
-  const { openCib } = await import('../../lib/clients/cib/open.js');
+  const { openLive } = await import('../../lib/clients/cib/live.js');
   const attributes = await connectAttributes(env, PROGRAM);
-  const cib = await openCib(env, PROGRAM);
+  const cib = await openLive(env, PROGRAM);
   let isLinked = true;
-  for (const client of [attributes, cib]) client.onClosed(() => (isLinked = false));
+  attributes.onClosed(() => (isLinked = false));
+  cib.onClosed(() => (isLinked = false));
   becomeUser(account);
   process.umask(0o077);
   const bulletin = new Bulletin(attributes, orders.settings.resource, orders.settings.node);

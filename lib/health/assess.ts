@@ -11,6 +11,7 @@ import { checkOperations } from './checks/operations.js';
 import { checkOrderings } from './checks/orderings.js';
 import { checkPermissions } from './checks/permissions.js';
 import { checkCorosyncOnly, checkQuorum } from './checks/quorum.js';
+import { checkReplicas } from './checks/replicas.js';
 import { checkSessions } from './checks/sessions.js';
 import { checkTimeouts } from './checks/timeouts.js';
 import { checkTrials } from './checks/trial.js';
@@ -43,6 +44,7 @@ const CHECKS = [
   checkNames,
   checkPermissions,
   checkOrderings,
+  checkReplicas,
   checkFailover,
 ];
 

@@ -56,6 +56,8 @@ export const CODES = {
   'recovery-blocked': ['takeover', 'error'],
   'resource-failed': ['takeover', 'warning'],
   'resource-down': ['takeover', 'warning'],
+  'replica-ready': ['takeover', 'ok'],
+  'replica-not-ready': ['takeover', 'warning'],
   'no-failover': ['takeover', 'warning'],
 
   'version-differs': ['configuration', 'warning'],

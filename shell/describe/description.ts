@@ -17,6 +17,7 @@ import { dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.j
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
 import { accountOf, nodeNames } from '../../lib/services/account.js';
 import { familyOf, holdsOn } from '../../lib/services/holds.js';
+import { replicasOf } from '../../lib/services/replicas.js';
 import type { ValueOf } from '../../lib/shape/shape.js';
 import { agentText } from '../../lib/status/primitive.js';
 import type { Row } from '../../lib/status/rows/columns.js';
@@ -103,6 +104,7 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
   const parts = partsOf(present, view);
   const primitives = primitivesIn(parts.get(id) ?? []);
   const { state, instances, needs } = accountOf(parts.get(id) ?? []);
+  const replicas = replicasOf(primitives);
   const ruledCopies = partsOf(ruled, view).get(id) ?? [];
   const place = ruled.nodesById.get(instances[0]?.place.id ?? '');
   const description = view.element.get('description');
@@ -116,6 +118,7 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
     state,
     nodes: nodeNames(instances),
     promoted: nodeNames(promotedOf(instances)),
+    ...(replicas.length > 0 && { replicas }),
     holds: holdsOn(ruledCopies, needs),
     members: view
       .within()

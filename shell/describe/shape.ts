@@ -2,6 +2,7 @@
 
 import { OBJECT_KINDS } from '../../lib/editing/objects.js';
 import type { Dependency } from '../../lib/scheduler/dependencies/dependencies.js';
+import { REPLICA } from '../../lib/services/replicas.js';
 import { describing, flag, list, maybe, number, object, oneOf, orNull, text } from '../../lib/shape/shape.js';
 import type { Row } from '../../lib/status/rows/columns.js';
 import { tableShape } from '../levels/root/get.js';
@@ -58,6 +59,7 @@ export const DESCRIPTION = object({
   dc: maybe(flag('The node is the Designated Controller')),
   nodes: list('node', text(), 'Where the resource is active'),
   promoted: list('node', text()),
+  replicas: maybe(list('replica', REPLICA, 'As ocf:metronome:PostgreSQL reports them')),
   holds: list('hold', text(), 'As in `get services`'),
   members: list(
     'member',

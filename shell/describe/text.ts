@@ -5,6 +5,7 @@ import { groupBy } from '../../cib/order/lists.js';
 import { momentText } from '../../cib/time/moment.js';
 import { wrap } from '../../lib/command/wrap.js';
 import type { Dependency } from '../../lib/scheduler/dependencies/dependencies.js';
+import { replicaText } from '../../lib/services/replicas.js';
 import type { Description, NodeScore } from './description.js';
 import type { EffectiveSetting } from './settings.js';
 
@@ -114,6 +115,7 @@ function objectText(description: Description): string {
   const lines = [
     definition,
     ...field('Resources', members.map(({ id, state }) => `${id} (${state})`).join(', ')),
+    ...field('Replicas', ...(description.replicas ?? []).map((each) => `${each.node} ${replicaText(each)}`)),
     ...field('Tags', description.tags.join(', ')),
     ...field('Rules at', at && timeText(at)),
     ...field('Locations', ...locationLines(description)),

@@ -30,7 +30,7 @@ export const GROUPS = {
   /** Corosync, systemd, SBD, quorum devices and real agents. */
   hosts: {
     tests: [
-      ...below('companions', 'agents booth drill ipmi outages postgresql qdevice'),
+      ...below('companions', 'agents booth drill ipmi outages postgresql postgresql-agent qdevice'),
       ...below('companions', 'sbd.test sbd-crm sbd-lost-disk sbd-pcs'),
       ...below('system', 'pipeline split-filter two-nodes'),
       ...below(
@@ -41,6 +41,8 @@ export const GROUPS = {
     paths: [
       ...HOST_COMMANDS,
       ...below('daemon', 'attributes/ cib/ controller/ executor/ fencer/ launcher/ membership/ pcsd/ scheduler/'),
+      'daemon/postgresql/',
+      'docs/recipes/postgresql.md',
       ...below('lib', 'agents/ clients/ fencing/ health/ ipc/ lab/ os/ store/'),
       ...below('tools', 'corosync- crm_ticket/ fence_ pacemakerd stonith_admin/'),
       ...[

@@ -10,6 +10,7 @@ import { Logs } from './logs.js';
 import { Operations } from './operations.js';
 import { Panel, Tabs, Toolbar } from './panel.js';
 import { useQuery } from './query.js';
+import { Replicas } from './replicas.js';
 import { useResourceActions } from './resource-actions.js';
 import { useMay } from './rights.js';
 import { linkTo } from './route.js';
@@ -79,6 +80,7 @@ function Overview({ view, resource }: Props) {
     <>
       {description !== undefined && <p>{description}</p>}
       {(failures.length > 0 || state === 'failed') && <Failures resource={id} failures={failures} />}
+      <Replicas replicas={resource.replicas} />
       {isNew ? (
         <p class="soft">It exists only in the draft, so it has no placement yet.</p>
       ) : (

@@ -7,6 +7,7 @@ import { resourcesIn, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { accountOf } from '../../lib/services/account.js';
 import { thresholdNodes } from '../../lib/services/holds.js';
+import { replicasOf, replicaText } from '../../lib/services/replicas.js';
 import type { ServiceState } from '../../lib/services/states.js';
 import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';
@@ -50,7 +51,9 @@ function rows(instances: readonly Resource[], depth: number, parent: string | un
   const account = accountOf(instances);
   const state = STATES[account.state === 'degraded' && account.down.length > 0 ? 'down' : account.state];
   const lacksPrimary = account.unpromoted.length > 0;
-  const base = { id, depth, state, ...(parent !== undefined && { parent }), ...(lacksPrimary && { lacksPrimary }) };
+  const replicas = replicasOf(instances).map((each) => ({ node: each.node, text: replicaText(each) }));
+  const notes = { ...(lacksPrimary && { lacksPrimary }), ...(replicas.length > 0 && { replicas }) };
+  const base = { id, depth, state, ...(parent !== undefined && { parent }), ...notes };
   if (isPrimitive(first)) return [{ ...base, kind: first.kind, agent: agentText(first), ...conditionOf(instances) }];
   const children = partsOf(instances).flatMap((part) => rows(part, depth + 1, id));
   const [only, ...others] = children;

@@ -153,6 +153,8 @@ export interface ResourceView extends Entry {
   readonly flags: readonly string[];
   /** A running promotable clone that should have a promoted instance, but has none. */
   readonly lacksPrimary?: boolean;
+  /** For an agent that reports the state and lag of its instances. */
+  readonly replicas?: readonly { readonly node: string; readonly text: string }[];
   /** True for a group. */
   readonly takesMembers?: boolean;
   /** For a cloned primitive, the primitive's ID. */

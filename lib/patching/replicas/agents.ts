@@ -96,7 +96,7 @@ export const replicaCheckOf = ({ resource }: Instance): ReplicaCheck | undefined
 export function scoreShowsLag({ resource: { agent }, parameter }: Instance): boolean {
   return agent.type === 'pgsqlms'
     ? Number(parameter('maxlag')) > 0
-    : /^(?:galera|SAPHana(?:Controller)?)$/.test(agent.type);
+    : /^(?:galera|PostgreSQL|SAPHana(?:Controller)?)$/.test(agent.type);
 }
 
 /** Why a run cannot finish by itself with this agent. */

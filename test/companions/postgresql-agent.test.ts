@@ -1,0 +1,159 @@
+/** `ocf:metronome:PostgreSQL` with the configuration of its recipe, in a lab with the host's PostgreSQL. */
+import { execFile } from 'node:child_process';
+import { existsSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { blocksOf } from '../harness/debian/manual.js';
+import { pauseBeforeRetry } from '../harness/eventually.js';
+import { BIN } from './site.js';
+
+const NODES = ['node1', 'node2', 'node3'];
+const NEEDED = ['/usr/bin/pg_createcluster', '/usr/lib/ocf/resource.d/heartbeat/IPaddr2', join(BIN, 'crm')];
+const WAIT_TIMEOUT_MS = 120_000;
+const PASSWORD = "it's:a\\secret";
+const DATA = '/var/lib/postgresql/*/main';
+
+const directory = join(tmpdir(), `metronome-lab-postgresql-${process.pid}`);
+
+function crm(...args: string[]): Promise<{ isSuccess: boolean; output: string }> {
+  const env = { ...process.env, METRONOME_LAB: directory };
+  return new Promise((resolve) => {
+    execFile(join(BIN, 'crm'), args, { env, cwd: '/' }, (error, stdout, stderr) =>
+      resolve({ isSuccess: !error, output: stdout + stderr }),
+    );
+  });
+}
+
+async function run(node: string, script: string): Promise<string> {
+  const { isSuccess, output } = await crm('lab', 'sh', node, 'sh', '-ec', script);
+  if (!isSuccess) throw new Error(`${node}# ${script}\n${output}`);
+  return output;
+}
+
+async function until(node: string, script: string, expected: RegExp): Promise<string> {
+  for (const start = performance.now(); ; await pauseBeforeRetry(start, 500)) {
+    const { output } = await crm('lab', 'sh', node, 'sh', '-ec', script);
+    if (expected.test(output)) return output;
+    if (performance.now() > start + WAIT_TIMEOUT_MS)
+      throw new Error(`${node}# ${script}\n${output}\nexpected: ${expected}\n${await run(node, 'crm_mon -1Af')}`);
+  }
+}
+
+const psql = (sql: string): string => `runuser -u postgres -- psql -XqAtc "${sql}"`;
+const LOG = 'cat /var/log/postgresql/*.log';
+const POSTMASTER = `head -n 1 ${DATA}/postmaster.pid`;
+
+/** Waits until the other nodes stream from the primary, and could be promoted. */
+async function complete(on = 'node1'): Promise<string> {
+  const status = await until(on, 'crm_mon -1A', /vip.*Started(?:.*master-pgsqld\s+: \d{3}){3}/s);
+  return /vip.*Started (\w+)/.exec(status)?.[1] as string;
+}
+
+let rows = 0;
+
+async function write(node: string): Promise<void> {
+  await run(node, psql(`INSERT INTO writes VALUES (${rows + 1})`));
+  rows++;
+}
+
+async function assertAllRows(t: Test, primary: string): Promise<void> {
+  await write(primary);
+  for (const node of NODES)
+    await until(node, psql('SELECT count(*) FROM writes WHERE id > 0'), new RegExp(`^${rows}$`, 'm'));
+  t.pass(`all nodes have the ${rows} acknowledged rows`);
+}
+
+const STAGES: Record<string, (t: Test) => Promise<void>> = {
+  async 'the recipe copies the first database, and sets the others aside'(t) {
+    await crm('lab', 'up', '3', '--netns');
+    const create = `rm -rf /etc/postgresql/* /var/lib/postgresql/* /var/log/postgresql/*
+      pg_createcluster $(ls /usr/lib/postgresql | sort -n | tail -n 1) main -- --no-sync`;
+    await Promise.all(NODES.map((node) => run(node, create)));
+    await run('node1', `echo "synchronous_standby_names = ''" | tee -a ${DATA}/postgresql.auto.conf`);
+    await run('node1', 'crm configure primitive power stonith:fence_lab; crm configure property fencing-enabled=true');
+    await run('node1', 'crm_attribute -n load-threshold -v 10000%');
+    const recipe = blocksOf('recipes/postgresql', 'Set it up')[1]?.script ?? '';
+    await run('node1', recipe.replace('192.168.1.100', '192.0.2.100'));
+    t.equal(await complete(), 'node1');
+    await run('node1', psql('CREATE TABLE writes (id int)'));
+    t.equal(await run('node1', psql('SHOW synchronous_standby_names')), 'ANY 1 ("node2", "node3")\n');
+    t.match(await run('node2', `ls ${DATA}.metronome/data-*`), 'PG_VERSION');
+    await assertAllRows(t, 'node1');
+  },
+
+  async 'a new password, and a new keeper, restart no server'(t) {
+    const before = await run('node1', POSTMASTER);
+    await run('node1', `crm -w resource param pgsqld set password "${PASSWORD}"`);
+    await run('node1', `kill -KILL $(grep -o '[0-9]*' /run/resource-agents/PostgreSQL-pgsqld/keeper.json | head -n 1)`);
+    await until('node1', 'pgrep -cu postgres metronome', /^1$/m);
+    t.equal(await run('node1', POSTMASTER), before);
+  },
+
+  async 'a switchover goes as planned'(t) {
+    t.match(await run('node1', 'crm --follow resource move pgsql node2; crm resource clear pgsql'), /as planned/);
+    t.equal(await complete(), 'node2');
+    await assertAllRows(t, 'node2');
+    t.notMatch(await run('node1', 'crm_mon -1'), 'Failed');
+  },
+
+  async 'a primary with unacknowledged WAL crashes, and is rewound'(t) {
+    const suspend = psql("SELECT pid FROM pg_stat_replication WHERE state = 'streaming'");
+    await run(
+      'node2',
+      `kill -STOP $(${suspend}); ${psql('SET synchronous_commit = local; INSERT INTO writes VALUES (0)')}`,
+    );
+    await crm('lab', 'kill', 'node2');
+    await until('node1', 'crm_mon -1', /vip.*Started node[13]/);
+    await until('node2', LOG, /the WAL that only this node had is in/);
+    await assertAllRows(t, await complete());
+    t.equal(await run('node2', psql('SELECT count(*) FROM writes WHERE id = 0')), '0\n');
+    t.notMatch((await run('node2', LOG)).split('metronome: rewind\n')[1], 'metronome: copy');
+  },
+
+  async 'a standby that lacks writes is refused without a restart, until the loss is accepted'(t) {
+    const primary = await complete();
+    const [behind = '', ahead = ''] = NODES.filter((node) => node !== primary);
+    await run(primary, `crm -w node standby ${behind}`);
+    await run(primary, psql('INSERT INTO writes VALUES (-1)'));
+    await run(primary, `crm -w node standby ${ahead}; crm -w node standby ${primary}; crm -w node online ${behind}`);
+    const reason = await until(behind, 'crm_attribute -l reboot -n pgsqld-reason -Gq', /may have acknowledged writes/);
+    const before = await run(behind, POSTMASTER);
+    await run(behind, 'crm_attribute -l reboot -n master-pgsqld -v 1000');
+    await until(behind, 'crm_mon -1', /Promotion refused/);
+    await run(behind, 'crm_resource --wait');
+    t.equal(await run(behind, POSTMASTER), before);
+    t.match(await run(behind, 'crm describe pgsql'), 'may have acknowledged writes');
+    await run(behind, /accept a loss: (.*)/.exec(reason)?.[1] ?? 'false');
+    await until(behind, 'crm_mon -1', new RegExp(`vip.*Started ${behind}`));
+    await run(behind, `crm node online ${ahead}; crm node online ${primary}`);
+    t.equal(await complete(), behind);
+    await assertAllRows(t, behind);
+    t.match(await run(primary, LOG), /metronome: copy\n(?!.*metronome: copy\n).*the previous data directory is now/s);
+  },
+
+  async 'the password is in no command line, log or readable file'(t) {
+    const search = `cat /proc/[0-9]*/cmdline 2> /dev/null; ${LOG}; crm_mon -1A; attrd_updater -QA -n pgsqld-report
+      for pid in $(pgrep -u postgres); do cat /proc/$pid/environ; done 2> /dev/null
+      find /run/resource-agents /etc/postgresql -type f -perm -o=r -exec cat {} +`;
+    t.notMatch(await run('node1', search), /CHANGE-ME|a\\+secret|SCRAM-SHA-256\$/);
+    const keeper = 'runuser -u postgres -- ls /proc/$(pgrep -u postgres metronome)/fd || true';
+    t.match(
+      await run('node1', keeper),
+      'Permission denied',
+      "the database's user cannot reach the keeper's connections",
+    );
+  },
+};
+
+const missing = process.getuid?.() === 0 ? NEEDED.find((file) => !existsSync(file)) : 'root';
+
+t.test('the PostgreSQL agent', { skip: missing !== undefined && `needs ${missing}` }, async (t) => {
+  t.teardown(async () => {
+    await crm('lab', 'down');
+    rmSync(directory, { recursive: true, force: true });
+  });
+  for (const [name, stage] of Object.entries(STAGES)) if (t.passing()) await t.test(name, stage);
+  if (!t.passing())
+    for (const node of NODES) t.comment((await crm('lab', 'sh', node, 'sh', '-c', `${LOG} | tail -n 60`)).output);
+});
