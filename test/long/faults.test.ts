@@ -64,6 +64,8 @@ async function runOnFreshHosts(t: Test, service: Service, cells: NamedCell[]): P
     await t.test(name, (t) => runCell(t, hosts, service, client, cell));
     if (t.passing()) continue;
     cells.push(...waiting.slice(index + 1));
+    const serverLogs = await hosts.each((host) => hosts.attempt(host, 'tail -n 80 /var/log/postgresql/*.log'));
+    if (service === POSTGRESQL) t.comment(serverLogs.map(({ output }) => output).join('\n'));
     return t.comment(await hosts.logs(200));
   }
 }

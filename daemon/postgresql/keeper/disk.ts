@@ -12,7 +12,8 @@ import { newestTimeline, readStart } from '../server/wal.js';
 /** Of the ledger and of reports. A later release may add fields without raising it. */
 export const FORMAT = 1;
 
-const LOW_SPACE = { bytes: 2 ** 30, share: 0.05 };
+/** Space is low below this share of the disk, within these bounds. */
+const LOW_SPACE = { share: 0.05, least: 2 ** 28, most: 2 ** 30 };
 /** A server needs room for a few WAL segments. */
 const FULL_BYTES = 64 * 2 ** 20;
 
@@ -97,7 +98,8 @@ export class Disk {
     const disks = directories.map((path) => statfsSync(path));
     if (disks.some(({ bavail, bsize }) => bavail * bsize < FULL_BYTES)) return 'full';
     const isLow = disks.some(
-      ({ bavail, blocks, bsize }) => bavail * bsize < LOW_SPACE.bytes && bavail < blocks * LOW_SPACE.share,
+      ({ bavail, blocks, bsize }) =>
+        bavail * bsize < Math.max(LOW_SPACE.least, Math.min(LOW_SPACE.most, blocks * bsize * LOW_SPACE.share)),
     );
     return isLow ? 'low' : 'ample';
   }

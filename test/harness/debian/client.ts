@@ -8,6 +8,8 @@ export const RECOVERY_TIMEOUT_MS = 900_000;
 /** Keeps sending numbered requests to a service. It runs outside the hosts, so it reaches both sides of a partition. */
 export abstract class Client {
   readonly acknowledged: number[] = [];
+  /** When the longest time without an acknowledgement ended, by `performance.now`. */
+  resumedAt = 0;
   private failures = 0;
   private servedAt = 0;
   private longestGapMs = 0;
@@ -37,6 +39,7 @@ export abstract class Client {
       try {
         await this.request(id);
         this.acknowledged.push(id);
+        if (performance.now() - this.servedAt > this.longestGapMs) this.resumedAt = performance.now();
         this.longestGapMs = Math.max(this.longestGapMs, performance.now() - this.servedAt);
         this.servedAt = performance.now();
       } catch (error) {

@@ -42,6 +42,8 @@ export class DebianHosts {
   readonly names: readonly string[];
   /** What the fence device did, in order: `reboot node2`. */
   readonly fenced: string[] = [];
+  /** When it last acted, by `performance.now`. */
+  fencedAt = 0;
   /** Whether a host that is fenced with `reboot` boots again by itself. */
   bootsAfterFencing = true;
   /** The fence device waits for this before it acts. */
@@ -207,6 +209,7 @@ export class DebianHosts {
     await this.fencingAllowed;
     this.fenced.push(`${action} ${host}`);
     await this.crash(host);
+    this.fencedAt = performance.now();
     if (action === 'reboot' && this.bootsAfterFencing) void this.boot(host);
   }
 

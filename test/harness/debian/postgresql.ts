@@ -3,17 +3,20 @@ import pg from 'pg';
 import type { Test } from 'tap';
 import { formCluster, installPackage, waitForNodes } from './cluster.js';
 import type { DebianHosts } from './hosts.js';
-import { blocksOf, followManual } from './manual.js';
+import { followManual } from './manual.js';
 import { DatabaseWriter } from './mariadb.js';
 import { activeHost, disableThrottling } from './outages.js';
 
 export const PAGE = 'recipes/postgresql';
-/** PAF depends on a cluster stack, so the image has Pacemaker until our package replaces it. */
-export const POSTGRESQL_PACKAGES = ['pacemaker-cli-utils', 'postgresql', 'resource-agents-paf'];
+export const POSTGRESQL_PACKAGES = ['postgresql'];
+export const POSTMASTER = 'head -n 1 /var/lib/postgresql/*/main/postmaster.pid';
+/** Short, so that a write tries the address again soon after it has moved. */
+const WRITE_CONNECT_TIMEOUT_MS = 1000;
 const QUERY_TIMEOUT_MS = 5000;
 
 async function query(host: string, sql: string): Promise<string> {
-  const limits = { connectionTimeoutMillis: QUERY_TIMEOUT_MS, query_timeout: QUERY_TIMEOUT_MS };
+  const connectionTimeoutMillis = sql.startsWith('INSERT') ? WRITE_CONNECT_TIMEOUT_MS : QUERY_TIMEOUT_MS;
+  const limits = { connectionTimeoutMillis, query_timeout: QUERY_TIMEOUT_MS };
   const client = new pg.Client({ host, user: 'app', password: 'CHANGE-ME', database: 'app', ssl: false, ...limits });
   client.on('error', () => {});
   try {
@@ -30,32 +33,23 @@ export const postgresqlWriter = (paddingBytes = 0): DatabaseWriter =>
 export const psql = (sql: string): string => `cd /; runuser -u postgres -- psql -XAtc "${sql}"`;
 
 /**
- * Waits until the cluster is idle, both standbys stream, and PAF has scored them.
+ * Waits until the cluster is idle, both standbys stream, and could be promoted.
  * @returns the primary's host
  */
 export async function waitForReplication(hosts: DebianHosts): Promise<string> {
   await waitForNodes(hosts);
-  const scores = blocksOf(PAGE, 'Check the replication')[0].script;
-  await hosts.until('node1', `crm_resource --wait; ${scores}`, /vip.*Started(?:.*master-pgsqld\s+: \d{3}){3}/s);
+  await hosts.until('node1', 'crm_resource --wait; crm_mon -1A', /vip.*Started(?:.*master-pgsqld\s+: \d{3}){3}/s);
   const primary = await activeHost(hosts);
   await hosts.until(primary, psql("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"), /^2$/m);
   return primary;
 }
 
 export async function setUpPostgresql(hosts: DebianHosts): Promise<void> {
-  await hosts.each((host) => hosts.run(host, 'systemctl stop pacemaker; rm -f /var/lib/pacemaker/cib/*'));
   await installPackage(hosts);
   await formCluster(hosts);
   await disableThrottling(hosts);
-  const headings = [
-    'Prepare the nodes',
-    'Keep a crashed primary out of the cluster',
-    'Create the database and copy it',
-    'Let PAF notice a dead server',
-  ];
-  for (const heading of [...headings, 'Create the resources']) await followManual(hosts, PAGE, heading);
+  for (const heading of ['Set it up', 'Admit clients']) await followManual(hosts, PAGE, heading);
   await waitForReplication(hosts);
-  await followManual(hosts, PAGE, 'Let PAF compare restarted standbys');
 }
 
 export async function assertNoLostRows(t: Test, writer: DatabaseWriter): Promise<void> {

@@ -1,4 +1,5 @@
 /** One cell of the table: a fault strikes a service while a client uses it. */
+import { loadavg } from 'node:os';
 import type { Test } from 'tap';
 import type { Client } from '../../harness/debian/client.js';
 import { resetFencingCounts } from '../../harness/debian/cluster.js';
@@ -73,7 +74,9 @@ export async function runCell(t: Test, hosts: DebianHosts, service: Service, cli
   await cell.fault.inject(site);
   await cell.operator?.(t, site);
   await assertServed(t, client, cell.operator ? 'after the operator has acted' : 'unaided', [undefined]);
-  t.comment(`downtime of ${t.name}: ${downtime()} s`);
+  const sinceFencing = ((client.resumedAt - hosts.fencedAt) / 1000).toFixed(1);
+  const share = hosts.fenced.length > 0 ? `, ${sinceFencing} s of it after the fencing` : '';
+  t.comment(`downtime of ${t.name}: ${downtime()} s${share}; load ${loadavg()[0]?.toFixed(1)}`);
   t.comment(await hosts.run(survivor, 'crm_mon -1rf'));
   endThrottling(hosts);
   await hosts.boot(victim);
