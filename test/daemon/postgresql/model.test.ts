@@ -1,0 +1,103 @@
+import t from 'tap';
+import { Random } from '../../simulator/random.js';
+import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
+import { type ModelNode, startsWith, World } from './model.js';
+import { recover, restart, runWithFaults } from './scenario.js';
+
+const STEPS = 20_000;
+
+const describe = ({ nodes }: World): string =>
+  nodes.map((node) => JSON.stringify([node.name, node.standing(), node.ledger, node.files?.wal.length])).join('\n');
+
+t.test('no acknowledged write is lost, and all nodes replicate once the faults end', async (t) => {
+  const taken = new Set<string>();
+  const failures: string[] = [];
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(150); seed++) {
+    const random = new Random(seed);
+    const world = new World(random.pick([2, 3, 3, 3, 4, 5]), random.chance(0.5));
+    try {
+      if (random.chance(0.7)) recover(world);
+      runWithFaults(world, random, STEPS);
+      world.isolated.clear();
+      world.policy = { ...world.policy, excluded: [] };
+      for (const node of world.nodes) node.isStarted = true;
+      if (!recover(world)) throw new Error(`no recovery:\n${describe(world)}`);
+    } catch (error) {
+      failures.push(`SEED=${seed}: ${(error as Error).message}`);
+    }
+    for (const kind of world.taken) taken.add(kind);
+  }
+  t.same(failures.slice(0, 3), [], `${failures.length} seeds fail`);
+  if (process.env['SEED'] === undefined)
+    t.same([...taken].sort(), ['claim', 'copy', 'launch', 'promote', 'restart-senders', 'retract', 'rewind', 'store']);
+});
+
+function threeNodes(): { world: World; first: ModelNode; second: ModelNode; third: ModelNode } {
+  const world = new World(3, true);
+  const [first, second, third] = world.nodes as [ModelNode, ModelNode, ModelNode];
+  if (recover(world) !== first) throw new Error(`the initial primary is not promoted:\n${describe(world)}`);
+  return { world, first, second, third };
+}
+
+/** Only the first and the third node have the last writes, and all are off. */
+function afterBlackout(): ReturnType<typeof threeNodes> {
+  const cluster = threeNodes();
+  cluster.second.crash();
+  recover(cluster.world);
+  for (const node of cluster.world.nodes) node.crash();
+  return cluster;
+}
+
+t.test('an old primary recovers in place, but not alone', async (t) => {
+  const { world, first, second } = afterBlackout();
+  restart(first);
+  t.equal(recover(world), undefined);
+  t.notOk(first.server?.isPrimary);
+  restart(second);
+  t.equal(recover(world), first);
+});
+
+t.test('a standby that is alone names the command that accepts a loss, which works once', async (t) => {
+  const { world, second } = afterBlackout();
+  restart(second);
+  recover(world);
+  t.notOk(second.server?.isPrimary);
+  second.acceptedLoss = /n0 or n2 may have .* n1 set db-accept-loss (\S+)$/.exec(second.standing().reason ?? '')?.[1];
+  t.notOk(startsWith(second.files?.wal ?? [], world.acknowledged));
+  world.acknowledged = [];
+  recover(world);
+  t.ok(second.server?.isPrimary);
+  world.taken.clear();
+  for (const node of world.nodes) node.isStarted = true;
+  t.equal(recover(world), second);
+  t.notOk(world.taken.has('rewind'), 'the lost writes are set aside with their database');
+  for (const node of world.nodes) node.crash();
+  restart(second);
+  recover(world);
+  t.notOk(second.server?.isPrimary);
+});
+
+t.test('a leftover initial_primary does not promote a reinstalled node', async (t) => {
+  const { world, first, second, third } = afterBlackout();
+  first.reinstall();
+  for (const node of [first, second]) {
+    restart(node);
+    recover(world);
+    t.notOk(world.nodes.some(({ server }) => server?.isPrimary));
+  }
+  restart(third);
+  t.equal(recover(world), third);
+});
+
+t.test('standbys of the same database join without a copy, and the initial primary must not be behind', async (t) => {
+  for (const [lengths, isPromoted] of [
+    [[3, 3, 2], true],
+    [[2, 3, 2], false],
+  ] as const) {
+    const world = new World(3, true);
+    for (const [index, node] of world.nodes.entries())
+      node.files = { database: 'db', wal: [-3, -2, -1].slice(0, lengths[index]), isStamped: false, consistentAt: 0 };
+    t.equal(recover(world) !== undefined, isPromoted);
+    t.notOk(world.taken.has('copy'));
+  }
+});

@@ -1,0 +1,283 @@
+/**
+ * Servers, disks and a network for the agent's core. A record is a unique number, and an LSN counts records. The
+ * servers check nothing that PostgreSQL would, and know no timelines.
+ */
+import {
+  decide,
+  failureOf,
+  type Replication,
+  replicationOf,
+  reportOf,
+} from '../../../daemon/postgresql/core/decide.js';
+import { isRefused } from '../../../daemon/postgresql/core/election.js';
+import { standingOf } from '../../../daemon/postgresql/core/standing.js';
+import type { Repair, Step } from '../../../daemon/postgresql/core/step.js';
+import {
+  hasWon,
+  type Ledger,
+  type Policy,
+  type Report,
+  type Server,
+  type View,
+} from '../../../daemon/postgresql/core/view.js';
+
+interface Files {
+  readonly database: string;
+  readonly wal: number[];
+  isStamped: boolean;
+  /** The server accepts no session before it has replayed this much. */
+  readonly consistentAt: number;
+}
+
+interface WalSender {
+  flushed: number;
+  /** A sender loads new settings later than its server. */
+  commits: Replication['commits'];
+  isFresh: boolean;
+}
+
+interface Process {
+  isPrimary: boolean;
+  replayed: number;
+  loaded: Replication;
+  readonly slots: Set<string>;
+  readonly senders: Map<string, WalSender>;
+}
+
+const slotOf = (node: string, term: object): string => JSON.stringify([node, term]);
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+export const startsWith = (wal: readonly number[], prefix: readonly number[]): boolean =>
+  prefix.every((record, lsn) => wal[lsn] === record);
+
+export class World {
+  readonly nodes: ModelNode[];
+  policy: Policy = { initialPrimary: 'n0', waitsForStandby: true, excluded: [] };
+  /** The nodes on one side of a partition. */
+  isolated = new Set<ModelNode>();
+  /** The oracle: the WAL up to the last acknowledged write. */
+  acknowledged: readonly number[] = [];
+  /** The kinds of steps that were taken. */
+  readonly taken = new Set<string>();
+  private serial = 0;
+
+  /** @param isFenced whether the cluster lets only one node at a time be promoted */
+  constructor(
+    count: number,
+    readonly isFenced: boolean,
+  ) {
+    this.nodes = Array.from({ length: count }, (_, index) => new ModelNode(this, `n${index}`));
+  }
+
+  unique = (): number => ++this.serial;
+
+  reaches = (a: ModelNode, b: ModelNode): boolean => this.isolated.has(a) === this.isolated.has(b);
+
+  acknowledge(wal: readonly number[]): void {
+    if (startsWith(wal, this.acknowledged)) this.acknowledged = wal;
+    else if (!startsWith(this.acknowledged, wal)) throw new Error('two primaries have acknowledged conflicting writes');
+  }
+}
+
+export class ModelNode {
+  ledger: Ledger | undefined;
+  files: Files | undefined;
+  server: Process | undefined;
+  isStarted = true;
+  attempt: { id: string; isOverdue: boolean } | undefined;
+  acceptedLoss: string | undefined;
+  published: Report | undefined;
+  readonly inbox = new Map<string, Report>();
+  /** The step in progress. It yields between any two writes. */
+  private work: Generator<void> | undefined;
+  private wanted: Replication | undefined;
+
+  constructor(
+    private readonly world: World,
+    readonly name: string,
+  ) {
+    this.reinstall();
+  }
+
+  reinstall(): void {
+    this.ledger = undefined;
+    this.files = { database: `db${this.world.unique()}`, wal: [0], isStamped: false, consistentAt: 0 };
+  }
+
+  /** A power cut, or a stop. */
+  crash(): void {
+    this.isStarted = false;
+    this.server = undefined;
+    this.attempt = undefined;
+    this.work = undefined;
+    this.published = undefined;
+    this.inbox.clear();
+  }
+
+  receive(from: ModelNode): void {
+    if (from.published && this.world.reaches(this, from)) this.inbox.set(from.name, from.published);
+    else this.inbox.delete(from.name);
+  }
+
+  /** The server that has this node's slot, if it can be reached. */
+  private upstream(source: Replication['source']): ModelNode | undefined {
+    const node = this.world.nodes.find(({ name }) => name === source?.host);
+    const hasSlot = source && node?.server?.slots.has(slotOf(this.name, source.term));
+    return node && hasSlot && this.world.reaches(this, node) ? node : undefined;
+  }
+
+  private observe(): Server {
+    const { server, files } = this;
+    if (!server || !files) return { kind: 'stopped' };
+    if (server.replayed < files.consistentAt) return { kind: 'silent' };
+    const isConfigured = isSame(server.loaded, this.wanted);
+    const lsn = files.wal.length;
+    if (server.isPrimary) {
+      const senders = [...server.senders].map(([node, { flushed, isFresh }]) => ({ node, flushed, isFresh }));
+      const slots = [...server.slots].map((slot) => JSON.parse(slot)[0] as string);
+      return { kind: 'primary', lsn, oldest: 0, checkpoint: lsn, isConfigured, senders, slots, isBlocked: false };
+    }
+    const { replayed, loaded } = server;
+    const isStreaming = this.upstream(loaded.source) !== undefined;
+    const isSealed = isConfigured && !loaded.source;
+    return { kind: 'standby', isStreaming, isSealed, received: replayed, replayed, isReplayed: replayed === lsn };
+  }
+
+  view(): View {
+    const { files, world } = this;
+    return {
+      node: this.name,
+      policy: world.policy,
+      nodes: world.nodes.map(({ name }) => name),
+      ledger: this.ledger,
+      data: files && { database: files.database, timeline: 1, isStamped: files.isStamped },
+      server: this.observe(),
+      peers: [...this.inbox.values()],
+      attempt: this.attempt && { ...this.attempt },
+      acceptedLoss: this.acceptedLoss,
+    };
+  }
+
+  standing() {
+    const circumstances = {
+      resource: 'db',
+      isLowOnSpace: false,
+      isStalled: false,
+      error: undefined,
+      repair: undefined,
+    };
+    return standingOf(this.view(), circumstances);
+  }
+
+  hasFailed = (): boolean => failureOf(this.view()) !== undefined;
+
+  /** One turn of the keeper, or one write of its step. */
+  turn(): void {
+    if (!this.isStarted) return;
+    if (this.work) {
+      if (this.work.next().done) this.work = undefined;
+      return;
+    }
+    this.wanted = replicationOf(this.view());
+    const { slots } = this.wanted;
+    if (slots && this.server?.isPrimary)
+      for (const node of slots.nodes) this.server.slots.add(slotOf(node, slots.term));
+    if (this.attempt && !hasWon(this.view()) && isRefused(this.view())) this.attempt = undefined;
+    const view = this.view();
+    this.published = reportOf(view, { host: this.name, port: 0 });
+    const step = decide(view);
+    if (step) this.world.taken.add(step.kind);
+    this.work = step && this.perform(step);
+  }
+
+  private *perform(step: Step): Generator<void> {
+    const { server, files, world } = this;
+    if (step.kind === 'rewind' || step.kind === 'copy') yield* this.repair(step);
+    else if (step.kind === 'store') this.ledger = step.ledger;
+    else if (step.kind === 'claim') yield* this.claim(step.ledger);
+    else if (step.kind === 'restart-senders') server?.senders.clear();
+    else if (step.kind === 'halt') this.server = undefined;
+    else if (step.kind === 'retract') {
+      this.server = undefined;
+      yield;
+      this.ledger = step.ledger;
+    } else if (step.kind === 'launch' && this.wanted)
+      this.server = { isPrimary: false, replayed: 0, loaded: this.wanted, slots: new Set(), senders: new Map() };
+    else if (step.kind === 'promote' && server && files) {
+      if (world.isFenced && !startsWith(files.wal, world.acknowledged))
+        throw new Error(`${this.name} is promoted without an acknowledged write`);
+      server.isPrimary = true;
+      server.replayed = Number.POSITIVE_INFINITY;
+      files.wal.push(world.unique());
+    }
+  }
+
+  private *claim(ledger: Ledger): Generator<void> {
+    this.ledger = ledger;
+    yield;
+    if (this.files) this.files.isStamped = true;
+  }
+
+  private *repair(step: Repair): Generator<void> {
+    const source = (): Files | undefined => this.upstream({ ...step.office })?.files;
+    if (!source()) return;
+    const old = this.files?.wal ?? [];
+    this.server = undefined;
+    yield;
+    if (step.kind === 'rewind') {
+      this.ledger = { ...step.before, repair: 'damaged' };
+      this.files = { database: step.ledger.database, wal: [-1], isStamped: true, consistentAt: 0 };
+      yield;
+    }
+    const found = source();
+    if (!found) return;
+    const shared = this.world.acknowledged.filter((record) => old.includes(record));
+    if (!(step.kind === 'copy' && step.keepsOld) && !startsWith(found.wal, shared))
+      throw new Error(`${this.name} discards an acknowledged write that its source lacks`);
+    const wal = step.kind === 'rewind' ? old.slice(0, step.fork) : [...found.wal];
+    const consistentAt = found.wal.length;
+    yield;
+    if (this.files && step.kind === 'copy') this.files.isStamped = false;
+    yield;
+    this.files = { database: found.database, wal, isStamped: step.kind === 'rewind', consistentAt };
+    yield;
+    yield* this.claim(step.ledger);
+  }
+
+  reload(): void {
+    if (!this.server || !this.wanted || isSame(this.server.loaded, this.wanted)) return;
+    this.server.loaded = this.wanted;
+    for (const sender of this.server.senders.values()) sender.isFresh = false;
+  }
+
+  replay(records: number): void {
+    const { server, files } = this;
+    if (server && files && !server.isPrimary) server.replayed = Math.min(files.wal.length, server.replayed + records);
+  }
+
+  write(): void {
+    if (this.server?.isPrimary) this.files?.wal.push(this.world.unique());
+  }
+
+  /** Receives WAL, and acknowledges it. */
+  stream(records: number, senderReloads: boolean): void {
+    const from = this.upstream(this.server?.loaded.source);
+    if (!from?.server || !from.files || !this.files) return;
+    const { wal } = this.files;
+    if (!startsWith(from.files.wal, wal)) throw new Error(`${this.name} streams onto WAL that ${from.name} lacks`);
+    wal.push(...from.files.wal.slice(wal.length, wal.length + records));
+    const { senders, loaded } = from.server;
+    const sender = senders.get(this.name) ?? { flushed: 0, commits: loaded.commits, isFresh: true };
+    senders.set(this.name, sender);
+    sender.flushed = wal.length;
+    if (senderReloads) sender.commits = loaded.commits;
+    const { count, standbys } = sender.commits;
+    const flushed = standbys.map((name) => senders.get(name)?.flushed ?? 0).sort((a, b) => b - a);
+    this.world.acknowledge(from.files.wal.slice(0, flushed[count - 1] ?? 0));
+  }
+
+  /** The primary notices the connections that have ended. */
+  dropSenders(): void {
+    for (const node of this.world.nodes)
+      if (node.upstream(node.server?.loaded.source) !== this) this.server?.senders.delete(node.name);
+  }
+}
