@@ -24,6 +24,7 @@ const failed = (reason: string | undefined, exit = OCF.error): ActionResult => (
 const ELECTION_TIMEOUT_MS = 10_000;
 /** A keeper that has not finished a turn for this long is replaced. */
 const HUNG_AFTER_MS = 45_000;
+const UNWATCHED_LIMIT_MS = 120_000;
 const ANNOUNCE_TIMEOUT_MS = 3000;
 /** Shares of the action's timeout. */
 const SHARE = { fastShutdown: 0.45, waiting: 0.8 };
@@ -166,7 +167,12 @@ export class Actions {
       return { exit: OCF.notRunning };
     }
     this.order(orders);
-    const { failure, promoted } = await this.status(orders);
+    const { failure, promoted } = await this.status(orders).catch((error: Error) => {
+      // A keeper cannot start while a daemon of the cluster respawns, which is no fault of the server.
+      const last = this.files.status(orders.run);
+      if (last && isAlive(last.server) && sinceBoot() < last.at + UNWATCHED_LIMIT_MS) return last;
+      throw error;
+    });
     const isPromoted = promoted !== undefined && promoted === orders.attempt?.id;
     if (failure !== undefined) return failed(failure, isPromoted ? OCF.failedPromoted : OCF.error);
     return { exit: isPromoted ? OCF.promoted : OCF.success };

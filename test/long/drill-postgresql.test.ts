@@ -1,7 +1,7 @@
 /** `crm test --live` on three hosts with the PostgreSQL recipe, while a client writes. */
 import t, { type Test } from 'tap';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
-import { blocksOf, followManual } from '../harness/debian/manual.js';
+import { blocksOf } from '../harness/debian/manual.js';
 import { activeHost, assertStartsResource } from '../harness/debian/outages.js';
 import {
   assertNoLostRows,
@@ -47,7 +47,6 @@ async function assertRecovers(
   await assertNoLostRows(t, writer);
   t.not(await activeHost(hosts), victim);
   await assertStartsResource(t, hosts, driver);
-  await hosts.run(victim, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
   await waitForReplication(hosts);
   await assertNoLostRows(t, writer);
   t.same(hosts.fenced.splice(0), [`${action} ${victim}`], 'only the primary was fenced, and only once');
@@ -68,7 +67,7 @@ const STAGES: Record<string, Stage> = {
     const run = await hosts.attempt(driver, 'crm test --live --allow-split split.test --cluster hacluster');
     t.comment(run.output);
     t.match(run, { status: 0, output: /^PASS a standby takes over.*split node of pgsql:Promoted:\n.* down /ms });
-    t.match(run.output, `NEEDS AN OPERATOR: ${victim}`);
+    t.notMatch(run.output, 'NEEDS AN OPERATOR');
     t.notMatch(await hosts.run(victim, 'iptables -S'), 'DROP');
     await assertRecovers(t, hosts, { victim, driver }, 'reboot');
   },
@@ -118,30 +117,21 @@ const STAGES: Record<string, Stage> = {
     await assertNoLostRows(t, writer);
   },
 
-  async 'the drill fails on the recipe of 0.5.0, which has no drop-in for Corosync'(t, hosts) {
-    await hosts.each((host) =>
-      hosts.run(host, 'rm /etc/systemd/system/corosync.service.d/postgresql.conf; systemctl daemon-reload'),
-    );
+  async 'the drill fails if the node boots into Corosync alone'(t, hosts) {
+    await hosts.each((host) => hosts.run(host, 'systemctl enable corosync; systemctl disable pacemaker'));
     const drill = await proveFailover(t, hosts);
     const cause = `${drill.victim} has booted into Corosync without the cluster`;
     t.match(drill, { status: 1, output: /^FAIL a standby takes over/m });
     t.match(drill, { output: cause, report: cause }, 'it names the cause');
-    await hosts.run(drill.victim, 'systemctl stop corosync');
+    await hosts.each((host) => hosts.run(host, 'systemctl enable --now pacemaker'));
     await assertRecovers(t, hosts, drill);
   },
 
-  async 'adding the drop-in restarts nothing'(t, hosts) {
-    const processes = () => hosts.each((host) => hosts.run(host, 'pidof corosync pacemakerd; pgrep -ox postgres'));
-    const before = await processes();
-    await followManual(hosts, PAGE, 'Keep a crashed primary out of the cluster');
-    t.same(await processes(), before);
-  },
-
-  async 'the drill passes on the current recipe'(t, hosts) {
+  async 'the drill passes on the recipe'(t, hosts) {
     const drill = await proveFailover(t, hosts);
     const outage = /\d+ of \d+ runs failed; down /;
     t.match(drill, { status: 0, output: /^PASS a standby takes over/m });
-    t.match(drill.output, `NEEDS AN OPERATOR: ${drill.victim}`);
+    t.notMatch(drill.output, 'NEEDS AN OPERATOR');
     t.match(drill, { output: outage, report: outage }, 'the probe measures the outage');
     await assertRecovers(t, hosts, drill);
   },

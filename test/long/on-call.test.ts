@@ -109,12 +109,10 @@ const INCIDENTS: Readonly<Record<string, Incident>> = {
     cause: /waiting for 3 clients to disconnect/,
     histories: [`node ${FAILING}`, 'why svc'],
   },
-  'a typo in postgresql.conf, so that the node is fenced': {
+  'a typo in postgresql.conf': {
     trigger: `crm -w node standby ${FAILING}
       echo 'shared_bufers = 64MB' >> /etc/postgresql/15/main/postgresql.conf
       crm node online ${FAILING}`,
-    isFenced: true,
-    symptom: /OFFLINE: \[ node3 \]/,
     cause: /"shared_bufers" in file \S+ line \d+/,
   },
 };

@@ -1,12 +1,10 @@
 /** `crm cluster patch` on three hosts with the PostgreSQL recipe, while a client writes. */
 import t, { type Test } from 'tap';
 import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
-import { followManual } from '../harness/debian/manual.js';
 import { activeHost } from '../harness/debian/outages.js';
 import { assertPatched, patchLine, patchWithReboots } from '../harness/debian/patch.js';
 import {
   assertNoLostRows,
-  PAGE,
   POSTGRESQL_PACKAGES,
   postgresqlWriter,
   psql,
@@ -15,7 +13,6 @@ import {
 } from '../harness/debian/postgresql.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
-const READY = '/usr/local/sbin/postgresql-caught-up';
 const writer = postgresqlWriter();
 
 /** PostgreSQL begins a new timeline with each promotion. */
@@ -46,11 +43,9 @@ const STAGES: Record<string, Stage> = {
     await assertNoLostRows(t, writer);
   },
 
-  async "a run with the recipe's check"(t, hosts) {
-    await followManual(hosts, PAGE, 'Patch the nodes');
-    await checkRun(t, hosts, async ([first, , primary]) => {
-      t.not((await hosts.attempt(primary, READY)).status, 0, 'the check fails without a WAL receiver');
-      t.notMatch(await hosts.run(first, patchLine(`--ready pgsqld=${READY}`)), 'may not show');
+  async 'a run needs no check of the user'(t, hosts) {
+    await checkRun(t, hosts, async ([first]) => {
+      t.notMatch(await hosts.run(first, patchLine()), 'may not show');
       await assertPatched(t, hosts);
     });
   },

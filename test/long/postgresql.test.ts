@@ -2,14 +2,16 @@
 import t from 'tap';
 import { resetFencingCounts } from '../harness/debian/cluster.js';
 import { withDebianHosts } from '../harness/debian/hosts.js';
-import { blocksOf, followManual } from '../harness/debian/manual.js';
+import { blocksOf, followManual, runBlock } from '../harness/debian/manual.js';
 import { activeHost, assertHealthy, assertStartsResource } from '../harness/debian/outages.js';
 import {
   assertNoLostRows,
   PAGE,
   POSTGRESQL_PACKAGES,
+  POSTMASTER,
   postgresqlWriter,
   psql,
+  setUpCluster,
   setUpPostgresql,
   waitForReplication,
 } from '../harness/debian/postgresql.js';
@@ -22,34 +24,68 @@ const STAGES: Record<string, Stage> = {
   async 'the recipe starts a primary and two standbys'(t, hosts) {
     await setUpPostgresql(hosts);
     t.equal(await activeHost(hosts), 'node1');
-    await hosts.run('node1', psql("DO 'BEGIN RAISE LOG ''after the start''; END'"));
-    await hosts.until('node1', 'journalctl -t postgres', /LOG: +after the start/);
+    const description = await followManual(hosts, PAGE, 'Check the replication');
+    t.match(description, /Replicas: +node1 primary\n +node2 streaming, lag under \d+ MiB\n +node3 streaming/);
+    t.comment(await hosts.run('node1', psql('SELECT version()')));
     await writer.start();
     await assertNoLostRows(t, writer);
   },
 
   async 'a switchover'(t, hosts) {
-    await followManual(hosts, PAGE, 'Switch over');
+    await followManual(hosts, PAGE, 'Switch over and patch');
     t.equal(await waitForReplication(hosts), 'node2');
     await assertNoLostRows(t, writer);
     t.notMatch(await hosts.run('node1', 'crm_mon -1'), 'Failed');
   },
 
   async 'all nodes lose power'(t, hosts) {
-    const former = await activeHost(hosts);
-    // The standby that would be promoted by its score misses the last commits.
-    const [, favoured = ''] =
-      /Node: (\w+):\s+\* master-pgsqld\s+: 1000\b/.exec(await hosts.run(former, 'crm_mon -1A')) ?? [];
-    await hosts.run(favoured, "pkill -STOP -f '^postgres:.* walreceiver'");
+    // This standby misses the last commits.
+    await hosts.run('node1', "pkill -STOP -f '^postgres:.* walreceiver'");
     await writer.served();
     await hosts.each((host) => hosts.crash(host));
     await hosts.each((host) => hosts.boot(host));
     await assertNoLostRows(t, writer);
-    t.same(hosts.fenced.splice(0), [`reboot ${former}`], 'the standbys fence the absent primary');
-    await hosts.until(former, 'journalctl -b -u pacemaker', /PostgreSQL was not shut down cleanly/);
-    await hosts.run(former, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
-    t.not(await waitForReplication(hosts), former);
+    t.not(await waitForReplication(hosts), 'node1');
+    t.same(hosts.fenced.splice(0), []);
+  },
+
+  async 'a standby whose WAL is gone, and one that the operator names, are copied again'(t, hosts) {
+    const primary = await activeHost(hosts);
+    const databases = () => hosts.run('node1', 'ls -d /var/lib/postgresql/*/main.metronome/data-* | wc -l || true');
+    const copies = `grep -c 'metronome: copy$' /var/log/postgresql/*.log`;
+    const before = await databases();
+    await hosts.run(primary, 'crm -w node standby node1');
+    const keep = (size: string) =>
+      ['wal_keep_size', 'max_slot_wal_keep_size'].map((name) => psql(`ALTER SYSTEM SET ${name} = ${size}`)).join('; ');
+    const fill = `${psql("SELECT pg_logical_emit_message(true, 'test', ''), pg_switch_wal()")}; ${psql('CHECKPOINT')}`;
+    const reload = psql('SELECT pg_reload_conf()');
+    await hosts.run(primary, `${keep("'32MB'")}; ${reload}; for n in 1 2 3 4 5 6; do ${fill}; done`);
+    await hosts.run(primary, `${keep('DEFAULT')}; ${reload}; crm node online node1`);
+    await hosts.until('node1', copies, /^1$/m);
+    await waitForReplication(hosts);
+    t.equal(await databases(), before, 'data that the primary has is not kept');
+    await hosts.run(primary, 'crm node status-attr node1 set pgsqld-copy-again 1');
+    await hosts.until('node1', copies, /^2$/m);
+    t.equal(await waitForReplication(hosts), primary);
     await assertNoLostRows(t, writer);
+  },
+
+  async 'in maintenance mode, the servers outlast the cluster, and a stopped one stays so'(t, hosts) {
+    const primary = await activeHost(hosts);
+    const before = await hosts.run(primary, POSTMASTER);
+    await hosts.run('node1', 'crm -w configure property maintenance-mode=true');
+    await hosts.each((host) => hosts.run(host, 'systemctl stop pacemaker'));
+    await writer.served();
+    await hosts.each((host) => hosts.run(host, 'systemctl start pacemaker'));
+    await waitForReplication(hosts);
+    await hosts.run('node1', `kill -INT $(${POSTMASTER})`);
+    await hosts.until('node1', 'crm describe pgsql', /node1 failed: the server has exited/);
+    await writer.served();
+    t.not((await hosts.attempt('node1', 'pg_isready')).status, 0);
+    await hosts.run('node1', 'crm -w configure property maintenance-mode=false');
+    await waitForReplication(hosts);
+    t.equal(await hosts.run(primary, POSTMASTER), before);
+    await hosts.run('node1', 'crm resource cleanup pgsql');
   },
 
   async 'a standby crashes'(t, hosts) {
@@ -104,9 +140,46 @@ const STAGES: Record<string, Stage> = {
   },
 };
 
+const pairWriter = postgresqlWriter();
+
+const TWO_DATA_NODES: Record<string, Stage> = {
+  async 'the third node only votes'(t, hosts) {
+    await setUpCluster(hosts);
+    await hosts.run('node3', "systemctl stop 'postgresql@*'; rm -r /etc/postgresql /usr/lib/postgresql");
+    await runBlock(hosts, { ...blocksOf(PAGE, 'Set it up')[0], hosts: ['node1', 'node2'] });
+    const configuration = blocksOf(PAGE, 'Set it up')[1]?.script ?? '';
+    await hosts.run('node1', configuration.replace('commit', 'location no-data pgsql -inf: node3\ncommit'));
+    for (const block of blocksOf(PAGE, 'Admit clients'))
+      await runBlock(hosts, { ...block, hosts: block.hosts.includes('all') ? ['node1', 'node2'] : block.hosts });
+    await pairWriter.start();
+    await assertNoLostRows(t, pairWriter);
+    await hosts.until('node1', 'crm_mon -1A', /master-pgsqld\s+: 1000/);
+  },
+
+  async 'the standby takes over, and commits wait unless the operator lifts that'(t, hosts) {
+    hosts.bootsAfterFencing = false;
+    await hosts.crash('node1');
+    await hosts.until('node2', 'crm describe pgsql', /node2 primary: commits wait for a standby/);
+    await hosts.until('node2', 'crm_mon -1', /vip.*Started node2/);
+    await pairWriter.refused();
+    const before = await hosts.run('node2', POSTMASTER);
+    await hosts.run('node2', 'crm resource param pgsqld set wait_for_standby false');
+    await assertNoLostRows(t, pairWriter);
+    await hosts.run('node2', 'crm -w resource param pgsqld delete wait_for_standby');
+    await hosts.boot('node1');
+    await hosts.until('node2', 'crm describe pgsql', /node1 streaming/);
+    await assertNoLostRows(t, pairWriter);
+    t.equal(await hosts.run('node2', POSTMASTER), before);
+  },
+};
+
 if (withDebianHosts(POSTGRESQL_PACKAGES)) {
-  t.test('PostgreSQL with PAF', (t) => {
+  t.test('PostgreSQL on three nodes', (t) => {
     t.teardown(() => writer.stop());
     return runStages(t, { count: 3, packages: POSTGRESQL_PACKAGES }, STAGES);
+  });
+  t.test('PostgreSQL on two data nodes', (t) => {
+    t.teardown(() => pairWriter.stop());
+    return runStages(t, { count: 3, packages: POSTGRESQL_PACKAGES }, TWO_DATA_NODES);
   });
 }

@@ -81,7 +81,10 @@ export class Disk {
 
   /** Declares that the ledger describes the data. */
   claim(ledger: Ledger): void {
-    if (!this.data(this.ledger())?.isStamped) this.disown();
+    const old = this.ledger();
+    // A crash must not leave an old ledger with a new stamp, nor the first ledger without one.
+    if (!old) this.restamp();
+    else if (!this.data(old)?.isStamped) this.disown();
     this.store(ledger);
     if (!this.stamp()) this.restamp();
   }

@@ -19,8 +19,9 @@ export class Steps {
   /** The step that runs in the background. No other is taken meanwhile. */
   running: Step | undefined;
   /** Of the last step that failed, until one of its kind succeeds or none is due. */
-  failed: { readonly kind: Step['kind']; readonly error: string; readonly retryAt: number } | undefined;
-  private delayMs = RETRY_MS.first;
+  failed:
+    | { readonly kind: Step['kind']; readonly error: string; readonly delayMs: number; readonly retryAt: number }
+    | undefined;
 
   /** @param expect notes which postmaster should be running */
   constructor(
@@ -37,15 +38,13 @@ export class Steps {
     const done = this.perform(step, view, place)
       .then(
         () => {
-          if (this.failed?.kind !== step.kind) return;
-          this.failed = undefined;
-          this.delayMs = RETRY_MS.first;
+          if (this.failed?.kind === step.kind) this.failed = undefined;
         },
         ({ message }: Error) => {
           const error = `${step.kind} failed: ${message}`;
           place.log.write(error);
-          this.failed = { kind: step.kind, error, retryAt: sinceBoot() + this.delayMs };
-          this.delayMs = Math.min(2 * this.delayMs, RETRY_MS.longest);
+          const delayMs = Math.min(this.failed ? 2 * this.failed.delayMs : RETRY_MS.first, RETRY_MS.longest);
+          this.failed = { kind: step.kind, error, delayMs, retryAt: sinceBoot() + delayMs };
         },
       )
       .finally(() => (this.running = undefined));

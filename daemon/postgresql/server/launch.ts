@@ -11,6 +11,7 @@ import { FIXED_SETTINGS } from './configuration.js';
 import { SLOT_PREFIX } from './names.js';
 import { identify, stopServer } from './processes.js';
 import { PROGRAM_ENVIRONMENT, runProgram } from './programs.js';
+import { removeUnfinishedFork } from './wal.js';
 
 export const hasStandbySignal = ({ datadir }: Layout): boolean => existsSync(join(datadir, 'standby.signal'));
 
@@ -32,6 +33,7 @@ export async function launchServer(layout: Layout, config: string, log: string):
   const slots = join(datadir, 'pg_replslot');
   for (const name of listDirectory(slots))
     if (name.startsWith(SLOT_PREFIX)) rmSync(join(slots, name), { recursive: true });
+  await removeUnfinishedFork(layout);
   putStandbySignal(layout);
   const output = openSync(log, 'a', 0o640);
   try {

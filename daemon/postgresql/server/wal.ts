@@ -90,6 +90,20 @@ export async function hasRecordAfter(layout: Layout, lsn: number): Promise<boole
   return false;
 }
 
+/**
+ * A standby receives the first segment of a new timeline from its beginning, although it has the part before the fork.
+ * After a restart, the server would replay only what that file has so far. The server must be stopped.
+ */
+export async function removeUnfinishedFork(layout: Layout): Promise<void> {
+  const timeline = newestTimeline(layout);
+  const parent = ancestorsOf(layout, timeline).at(-1);
+  if (!parent) return;
+  const atFork = segmentsOf(layout).filter(({ begin, end }) => begin < parent.end && parent.end < end);
+  const first = atFork.find((segment) => segment.timeline === timeline);
+  if (!first || !atFork.some((segment) => segment.timeline === parent.timeline)) return;
+  if (!(await hasRecordOn(layout, timeline, parent.end))) rmSync(join(directoryOf(layout), first.name));
+}
+
 /** Removes the timelines that begin at or after the end of the WAL. The server must be stopped. */
 export function removeEmptyTimelines(layout: Layout, lsn: number): void {
   const directory = directoryOf(layout);

@@ -212,6 +212,8 @@ export class ModelNode {
   }
 
   private *claim(ledger: Ledger): Generator<void> {
+    if (!this.ledger && this.files) this.files.isStamped = true;
+    yield;
     this.ledger = ledger;
     yield;
     if (this.files) this.files.isStamped = true;

@@ -44,10 +44,14 @@ export async function waitForReplication(hosts: DebianHosts): Promise<string> {
   return primary;
 }
 
-export async function setUpPostgresql(hosts: DebianHosts): Promise<void> {
+export async function setUpCluster(hosts: DebianHosts): Promise<void> {
   await installPackage(hosts);
   await formCluster(hosts);
   await disableThrottling(hosts);
+}
+
+export async function setUpPostgresql(hosts: DebianHosts): Promise<void> {
+  await setUpCluster(hosts);
   for (const heading of ['Set it up', 'Admit clients']) await followManual(hosts, PAGE, heading);
   await waitForReplication(hosts);
 }

@@ -60,10 +60,7 @@ const RECIPES: Readonly<Record<string, Shipped>> = {
   'drbd-nfs': { crm: statementsOf('drbd-nfs') + POWER, nodes: 2 },
   galera: { crm: statementsOf('galera') + POWER },
   gfs2: { crm: statementsOf('gfs2') + DELAYED_POWER, nodes: 2, mistake: 'modgroup storage remove dlm' },
-  postgresql: {
-    crm: statementsOf('postgresql') + POWER,
-    refusals: { 'delete primary-needs-space': /unknown node attribute 'pgsql-space'/ },
-  },
+  postgresql: { crm: statementsOf('postgresql') + POWER },
 };
 
 const FILES: [string, Shipped][] = [
