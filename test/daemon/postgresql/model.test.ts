@@ -4,7 +4,7 @@ import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
 import { type ModelNode, startsWith, World } from './model.js';
 import { recover, restart, runWithFaults } from './scenario.js';
 
-const STEPS = 20_000;
+const EPISODES = 25;
 
 const describe = ({ nodes }: World): string =>
   nodes.map((node) => JSON.stringify([node.name, node.standing(), node.ledger, node.files?.wal.length])).join('\n');
@@ -12,12 +12,12 @@ const describe = ({ nodes }: World): string =>
 t.test('no acknowledged write is lost, and all nodes replicate once the faults end', async (t) => {
   const taken = new Set<string>();
   const failures: string[] = [];
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(150); seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(100); seed++) {
     const random = new Random(seed);
     const world = new World(random.pick([2, 3, 3, 3, 4, 5]), random.chance(0.5));
     try {
       if (random.chance(0.7)) recover(world);
-      runWithFaults(world, random, STEPS);
+      runWithFaults(world, random, EPISODES);
       world.isolated.clear();
       world.policy = { ...world.policy, excluded: [] };
       for (const node of world.nodes) node.isStarted = true;

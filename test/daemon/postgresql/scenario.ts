@@ -42,47 +42,62 @@ function loseDisk(world: World, node: ModelNode, random: Random): void {
 }
 
 function injectFault(world: World, node: ModelNode, random: Random): void {
+  const promoted = world.nodes.find(({ attempt }) => attempt) ?? node;
   const faults = [
     () => node.crash(),
-    () => world.nodes.find(({ attempt }) => attempt)?.crash(),
-    () => world.nodes.forEach(restart),
+    () => promoted.crash(),
+    () => restart(promoted),
+    () => (world.isolated = new Set([promoted, ...world.nodes.filter(() => random.chance(0.2))])),
     () => (world.isolated = new Set(world.nodes.filter(() => random.chance(0.4)))),
-    () => world.isolated.clear(),
+    () => world.nodes.filter(() => random.chance(0.7)).forEach(restart),
     () => loseDisk(world, node, random),
-    () => {
-      const excluded = world.nodes.filter(() => random.chance(0.35)).map(({ name }) => name);
-      world.policy = { ...world.policy, excluded: random.chance(0.4) ? [] : excluded };
-    },
+    () => changeMembers(world, random),
+    () => changeMembers(world, random),
   ];
+  // WAL that few nodes, or no others, get before the fault
+  for (let count = random.below(30); count > 0; count--) promoted.write();
+  for (const each of world.nodes) if (random.chance(0.4)) each.stream(random.below(30), false);
   random.pick(faults)();
 }
 
-/** Each node, and each kind of event, has its own speed for a while. */
-export function runWithFaults(world: World, random: Random, steps: number): void {
-  const faultRate = random.pick([0.0005, 0.002, 0.006]);
+function changeMembers(world: World, random: Random): void {
+  const share = random.pick([0, 0.3, 0.6]);
+  world.policy = { ...world.policy, excluded: world.nodes.filter(() => random.chance(share)).map(({ name }) => name) };
+}
+
+/** A fault, and then a time in which some parts of some nodes are slow or stand still. */
+function runEpisode(world: World, random: Random): void {
   const events: readonly ((node: ModelNode) => unknown)[] = [
     (node) => node.turn(),
-    (node) => node.turn(),
-    (node) => node.receive(random.pick(world.nodes.filter((each) => each !== node))),
+    (node) => world.nodes.map((other) => other !== node && random.chance(0.6) && node.receive(other)),
     (node) => node.reload(),
-    (node) => node.replay(1 + random.below(200)),
-    (node) => node.stream(1 + random.below(20), random.chance(0.1)),
+    (node) => node.replay(1 + random.below(500)),
+    (node) => node.stream(1 + random.below(random.pick([2, 50])), random.chance(0.05)),
     (node) => random.chance(0.3) && node.write(),
-    (node) => node.dropSenders(),
-    (node) => random.chance(0.1) && promote(world, node),
-    (node) => random.chance(0.05) && (node.isStarted = true),
-    (node) => random.chance(0.02) && node.attempt && (node.attempt.isOverdue = true),
+    (node) => random.chance(0.3) && node.dropSenders(),
+    (node) => random.chance(0.2) && promote(world, node),
+    (node) => random.chance(0.03) && node.attempt && (node.attempt.isOverdue = true),
     (node) => random.chance(0.1) && node.hasFailed() && restart(node),
   ];
-  let speeds: number[] = [];
-  for (let step = 0; step < steps; step++) {
-    if (step % 1000 === 0)
-      speeds = Array.from({ length: world.nodes.length * events.length }, () => random.pick([1, 1, 1, 1, 0.1, 0]));
+  const slowShare = random.pick([0, 0.1, 0.25]);
+  const speeds = Array.from({ length: world.nodes.length * events.length }, () =>
+    random.chance(slowShare) ? random.pick([0, 0.05]) : 1,
+  );
+  if (random.chance(0.5)) world.isolated.clear();
+  for (const node of world.nodes) if (random.chance(0.6)) node.isStarted = true;
+  injectFault(world, random.pick(world.nodes), random);
+  for (let left = speeds.length * (5 + random.below(40)); left > 0; left--) {
     const index = random.below(speeds.length);
     const node = world.nodes[Math.floor(index / events.length)] as ModelNode;
-    if (random.chance(faultRate)) injectFault(world, node, random);
-    else if (random.chance(speeds[index] as number)) events[index % events.length]?.(node);
+    const { ledger } = node;
+    if (random.chance(speeds[index] as number)) events[index % events.length]?.(node);
+    // The moments after a write of the ledger are the delicate ones.
+    if (node.ledger !== ledger && random.chance(0.08)) injectFault(world, node, random);
   }
+}
+
+export function runWithFaults(world: World, random: Random, episodes: number): void {
+  for (let episode = 0; episode < episodes; episode++) runEpisode(world, random);
 }
 
 /** Every node works once, and the cluster promotes by the scores. */
