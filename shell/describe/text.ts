@@ -115,7 +115,6 @@ function objectText(description: Description): string {
   const lines = [
     definition,
     ...field('Resources', members.map(({ id, state }) => `${id} (${state})`).join(', ')),
-    ...field('Replicas', ...(description.replicas ?? []).map((each) => `${each.node} ${replicaText(each)}`)),
     ...field('Tags', description.tags.join(', ')),
     ...field('Rules at', at && timeText(at)),
     ...field('Locations', ...locationLines(description)),
@@ -150,6 +149,7 @@ export function descriptionText(description: Description): string {
     joined(' ', kind, id, type && type !== 'cluster' && `(${type})`, parent && `in ${parent}`),
     ...field('About', description.description),
     ...field('State', stateText(description)),
+    ...field('Replicas', ...(description.replicas ?? []).map((each) => `${each.node} ${replicaText(each)}`)),
     ...field(
       isNode ? 'Services' : kind === 'template' ? 'Used by' : 'Members',
       members.map((each) => joined(' ', each.id, each.state !== usual && `(${each.state})`)).join(', '),

@@ -123,7 +123,7 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     await until(behind, 'crm_mon -1', /Promotion refused/);
     await run(behind, 'crm_resource --wait');
     t.equal(await run(behind, POSTMASTER), before);
-    t.match(await run(behind, 'crm describe pgsql'), 'may have acknowledged writes');
+    t.match(await run(behind, 'crm describe pgsql'), new RegExp(`Replicas: +${behind} waiting: `));
     await run(behind, /accept a loss: (.*)/.exec(reason)?.[1] ?? 'false');
     await until(behind, 'crm_mon -1', new RegExp(`vip.*Started ${behind}`));
     await run(behind, `crm node online ${ahead}; crm node online ${primary}`);

@@ -76,6 +76,21 @@ const BLACKOUT: Fault = {
   },
 };
 
+/** Under the load, the other standby is then receiving the new timeline's first segment, and the victim rewinds. */
+const BLACKOUT_AFTER_FAILOVER: Fault = {
+  async inject(site) {
+    const { hosts, survivor } = site;
+    await FAULTS['power-cut'].inject(site);
+    const segments = 'ls /var/lib/postgresql/*/main/pg_wal | grep -E "^[0-9A-F]{24}$" | tail -n 1 | cut -c -8';
+    const status = await hosts.until(survivor, 'crm_mon -1', new RegExp(`vip.*Started (?!${site.victim})node`));
+    const primary = /vip.*Started (\w+)/.exec(status)?.[1] as string;
+    const standby = standbysOf(site).find((host) => host !== primary) as string;
+    await hosts.until(standby, segments, new RegExp(await hosts.run(primary, segments)));
+    await hosts.each((host) => hosts.crash(host));
+    await hosts.each((host) => hosts.boot(host));
+  },
+};
+
 const LOAD: BulkLoad = {
   ports: [5432],
   write: psql("CREATE TABLE bulk AS SELECT repeat('x', 1000) FROM generate_series(1, 100000)"),
@@ -119,6 +134,7 @@ export const POSTGRESQL: Service = {
   extraCells: {
     'bulk-lagging-replay': { ...FENCED, fault: LAGGING_REPLAY, load: LOAD },
     'bulk-blackout': { ...NOT_FENCED, fault: BLACKOUT, load: LOAD },
+    'bulk-second-blackout': { ...FENCED, fault: BLACKOUT_AFTER_FAILOVER, load: LOAD },
     blackout: { ...NOT_FENCED, fault: BLACKOUT },
     'low-disk': { ...NOT_FENCED, fault: LOW_DISK },
     'no-standby': { ...FENCED, fault: WITHOUT_STANDBYS },
