@@ -6,7 +6,7 @@ import { type Account, systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { withTimeout } from '../../lib/os/time/timeout.js';
 import { layoutProblem, tablespaceProblem } from './layout.js';
-import { nodeOf, parameter, parameterProblem, resourceOf, settingsOf } from './parameters.js';
+import { nodeOf, parameter, parameterProblem, policyOf, resourceOf, settingsOf } from './parameters.js';
 import { type Orders, type RunFiles, type Settings, type Status, sinceBoot } from './run-files.js';
 import { isAlive, serverProcesses, stopServer, waitUntil } from './server/processes.js';
 import { becomeUser, endKeeper, PROGRAM, replaceKeeper } from './supervise.js';
@@ -74,7 +74,7 @@ export class Actions {
 
   /** Passes on the current parameters, since a secret can change without an action of its own. */
   private order(orders: Orders): void {
-    const settings = { ...settingsOf(this.env, orders.settings.layout), node: orders.settings.node };
+    const settings = { ...orders.settings, policy: policyOf(this.env) };
     const password = parameter(this.env, 'password');
     const account = systemAccounts().byName(settings.user) as Account;
     if (password !== undefined && !parameterProblem(this.env)) this.files.setPassword(password, account);

@@ -3,7 +3,8 @@ import { hostname } from 'node:os';
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import type { Environment } from '../../lib/os/environment.js';
-import { findLayout, type Layout } from './layout.js';
+import type { Policy } from './core/view.js';
+import { findLayout } from './layout.js';
 import type { Settings } from './run-files.js';
 
 export const parameter = (env: Environment, name: string): string | undefined => env[`OCF_RESKEY_${name}`] || undefined;
@@ -12,23 +13,22 @@ export const resourceOf = (env: Environment): string => withoutInstance(env['OCF
 
 export const nodeOf = (env: Environment): string => parameter(env, 'CRM_meta_on_node') ?? hostname();
 
-/**
- * @param layout that of a started resource, which must not change with the installed packages
- * @throws CibError if there is no installation, or several
- */
-export function settingsOf(env: Environment, layout?: Layout): Settings {
+export const policyOf = (env: Environment): Policy => ({
+  initialPrimary: parameter(env, 'initial_primary'),
+  waitsForStandby: !/^(?:false|no|off|n|0)$/i.test(parameter(env, 'wait_for_standby') ?? ''),
+  excluded: parameter(env, 'excluded_nodes')?.split(/[\s,]+/) ?? [],
+});
+
+/** @throws CibError if there is no installation, or several */
+export function settingsOf(env: Environment): Settings {
   const given = (name: string): string | undefined => parameter(env, name);
   return {
     resource: resourceOf(env),
     node: nodeOf(env),
     host: given('host') ?? nodeOf(env),
     user: given('user') ?? 'postgres',
-    layout: layout ?? findLayout({ datadir: given('datadir'), bindir: given('bindir'), config: given('config') }),
-    policy: {
-      initialPrimary: given('initial_primary'),
-      waitsForStandby: !/^(?:false|no|off|n|0)$/i.test(given('wait_for_standby') ?? ''),
-      excluded: given('excluded_nodes')?.split(/[\s,]+/) ?? [],
-    },
+    layout: findLayout({ datadir: given('datadir'), bindir: given('bindir'), config: given('config') }),
+    policy: policyOf(env),
   };
 }
 

@@ -98,6 +98,10 @@ export const PAIR: Variation = {
   membership: { twoNode: true, votes: defaultVotes(['n1', 'n2']) },
   devices: device({ pcmk_delay_max: '10s' }),
 };
+export const REPLICA: Variation = {
+  resources: primitive('web').replace('"pacemaker" type="Dummy"', '"metronome" type="PostgreSQL"'),
+  transient: { n1: { 'web-state': 'waiting', 'web-lag': 'under 4 MiB', 'web-reason': 'it is not connected' } },
+};
 const QDEVICE = { timeout: 10_000, syncTimeout: 30_000, voting: true };
 const HEURISTICS: Variation = {
   devices: device() + device({}, 'fence_heuristics_ping', 'ping'),
@@ -491,6 +495,7 @@ export const BROKEN: Broken = {
   'a missing unit': [unit('missing'), 'agent-missing'],
   'a masked unit': [unit('masked'), 'agent-missing'],
   'a unit enabled at boot': [unit('enabled'), 'unit-enabled'],
+  'a replica that waits': [REPLICA, 'replica-not-ready'],
   'a probe that misses software': [{ probe: 5 }, 'software-missing'],
   'a service whose recovery is pending': [{ probe: 1, active: {} }, 'resource-down', 'resource-failed'],
   'a failed start on the spare node': [
