@@ -1,7 +1,7 @@
 import type { ResourceView } from '../view/view.js';
 
 /** The state of each database replica, as its agent reports it. */
-export function Replicas({ replicas }: Pick<ResourceView, 'replicas'>) {
+export function Replicas({ replicas }: { readonly replicas: ResourceView['replicas'] }) {
   if (!replicas) return null;
   return (
     <section>

@@ -101,3 +101,21 @@ t.test('standbys of the same database join without a copy, and the initial prima
     t.notOk(world.taken.has('copy'));
   }
 });
+
+t.test('members are dropped only when those that stay have their writes', async (t) => {
+  const world = new World(5, true);
+  recover(world);
+  const [primary, ...standbys] = world.nodes as [ModelNode, ...ModelNode[]];
+  const leaving = standbys.splice(0, 2);
+  for (const node of standbys) node.bandwidth = 0;
+  recover(world);
+  world.policy = { ...world.policy, excluded: leaving.map(({ name }) => name) };
+  recover(world);
+  t.same(primary.ledger?.commitList, ['n0', 'n3', 'n4']);
+  for (const node of [primary, ...leaving]) node.crash();
+  t.equal(recover(world), undefined);
+  for (const node of standbys) node.bandwidth = Number.POSITIVE_INFINITY;
+  restart(primary);
+  t.equal(recover(world), primary);
+  t.same(primary.ledger?.membership.lists, [['n0', 'n3', 'n4']]);
+});

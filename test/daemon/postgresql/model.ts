@@ -83,6 +83,8 @@ export class ModelNode {
   files: Files | undefined;
   server: Process | undefined;
   isStarted = true;
+  /** The records that it receives in a round. */
+  bandwidth = Number.POSITIVE_INFINITY;
   attempt: { id: string; isOverdue: boolean } | undefined;
   acceptedLoss: string | undefined;
   published: Report | undefined;

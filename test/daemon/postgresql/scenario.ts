@@ -110,7 +110,7 @@ export function runRound(world: World, isOverdue = false): void {
     node.reload();
     node.write();
     node.dropSenders();
-    node.stream(Number.POSITIVE_INFINITY, true);
+    node.stream(node.bandwidth, true);
     node.replay(Number.POSITIVE_INFINITY);
   }
   const [promoted, ...surplus] = world.nodes.filter(({ attempt }) => attempt);
