@@ -39,7 +39,9 @@ export function follow(view: View, database: string, office: Office): Step | und
   if (!ledger) {
     const isNewcomer = view.data?.database === database && !office.membership.lists.flat().includes(view.node);
     if (!isNewcomer) return copy(true);
-    return position && (canStream(office, position) ? { kind: 'claim', ledger: joined } : copy(true));
+    if (!position || !hasSlot) return undefined;
+    // Cloned machines have the same identifier and timeline, but each has written its own WAL.
+    return canStream(office, position) ? { kind: 'join', office, ledger: repaired, lsn: position.lsn } : copy(true);
   }
   // After an accepted loss, this node may have acknowledged writes that the primary lacks.
   const isOtherEpoch = (position?.term ?? lastTerm(ledger))?.epoch !== office.term.epoch;

@@ -16,7 +16,7 @@ export function foundingObstacles(view: View, position: Position): string[] {
     const report = view.peers.find((peer) => peer.node === node);
     if (!report) return view.policy.excluded.includes(node);
     if (report.promised) return false;
-    if (report.database !== databaseOf(view)) return true;
+    if (report.database !== databaseOf(view) || view.data?.wasPrimary) return true;
     return report.position !== undefined && comparePositions(report.position, position) <= 0;
   };
   return view.nodes.filter((node) => node !== view.node && !isHarmless(node));

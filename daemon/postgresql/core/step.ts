@@ -10,8 +10,10 @@ export type Step =
   | { readonly kind: 'retract'; readonly lsn: number; readonly ledger: Ledger }
   | Repair;
 
-/** Runs in the background with the server stopped, and stores `ledger` if it succeeds. */
+/** Runs in the background, and stores `ledger` if it succeeds. */
 export type Repair = { readonly office: Office; readonly ledger: Ledger } & (
   | { readonly kind: 'rewind'; readonly fork: number; readonly before: Ledger }
   | { readonly kind: 'copy'; readonly keepsOld: boolean }
+  /** Keeps the data if the primary has the same WAL up to `lsn`. Otherwise it copies, and keeps the old data. */
+  | { readonly kind: 'join'; readonly lsn: number }
 );

@@ -103,6 +103,8 @@ export interface Data {
   readonly timeline: number;
   /** It is the data that the ledger describes. */
   readonly isStamped: boolean;
+  /** It was no standby when the agent first started it. */
+  readonly wasPrimary: boolean;
 }
 
 export interface Policy {

@@ -57,7 +57,16 @@ export class Disk {
     // Only a node that has won its last term can lack the signal: its promotion has removed it.
     const isPromotedByHand = !hasStandbySignal(this.layout) && !ledger?.repair && !ledger?.wasElected;
     const isStamped = this.stamp() !== undefined && !isRestored && !isPromotedByHand;
-    return { database: readStart(control, 8).toString('hex'), timeline: newestTimeline(this.layout), isStamped };
+    const database = readStart(control, 8).toString('hex');
+    const wasPrimary = !ledger && existsSync(join(this.home, `was-primary-${database}`));
+    return { database, timeline: newestTimeline(this.layout), isStamped, wasPrimary };
+  }
+
+  /** Records what a launch makes unrecognisable, since it makes any data a standby's. */
+  beforeLaunch({ database, isStamped }: Data): void {
+    if (isStamped) this.advanceStamp();
+    else this.disown();
+    if (!this.ledger() && !hasStandbySignal(this.layout)) writeDurably(join(this.home, `was-primary-${database}`), '');
   }
 
   /** The data's stamp, if it is valid. It is written first, so it may be ahead. */

@@ -25,6 +25,8 @@ const STALLED_AFTER_MS = 900;
 /** A standby keeps its score for this long after the primary has gone, so that a switchover goes as planned. */
 const SCORE_GRACE_MS = 5000;
 
+const REPAIRS: Partial<Record<Step['kind'], 'copy' | 'rewind'>> = { copy: 'copy', join: 'copy', rewind: 'rewind' };
+
 export class Keeper {
   private status: Status;
   private readonly disk: Disk;
@@ -214,7 +216,7 @@ export class Keeper {
       isLowOnSpace: this.disk.space() !== 'ample',
       isStalled: now > this.times.received + STALLED_AFTER_MS,
       error: this.obstacle ?? this.steps.failed?.error ?? this.watch.problem,
-      repair: running === 'copy' || running === 'rewind' ? running : undefined,
+      repair: running && REPAIRS[running],
     });
     if (!standing.isUndecided) this.times.decided = now;
     const isInGrace = standing.isUndecided && now < this.times.decided + SCORE_GRACE_MS;

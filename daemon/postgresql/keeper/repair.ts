@@ -1,7 +1,10 @@
 /** Rewinds or copies the database. */
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, realpathSync, renameSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import { syncDirectory } from '../../../lib/os/fs/write.js';
 import { systemClock } from '../../../lib/os/time/clock.js';
@@ -12,7 +15,7 @@ import { putStandbySignal } from '../server/launch.js';
 import type { ServerLog } from '../server/log.js';
 import { connectionString, slotName } from '../server/names.js';
 import { runProgram } from '../server/programs.js';
-import { saveWalFrom } from '../server/wal.js';
+import { saveWalFrom, tailOfWal } from '../server/wal.js';
 import { type Disk, freeBytes } from './disk.js';
 
 export interface Workplace {
@@ -84,6 +87,16 @@ async function removeDatabase(datadir: string): Promise<void> {
   for (const path of [walLinkOf(datadir) ?? [], datadir].flat()) await rm(path, { recursive: true, force: true });
 }
 
+async function move(from: string, to: string): Promise<void> {
+  try {
+    renameSync(from, to);
+  } catch (error) {
+    // An overlay file system cannot rename a directory of its image.
+    if ((error as NodeJS.ErrnoException).code !== 'EXDEV') throw error;
+    await promisify(execFile)('sh', ['-ec', 'cp -a "$0" "$1"; sync -f "$1"; rm -r "$0"', from, to]);
+  }
+}
+
 export const removeUnfinishedCopy = ({ home }: Disk): Promise<void> => removeDatabase(join(home, 'copy'));
 
 async function copy(place: Workplace, repair: Repair & { kind: 'copy' }, halt: Halt): Promise<void> {
@@ -105,7 +118,7 @@ async function copy(place: Workplace, repair: Repair & { kind: 'copy' }, halt: H
   putStandbySignal({ ...layout, datadir: fresh });
   disk.disown();
   const old = join(disk.home, `data-${timestamp()}`);
-  if (listDirectory(datadir).length > 0) renameSync(datadir, old);
+  if (listDirectory(datadir).length > 0) await move(datadir, old);
   renameSync(fresh, datadir);
   for (const directory of [disk.home, dirname(datadir)]) syncDirectory(directory);
   disk.claim(repair.ledger);
@@ -113,5 +126,21 @@ async function copy(place: Workplace, repair: Repair & { kind: 'copy' }, halt: H
   else if (existsSync(old)) log.write(`the previous data directory is now ${old}`);
 }
 
-export const runRepair = (place: Workplace, repair: Repair, halt: Halt): Promise<void> =>
-  repair.kind === 'rewind' ? rewind(place, repair, halt) : copy(place, repair, halt);
+async function hasSameWal(place: Workplace, repair: Repair & { kind: 'join' }): Promise<boolean> {
+  const tail = tailOfWal(place.settings.layout, repair.lsn);
+  if (!tail) return false;
+  // With archiving, a promotion renames the old timeline's last segment.
+  const reads = ['', '.partial'].map(
+    (end) => `pg_read_binary_file('pg_wal/${tail.name}${end}', 0, ${tail.bytes.length}, true)`,
+  );
+  const digest = await ask(place, repair, `SELECT encode(sha256(coalesce(${reads.join(', ')})), 'hex')`);
+  return digest === createHash('sha256').update(tail.bytes).digest('hex');
+}
+
+export async function runRepair(place: Workplace, repair: Repair, halt: Halt): Promise<void> {
+  if (repair.kind === 'rewind') return rewind(place, repair, halt);
+  if (repair.kind === 'copy') return copy(place, repair, halt);
+  if (await hasSameWal(place, repair)) return place.disk.claim(repair.ledger);
+  place.log.write('copy');
+  return copy(place, { ...repair, kind: 'copy', keepsOld: true }, halt);
+}

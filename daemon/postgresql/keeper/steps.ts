@@ -13,7 +13,8 @@ const SHUTDOWN_GRACE_MS = 600_000;
 const RETRY_MS = { first: 2000, longest: 60_000 };
 
 /** These start or stop the server, so they need a managed resource. */
-export const isDisruptive = ({ kind }: Step): boolean => ['launch', 'halt', 'retract', 'rewind', 'copy'].includes(kind);
+export const isDisruptive = ({ kind }: Step): boolean =>
+  ['launch', 'halt', 'retract', 'rewind', 'copy', 'join'].includes(kind);
 
 export class Steps {
   /** The step that runs in the background. No other is taken meanwhile. */
@@ -63,9 +64,7 @@ export class Steps {
       case 'restart-senders':
         return this.watch.execute(settings, RESTART_SENDERS);
       case 'launch':
-        // The launch removes the signs by which replaced data is recognised.
-        if (view.data?.isStamped) disk.advanceStamp();
-        else disk.disown();
+        if (view.data) disk.beforeLaunch(view.data);
         return this.expect(await launchServer(settings.layout, this.watch.configuration.path, place.log.path));
       case 'halt':
         if (!view.data?.isStamped) disk.disown();

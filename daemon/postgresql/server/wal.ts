@@ -120,6 +120,14 @@ export function removeEmptyTimelines(layout: Layout, lsn: number): void {
   }
 }
 
+/** The newest timeline's last segment before an LSN, with its bytes up to there. */
+export function tailOfWal(layout: Layout, lsn: number): { name: string; bytes: Buffer } | undefined {
+  const segment = segmentsOf(layout).findLast(({ begin, end }) => begin < lsn && lsn <= end);
+  return (
+    segment && { name: segment.name, bytes: readStart(join(directoryOf(layout), segment.name), lsn - segment.begin) }
+  );
+}
+
 /** Copies the segments that have WAL from an LSN on. */
 export function saveWalFrom(layout: Layout, lsn: number, target: string): void {
   mkdirSync(target, { recursive: true });

@@ -2,7 +2,7 @@ import t from 'tap';
 import { Random } from '../../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
 import { type ModelNode, startsWith, World } from './model.js';
-import { recover, restart, runWithFaults } from './scenario.js';
+import { recover, restart, runRound, runWithFaults } from './scenario.js';
 
 const EPISODES = 25;
 
@@ -102,6 +102,18 @@ t.test('standbys of the same database join without a copy, and the initial prima
   }
 });
 
+t.test('cloned machines are copied, whether their own WAL is shorter or longer', async (t) => {
+  const world = new World(3, true);
+  const wals = [
+    [0, -1, -2],
+    [0, -3],
+    [0, -4, -5, -6],
+  ];
+  for (const node of world.nodes)
+    node.files = { database: 'db', wal: wals.shift() ?? [], isStamped: false, wasPrimary: true, consistentAt: 0 };
+  t.equal(recover(world), world.nodes[0]);
+});
+
 t.test('members are dropped only when those that stay have their writes', async (t) => {
   const world = new World(5, true);
   recover(world);
@@ -110,7 +122,7 @@ t.test('members are dropped only when those that stay have their writes', async 
   for (const node of standbys) node.bandwidth = 0;
   recover(world);
   world.policy = { ...world.policy, excluded: leaving.map(({ name }) => name) };
-  recover(world);
+  for (let round = 0; round < 50; round++) runRound(world);
   t.same(primary.ledger?.commitList, ['n0', 'n3', 'n4']);
   for (const node of [primary, ...leaving]) node.crash();
   t.equal(recover(world), undefined);

@@ -25,6 +25,7 @@ interface Files {
   readonly database: string;
   readonly wal: number[];
   isStamped: boolean;
+  readonly wasPrimary?: boolean;
   /** The server accepts no session before it has replayed this much. */
   readonly consistentAt: number;
 }
@@ -151,7 +152,12 @@ export class ModelNode {
       policy: world.policy,
       nodes: world.nodes.map(({ name }) => name),
       ledger: this.ledger,
-      data: files && { database: files.database, timeline: 1, isStamped: files.isStamped },
+      data: files && {
+        database: files.database,
+        timeline: 1,
+        isStamped: files.isStamped,
+        wasPrimary: files.wasPrimary === true,
+      },
       server: this.observe(),
       peers: [...this.inbox.values()],
       attempt: this.attempt && { ...this.attempt },
@@ -194,6 +200,7 @@ export class ModelNode {
   private *perform(step: Step): Generator<void> {
     const { server, files, world } = this;
     if (step.kind === 'rewind' || step.kind === 'copy') yield* this.repair(step);
+    else if (step.kind === 'join') yield* this.join(step);
     else if (step.kind === 'store') this.ledger = step.ledger;
     else if (step.kind === 'claim') yield* this.claim(step.ledger);
     else if (step.kind === 'restart-senders') server?.senders.clear();
@@ -221,9 +228,16 @@ export class ModelNode {
     if (this.files) this.files.isStamped = true;
   }
 
+  private *join(step: Repair & { kind: 'join' }): Generator<void> {
+    const theirs = this.upstream(step.office)?.files?.wal;
+    if (theirs && startsWith(theirs, this.files?.wal ?? [])) yield* this.claim(step.ledger);
+    else yield* this.repair({ ...step, kind: 'copy', keepsOld: true });
+  }
+
   private *repair(step: Repair): Generator<void> {
     const source = (): Files | undefined => this.upstream({ ...step.office })?.files;
     if (!source()) return;
+    this.world.taken.add(step.kind);
     const old = this.files?.wal ?? [];
     this.server = undefined;
     yield;
