@@ -4,6 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { connectAttributes } from '../../lib/clients/attributes/live.js';
 import { type Account, systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
+import { readIfReadable } from '../../lib/os/fs/read.js';
 import { withTimeout } from '../../lib/os/time/timeout.js';
 import { layoutProblem, tablespaceProblem } from './layout.js';
 import { nodeOf, parameter, parameterProblem, policyOf, resourceOf, settingsOf } from './parameters.js';
@@ -54,6 +55,8 @@ export class Actions {
   private problem(): ActionResult | undefined {
     const invalid = parameterProblem(this.env);
     if (invalid) return failed(invalid, OCF.notConfigured);
+    if (readIfReadable('/proc/sys/fs/suid_dumpable')?.trim() === '1')
+      return failed("fs.suid_dumpable=1 would let the database's user trace the agent: set it to 0", OCF.notInstalled);
     try {
       const { layout, user } = settingsOf(this.env);
       const missing = systemAccounts().byName(user) ? layoutProblem(layout) : `The user ${user} does not exist`;

@@ -53,6 +53,18 @@ async function monitorCost(hosts: DebianHosts, primary: string, agent: string, p
   return `${RUNS} monitors of ${agent}: ${await hosts.run(primary, script)}`;
 }
 
+/** On the primary, during 300 writes. */
+async function keeperCost(hosts: DebianHosts): Promise<string> {
+  const keeper = '/proc/$(pgrep -u postgres metronome)';
+  const ticks = async () => Number(await hosts.run('node1', `awk '{ print $14 + $15 }' ${keeper}/stat`));
+  const before = await ticks();
+  const start = performance.now();
+  for (let tens = 0; tens < 30; tens++) await writer.served();
+  const seconds = Math.round((performance.now() - start) / 1000);
+  const memory = await hosts.run('node1', `grep -E '^(Rss|Private_Dirty):' ${keeper}/smaps_rollup | xargs`);
+  return `the keeper: ${((await ticks()) - before) * 10} ms of CPU time in ${seconds} s; ${memory}`;
+}
+
 const STAGES: Record<string, Stage> = {
   async 'PAF starts a primary and two standbys'(t, hosts) {
     await hosts.each((host) => hosts.run(host, 'systemctl stop pacemaker; rm -f /var/lib/pacemaker/cib/*'));
@@ -88,6 +100,7 @@ const STAGES: Record<string, Stage> = {
     t.match(await hosts.run('node1', psql('SELECT DISTINCT usename FROM pg_stat_replication')), /^metronome_\w+\n$/);
     const parameters = 'OCF_RESKEY_password=CHANGE-ME OCF_RESKEY_initial_primary=node1';
     t.comment(await monitorCost(hosts, 'node1', 'metronome/PostgreSQL', parameters));
+    t.comment(await keeperCost(hosts));
     t.same(hosts.fenced, []);
   },
 };
