@@ -12,7 +12,7 @@ import { ServerLog } from '../server/log.js';
 import { findPostmaster, identify, isAlive } from '../server/processes.js';
 import { type Bulletin, clusterNodes, isManaged } from './cluster.js';
 import { Disk } from './disk.js';
-import { removeUnfinishedCopy, type Workplace } from './repair.js';
+import type { Workplace } from './repair.js';
 import { isDisruptive, Steps } from './steps.js';
 import { Watch } from './watch.js';
 
@@ -70,7 +70,7 @@ export class Keeper {
       this.orders = orders;
       let pause = PAUSE_MS.idle;
       try {
-        if (!isPrepared) await this.prepare();
+        if (!isPrepared) this.prepare();
         isPrepared = true;
         pause = await this.turn();
       } catch (error) {
@@ -80,9 +80,8 @@ export class Keeper {
     }
   }
 
-  private async prepare(): Promise<void> {
+  private prepare(): void {
     this.disk.create();
-    await removeUnfinishedCopy(this.disk);
     // The previous keeper may have ended just after a launch.
     const running = !this.status.server && findPostmaster(this.orders.settings.layout.datadir);
     if (running) this.note({ server: identify(running.pid) });

@@ -57,7 +57,7 @@ async function rewind(place: Workplace, repair: Repair & { kind: 'rewind' }, hal
   await halt();
   const saved = join(disk.home, `wal-${timestamp()}`);
   try {
-    saveWalFrom(layout, repair.fork, saved);
+    await saveWalFrom(layout, repair.fork, saved);
   } catch (error) {
     await rm(saved, { recursive: true, force: true });
     throw error;
@@ -97,20 +97,18 @@ async function move(from: string, to: string): Promise<void> {
   }
 }
 
-export const removeUnfinishedCopy = ({ home }: Disk): Promise<void> => removeDatabase(join(home, 'copy'));
-
 async function copy(place: Workplace, repair: Repair & { kind: 'copy' }, halt: Halt): Promise<void> {
   const { disk, log, settings } = place;
   const { layout } = settings;
   const { datadir } = layout;
   const problem = tablespaceProblem(layout);
   if (problem) throw new Error(problem);
-  await removeUnfinishedCopy(disk);
+  const fresh = join(disk.home, 'copy');
+  await removeDatabase(fresh);
   const needed = Number(await ask(place, repair, SIZE)) + SPARE_BYTES;
   const free = freeBytes(disk.home);
   if (free < needed) throw new Error(`a copy needs ${mib(needed)}, but ${disk.home} has ${mib(free)} free`);
   await halt();
-  const fresh = join(disk.home, 'copy');
   const wal = walLinkOf(datadir)?.replace(/(?:\.\d{8}T\d+Z)?$/, `.${timestamp()}`);
   const options = ['--no-password', '--no-manifest', '--checkpoint=fast', ...(wal ? ['--waldir', wal] : [])];
   const source = ['--dbname', sourceOf(place, repair), '--slot', slotName(settings.node, repair.office.term)];

@@ -1,5 +1,6 @@
 /** The files in pg_wal. */
-import { closeSync, copyFileSync, fsyncSync, mkdirSync, openSync, readSync, rmSync, statSync } from 'node:fs';
+import { closeSync, fsyncSync, mkdirSync, openSync, readSync, rmSync, statSync } from 'node:fs';
+import { copyFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { listDirectory, readIfPresent } from '../../../lib/os/fs/read.js';
 import { syncDirectory } from '../../../lib/os/fs/write.js';
@@ -129,11 +130,11 @@ export function tailOfWal(layout: Layout, lsn: number): { name: string; bytes: B
 }
 
 /** Copies the segments that have WAL from an LSN on. */
-export function saveWalFrom(layout: Layout, lsn: number, target: string): void {
+export async function saveWalFrom(layout: Layout, lsn: number, target: string): Promise<void> {
   mkdirSync(target, { recursive: true });
   for (const segment of segmentsOf(layout)) {
     if (segment.end <= lsn || !isWritten(layout, segment)) continue;
-    copyFileSync(join(directoryOf(layout), segment.name), join(target, segment.name));
+    await copyFile(join(directoryOf(layout), segment.name), join(target, segment.name));
     const fd = openSync(join(target, segment.name), 'r');
     fsyncSync(fd);
     closeSync(fd);

@@ -12,7 +12,7 @@ const BIN = join(ROOT, 'dist', 'bin');
 const EXAMPLE = join(ROOT, 'examples', 'lab.xml');
 const skip = !existsSync(join(ROOT, 'dist', 'metronome')) && 'the executable is not built';
 const NAMES = skip ? [] : readdirSync(BIN);
-const DAEMON = /^(?:corosync|pacemaker-.*|pcsd)$/;
+const DAEMON = /^(?:corosync|metronome-postgresql|pacemaker-.*|pcsd)$/;
 
 /** A directory that stands for the node, so that no command reaches a cluster of this machine. */
 const environment = (directory: string) => ({
