@@ -49,7 +49,7 @@ async function monitorCost(hosts: DebianHosts, primary: string, agent: string, p
   const script = `${IN_CONFIGURATION}
     export OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=pgsqld OCF_RESKEY_CRM_meta_interval=5000 ${parameters}
     TIMEFORMAT='%U s user, %S s system'
-    time for n in $(seq ${RUNS}); do /usr/lib/ocf/resource.d/${agent} monitor > /dev/null 2>&1 || [ $? = 8 ]; done`;
+    time for n in $(seq ${RUNS}); do /usr/lib/ocf/resource.d/${agent} monitor || [ $? = 8 ]; done`;
   return `${RUNS} monitors of ${agent}: ${await hosts.run(primary, script)}`;
 }
 
@@ -88,7 +88,8 @@ const STAGES: Record<string, Stage> = {
     }
     const paths =
       'bindir=/usr/lib/postgresql/$v/bin pgdata=$PWD datadir=/var/lib/postgresql/$v/main pghost=/run/postgresql';
-    const parameters = `${paths} CRM_meta_notify=true CRM_meta_promoted_max=1`.replaceAll(/(\w+)=/g, 'OCF_RESKEY_$1=');
+    const clone = 'crm_feature_set=3.20.1 CRM_meta_notify=true CRM_meta_master_max=1 CRM_meta_timeout=60000';
+    const parameters = `${paths} ${clone}`.replaceAll(/(\w+)=/g, 'OCF_RESKEY_$1=');
     t.comment(await monitorCost(hosts, 'node1', 'heartbeat/pgsqlms', parameters));
   },
 
