@@ -47,7 +47,8 @@ const writer = postgresqlWriter();
 /** Runs the primary's recurring monitor as the executor does. */
 async function monitorCost(hosts: DebianHosts, primary: string, agent: string, parameters: string): Promise<string> {
   const script = `${IN_CONFIGURATION}
-    export OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=pgsqld OCF_RESKEY_CRM_meta_interval=5000 ${parameters}
+    export OCF_RA_VERSION_MAJOR=1 OCF_RA_VERSION_MINOR=1 OCF_ROOT=/usr/lib/ocf
+    export OCF_RESOURCE_INSTANCE=pgsqld OCF_RESKEY_CRM_meta_interval=5000 ${parameters}
     TIMEFORMAT='%U s user, %S s system'
     time for n in $(seq ${RUNS}); do /usr/lib/ocf/resource.d/${agent} monitor || [ $? = 8 ]; done`;
   return `${RUNS} monitors of ${agent}: ${await hosts.run(primary, script)}`;
