@@ -70,6 +70,7 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     const create = `rm -rf /etc/postgresql/* /var/lib/postgresql/* /var/log/postgresql/*
       pg_createcluster $(ls /usr/lib/postgresql | sort -n | tail -n 1) main -- --no-sync`;
     await Promise.all(NODES.map((node) => run(node, create)));
+    await run('node3', `cd ${DATA}; mv pg_wal ../wal; ln -s $(realpath ../wal) pg_wal`);
     await run('node1', `echo "synchronous_standby_names = ''" | tee -a ${DATA}/postgresql.auto.conf`);
     await run('node1', 'crm configure primitive power stonith:fence_lab; crm configure property fencing-enabled=true');
     await run('node1', 'crm_attribute -n load-threshold -v 10000%');
@@ -79,6 +80,7 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     await run('node1', psql('CREATE TABLE writes (id int)'));
     t.equal(await run('node1', psql('SHOW synchronous_standby_names')), 'ANY 1 ("node2", "node3")\n');
     t.match(await run('node2', `ls ${DATA}.metronome/data-*`), 'PG_VERSION');
+    t.match(await run('node3', `readlink ${DATA}/pg_wal`), /\/wal\.\d+T\d+Z$/m, 'the WAL stays on its own disk');
     await assertAllRows(t, 'node1');
   },
 
@@ -143,6 +145,15 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
       'Permission denied',
       "the database's user cannot reach the keeper's connections",
     );
+  },
+
+  async 'an invalid setting fails the start with its line, and fences nothing'(t) {
+    const primary = await complete();
+    const node = NODES.find((each) => each !== primary) as string;
+    await run(node, "echo 'shared_bufers = 1MB' | tee -a /etc/postgresql/*/main/postgresql.conf");
+    await run(node, `crm -w node standby ${node}; crm node online ${node}`);
+    await until(node, 'crm_mon -1', /"shared_bufers" in file \S+ line \d+/);
+    t.match(await run(node, 'crm_resource --wait; crm_mon -1'), 'Online: [ node1 node2 node3 ]');
   },
 };
 

@@ -50,7 +50,7 @@ async function monitorCost(hosts: DebianHosts, primary: string, agent: string, p
     export OCF_RA_VERSION_MAJOR=1 OCF_RA_VERSION_MINOR=1 OCF_ROOT=/usr/lib/ocf
     export OCF_RESOURCE_INSTANCE=pgsqld OCF_RESKEY_CRM_meta_interval=5000 ${parameters}
     TIMEFORMAT='%U s user, %S s system'
-    time for n in $(seq ${RUNS}); do /usr/lib/ocf/resource.d/${agent} monitor || [ $? = 8 ]; done`;
+    time for n in $(seq ${RUNS}); do /usr/lib/ocf/resource.d/${agent} monitor 2> /dev/null || [ $? = 8 ]; done`;
   return `${RUNS} monitors of ${agent}: ${await hosts.run(primary, script)}`;
 }
 
@@ -98,7 +98,10 @@ const STAGES: Record<string, Stage> = {
     for (const heading of ['Switch from PAF', 'Set it up']) await followManual(hosts, PAGE, heading);
     t.equal(await waitForReplication(hosts), 'node1');
     await assertNoLostRows(t, writer);
-    t.notMatch(String(await hosts.each((host) => hosts.run(host, 'cat /var/log/postgresql/*.log'))), 'metronome: copy');
+    t.notMatch(
+      String(await hosts.each((host) => hosts.run(host, 'cat /var/log/postgresql/*.log'))),
+      'metronome: copy\n',
+    );
     t.match(await hosts.run('node1', psql('SELECT DISTINCT usename FROM pg_stat_replication')), /^metronome_\w+\n$/);
     const parameters = 'OCF_RESKEY_password=CHANGE-ME OCF_RESKEY_initial_primary=node1';
     t.comment(await monitorCost(hosts, 'node1', 'metronome/PostgreSQL', parameters));

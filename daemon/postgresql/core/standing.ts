@@ -1,8 +1,8 @@
 /** What the cluster and the operator are told about a node. No safety rests on it. */
 import { type ReplicaState, replicaAttributes } from '../../../cib/cluster/replica-attributes.js';
-import { failureOf, replicationOf } from './decide.js';
+import { decide, failureOf, replicationOf } from './decide.js';
 import { forecast } from './election.js';
-import { foundingObstacles, isInitialPrimary, lossToken } from './founding.js';
+import { found, foundingObstacles, isInitialPrimary, lossToken } from './founding.js';
 import { countIn, newestList } from './membership.js';
 import {
   hasWon,
@@ -64,7 +64,7 @@ function regardlessOfSpace(view: View, circumstances: Circumstances): Standing {
   const stranger = view.peers.find(({ office }) => office);
   if (!primary && stranger)
     return out('waiting', `the primary on ${stranger.node} has another database than this node`);
-  if (server.kind !== 'standby') return out('waiting', primary ? undefined : whyNoData(view));
+  if (server.kind !== 'standby') return out('waiting', primary || decide(view) ? undefined : whyNoData(view));
   return primary ? underPrimary(view, server, primary.office, circumstances) : asCandidate(view, server, circumstances);
 }
 
@@ -110,6 +110,7 @@ function asCandidate(view: View, server: Standby, { resource }: Circumstances): 
     const isNear = server.received - server.replayed <= MAX_READY_LAG_BYTES;
     return { ...out('replaying', 'its replay has not ended'), isUndecided: isNear };
   }
+  if (found(view)) return out('waiting');
   const { acceptLoss } = replicaAttributes(resource);
   const command = `crm node status-attr ${view.node} set ${acceptLoss} ${lossToken(view, position)}`;
   const risk = (why: string): Standing => out('waiting', `${why}. To promote it and accept a loss: ${command}`);

@@ -62,7 +62,7 @@ export class Bulletin {
     const name = this.names[request];
     const [found] = await this.values(name, this.node);
     if (!found?.value) return undefined;
-    await this.attributes.update([{ name }], 'local');
+    await this.attributes.update([{ name }]);
     return found.value;
   }
 
@@ -90,7 +90,7 @@ export class Bulletin {
     const updates = changed.map(
       ([name, value]): AttributeUpdate => ({ name, value, ...(name === names.report && { private: true }) }),
     );
-    if (updates.length > 0) await this.attributes.update(updates, 'local');
+    if (updates.length > 0) await this.attributes.update(updates);
     for (const [name, value] of changed) this.published.set(name, value);
   }
 }
