@@ -14,8 +14,7 @@ export function lossToken(view: View, { lsn }: Position): string {
 export function foundingObstacles(view: View, position: Position): string[] {
   const isHarmless = (node: string): boolean => {
     const report = view.peers.find((peer) => peer.node === node);
-    if (!report) return view.policy.excluded.includes(node);
-    if (report.promised) return false;
+    if (!report || report.promised) return false;
     if (report.database !== databaseOf(view) || view.data?.wasPrimary) return true;
     return report.position !== undefined && comparePositions(report.position, position) <= 0;
   };
