@@ -57,6 +57,8 @@ export const CODES = {
   'resource-multi-active': ['takeover', 'error'],
   'resource-failed': ['takeover', 'warning'],
   'resource-down': ['takeover', 'warning'],
+  'replica-ready': ['takeover', 'ok'],
+  'replica-not-ready': ['takeover', 'warning'],
   'no-failover': ['takeover', 'warning'],
 
   'version-differs': ['configuration', 'warning'],

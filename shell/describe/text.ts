@@ -5,6 +5,7 @@ import { groupBy } from '../../cib/order/lists.js';
 import { momentText } from '../../cib/time/moment.js';
 import { wrap } from '../../lib/command/wrap.js';
 import type { Dependency } from '../../lib/scheduler/dependencies/dependencies.js';
+import { replicaText } from '../../lib/services/replicas.js';
 import type { Description, NodeScore } from './description.js';
 import type { EffectiveSetting } from './settings.js';
 
@@ -148,6 +149,7 @@ export function descriptionText(description: Description): string {
     joined(' ', kind, id, type && type !== 'cluster' && `(${type})`, parent && `in ${parent}`),
     ...field('About', description.description),
     ...field('State', stateText(description)),
+    ...field('Replicas', ...(description.replicas ?? []).map((each) => `${each.node} ${replicaText(each)}`)),
     ...field(
       isNode ? 'Services' : kind === 'template' ? 'Used by' : 'Members',
       members.map((each) => joined(' ', each.id, each.state !== usual && `(${each.state})`)).join(', '),
