@@ -126,6 +126,8 @@ t.test('deletions', async (t) => {
   });
   await check(t, {
     line: '-n twice -D',
+    code: 109,
+    stderr: said("Please choose from one of the matches below and supply the 'id' with --attr-id"),
     stdout: 'Multiple attributes match name=twice\n  Value: 1 \t(id=m-a)\n  Value: 3 \t(id=n-a)\n',
     has: /m-a.*n-a/s,
   });
