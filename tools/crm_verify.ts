@@ -157,7 +157,9 @@ export const crmVerify = command<Value, typeof OPTIONS>({
   ],
   async run(args, context) {
     if (!args.last('live-check', 'xml-file', 'xml-pipe', 'xml-text')) {
-      return { exit: 'ERROR', errors: [`${context.program}: No input specified`] };
+      const advice = `Use --live-check for the cluster, or --xml-file ${args.positional[0] ?? 'FILE'}`;
+      const explains = context.terminal || context.verbosity > 0;
+      return { exit: 'ERROR', errors: [`${context.program}: No input specified`, ...(explains ? [advice] : [])] };
     }
     let input: Awaited<ReturnType<typeof read>>;
     try {

@@ -41,7 +41,7 @@ async function hasUnfinishedCopy(client: CibClient): Promise<boolean> {
 
 /** @throws CibError if the findings refuse the request */
 function report(
-  { findings, refusals }: Verification,
+  { violations, findings, refusals }: Verification,
   writer: WriterKind,
   context: Context,
   options: GateOptions,
@@ -51,7 +51,8 @@ function report(
     for (const { text } of refusals) context.warn(`${program}: ${text} (--force overrides this)\n`);
     throw new CibError('EPERM', refusals[0].text);
   }
-  for (const { code, text } of findings) {
+  // The request will fail, so it has none of these effects.
+  for (const { code, text } of violations.length > 0 ? [] : findings) {
     // The tools warn of a value themselves, also where nothing is verified. A file may get its fence devices later.
     if (code === 'value-invalid' || (code === 'fence-device-missing' && writer === 'file')) continue;
     if (!options.omitsSideEffects || !code.startsWith('side-effect')) context.warn(`${program}: warning: ${text}\n`);

@@ -30,6 +30,10 @@ const CASES: readonly [args: readonly string[], diagnosis: RegExp][] = [
   [['-D', '--xpath', "//primitive[@id='web'"], /invalid XPath/],
   [['-M', '--xpath', '//op', '-X', '<op timeout="9s"/>'], /matches, but the XML has no id/],
   [['-M', '-X', '\n<op id="watch" on-fail="restrat"/>'], /line 2: web: invalid value 'restrat' for on-fail.*restart/],
+  [['-Q', '--xpath', 'count(//op)'], /gives a value, but no nodes/],
+  [['-M', '-X', '<op id="wach" timeout="9s"/>'], /no <op id="wach">; did you mean watch/],
+  [['-P', '-X', '<cib/>'], /Expected a patch/],
+  [['-R', '-X', '<cib admin_epoch="0" epoch="0" num_updates="0"><configuration/></cib>'], /has revision 0.0.0/],
   [['-P', '-X', PATCH], /crm_diff --no-version/],
 ];
 

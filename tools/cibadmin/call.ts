@@ -24,7 +24,7 @@ export interface CibadminOutput {
 }
 
 const DEFAULT_TIMEOUT_S = 30;
-const EXPLAINED: ReadonlySet<string> = new Set(['ENXIO', 'schema_validation', 'old_data', 'diff_resync']);
+const EXPLAINED: ReadonlySet<string> = new Set(['ENXIO', 'EINVAL', 'schema_validation', 'old_data', 'diff_resync']);
 
 /** Performs one CIB request and formats its result. */
 export class CibCall {

@@ -1,13 +1,18 @@
 /** What Pacemaker's messages leave out. It follows them on a terminal, and with -V. */
+
 import { Cib } from '../../cib/document/cib.js';
 import { perform } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { loadEngine } from '../../cib/xpath/select.js';
+import { faultIn, loadEngine } from '../../cib/xpath/select.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { nearest } from '../../lib/command/suggest.js';
 import { schemaDiagnosis } from '../../lib/editing/checks.js';
 import { matchesOf } from '../../lib/editing/edits.js';
+
+const revisionIn = (cib: Element): string =>
+  ['admin_epoch', 'epoch', 'num_updates'].map((name) => cib.get(name) ?? '0').join('.');
 
 const OTHER_REVISION: ReadonlySet<string> = new Set(['old_data', 'diff_resync']);
 
@@ -24,6 +29,20 @@ export async function diagnosisOf(
   const { operation, xpath, input } = request;
   if (operation === 'patch' && OTHER_REVISION.has(error?.code ?? ''))
     return ['The patch was made for another revision. To apply it to any, make it with: crm_diff --no-version'];
+  if (operation === 'patch' && input?.name !== 'diff')
+    return [`Expected a patch, but the input is <${input?.name}>: make one with crm_diff, or use --replace`];
+  if (error?.code === 'old_data' && input?.name === 'cib')
+    return [
+      `The input has revision ${revisionIn(input)}, and the CIB ${revisionIn(cib)}`,
+      'To revert the later changes, replace only its <configuration>: --replace --scope configuration',
+    ];
+  if (error?.code === 'ENXIO' && xpath === undefined && input?.id !== undefined) {
+    const ids = [...cib.walk()].flatMap(({ name, id }) => (name === input.name && id) || []);
+    const near = nearest(input.id, ids);
+    return ids.includes(input.id)
+      ? []
+      : [`There is no <${input.name} id="${input.id}">${near ? `; did you mean ${near}?` : ''}`];
+  }
   if (error?.code === 'schema_validation') {
     const changed = new Cib(cib.clone());
     await perform(changed, request, { now: 0 }).catch(ignoreCibError);
@@ -32,6 +51,8 @@ export async function diagnosisOf(
   if (xpath === undefined || (error && error.code !== 'ENXIO')) return [];
   await loadEngine();
   try {
+    if (/^\s*(?:count|sum|string|boolean|name|concat)\(/.test(xpath) && !faultIn(xpath))
+      return ['The expression gives a value, but no nodes: use crm configure xpath show EXPRESSION'];
     matchesOf(cib, xpath);
   } catch (mismatch) {
     if (!(mismatch instanceof CibError)) throw mismatch;

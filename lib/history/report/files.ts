@@ -41,6 +41,8 @@ export async function tar(files: ReadonlyMap<string, Buffer>, time: number): Pro
 export async function untar(bytes: Buffer): Promise<Files> {
   const { Parser } = await import('tar');
   const files: Files = new Map();
+  // The parser takes an archive without entries for another format.
+  if (bytes.equals(Buffer.alloc(2 * BLOCK))) return files;
   let isComplete = false;
   return new Promise((resolve, reject) => {
     const damaged = (): void => reject(new CibError('EINVAL', 'the archive is truncated or corrupt'));

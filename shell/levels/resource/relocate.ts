@@ -11,6 +11,8 @@ import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
 import { idleCluster } from '../../wait.js';
 import { selected, selection } from '../resource-selection.js';
+import { wholeCib } from '../schedule.js';
+import { pinnedResources } from './relevant.js';
 
 /** Without any stickiness, a service that prefers no node would move only to balance the load. */
 const LEAST_STICKINESS = 1;
@@ -46,6 +48,8 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
     return { cib };
   };
   await operate(session, constrain, { intents: ids.map((id) => ({ kind: 'move', id })) });
+  for (const id of pinnedResources(await wholeCib(session)).filter((each) => ids.length === 0 || ids.includes(each)))
+    session.say('warning', `a move or ban still places ${id}: to end it, use \`crm resource clear ${id}\``);
   if (places.length === 0) return remarks('no resource prefers another node');
   if (session.previews) return {};
   // The plan id is that of the moves.

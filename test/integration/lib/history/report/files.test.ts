@@ -49,3 +49,7 @@ t.test('secrets are hidden, nothing else is', (t) => {
   t.notOk(reportMask(['passw.*'], ['<nvpair id="1" name="user" value="x"/>'], {}).needed);
   t.end();
 });
+
+t.test('an archive can be empty', async (t) => {
+  t.equal((await untar(await tar(new Map(), 0))).size, 0);
+});
