@@ -1,7 +1,9 @@
-/** The resources that have failed for want of a secret. See docs/design/secrets.md. */
+/** The nodes on which a resource's secret is missing or outdated. See docs/design/secrets.md. */
+import { outdatedSecretsIn } from '../document/outdated-secrets.js';
 import { SECRETS_FAILURE } from '../options/secrets.js';
 import { memoized } from '../order/memo.js';
 import { findResource, withoutInstance } from './find.js';
+import { isWithoutSecret } from './history/missing-secret.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
 import type { Resource } from './model/resource.js';
@@ -13,16 +15,21 @@ export interface SecretFault {
   readonly node: Node;
 }
 
+function faultsNamed(cluster: Cluster, id: string, name: string | undefined): SecretFault[] {
+  const resource = findResource(cluster, id) ?? findResource(cluster, `${id}:0`);
+  const node = findNode(cluster, name);
+  return resource && node ? [{ resource, node }] : [];
+}
+
+/** 0.8.0's records and bans, until the import deletes them. */
+export const outdatedSecrets = (cluster: Cluster): SecretFault[] =>
+  outdatedSecretsIn(cluster.cib).flatMap(({ resource, node }) => faultsNamed(cluster, resource, node));
+
 /** One for each resource and online node. Reports ask for each service. */
 export const secretFaults = memoized((cluster: Cluster): readonly SecretFault[] => {
   const faults = cluster.failedOperations
-    .filter((entry) => entry.get('exit-reason') === SECRETS_FAILURE.reason)
-    .flatMap((entry): SecretFault[] => {
-      const id = entry.get('rsc-id') ?? '';
-      const resource = findResource(cluster, id) ?? findResource(cluster, `${id}:0`);
-      const node = findNode(cluster, entry.get('uname'));
-      return resource && node ? [{ resource, node }] : [];
-    });
+    .filter((entry) => isWithoutSecret(entry) || entry.get('exit-reason') === SECRETS_FAILURE.reason)
+    .flatMap((entry) => faultsNamed(cluster, entry.get('rsc-id') ?? '', entry.get('uname')));
   return [...new Map(faults.map((fault) => [`${fault.resource.id} ${fault.node.name}`, fault])).values()];
 });
 

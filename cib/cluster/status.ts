@@ -6,6 +6,7 @@ import { requireFencing } from './fence.js';
 import { checkFencedBoot } from './fenced-boot.js';
 import { noteSentActions } from './history/in-flight.js';
 import { addMigrated, stopArrivalsFromLostNodes } from './history/migration.js';
+import { historiesWithoutSecret } from './history/missing-secret.js';
 import { unpackNodeHistory } from './history/node.js';
 import { whereActive } from './kinds/status.js';
 import { configError, configWarning, note } from './log.js';
@@ -26,6 +27,8 @@ interface Unpacking {
   readonly states: readonly Element[];
   /** The containers that must stop. */
   readonly stopNeeded: Resource[];
+  /** The histories that show a missing secret. Their meaning depends on what runs elsewhere, so they come last. */
+  readonly withoutSecret: { readonly node: Node; readonly state: Element; readonly entries: Element[] }[];
 }
 
 /** Unpacks the state of tickets and nodes, and the resource history. */
@@ -40,10 +43,11 @@ export function unpackStatus(cluster: Cluster, status: Element | undefined): voi
   // must be known first.
   const isRemote = (state: Element): number => Number(isTrue(state.get('remote_node')));
   if (cluster.options.shutdownLock) states.sort((a, b) => isRemote(a) - isRemote(b));
-  const unpacking: Unpacking = { cluster, states, stopNeeded: [] };
+  const unpacking: Unpacking = { cluster, states, stopNeeded: [], withoutSecret: [] };
   // The state of a guest or remote node is known only when that of its connection is.
-  while (unpackHistories(unpacking, false));
+  while (unpackHistories(unpacking, false) || unpackWithoutSecret(unpacking));
   unpackHistories(unpacking, cluster.options.fencingEnabled);
+  unpackWithoutSecret(unpacking);
   for (const container of unpacking.stopNeeded) {
     const { node } = whereActive(container);
     if (node) requireStop(container, node);
@@ -110,7 +114,7 @@ function unpackTransientAttributes(cluster: Cluster, node: Node, state: Element)
  * @param all also unpack nodes whose state is unknown
  * @returns whether any history was unpacked, which may reveal the state of further nodes
  */
-function unpackHistories({ cluster, states, stopNeeded }: Unpacking, all: boolean): boolean {
+function unpackHistories({ cluster, states, stopNeeded, withoutSecret }: Unpacking, all: boolean): boolean {
   let progress = false;
   for (const state of states) {
     const { id } = state;
@@ -123,11 +127,25 @@ function unpackHistories({ cluster, states, stopNeeded }: Unpacking, all: boolea
       unpackRemoteState(cluster, node, state);
     }
     node.historyUnpacked = true;
-    unpackNodeHistory(cluster, node, historiesIn(state), stopNeeded);
-    checkFencedBoot(cluster, node, state);
+    const entries = historiesIn(state);
+    const later = historiesWithoutSecret(cluster, entries);
+    const now = later.length > 0 ? entries.filter((entry) => !later.includes(entry)) : entries;
+    unpackNodeHistory(cluster, node, now, stopNeeded);
+    if (later.length > 0) withoutSecret.push({ node, state, entries: later });
+    else checkFencedBoot(cluster, node, state);
     progress = true;
   }
   return progress;
+}
+
+/** @returns whether there were any such histories */
+function unpackWithoutSecret({ cluster, stopNeeded, withoutSecret }: Unpacking): boolean {
+  const postponed = withoutSecret.splice(0);
+  for (const { node, state, entries } of postponed) {
+    unpackNodeHistory(cluster, node, entries, stopNeeded);
+    checkFencedBoot(cluster, node, state);
+  }
+  return postponed.length > 0;
 }
 
 /** Whether the node's state is known well enough to interpret its history. */

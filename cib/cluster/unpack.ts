@@ -138,6 +138,7 @@ function emptyCluster(basics: Pick<Cluster, Basics>, options: ClusterOptions, qu
     inFlight: [],
     requiredActions: [],
     toBeStopped: new Set(),
+    precautions: [],
     parameterChecks: [],
     expiredOperations: new Set(),
     digests: new Map(),

@@ -11,6 +11,7 @@ import { Role } from '../model/role.js';
 import { targetRole } from '../target-role.js';
 import { findByHistory } from './find-resource.js';
 import { noteArriving } from './migration.js';
+import { requirePrecaution } from './missing-secret.js';
 import { intervalOf } from './operation.js';
 import { applyOperation } from './operation-result.js';
 import { activeSpan, byAge } from './order.js';
@@ -24,6 +25,8 @@ export interface HistoryProgress {
   lastFailure: Element | undefined;
   readonly stopNeeded: Resource[];
   readonly needsProbe: boolean;
+  /** A failure for want of a secret has only banned the resource from this node. */
+  isConfined?: boolean;
 }
 
 /** Derives the state of a node's resources from these `lrm_resource` elements. */
@@ -63,6 +66,7 @@ function unpackHistory(cluster: Cluster, node: Node, entry: Element, stopNeeded:
   const progress: HistoryProgress = { onFail: 'ignore', lastFailure: undefined, stopNeeded, needsProbe };
   const sorted = byAge(operations, cluster);
   for (const operation of sorted) applyOperation(resource, node, operation, progress);
+  if (progress.isConfined) requirePrecaution(resource, node, sorted);
   noteRecurring(resource, node, sorted);
   applyHistoryState(resource, node, progress);
   noteArriving(resource, node, entry);

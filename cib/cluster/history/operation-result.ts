@@ -17,6 +17,7 @@ import { checkExpiry } from './expiry.js';
 import { applyFailure, recordFailure, setActive } from './failure.js';
 import { noteInFlight } from './in-flight.js';
 import { addArriving, afterMigrateTo } from './migration.js';
+import { confineToNode, lacksSecret } from './missing-secret.js';
 import type { HistoryProgress } from './node.js';
 import {
   Execution,
@@ -24,7 +25,6 @@ import {
   type HistoryOperation,
   historyKey,
   intervalOf,
-  isWithoutSecret,
   MAY_BE_PROMOTED,
   mayBeActive,
   readOperation,
@@ -40,6 +40,8 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   const operation = readOperation(resource, node, xml);
   if (!operation) return;
   const isInFlight = noteInFlight(operation);
+  // A precautionary stop changes no instance.
+  if (progress.isConfined && operation.task === 'stop' && operation.execution === Execution.pending) return;
   if (isInFlight) applyInFlight(operation, progress);
   if (resource.cluster.safeguards && mayBeActive(xml)) {
     applyUncertainty(operation, progress);
@@ -54,7 +56,7 @@ export function applyOperation(resource: Resource, node: Node, xml: Element, pro
   if (masked) maskProbe(operation, reported, progress);
   else if (operation.execution === Execution.pending) applyPending(operation, progress.lastFailure);
   else if (operation.execution === Execution.done) updateState(operation, operation.exit, progress);
-  else applyError(operation, progress);
+  else if (!(lacksSecret(operation) && confineToNode(operation, progress))) applyError(operation, progress);
   if (!hasPassed(xml)) return;
   const success = { ...operation, exit: operation.expected, execution: Execution.done };
   remapResult(success, progress, false);
@@ -186,8 +188,7 @@ function applyError(operation: HistoryOperation, progress: HistoryProgress): voi
   const meta = operationMeta(resource, node, task, intervalMs, config);
   const configured = onFailOf(resource, task, intervalMs, meta.get('on-fail'));
   // Fencing would not bring a secret back, and would be repeated after every reboot.
-  const lacksSecret = resource.cluster.safeguards && task === 'stop' && isWithoutSecret(operation.xml);
-  const onFail = configured === 'fence' && lacksSecret ? 'block' : configured;
+  const onFail = configured === 'fence' && lacksSecret(operation) ? 'block' : configured;
   const failRole = roleAfterFailure(resource, task, onFail);
   const scope = banScope(resource);
   if (execution === Execution.notInstalled) {

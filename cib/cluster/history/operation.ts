@@ -226,5 +226,8 @@ export const MAY_BE_ACTIVE = 'may-be-active';
 export const mayBeActive = (xml: Element): boolean =>
   xml.has(MAY_BE_ACTIVE) && xml.get(MAY_BE_ACTIVE) === xml.get('transition-key');
 
-/** Whether the action has failed for want of a secret. */
-export const isWithoutSecret = (xml: Element): boolean => xml.get('op-status') === String(Execution.noSecrets);
+/** The meta attribute of a stop that only follows a probe without the secret, while other nodes run the resource. */
+export const PRECAUTION = 'precautionary_stop';
+
+/** The meta attribute of a probe or stop on a node that has missed a change of the resource's secret. */
+export const OUTDATED = 'outdated_secret';

@@ -150,6 +150,8 @@ export interface Cluster {
   readonly requiredActions: RequiredAction[];
   /** Resources that must be stopped. */
   readonly toBeStopped: Set<Resource>;
+  /** The stops on nodes that could not probe for want of a secret, while the resource runs elsewhere. */
+  readonly precautions: { readonly resource: Resource; readonly node: Node }[];
   /** Deferred until resources are assigned. */
   readonly parameterChecks: ParameterCheck[];
   /** Recurring operations whose failure has expired. They are rescheduled regardless of their digests. */

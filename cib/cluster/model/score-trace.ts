@@ -13,6 +13,8 @@ export type Source =
   | 'lock'
   /** A live migration from a fenced node, which can still complete. */
   | 'migration'
+  /** The node has missed a change of a secret. */
+  | 'secret'
   | 'unmanaged'
   | 'multiple'
   | 'removed'

@@ -9,12 +9,15 @@ import { kindOf } from '../kinds/kind.js';
 import { checkActive } from './changes.js';
 import { clearFailures, clearFailuresOfRemoved } from './clear.js';
 import { scheduleProbes } from './probe.js';
+import { createPrecautions, markOutdated } from './secrets.js';
 
 export function createActions(cluster: Cluster): void {
   checkParameters(cluster);
   if (cluster.options.startupProbes) scheduleProbes(cluster);
   if (cluster.options.stopRemovedResources) clearFailuresOfRemoved(cluster);
   for (const resource of cluster.resources) kindOf(resource).createActions(resource);
+  createPrecautions(cluster);
+  markOutdated(cluster);
 }
 
 /** Runs the digest checks that were deferred until containers had been assigned. */

@@ -1,3 +1,4 @@
+import { lacksSecretOn } from '../../../cib/cluster/history/missing-secret.js';
 import { configError, note } from '../../../cib/cluster/log.js';
 import { type Action, ActionFlag, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -167,6 +168,8 @@ function monitorInactive(resource: Resource, node: Node | undefined, recurring: 
       cancelIfRunning(resource, node, recurring);
       continue;
     }
+    // It would fail without running the agent, and the resource would then count as active there.
+    if (lacksSecretOn(resource, otherNode)) continue;
     const optional = findActionsOn(resource, key, otherNode).length > 0;
     const monitor = resourceAction(resource, name, otherNode, optional, { intervalMs });
     monitor.setMeta('op_target_rc', EXPECT_STOPPED);

@@ -1,4 +1,5 @@
 import { failureIndex, failures } from '../../../cib/cluster/failcounts.js';
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import { lateMigrations } from '../../../cib/cluster/late-migrations.js';
 import { note } from '../../../cib/cluster/log.js';
 import { prefer } from '../../../cib/cluster/model/candidates.js';
@@ -6,6 +7,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { outdatedSecrets } from '../../../cib/cluster/secret-faults.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { findActionsOn } from '../actions/find.js';
 import { kindOf } from '../kinds/kind.js';
@@ -22,6 +24,8 @@ export function applyNodeCriteria(cluster: Cluster): void {
     for (const node of cluster.nodes)
       if (node !== target)
         prefer(resource, node, -INFINITY_SCORE, { source: 'migration', id: source.name, other: target.name });
+  for (const { resource, node } of outdatedSecrets(cluster))
+    prefer(topResource(resource), node, -INFINITY_SCORE, { source: 'secret', id: withoutInstance(resource.id) });
   for (const location of cluster.locations) kindOf(location.resource).applyLocation(location.resource, location);
   for (const resource of cluster.resources) applyStickiness(resource);
   const exclusive = cluster.resources.filter(mayBeExclusive);

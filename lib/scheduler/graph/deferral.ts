@@ -7,6 +7,7 @@ import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import { cloneOf, isPrimitive, outermost, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { pseudoAction } from '../actions/cluster-action.js';
+import { usesSecret } from '../actions/secrets.js';
 import { addInputs } from './inputs.js';
 import { isProbe } from './probe-guards.js';
 
@@ -30,9 +31,11 @@ export const ownerOf = ({ resource }: Action): Resource => outermost(resource as
 
 /** A probe with inputs does not count: it may never run, or wait for a deferred action. */
 export function mayChangePlan({ action, inputs }: Synapse): boolean {
-  const { resource } = action;
+  const { resource, node } = action;
   if (inputs.length > 0 || !resource || !isProbe(action)) return false;
-  return resource.activeNodes.length === 0 || cloneOf(resource) !== undefined || resource.multipleActive === 'block';
+  if (resource.activeNodes.length === 0 || cloneOf(resource) || resource.multipleActive === 'block') return true;
+  // Without its secret, the probe bans the resource from the node.
+  return usesSecret(resource, node);
 }
 
 /** Lets actions wait for others. One pseudo-action between them keeps the number of inputs linear. */

@@ -26,8 +26,12 @@ type Tie = (operation: OperationInFlight, graph: WholeGraph) => Action[];
 const arrives = (action: Action): boolean =>
   changesPrimitive(action) && action.task !== 'stop' && action.task !== 'demote';
 
-const byResource: Tie = (operation) =>
-  actionsWithin(operation.resource && outermost(operation.resource)).filter((action) => overlaps(operation, action));
+/** No resource lists the stop that follows a probe without the secret. */
+const byResource: Tie = (operation, { cluster, flow: { actions } }) =>
+  (cluster.precautions.length > 0
+    ? actions
+    : actionsWithin(operation.resource && outermost(operation.resource))
+  ).filter((action) => overlaps(operation, action));
 
 const bySerialization: Tie = ({ resource, changesState }, { cluster }) => {
   if (!resource || !changesState) return [];

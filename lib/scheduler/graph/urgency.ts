@@ -1,6 +1,7 @@
 /** Which actions must not wait for a probe or for an operation in flight. */
 
 import { epoch } from '../../../cib/cluster/context.js';
+import { lacksSecretOn } from '../../../cib/cluster/history/missing-secret.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
@@ -97,9 +98,13 @@ function mustStop(action: Action): boolean {
   const { resource, node } = action;
   if (!resource || !node) return false;
   if (isForced(action) || node.standbyOnFail || isOverdue(resource.cluster, node)) return true;
-  if (resource.removed || resource.failed || resource.activeNodes.length > 1) return true;
+  if (resource.removed || ((resource.failed || resource.activeNodes.length > 1) && !isUnseen(resource))) return true;
   return resource.meta.get('target-role')?.toLowerCase() === 'stopped';
 }
+
+/** It counts as active only for want of a secret. A probe may yet find it elsewhere, which makes the stop a precaution. */
+const isUnseen = (resource: Resource): boolean =>
+  resource.activeNodes.length > 0 && resource.activeNodes.every((node) => lacksSecretOn(resource, node));
 
 const hasOwnCause = (action: Action): boolean =>
   mustStop(action) || Boolean(action.node?.shutdown || action.node?.standby || action.resource?.banned);

@@ -36,7 +36,7 @@ function bannedMember({ resource, primitives }: Subject, first: Primitive, node:
 }
 
 const isOwnBan = ({ source, score }: Contribution): boolean =>
-  score <= -INFINITY_SCORE && (source === 'failure' || source === 'location');
+  score <= -INFINITY_SCORE && (source === 'failure' || source === 'location' || source === 'secret');
 
 /** One failure can ban a resource twice, by its exit status and by its fail count. Only one text has the reason. */
 export const hasFullerText = (text: string, texts: readonly string[]): boolean =>
@@ -163,6 +163,8 @@ function textOf(contribution: Contribution): string {
       return `locked to ${other} (shutdown-lock) until it returns, or until \`crm resource refresh ${printableId(resource)} ${other}\``;
     case 'migration':
       return `its live migration from ${id} to ${other} can still complete`;
+    case 'secret':
+      return `the node has missed a change of the secret of ${id}`;
     case 'unmanaged':
       return 'unmanaged: stays on its current node';
     case 'multiple':
