@@ -44,6 +44,8 @@ export class RunningSite {
   /** Answers before the simulated programs. */
   override: Program = () => undefined;
   hostname = 'workstation';
+  /** The newest protocol of the builds. */
+  protocol = 1;
 
   constructor(
     directory: string,
@@ -117,7 +119,12 @@ export class RunningSite {
     if (path === 'test' && args[0] === '-e') return { status: Number(!node.files.has(args[1] ?? '')) };
     if (args[0] === '--version') {
       const index = Number(/^\/proc\/(\d)/.exec(path)?.[1] ?? 0);
-      const build = { id: ['9.1.0', '9.0.0'][index], protocol: { min: 1, max: 1 }, format: 2, commands: BUILDS[index] };
+      const build = {
+        id: ['9.1.0', '9.0.0'][index],
+        protocol: { min: 1, max: this.protocol },
+        format: 2,
+        commands: BUILDS[index],
+      };
       return { stdout: JSON.stringify(build) };
     }
     if (args[0] === '--empty') return { stdout: '<cib crm_feature_set="3.19.0"/>' };

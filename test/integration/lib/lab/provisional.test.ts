@@ -13,9 +13,12 @@ const PROVISIONAL = /provisional and may be lost until node2 is fenced/;
 t.test('a split of two nodes in maintenance mode', async (t) => {
   const { sh, lab } = await startLab(t, 2);
   t.match(await sh('crm -w configure property maintenance-mode=true'), { status: 0 });
+  t.match(await sh('crm -F configure primitive db ocf:pacemaker:Dummy; cibsecret set db fake MadeUp1'), { status: 0 });
   await lab('cut', 'node2');
   t.match(await sh('crm configure property batch-limit=1'), { status: 3, output: PROVISIONAL });
   t.match(await sh('pcs property set batch-limit=2'), { status: 1, output: PROVISIONAL });
+  t.match(await sh('cibsecret --no-cib set db key MadeUp2'), { status: 1, output: PROVISIONAL });
+  t.match(await sh('crm resource secret db set fake MadeUp3'), { status: 3, output: PROVISIONAL });
   const { output } = await sh('crm -o json configure property batch-limit=5 2>/dev/null || true');
   t.match(JSON.parse(output), { changed: true, status: { code: 3, errors: [PROVISIONAL] } });
 
