@@ -1,7 +1,7 @@
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import type { Secret } from '../../cib/options/secret-text.js';
-import { SECRET, SECRETS_FAILURE } from '../../cib/options/secrets.js';
+import { SECRET } from '../../cib/options/secrets.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import { agentName } from '../../cib/view/agent.js';
 import { actionSecrets } from '../../lib/agents/action-secrets.js';
@@ -31,6 +31,7 @@ import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
 import type { ActionJournal } from './journal.js';
 import type { RemoteNodes } from './remote-nodes.js';
+import { NO_SECRETS } from './secrets.js';
 import type { SystemdUnits } from './systemd.js';
 
 /** Resource classes that the executor implements itself. */
@@ -90,9 +91,6 @@ function startProgramAgent(
   const secrets = (): Secret[] => actionSecrets(action, env, revealed);
   return withDiagnostics(action, agent, new AgentMessages(action.resource, agent, env['HA_LOGFILE'], secrets), watch);
 }
-
-/** The resource may be active, and this node cannot control it. The scheduler does not fence the node for that. */
-const NO_SECRETS: Execution = { ...SECRETS_FAILURE, status: 'noSecrets', exit: Exit.error };
 
 const hasFailed = ({ status, exit }: Execution): boolean =>
   status === 'timeout' || (status === 'done' && exit !== Exit.ok);

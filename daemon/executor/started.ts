@@ -1,5 +1,13 @@
-import { Execution, Exit, effectiveExit, isMasked, isRejection } from '../../cib/cluster/history/operation.js';
+import {
+  Execution,
+  Exit,
+  effectiveExit,
+  isMasked,
+  isRejection,
+  PRECAUTION,
+} from '../../cib/cluster/history/operation.js';
 import { isProbe } from '../../cib/cluster/operations/key.js';
+import { isTrue } from '../../cib/options/boolean.js';
 import { SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import { isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { RunResult } from './core.js';
@@ -23,6 +31,8 @@ export class StartedResources {
   private readonly ids: Set<string>;
   /** The resources whose last start or probe has found no agent, or lacked a secret. */
   private readonly neverRun = new Set<string>();
+  /** Those whose last probe has lacked a secret before the import. Another stack may have started them. */
+  private readonly unseen = new Set<string>();
 
   constructor(
     known: Iterable<string>,
@@ -47,12 +57,21 @@ export class StartedResources {
     const lacksSecret = outcome.exitReason === SECRETS_FAILURE.reason;
     if (action === 'start') this.neverRun[isMissing || lacksSecret ? 'add' : 'delete'](resource);
     else if (lacksSecret && isProbe(action, interval)) this.neverRun.add(resource);
+    if (action === 'start' || isProbe(action, interval))
+      this.unseen[outcome.status === 'noSecrets' ? 'add' : 'delete'](resource);
+    const isUnseen = this.unseen.has(resource) && !isTrue(request.parameters[`CRM_meta_${PRECAUTION}`]);
     // There is nothing to stop, and a failure would get the node fenced.
-    if (action === 'stop' && (isMissing || lacksSecret) && this.neverRun.has(resource) && !this.ids.has(resource))
+    if (
+      action === 'stop' &&
+      (isMissing || (lacksSecret && !isUnseen)) &&
+      this.neverRun.has(resource) &&
+      !this.ids.has(resource)
+    )
       return { ...outcome, status: 'done', exitStatus: Exit.ok, exitReason: '' };
     const isActive = showsActive(request, outcome);
     if (isActive !== undefined) this.set(resource, isActive);
-    const isBlind = isProbe(action, interval) && isMasked(outcome.exitStatus, Execution[outcome.status]);
+    const isBlind =
+      isProbe(action, interval) && (lacksSecret || isMasked(outcome.exitStatus, Execution[outcome.status]));
     return isBlind && this.ids.has(resource) ? { ...outcome, mayBeActive: true } : outcome;
   }
 }

@@ -23,6 +23,12 @@ export interface SecretQuery {
 /** By parameter. It lacks the secrets that are not available. */
 export type SecretValues = Readonly<Record<string, string>>;
 
+export interface SecretLookup {
+  readonly values: SecretValues;
+  /** The cluster has no set, so another node may have a value that this one lacks. */
+  readonly isFromFiles: boolean;
+}
+
 export interface SecretSourceOptions {
   readonly clock: Clock;
   /** Returns the connection, or makes a new one. Undefined for a daemon that runs without a CIB manager. */
@@ -47,8 +53,12 @@ export class SecretSource {
 
   constructor(private readonly options: SecretSourceOptions) {}
 
-  /** @returns undefined if a start has to be put off, because the CIB manager has not answered */
   async valuesOf(query: SecretQuery): Promise<SecretValues | undefined> {
+    return (await this.lookUp(query))?.values;
+  }
+
+  /** @returns undefined if a start has to be put off, because the CIB manager has not answered */
+  async lookUp(query: SecretQuery): Promise<SecretLookup | undefined> {
     const reply = await this.reply(query.resource, query.purpose);
     if (!reply && query.purpose === 'start') return undefined;
     const entries = secretNamesIn(query.parameters).flatMap((name) => {
@@ -58,7 +68,7 @@ export class SecretSource {
       this.lastKnown.set(key, value);
       return [[name, value]];
     });
-    return Object.fromEntries(entries);
+    return { values: Object.fromEntries(entries), isFromFiles: !reply?.secrets };
   }
 
   private choose(
@@ -70,7 +80,9 @@ export class SecretSource {
     const { isRemote, readFile } = this.options;
     const current = reply?.secrets?.find((secret) => secret.name === name)?.value;
     if (current !== undefined) return current;
-    if (purpose === 'start') return reply?.outdatedOn?.includes(node) ? undefined : readFile(resource, name);
+    // A stop that fails with an outdated value would get the node fenced.
+    if (purpose !== 'monitor' && reply?.outdatedOn?.includes(node)) return undefined;
+    if (purpose === 'start') return readFile(resource, name);
     return (isRemote && (!reply || reply.secrets) ? last : undefined) ?? readFile(resource, name) ?? last;
   }
 

@@ -1,5 +1,7 @@
 /** A lab whose agents record the password of each action, in a file outside the lab. */
+import { once } from 'node:events';
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Test } from 'tap';
 import { readText } from '../../lib/os/fs/text.js';
@@ -21,6 +23,14 @@ while IFS== read -r name value; do case $name in action) action=$value ;; key) k
 echo '<resource-agent name="fence_login"><parameters><parameter name="key"><content type="string"/></parameter>
   </parameters><actions><action name="reboot"/><action name="monitor"/></actions></resource-agent>'
 `;
+
+export async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return port;
+}
 
 export async function startSecretLab(t: Test, nodes: number) {
   const started = await startLab(t, nodes);

@@ -73,3 +73,17 @@ t.test('a start whose agent was missing has left nothing to stop', async (t) => 
   for (const steps of [[], [START], [START, missing('start')], [missing('start'), START], [['start', 5] as const]])
     t.match(stopAfter(...steps), { status: 'notInstalled' }, `the stop fails after ${JSON.stringify(steps)}`);
 });
+
+t.test('a stop that fails without its secret', async (t) => {
+  const stopAfter = (status: RunResult['status'], parameters = {}): string => {
+    const started = new StartedResources([], () => {});
+    const agent = { standard: 'ocf', provider: 'test', type: 'db' };
+    const request = { resource: 'db', agent, interval: 0, timeout: 0, startDelay: 0, parameters, userData: '' };
+    const result = { exitStatus: 1, exitReason: 'Unable to load CIB secrets', output: '' };
+    started.note({ ...request, action: 'monitor' }, { ...result, status, exitStatus: status === 'done' ? 2 : 1 });
+    return started.note({ ...request, action: 'stop' }, { ...result, status: 'noSecrets' }).status;
+  };
+  t.equal(stopAfter('done'), 'done', 'counts as done if no node has the secret');
+  t.equal(stopAfter('noSecrets'), 'noSecrets', 'blocks a resource that another stack may have started');
+  t.equal(stopAfter('noSecrets', { CRM_meta_precautionary_stop: 'true' }), 'done', 'unless that runs elsewhere');
+});

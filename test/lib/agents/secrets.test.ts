@@ -42,7 +42,7 @@ const CASES: readonly (readonly [string, SecretsReply | 'hangs', string | undefi
   ['the cluster has it', CURRENT, 'file', 'current', 'current'],
   ['it has been deleted', { secrets: [] }, undefined, undefined, 'last'],
   ['the files count', {}, 'file', 'file', 'file'],
-  ['the node has missed a change under 0.8.0', { outdatedOn: ['n1'] }, 'file', undefined, 'file'],
+  ['the node has missed a change under 0.8.0', { outdatedOn: ['n1'] }, 'file', undefined, undefined],
   ['the CIB manager hangs', 'hangs', 'file', 'put off', 'file'],
   ['it hangs, and there is no file', 'hangs', undefined, 'put off', 'last'],
 ];

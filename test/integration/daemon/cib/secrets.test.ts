@@ -1,17 +1,7 @@
 /** The daemons of a lab replicate a secret. The oracle is what the agents get, and what the files hold. */
-import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
 import t from 'tap';
 import { eventually } from '../../../harness/eventually.js';
-import { startSecretLab } from '../../../harness/secret-lab.js';
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
-}
+import { freePort, startSecretLab } from '../../../harness/secret-lab.js';
 
 const copiesOn = (node: string, resource: string): string[] => [
   `lab/${node}/cib/secrets-ID 600`,
@@ -25,6 +15,7 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   await must('crm -w configure property fencing-enabled=true');
 
   t.match(await sh('crm configure primitive db ocf:test:Login key=lrm://'), { output: /no secret is stored for key/ });
+  await must('cibsecret --no-cib set power key MadeUp3');
   await must('crm -F -w configure primitive db ocf:test:Login key=lrm:// op monitor interval=1s');
   t.match(await must('crm resource why db || true'), 'cibsecret set db', 'a forced placeholder without a value');
   t.equal(actions().match(/ db /), null, 'its agent has not run');
@@ -35,7 +26,7 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   forget();
   t.match(await must('cibsecret set db key MadeUp2', 'node2'), 'is not restarted');
   await got(/monitor db node\d MadeUp2/);
-  await must('cibsecret --no-cib set power key MadeUp3 && crm -w resource param power set key lrm://');
+  await must('crm -w resource param power set key lrm://');
   await must('crm_resource --wait; cibsecret set power key MadeUp4');
   t.notMatch(actions(), /(?:start|stop) db/, 'a new value restarts nothing');
   await must('stonith_admin --query power; pcs cluster cib $T/old.xml');

@@ -116,7 +116,7 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
 
   const secret = { color: 'lrm://' };
   t.match(await perform('start', { parameters: secret }), { exitStatus: 2, exitReason: 'Unable to load CIB secrets' });
-  t.match(await perform('monitor', { parameters: secret }), { status: 'done', exitStatus: 2 }, 'a probe');
+  t.match(await perform('monitor', { parameters: secret }), { status: 'noSecrets', exitStatus: 1 }, 'state unknown');
   await new SecretFiles(env.PCMK_secrets_dir).write('thing', 'color', 'blue');
   t.match(await perform('start', { parameters: secret }), { exitStatus: 0 });
   t.equal(readFileSync(join(directory, 'run', 'resource-agents', 'thing'), 'utf8'), 'blue  \n');
