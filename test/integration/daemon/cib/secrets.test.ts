@@ -16,7 +16,8 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
 
   t.match(await sh('crm configure primitive db ocf:test:Login key=lrm://'), { output: /no secret is stored for key/ });
   await must('cibsecret --no-cib set power key MadeUp3');
-  await must('crm -F -w configure primitive db ocf:test:Login key=lrm:// op monitor interval=1s');
+  const forced = await sh('crm -F -w configure primitive db ocf:test:Login key=lrm:// op monitor interval=1s');
+  t.match(forced, { status: 3, output: /Unable to load CIB secrets/ });
   t.match(await must('crm resource why db || true'), 'cibsecret set db', 'a forced placeholder without a value');
   t.equal(actions().match(/ db /), null, 'its agent has not run');
   await lab('stop', 'node3');
