@@ -4,8 +4,10 @@ import {
   type Field,
   fieldsOf,
   HIDDEN,
+  hasMaskedPart,
   MASK,
   replaceSecretParts,
+  SECRET_NAMES,
   secretParts,
   WITHHELD_DIGEST,
 } from '../options/secrets.js';
@@ -57,6 +59,16 @@ export function keepMaskedValues(editor: Editor): void {
       for (const value of kept) editor.setAttribute(element, field.attribute, value as string);
     }
   }
+}
+
+/** The passwords in `after` that are masks, and for which `before` has no value to keep. */
+export function masksWithoutValue(before: Element, after: Element): Field[] {
+  const isMask = (name: string, value: string): boolean =>
+    name !== '' && (value === HIDDEN ? SECRET_NAMES.test(name) : hasMaskedPart(name, value));
+  const masks = fieldsOf(after, isMask);
+  if (masks.length === 0) return masks;
+  const known = new Set(fieldsOf(before, (name) => name !== '').flatMap(keysOf));
+  return masks.filter((field) => !keysOf(field).some((key) => known.has(key)));
 }
 
 const ambiguity = ({ element, name, attribute }: Field): CibError =>

@@ -22,6 +22,8 @@ async function startOldLab(t: Test) {
     await must(`${build} setsid pacemakerd >/dev/null 2>&1 </dev/null &`, node);
     await holds(`crm_mon -1 | grep -q ' Online:.*${node}'; crm_resource --wait`, node);
   };
+  // The lab does not know the daemons that `start` has started.
+  t.teardown(() => Promise.all(NODES.map((node) => sh('pacemakerd --shutdown', node))));
   const restart = (node: string, build = '') => stop(node).then(() => start(node, build));
   await must('crm -w configure property fencing-enabled=false');
   for (const node of NODES) await restart(node, old);

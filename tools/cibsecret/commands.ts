@@ -55,7 +55,9 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   const current = client && (await getParameter(client, resource, parameter, true));
   if (current !== undefined && current !== SECRET && current !== secret) {
     const where = `CIB value <******> different for ${resource} rsc parameter ${parameter}`;
-    throw new CibError('unpack_error', `${where}; please delete it first`);
+    throw new CibError('unpack_error', `${where}; please delete it first`, {}, [
+      `Or make it a secret, which you can then change: cibsecret stash ${resource} ${parameter}`,
+    ]);
   }
   if (current !== SECRET) await checkSharing(job, resource, parameter);
   const earlier = await store.get(resource, parameter);

@@ -71,6 +71,8 @@ export const CODES = {
     'A new `lrm://` has no stored secret. A warning if the resource will not start, and a note on a snapshot.',
   ],
   'secret-reused': ['warning', "A new resource's `lrm://` gets the secret of a former resource with its id."],
+  'secret-replaced': ['warning', 'A value in clear text replaces the `lrm://` of a secret.'],
+  'password-masked': ['error', 'A new password is the mask `******`, and the cluster has no value to keep for it.'],
   'setting-unsupported': ['warning', "The snapshot's Pacemaker lacks a setting, so a commit there would be refused."],
 
   // Agents

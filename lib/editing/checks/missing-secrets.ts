@@ -2,7 +2,7 @@
 
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { SECRET } from '../../../cib/options/secrets.js';
-import { ignoreCode } from '../../../cib/result/error.js';
+import { ignoreCibError, ignoreCode } from '../../../cib/result/error.js';
 import { clusterOptions, mayBe, type ResourceView, resourcesIn, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { SecretFiles, storeAdvice } from '../../agents/secret-files.js';
@@ -87,6 +87,29 @@ export async function secretFindings(scope: Scope): Promise<CheckFinding[]> {
     const text = `${name} is the secret of a former resource with this id, from ${date}: \`cibsecret set\` replaces it`;
     return [{ ...findingOn(id, 'secret-reused', text), object: id, word: name }];
   });
+}
+
+/** The stored value itself may replace its placeholder, as in `unstash`. */
+export async function replacedSecrets(scope: Scope): Promise<CheckFinding[]> {
+  const live = liveSource(scope.client);
+  const before = live ? placeholdersIn(deployedCib(scope)) : [];
+  if (!live || before.length === 0) return [];
+  const resources = new Map(resourcesIn(scope.workspace.cib).map((resource) => [resource.id, resource]));
+  const findings: CheckFinding[] = [];
+  for (const { resource, name } of before) {
+    const { id } = resource;
+    const values =
+      resources
+        .get(id)
+        ?.parameters.definitions(name)
+        .map(({ value }) => value) ?? [];
+    if (values.length === 0 || values.includes(SECRET) || (await runsPacemaker(live))) continue;
+    const reply = await readSecrets(live, { step: 'get', resource: id }).catch(ignoreCibError);
+    if (reply?.secrets?.some((stored) => stored.name === name && values.includes(stored.value))) continue;
+    const problem = `${name} was a secret, and is now in the CIB in clear text: \`cibsecret set ${id} ${name}\` changes a secret`;
+    findings.push({ ...findingOn(id, 'secret-replaced', problem), object: id, word: name });
+  }
+  return findings;
 }
 
 /** A bundle's primitive may find its secret in the files of its container. */

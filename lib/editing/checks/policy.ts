@@ -21,7 +21,7 @@ const OF_METADATA: readonly FindingCode[] = [
   'operation-unknown',
 ];
 
-const FATAL: readonly FindingCode[] = ['watchdog-unsafe', 'fences-node', 'copy-unfinished'];
+const FATAL: readonly FindingCode[] = ['watchdog-unsafe', 'fences-node', 'copy-unfinished', 'password-masked'];
 
 /** Whether an error refuses the writer's change. */
 const REFUSES: Readonly<Record<WriterKind, (error: CheckFinding) => boolean>> = {

@@ -18,8 +18,9 @@ import { checkColocatedRoles, checkLoneSet } from './idle-constraints.js';
 import { checkIgnored } from './ignored.js';
 import { withInheritedAsWarnings } from './inherited.js';
 import { lockoutFindings } from './lockout.js';
+import { maskedPasswords } from './masked-passwords.js';
 import { checkMisplaced } from './misplaced.js';
-import { secretFindings } from './missing-secrets.js';
+import { replacedSecrets, secretFindings } from './missing-secrets.js';
 import { onlineNodeFindings } from './online-nodes.js';
 import { checkOverriddenRules, hasKnownPrecedence, overriddenRules } from './overridden.js';
 import { checkPermissions } from './permissions.js';
@@ -125,6 +126,8 @@ export const CHECKS: readonly Check[] = [
     isConcerned: (_, whole) => hasGuards(whole.cib),
   },
   { run: secretFindings },
+  { run: replacedSecrets },
+  { run: maskedPasswords },
   { run: unsupportedSettings, when: isOnSnapshot },
   { run: unreportedTypos, when: checksObjects, existing: 'demote' },
   { run: ({ workspace }) => deprecatedNames(workspace.base, workspace.cib) },

@@ -94,3 +94,22 @@ t.test('a remote node gets a value with its action, and stores none', { timeout:
   t.same(await filesWith('MadeUp3'), copiesOn('node1', 'db'));
   t.match(await sh(`${remote} cibsecret -C get other key`), { status: 4, output: /has had no action of other/ });
 });
+
+t.test('no writer stores a mask, or replaces a secret in silence', { timeout: 0 }, async (t) => {
+  const { sh, must } = await startSecretLab(t, 1);
+  await must('crm configure property fencing-enabled=false');
+  const pair = '<instance_attributes id="a"><nvpair id="p" name="passwd" value="******"/></instance_attributes>';
+  const create = `cibadmin -C -o resources -X '<primitive id="db" class="ocf" provider="pacemaker" type="Dummy">${pair}</primitive>'`;
+  for (const script of [create, "pcs resource create db ocf:pacemaker:Dummy 'passwd=******'"])
+    t.match(await sh(script), { status: /[1-9]/, output: /the value of passwd is a mask/ });
+  await must(`pcs cluster cib $T/file.xml; CIB_file=$T/file.xml ${create}`);
+
+  await must('pcs resource create main ocf:pacemaker:Dummy passwd=MadeUp1');
+  t.match(await sh('cibsecret set main passwd MadeUp2'), { output: /cibsecret stash main passwd/ });
+  t.notMatch(await must('for verb in stash unstash; do crm resource secret main $verb passwd; done'), 'clear text');
+  for (const script of ['pcs resource update main passwd=MadeUp2', 'crm resource param main set passwd MadeUp3']) {
+    const output = await must(`cibsecret stash main passwd; ${script}`);
+    t.match(output, /clear text.*cibsecret set main passwd/);
+    t.notMatch(output, 'MadeUp');
+  }
+});

@@ -48,13 +48,15 @@ const STORED = JSON.stringify({
 /**
  * Statements for a live cluster.
  * @param replaces all other objects are deleted
+ * @param resource XML to add, which no statement could
  */
 const staged =
-  (text: string, xml = RUNNING, replaces = false, env = {}): Example =>
+  (text: string, xml = RUNNING, replaces = false, env = {}, resource = ''): Example =>
   async (directory) => {
     const workspace = new Workspace(parseXml(xml));
     const drafts = readText(text.replaceAll('; ', '\n'), parseContextFor(workspace));
     update(workspace, drafts, replaces ? workspace.objects : [], () => {}, true);
+    if (resource) workspace.cib.child('configuration')?.child('resources')?.append(parseXml(resource));
     const client: CibClient = { ...documentClient(parseXml(xml), 0), backend: 'live', queryText: async () => STORED };
     const checks = defaultChecks({ OCF_ROOT: directory, PCMK_secrets_dir: directory, ...env });
     const agents = { ...checks.agents, isInstalled: async ({ type }: { type: string }) => type === 'Broken' };
@@ -113,6 +115,17 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'cluster-name-differs': staged('property cluster-name=former'),
   'secret-missing': staged('primitive x Web params password=lrm://'),
   'secret-reused': staged('primitive former Web params password=lrm://'),
+  'secret-replaced': staged(
+    'primitive x Web params password=MadeUp1',
+    cibOf({ resources: primitive('x', pairs('instance_attributes', 'p', { password: 'lrm://' })) }),
+  ),
+  'password-masked': staged(
+    'primitive y Web',
+    RUNNING,
+    false,
+    {},
+    primitive('x', pairs('instance_attributes', 'p', { password: '******' })),
+  ),
   async 'setting-unsupported'(directory) {
     const snapshot = join(directory, 'snapshot.xml');
     await withAgent(directory, { cib: RUNNING }).run(`snapshot ${snapshot} configured`);
