@@ -1,17 +1,7 @@
 /** The daemons of a lab replicate a secret. The oracle is what the agents get, and what the files hold. */
-import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
 import t from 'tap';
 import { eventually } from '../../../harness/eventually.js';
-import { startSecretLab } from '../../../harness/secret-lab.js';
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
-}
+import { freePort, startSecretLab } from '../../../harness/secret-lab.js';
 
 const copiesOn = (node: string, resource: string): string[] => [
   `lab/${node}/cib/secrets-ID 600`,
@@ -25,7 +15,9 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   await must('crm -w configure property fencing-enabled=true');
 
   t.match(await sh('crm configure primitive db ocf:test:Login key=lrm://'), { output: /no secret is stored for key/ });
-  await must('crm -F -w configure primitive db ocf:test:Login key=lrm:// op monitor interval=1s');
+  await must('cibsecret --no-cib set power key MadeUp3');
+  const forced = await sh('crm -F -w configure primitive db ocf:test:Login key=lrm:// op monitor interval=1s');
+  t.match(forced, { status: 3, output: /Unable to load CIB secrets/ });
   t.match(await must('crm resource why db || true'), 'cibsecret set db', 'a forced placeholder without a value');
   t.equal(actions().match(/ db /), null, 'its agent has not run');
   await lab('stop', 'node3');
@@ -35,7 +27,7 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   forget();
   t.match(await must('cibsecret set db key MadeUp2', 'node2'), 'is not restarted');
   await got(/monitor db node\d MadeUp2/);
-  await must('cibsecret --no-cib set power key MadeUp3 && crm -w resource param power set key lrm://');
+  await must('crm -w resource param power set key lrm://');
   await must('crm_resource --wait; cibsecret set power key MadeUp4');
   t.notMatch(actions(), /(?:start|stop) db/, 'a new value restarts nothing');
   await must('stonith_admin --query power; pcs cluster cib $T/old.xml');
@@ -101,4 +93,23 @@ t.test('a remote node gets a value with its action, and stores none', { timeout:
   await got(/monitor db far MadeUp3/);
   t.same(await filesWith('MadeUp3'), copiesOn('node1', 'db'));
   t.match(await sh(`${remote} cibsecret -C get other key`), { status: 4, output: /has had no action of other/ });
+});
+
+t.test('no writer stores a mask, or replaces a secret in silence', { timeout: 0 }, async (t) => {
+  const { sh, must } = await startSecretLab(t, 1);
+  await must('crm configure property fencing-enabled=false');
+  const pair = '<instance_attributes id="a"><nvpair id="p" name="passwd" value="******"/></instance_attributes>';
+  const create = `cibadmin -C -o resources -X '<primitive id="db" class="ocf" provider="pacemaker" type="Dummy">${pair}</primitive>'`;
+  for (const script of [create, "pcs resource create db ocf:pacemaker:Dummy 'passwd=******'"])
+    t.match(await sh(script), { status: /[1-9]/, output: /the value of passwd is a mask/ });
+  await must(`pcs cluster cib $T/file.xml; CIB_file=$T/file.xml ${create}`);
+
+  await must('pcs resource create main ocf:pacemaker:Dummy passwd=MadeUp1');
+  t.match(await sh('cibsecret set main passwd MadeUp2'), { output: /cibsecret stash main passwd/ });
+  t.notMatch(await must('for verb in stash unstash; do crm resource secret main $verb passwd; done'), 'clear text');
+  for (const script of ['pcs resource update main passwd=MadeUp2', 'crm resource param main set passwd MadeUp3']) {
+    const output = await must(`cibsecret stash main passwd; ${script}`);
+    t.match(output, /clear text.*cibsecret set main passwd/);
+    t.notMatch(output, 'MadeUp');
+  }
 });
