@@ -11,7 +11,7 @@ export const EXCLUDED: readonly (readonly [command: RegExp, reason: string])[] =
     /^crm (?:maintenance action|configure (?:rsctest|validate-all)|snapshot)|^crm_resource --(?:force-|validate)/,
     'runs agents',
   ],
-  [/^crm (?:resource (?:cleanup|refresh|restart|failcount)|node (?:status-attr|delete))/, 'needs the daemons'],
+  [/^crm (?:resource (?:cleanup|refresh|relocate|restart|failcount)|node (?:status-attr|delete))/, 'needs the daemons'],
   [/^crm_resource --(?:cleanup|refresh|fail|restart|wait)|^crm_failcount|^crm_master/, 'needs the daemons'],
   [/^(?:attrd_updater|crm_node|crmadmin|stonith_admin|cts-exec-helper|pacemakerd|crm_exporter)\b/, 'needs the daemons'],
   [/^crm (?:history|configure blame|cib (?!new))|^pcs config checkpoint|^crm_shadow/, 'needs earlier changes'],

@@ -15,6 +15,8 @@ const refused = (run: string, output: RegExp, given?: string): Case => ({
   status: 1,
   ...(given && { given }),
 });
+/** The change is written, but misses its goal. */
+const failed = (run: string, output: RegExp, given?: string): Case => ({ ...refused(run, output, given), status: 3 });
 
 const MOVES: readonly Case[] = [
   refused('pcs resource move a', /Unable to move/, ONLY_NODE1),
@@ -112,12 +114,12 @@ echo 'cibadmin -Q -o constraints > seen' > faults/p.promote`,
 const OUTCOMES: readonly Case[] = [
   { run: 'crm -w resource move a node2', status: 0, actions: A_MOVES, has: /cli-prefer-a/ },
   {
-    ...refused('crm -w resource move a node2', /a is running on node1; .*crm resource clear a/, STANDBY),
+    ...failed('crm -w resource move a node2', /a is running on node1; .*crm resource clear a/, STANDBY),
     has: /cli-prefer-a/,
   },
-  { ...refused('crm -w resource ban a', /a is running on no node/, ONLY_NODE1), actions: A_STOPS, has: /cli-ban-a/ },
+  { given: ONLY_NODE1, run: 'crm -w resource ban a', status: 0, actions: A_STOPS, has: /cli-ban-a/ },
   {
-    ...refused('crm -w resource start g', /g2 did not start/, 'meta g target-role Stopped; broken g2.start'),
+    ...failed('crm -w resource start g', /g2 did not start/, 'meta g target-role Stopped; broken g2.start'),
     actions: /^start g1/,
     has: /"Started"/,
   },
@@ -128,7 +130,7 @@ const OUTCOMES: readonly Case[] = [
     actions: 'start g1@node3',
     has: /"Started"/,
   },
-  { ...refused('crm -w resource stop b', /b did not stop on node2/, 'meta b is-managed false'), has: /"Stopped"/ },
+  { ...failed('crm -w resource stop b', /b did not stop on node2/, 'meta b is-managed false'), has: /"Stopped"/ },
   {
     run: 'crm -w resource demote pp; crm -w resource promote pp',
     status: 0,
@@ -136,7 +138,7 @@ const OUTCOMES: readonly Case[] = [
     has: /"Promoted"/,
   },
   {
-    ...refused(
+    ...failed(
       'crm -w resource promote pp',
       /pp was not promoted/,
       "crm configure location no pp rule role=Promoted -inf: defined '#uname'",
@@ -154,7 +156,7 @@ const OUTCOMES: readonly Case[] = [
     has: /standby/,
   },
   {
-    ...refused('crm -w -o core.idle_timeout=1 resource stop b', /did not finish within 1 s.*b_stop_0/s, 'gated b.stop'),
+    ...failed('crm -w -o core.idle_timeout=1 resource stop b', /did not finish within 1 s.*b_stop_0/s, 'gated b.stop'),
     actions: 'stop b@node2',
     has: /"Stopped"/,
   },
@@ -219,8 +221,10 @@ printf 'delete g1\\ncommit test quiet\\n' | crm configure`,
   deletesG1('pcs resource delete g1'),
   deletesG1('crm cib new s force; crm -c s configure delete g1; crm cib commit s'),
   deletesG1('crm cib new s force; crm -c s configure delete g1; crm_shadow --commit s --force'),
-  deletesG1(`${PCS_FILE}; pcs cluster cib-push f --config`),
-  deletesG1(`${PCS_FILE}; pcs cluster cib-push f diff-against=o`),
+  ...['--config', 'diff-against=o'].map((how) => ({
+    ...deletesG1(`${PCS_FILE}; pcs cluster cib-push f ${how}`),
+    actions: 'stop g1@node3',
+  })),
   {
     run: "printf 'delete g1\\nimpact\\nrefresh\\n' | crm configure",
     status: 0,
