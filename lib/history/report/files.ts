@@ -39,6 +39,8 @@ export async function tar(files: ReadonlyMap<string, Buffer>, time: number): Pro
  * @throws CibError `EINVAL`
  */
 export async function untar(bytes: Buffer): Promise<Files> {
+  // The parser refuses an archive without entries.
+  if (bytes.equals(Buffer.alloc(2 * BLOCK))) return new Map();
   const { Parser } = await import('tar');
   const files: Files = new Map();
   let isComplete = false;

@@ -29,6 +29,10 @@ t.test('archives are readable by tar and by untar', async (t) => {
   await t.rejects(untar(await tar(new Map([['r/../../x', Buffer.alloc(0)]]), 0)), { message: /points outside/ });
 });
 
+t.test('an archive may be empty, as that of the scheduler inputs of a node that was never DC', async (t) => {
+  t.same([...(await untar(await tar(new Map(), 0)))], []);
+});
+
 t.test('secrets are hidden, nothing else is', (t) => {
   const cib = `<a><nvpair id="1" name="passwd" value="s3cret&amp;"/><nvpair value="root" id="2" name="user"/>
 <nvpair id="3" name="password" value=""/><nvpair name="token" id="4" value="abc.1"/></a>`;
