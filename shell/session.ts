@@ -129,6 +129,8 @@ export class Session implements SetupContext {
   readonly onCommit = new Map<string, () => void>();
   /** The ids of the staged `primitive` statements, whose operations the commit completes. */
   typedPrimitives = new Set<string>();
+  /** The edits that were committed to the shadow copy since it was selected, oldest first. */
+  committedToCopy: readonly Workspace[] = [];
   private space: Workspace | undefined;
   private lastConflict: StagedConflict | undefined;
   private pendingRebase: Promise<unknown> = Promise.resolve();
@@ -438,6 +440,7 @@ export class Session implements SetupContext {
   private async switchTo(name: string | undefined): Promise<void> {
     await this.disconnect();
     this.env['CIB_shadow'] = name;
+    this.committedToCopy = [];
     this.dropWorkspace();
   }
 

@@ -1,16 +1,13 @@
 /** A commit to a shadow copy keeps its steps, so that `undo` goes on where the staged edits end. */
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { chainRenames, invertRenames } from '../../../cib/merge/recorded.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { historyCommit } from '../../change/review.js';
 import type { Session } from '../../session.js';
-
-const committed = new WeakMap<Session, { readonly copy: string; readonly workspaces: Workspace[] }>();
+import { readShadow } from '../cib/shadow.js';
 
 export function keepSteps(session: Session, workspace: Workspace): void {
-  const copy = session.env['CIB_shadow'];
-  if (!copy || session.previews) return;
-  const earlier = committed.get(session);
-  committed.set(session, { copy, workspaces: [...(earlier?.copy === copy ? earlier.workspaces : []), workspace] });
+  if (session.env['CIB_shadow'] && !session.previews) session.committedToCopy = [...session.committedToCopy, workspace];
 }
 
 /**
@@ -18,9 +15,9 @@ export function keepSteps(session: Session, workspace: Workspace): void {
  * @returns its label; undefined if there is none
  */
 export async function undoInCopy(session: Session): Promise<string | undefined> {
-  const { copy, workspaces = [] } = committed.get(session) ?? {};
-  const last = copy === session.env['CIB_shadow'] ? workspaces.findLast(({ steps }) => steps > 0) : undefined;
-  if (!last) return undefined;
+  const last = session.committedToCopy.findLast(({ steps }) => steps > 0);
+  // After another change of the copy, such as `resource stop`, that step is no longer the last.
+  if (!last || !isSameConfiguration(last.cib, (await readShadow(session)).cib)) return undefined;
   const base = last.cib.clone();
   const before = last.renames;
   const label = last.undo();

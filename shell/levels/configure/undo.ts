@@ -59,7 +59,7 @@ export const UNDO = command({
   name: 'undo',
   later: true,
   summary: 'Undo the last staged edit, or those of some objects',
-  help: `${helpOf('undo')} In a shadow copy, it goes on with the edits that this shell has committed to the copy.\n\nWith IDs, patterns or \`tag:TAG\`, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
+  help: `${helpOf('undo')} In a shadow copy, it goes on with the edits that this shell has committed to the copy, unless another command has changed the copy since.\n\nWith IDs, patterns or \`tag:TAG\`, drops all staged edits of those objects and their members, and keeps the others. If a reference would dangle, nothing changes, and the error names the object to add. A plain \`undo\` brings the edits back.`,
   effect: 'edits',
   grammar: many(word(EDITED)),
   run: (ids: string[], session) => (ids.length > 0 ? dropEdits(ids, session) : step('undo', session)),

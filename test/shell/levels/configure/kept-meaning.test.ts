@@ -73,3 +73,19 @@ t.test('in a shadow copy, undo goes on after a commit to the copy', async (t) =>
   t.same(await shownAfterUndo(), []);
   t.notOk(await run('undo'));
 });
+
+t.test('in a shadow copy, undo reverts nothing from before another change of the copy', async (t) => {
+  const changes = [
+    ['cd ..', 'resource stop vip', 'configure'],
+    ['cib commit draft', 'cib use draft', 'cib reset draft'],
+  ];
+  for (const lines of changes)
+    await t.test(lines.join('; '), async (t) => {
+      const { run, output } = clusterBench(t.testdir(), { cib: CLUSTER });
+      for (const line of ['cib new draft', 'configure', 'tag one: vip', 'commit', ...lines])
+        t.ok(await run(line), `${line}: ${output()}`);
+      t.notOk(await run('undo'));
+      t.match(output(), 'no staged edit to undo');
+      t.ok(await run('show one'), output());
+    });
+});
