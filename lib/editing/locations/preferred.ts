@@ -81,6 +81,14 @@ export function constraintsFor(cib: Element, places: readonly PreferredPlace[], 
   );
 }
 
-/** The constraints of `constraintsFor`, also those that an interrupted command has left. */
-export const placingConstraints = (cib: Element): Element[] =>
-  (sectionIn(cib, 'constraints')?.elements('rsc_location') ?? []).filter(({ id }) => id?.startsWith(PREFIX));
+/**
+ * The constraints of `constraintsFor`, also those that an interrupted command has left.
+ * @param ids limits them to these resources, with their groups, clones and bundles
+ */
+export function placingConstraints(cib: Element, ids: readonly string[] = []): Element[] {
+  const families = (sectionIn(cib, 'resources')?.elements() ?? []).map(idsIn);
+  const chosen = families.filter((family) => ids.some((id) => family.has(id)));
+  const isChosen = (rsc = ''): boolean => ids.length === 0 || chosen.some((family) => family.has(rsc));
+  const locations = sectionIn(cib, 'constraints')?.elements('rsc_location') ?? [];
+  return locations.filter((each) => each.id?.startsWith(PREFIX) && isChosen(each.get('rsc')));
+}

@@ -1,3 +1,4 @@
+import { primitivesIn } from '../../../cib/cluster/model/relations.js';
 import { CibError } from '../../../cib/result/error.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -31,13 +32,15 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
   const ids = await selected(session, words, 'outermost');
   const withoutLeftovers = (base: Element): Element => {
     const cib = base.clone();
-    for (const constraint of lib.placingConstraints(cib)) constraint.remove();
+    for (const constraint of lib.placingConstraints(cib, ids)) constraint.remove();
     return cib;
   };
   let places: PreferredPlace[] = [];
+  let hasUnmanaged = false;
   const constrain: Operation = async (base) => {
     const { cluster } = await stateIn(base, client, session.now());
-    for (const id of ids) lib.resourceNamed(cluster, id, 'anonymous');
+    const named = ids.map((id) => lib.resourceNamed(cluster, id, 'anonymous'));
+    hasUnmanaged = primitivesIn(ids.length > 0 ? named : cluster.resources).some(({ managed }) => !managed);
     const cib = withoutLeftovers(base);
     places = await lib.preferredPlaces(client, cluster, lib.withStickiness(cib, ids, LEAST_STICKINESS), ids);
     const promoted = roleName('Promoted', vocabularyOf(cib.get('validate-with')));
@@ -46,7 +49,8 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
     return { cib };
   };
   await operate(session, constrain, { intents: ids.map((id) => ({ kind: 'move', id })) });
-  if (places.length === 0) return remarks('no resource prefers another node');
+  if (hasUnmanaged) session.say('warning', 'resources that are unmanaged or in maintenance mode are not relocated');
+  if (places.length === 0) return remarks(`no ${hasUnmanaged ? 'managed ' : ''}resource prefers another node`);
   if (session.previews) return {};
   // The plan id is that of the moves.
   const clear = (): Promise<unknown> =>
