@@ -121,7 +121,7 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
     return changed;
   };
   workspace.editInPlace((editor) => [...clearRedundant(editor, cleared), ...enter(editor)]);
-  if (isRetyped) session.say('info', `this replaces the staged ${draft.kind.name} ${draft.element.id}`);
+  if (isRetyped) session.say('info', `this replaces the staged ${draft.kind.name} ${draft.element.id ?? ''}`.trimEnd());
   return undefined;
 }
 

@@ -24,6 +24,16 @@ t.test('relocate returns only the services that prefer another node, and leaves 
   t.match(await sh('crm resource relocate web'), { status: 0, output: 'no resource prefers another node' });
 });
 
+t.test("relocate keeps the constraint of another resource's relocation, and names maintenance mode", async (t) => {
+  await sh('crm configure location pcs-relocate-free free inf: node1; crm resource relocate web');
+  t.match((await sh('crm configure show')).output, 'pcs-relocate-free');
+  await sh('crm resource relocate free');
+  t.notMatch((await sh('crm configure show')).output, 'pcs-relocate-free');
+  await sh('crm -w configure property maintenance-mode=true');
+  t.match((await sh('crm resource relocate')).output, 'maintenance mode');
+  await sh('crm -w configure property maintenance-mode=false');
+});
+
 t.test('history names what a transition did on every node', async (t) => {
   const other = (await sh('crmadmin -D -q')).output.trim() === 'node1' ? 'node2' : 'node1';
   await sh(`crm configure primitive far ocf:metronome:Dummy meta target-role=Stopped
@@ -52,6 +62,8 @@ t.test('Tab and the prompt know the state', { skip: !haveTerminals() && NO_TERMI
   await terminal.shows(/^crm.*# $/);
   await terminal.dialogue(['configure\r', /configure# $/], ['order o Optional: web free\r', /staged\].*# $/]);
   await terminal.dialogue(['order o Mandatory: web free\r', /replaces the staged order o\n.*# $/]);
+  await terminal.dialogue(['fencing_topology power\r', /2 staged\].*# $/]);
+  await terminal.dialogue(['fencing_topology node1: power\r', /replaces the staged fencing_topology\n.*# $/]);
   await terminal.dialogue(['order p Optional: web far\rorder p Mandatory: web far\r', /existing order with same ID/]);
   t.pass('a pasted block does not replace');
 });
