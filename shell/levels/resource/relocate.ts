@@ -37,12 +37,15 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
   };
   let places: PreferredPlace[] = [];
   let hasUnmanaged = false;
+  let blocked: PreferredPlace[] = [];
   const constrain: Operation = async (base) => {
     const { cluster } = await stateIn(base, client, session.now());
     const named = ids.map((id) => lib.resourceNamed(cluster, id, 'anonymous'));
     hasUnmanaged = primitivesIn(ids.length > 0 ? named : cluster.resources).some(({ managed }) => !managed);
     const cib = withoutLeftovers(base);
     places = await lib.preferredPlaces(client, cluster, lib.withStickiness(cib, ids, LEAST_STICKINESS), ids);
+    if (places.length === 0 && ids.length > 0)
+      blocked = await lib.preferredPlaces(client, cluster, lib.withStickiness(cib, [], LEAST_STICKINESS), ids);
     const promoted = roleName('Promoted', vocabularyOf(cib.get('validate-with')));
     for (const constraint of lib.constraintsFor(cib, places, promoted))
       sectionIn(cib, 'constraints')?.append(constraint);
@@ -50,6 +53,10 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
   };
   await operate(session, constrain, { intents: ids.map((id) => ({ kind: 'move', id })) });
   if (hasUnmanaged) session.say('warning', 'resources that are unmanaged or in maintenance mode are not relocated');
+  if (blocked.length > 0) {
+    const held = blocked.map(({ id, node }) => `${id} from ${node}`).join(', ');
+    return remarks(`the stickiness of other resources keeps ${held}: name them too, or name no resource`);
+  }
   if (places.length === 0) return remarks(`no ${hasUnmanaged ? 'managed ' : ''}resource prefers another node`);
   if (session.previews) return {};
   // The plan id is that of the moves.
