@@ -1,9 +1,10 @@
+import { MEMBERS } from '../../../cib/document/elements.js';
 import { CibError } from '../../../cib/result/error.js';
 import { identifiersIn } from '../../../cib/schema/identifiers.js';
 import { type Version, versionOf } from '../../../cib/schema/versions.js';
 import { overridesOfSet } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { define } from '../../../lib/editing/edits.js';
+import { constraintsOn, define } from '../../../lib/editing/edits.js';
 import { type DraftObject, isOptions, MASTER, PROPERTY } from '../../../lib/editing/objects.js';
 import { Configuration, type ConfigurationEditor, existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { completeObject } from '../../agents/complete.js';
@@ -111,6 +112,7 @@ async function putDraft(draft: DraftObject, session: Session): Promise<undefined
   checkSupport(draft, workspace);
   const cleared = await conflictingMaintenance(draft, session, workspace);
   const isRetyped = session.editor?.wasPasted === false && isOnlyStaged(draft, workspace);
+  if (isRetyped) refuseLostConstraints(draft, workspace);
   const enter = (editor: ConfigurationEditor): readonly string[] => {
     const { changed, remarks } = define(editor, draft, (text) => session.say('warning', text), isRetyped);
     for (const text of remarks) session.say('info', text);
@@ -130,6 +132,20 @@ function isOnlyStaged(draft: DraftObject, workspace: Workspace): boolean {
   const staged = isOptions(draft.kind) || draft.kind.name === 'node' ? undefined : existingOf(workspace, draft);
   if (staged?.kind !== draft.kind || workspace.renames.some(([, after]) => after === staged.id)) return false;
   return existingOf(new Configuration(workspace.base), draft) === undefined;
+}
+
+/** A new container has taken over its members' constraints, and would not return them to a member that it drops. */
+function refuseLostConstraints({ kind, element }: DraftObject, workspace: Workspace): void {
+  const container = workspace.findResource(element.id ?? '');
+  if (!container) return;
+  const kept = new Set(element.elements().map(({ id }) => id));
+  const base = new Configuration(workspace.base);
+  const hasConstraints = constraintsOn(workspace, container.id).length > 0;
+  for (const { name, id = '' } of container.element.elements()) {
+    if (!MEMBERS.has(name) || kept.has(id) || !(hasConstraints || constraintsOn(base, id).length > 0)) continue;
+    const problem = `cannot replace the staged ${kind.name} ${container.id}: ${id} would lose its constraints`;
+    throw new CibError('EEXIST', `${problem}; revert the statement with \`undo\``, { object: id });
+  }
 }
 
 /** Together, these schemas cover every object kind that was ever added or removed. */

@@ -34,6 +34,15 @@ t.test("relocate keeps the constraint of another resource's relocation, and name
   await sh('crm -w configure property maintenance-mode=false');
 });
 
+t.test('relocate says when the stickiness of another resource prevents the move', async (t) => {
+  await sh(`for id in lead tail; do crm configure primitive $id ocf:metronome:Dummy; done
+    crm configure colocation along inf: tail lead; crm -w resource move lead node1; crm resource clear lead
+    crm -w configure location lead-home lead 50: node2`);
+  t.match((await sh('crm resource relocate lead')).output, /stickiness of other resources.*lead/);
+  t.equal(await where('lead'), 'node1');
+  t.match(await sh('crm resource relocate lead tail'), { status: 0, output: 'lead running on node2' });
+});
+
 t.test('history names what a transition did on every node', async (t) => {
   const other = (await sh('crmadmin -D -q')).output.trim() === 'node1' ? 'node2' : 'node1';
   await sh(`crm configure primitive far ocf:metronome:Dummy meta target-role=Stopped
@@ -64,6 +73,8 @@ t.test('Tab and the prompt know the state', { skip: !haveTerminals() && NO_TERMI
   await terminal.dialogue(['order o Mandatory: web free\r', /replaces the staged order o\n.*# $/]);
   await terminal.dialogue(['fencing_topology power\r', /2 staged\].*# $/]);
   await terminal.dialogue(['fencing_topology node1: power\r', /replaces the staged fencing_topology\n.*# $/]);
+  await terminal.dialogue(['group both lead tail\r', /along deleted\n.*# $/]);
+  await terminal.dialogue(['group both tail\r', /lead would lose its constraints.*`undo`/s]);
   await terminal.dialogue(['order p Optional: web far\rorder p Mandatory: web far\r', /existing order with same ID/]);
   t.pass('a pasted block does not replace');
 });
