@@ -43,7 +43,8 @@ ${until('[ -e healthy ]')}`);
   t.match(await run('pcs resource why db'), ignored);
   t.match(await run('crm history events'), ignored);
   t.match(await run('crm audit resources'), 'detection takes up to 9s');
-  t.match(await run('crm cluster health --cib-only'), 'within 9s [monitor-tolerance]');
+  // The timeouts are errors.
+  t.match(await sh('crm cluster health --cib-only'), { status: 1, output: 'within 9s [monitor-tolerance]' });
 
   await run(`echo 3 > hangs; ${until('[ $(wc -l < starts) = 2 ]')}; crm_resource --wait`);
   t.match(await run('crm resource failcount db show node2'), 'value=1');
