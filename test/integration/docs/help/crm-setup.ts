@@ -14,7 +14,7 @@ export const NOT_SIMULATED: readonly (readonly [example: RegExp, reason: string]
   [/^lsp\b/, 'needs an editor'],
   [/^configure load push -$/, 'reads standard input'],
   [
-    /^(lab|test --(lab|live)|resource (secret|move .* --clear)|cluster (patch|unblock|health --strict))\b/,
+    /^(lab|test --(lab|live)|resource (secret|relocate web|move .* --clear)|cluster (patch|unblock|health --strict))\b/,
     'needs all daemons',
   ],
   [/^cluster (migrate|upgrade|downgrade)\b/, 'needs installed packages'],
