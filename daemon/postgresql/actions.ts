@@ -6,6 +6,7 @@ import { type Account, systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 import { withTimeout } from '../../lib/os/time/timeout.js';
+import type { Report } from './core/view.js';
 import { layoutProblem, tablespaceProblem } from './layout.js';
 import { nodeOf, parameter, parameterProblem, policyOf, resourceOf, settingsOf } from './parameters.js';
 import { type Orders, type RunFiles, type Settings, type Status, sinceBoot } from './run-files.js';
@@ -150,12 +151,14 @@ export class Actions {
       if (!settings || !account) return bulletin.publish({ node });
       becomeUser(account);
       const disk = new Disk(settings.layout);
-      const ledger = disk.ledger();
-      await bulletin.publish({
-        node,
-        database: ledger?.database ?? disk.data(ledger)?.database,
-        promised: ledger?.promised,
-      });
+      let report: Report | undefined;
+      try {
+        const ledger = disk.ledger();
+        report = { node, database: ledger?.database ?? disk.data(ledger)?.database, promised: ledger?.promised };
+      } finally {
+        // If the disk has failed, the keeper's last report and score must still go.
+        await bulletin.publish(report);
+      }
     };
     // Without the report, the first primary waits. A failed stop would fence the node.
     await withTimeout(ANNOUNCE_TIMEOUT_MS, announce()).catch(() => {});

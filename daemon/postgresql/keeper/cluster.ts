@@ -66,8 +66,8 @@ export class Bulletin {
     return found.value;
   }
 
-  /** Without a standing, it deletes the public attributes. */
-  async publish(report: Report, standing?: Standing): Promise<void> {
+  /** Without a report, it deletes the last one; without a standing, the public attributes. */
+  async publish(report: Report | undefined, standing?: Standing): Promise<void> {
     const { names } = this;
     const now = sinceBoot();
     const lag = standing?.lag === undefined ? undefined : formatLag(standing.lag);
@@ -76,7 +76,7 @@ export class Bulletin {
     if (!keepsLag) this.lagAt = now;
     const score = standing && (Number.isFinite(standing.score) ? String(standing.score) : '-INFINITY');
     const values: [string, string | undefined][] = [
-      [names.report, JSON.stringify({ format: FORMAT, ...report })],
+      [names.report, report && JSON.stringify({ format: FORMAT, ...report })],
       [`master-${this.resource}`, score],
       [names.state, standing?.state],
       [names.lag, keepsLag ? oldLag : lag],

@@ -27,6 +27,8 @@ const SCORE_GRACE_MS = 5000;
 
 const REPAIRS: Partial<Record<Step['kind'], 'copy' | 'rewind'>> = { copy: 'copy', join: 'copy', rewind: 'rewind' };
 
+const failedStanding = (reason: string): Standing => ({ state: 'failed', score: SCORES.never, reason });
+
 export class Keeper {
   private status: Status;
   private readonly disk: Disk;
@@ -87,11 +89,22 @@ export class Keeper {
     if (running) this.note({ server: identify(running.pid) });
   }
 
-  private async reportError({ message }: Error, isLinked: boolean): Promise<void> {
+  /** A turn that has thrown has not observed the server, which a failed disk must not turn into a success. */
+  private failureAfter({ message, code, syscall }: NodeJS.ErrnoException, isLinked: boolean): string | undefined {
+    const { server, isStarted } = this.status;
+    if ((code === 'EIO' && syscall !== undefined) || (!isStarted && isLinked)) return message;
+    return server && !isAlive(server) ? `the server has exited: ${message}` : undefined;
+  }
+
+  private async reportError(error: Error, isLinked: boolean): Promise<void> {
+    const { message } = error;
     if (message !== this.status.reason) this.log.write(message);
-    const failure = this.status.failure ?? (this.status.isStarted || !isLinked ? undefined : message);
+    const failure = this.status.failure ?? this.failureAfter(error, isLinked);
     this.note({ at: sinceBoot(), reason: message, failure });
-    if (!this.last || !isLinked) return;
+    if (!isLinked) return;
+    // No standby is promoted while a report names a primary.
+    if (failure !== undefined) return this.bulletin.publish(undefined, failedStanding(failure)).catch(() => {});
+    if (!this.last) return;
     const { report, standing } = this.last;
     const score = report.office ? standing.score : SCORES.never;
     await this.bulletin.publish(report, { ...standing, score, reason: message }).catch(() => {});
@@ -207,7 +220,7 @@ export class Keeper {
   }
 
   private standing(view: View, failure: string | undefined): Standing {
-    if (failure !== undefined) return { state: 'failed', score: SCORES.never, reason: failure };
+    if (failure !== undefined) return failedStanding(failure);
     const now = sinceBoot();
     const running = this.steps.running?.kind;
     const standing = standingOf(view, {

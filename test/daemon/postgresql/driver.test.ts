@@ -1,0 +1,56 @@
+/** The keeper's I/O, on plain files and fakes of PostgreSQL's programs. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import t, { type Test } from 'tap';
+import type { Ledger, Office } from '../../../daemon/postgresql/core/view.js';
+import { Bulletin } from '../../../daemon/postgresql/keeper/cluster.js';
+import { Disk } from '../../../daemon/postgresql/keeper/disk.js';
+import { Keeper } from '../../../daemon/postgresql/keeper/keeper.js';
+import { runRepair } from '../../../daemon/postgresql/keeper/repair.js';
+import { type ProcessId, RunFiles, type Settings } from '../../../daemon/postgresql/run-files.js';
+import { launchServer } from '../../../daemon/postgresql/server/launch.js';
+import { ServerLog } from '../../../daemon/postgresql/server/log.js';
+import { identify, isAlive, serverProcesses, waitUntil } from '../../../daemon/postgresql/server/processes.js';
+import type { Attributes, AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
+
+function nodeWith(t: Test, files: Readonly<Record<string, string>>): { root: string; settings: Settings; disk: Disk } {
+  const root = t.testdir();
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), path.startsWith('bin/') ? `#!/bin/sh\n${text}\n` : text, { mode: 0o755 });
+  }
+  const layout = { datadir: join(root, 'data'), bindir: join(root, 'bin'), config: '' };
+  const policy = { waitsForStandby: true, excluded: [] };
+  const disk = new Disk(layout);
+  disk.create();
+  return { root, disk, settings: { resource: 'db', node: 'n1', host: 'n1', user: 'postgres', layout, policy } };
+}
+
+const DISK_FAULTS: Record<string, [ledger: string, server: ProcessId, failure: string | undefined]> = {
+  'an I/O error fails the resource': ['/proc/self/mem', identify(process.pid), 'EIO'],
+  'another error does not hide that the server has exited': ['/', { pid: process.pid, start: '0' }, 'has exited'],
+  'another error does not fail a running server': ['/', identify(process.pid), undefined],
+};
+
+for (const [name, [ledger, server, failure]] of Object.entries(DISK_FAULTS))
+  t.test(`with an unreadable ledger, ${name}`, async (t) => {
+    const { root, settings, disk } = nodeWith(t, { 'run/keeper/status.json': '' });
+    symlinkSync(ledger, join(disk.home, 'ledger.json'));
+    const files = new RunFiles(join(root, 'run'));
+    const orders = { run: 'run', settings };
+    files.order(orders);
+    files.report({ run: 'run', at: 0, isStarted: true, server });
+    const published = new Map<string, unknown>([['db-report', 'primary']]);
+    const attributes = {
+      query: async () => [],
+      update: async (updates: AttributeUpdate[]) => updates.map(({ name, value }) => published.set(name, value)),
+    } as unknown as Attributes;
+    const cib = { call: async () => ({}) } as unknown as CibClient;
+    await new Keeper(files, orders, new Bulletin(attributes, 'db', 'n1'), cib).run(() => files.status('run')?.at === 0);
+    if (failure) t.match(files.status('run')?.failure, failure);
+    else t.equal(files.status('run')?.failure, undefined);
+    t.equal(published.get('db-report'), failure ? undefined : 'primary', 'only a failed node withdraws its report');
+  });
