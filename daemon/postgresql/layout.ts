@@ -85,7 +85,7 @@ export function findLayout(given: { readonly [Name in keyof Layout]?: string | u
   };
 }
 
-const PROGRAMS = ['postgres', 'psql', 'pg_basebackup', 'pg_rewind', 'pg_waldump'];
+const PROGRAMS = ['postgres', 'psql', 'pg_basebackup', 'pg_controldata', 'pg_rewind', 'pg_waldump'];
 
 /** Why the agent cannot run a server with this layout. */
 export function layoutProblem({ datadir, bindir }: Layout): string | undefined {

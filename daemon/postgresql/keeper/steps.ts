@@ -65,7 +65,7 @@ export class Steps {
         return this.watch.execute(settings, RESTART_SENDERS);
       case 'launch':
         if (view.data) disk.beforeLaunch(view.data);
-        return this.expect(await launchServer(settings.layout, this.watch.configuration.path, place.log.path));
+        return this.expect(await launchServer(settings.layout, this.watch.configuration.path, place.log));
       case 'halt':
         if (!view.data?.isStamped) disk.disown();
         return this.halt(place);

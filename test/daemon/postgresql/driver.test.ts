@@ -54,3 +54,21 @@ for (const [name, [ledger, server, failure]] of Object.entries(DISK_FAULTS))
     else t.equal(files.status('run')?.failure, undefined);
     t.equal(published.get('db-report'), failure ? undefined : 'primary', 'only a failed node withdraws its report');
   });
+
+t.test('a server starts with the limits of its last primary, where they are higher', async (t) => {
+  const { root, settings } = nodeWith(t, {
+    'data/PG_VERSION': '15',
+    'bin/pg_controldata': `echo 'max_connections setting:              300
+max_worker_processes setting:         8
+max_wal_senders setting:              10
+max_prepared_xacts setting:           0
+max_locks_per_xact setting:           128'`,
+    'bin/postgres': 'if [ "$1" = -C ]; then echo 100; else echo "$@"; fi',
+  });
+  const log = new ServerLog(settings.layout);
+  const server = await launchServer(settings.layout, join(root, 'conf'), log);
+  await waitUntil(() => !isAlive(server), 60_000);
+  const output = readFileSync(log.path, 'utf8');
+  t.same(output.match(/(?<=-c )max_\S+/g), ['max_connections=300', 'max_locks_per_transaction=128']);
+  t.match(output, 'max_connections is 300, not 100');
+});
