@@ -15,7 +15,7 @@ import { putStandbySignal } from '../server/launch.js';
 import type { ServerLog } from '../server/log.js';
 import { connectionString, slotName } from '../server/names.js';
 import { runProgram } from '../server/programs.js';
-import { saveWalFrom, tailOfWal } from '../server/wal.js';
+import { oldestWal, saveWalFrom, tailOfWal } from '../server/wal.js';
 import { type Disk, freeBytes } from './disk.js';
 
 export interface Workplace {
@@ -55,6 +55,8 @@ async function rewind(place: Workplace, repair: Repair & { kind: 'rewind' }, hal
   const { layout } = place.settings;
   await checkTerm(place, repair);
   await halt();
+  // Checkpoints have removed a part of the WAL that only this node had, so only its database still has those writes.
+  if (oldestWal(layout) > repair.fork) return copyAndKeep(place, repair, halt);
   const saved = join(disk.home, `wal-${timestamp()}`);
   try {
     await saveWalFrom(layout, repair.fork, saved);
@@ -124,6 +126,11 @@ async function copy(place: Workplace, repair: Repair & { kind: 'copy' }, halt: H
   else if (existsSync(old)) log.write(`the previous data directory is now ${old}`);
 }
 
+function copyAndKeep(place: Workplace, repair: Repair, halt: Halt): Promise<void> {
+  place.log.write('copy');
+  return copy(place, { ...repair, kind: 'copy', keepsOld: true }, halt);
+}
+
 async function hasSameWal(place: Workplace, repair: Repair & { kind: 'join' }): Promise<boolean> {
   const tail = tailOfWal(place.settings.layout, repair.lsn);
   if (!tail) return false;
@@ -139,6 +146,5 @@ export async function runRepair(place: Workplace, repair: Repair, halt: Halt): P
   if (repair.kind === 'rewind') return rewind(place, repair, halt);
   if (repair.kind === 'copy') return copy(place, repair, halt);
   if (await hasSameWal(place, repair)) return place.disk.claim(repair.ledger);
-  place.log.write('copy');
-  return copy(place, { ...repair, kind: 'copy', keepsOld: true }, halt);
+  return copyAndKeep(place, repair, halt);
 }

@@ -72,3 +72,20 @@ max_locks_per_xact setting:           128'`,
   t.same(output.match(/(?<=-c )max_\S+/g), ['max_connections=300', 'max_locks_per_transaction=128']);
   t.match(output, 'max_connections is 300, not 100');
 });
+
+t.test('a node that no longer has the WAL since its fork keeps its database', async (t) => {
+  const { settings, disk } = nodeWith(t, {
+    'data/global/pg_control': '12345678',
+    'data/pg_wal/000000010000000000000009': 'x'.repeat(1024),
+    'bin/psql': 'echo 1',
+    'bin/pg_rewind': 'exit 1',
+    'bin/pg_basebackup': 'for target; do :; done; mkdir "$target"',
+  });
+  const term = { epoch: 1, number: 2, id: 'a' };
+  const ledger: Ledger = { database: '', promised: term, lineage: [], membership: { term, serial: 0, lists: [] } };
+  const office = { host: 'n2', port: 5432, term } as Office;
+  const place = { settings, disk, passfile: '', log: new ServerLog(settings.layout) };
+  await runRepair(place, { kind: 'rewind', fork: 5000, office, ledger, before: ledger }, async () => {});
+  const kept = readdirSync(disk.home).find((name) => name.startsWith('data-')) ?? '';
+  t.ok(existsSync(join(disk.home, kept, 'global/pg_control')));
+});
