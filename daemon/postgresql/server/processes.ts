@@ -33,8 +33,13 @@ export async function waitUntil(holds: () => boolean, timeoutMs: number): Promis
 
 const parentOf = (pid: number): number => Number(statOf(pid)[1]);
 
+/** The same path means another directory there. */
+const isInContainer = (pid: number): boolean => /^NSpid:\t\d+\t/m.test(readIfReadable(`/proc/${pid}/status`) ?? '');
+
 const isPostgres = (pid: number): boolean =>
-  /^post(?:gres|master)$/m.test(readIfReadable(`/proc/${pid}/comm`) ?? '') && startTimeOf(pid) !== undefined;
+  /^post(?:gres|master)$/m.test(readIfReadable(`/proc/${pid}/comm`) ?? '') &&
+  startTimeOf(pid) !== undefined &&
+  !isInContainer(pid);
 
 /** The pid file is not trusted: it outlives a boot, and the database's user can write it. */
 const servesFrom = (pid: number, datadir: string): boolean =>

@@ -89,3 +89,17 @@ t.test('a node that no longer has the WAL since its fork keeps its database', as
   const kept = readdirSync(disk.home).find((name) => name.startsWith('data-')) ?? '';
   t.ok(existsSync(join(disk.home, kept, 'global/pg_control')));
 });
+
+const IN_CONTAINER = ['--map-root-user', '--pid', '--kill-child'];
+const skip = spawnSync('unshare', [...IN_CONTAINER, 'true']).status !== 0 && 'needs namespaces';
+
+t.test("a container's server with the same path is not this node's", { skip }, async (t) => {
+  const { root, settings } = nodeWith(t, { 'data/PG_VERSION': '15', 'bin/postgres': 'echo ready; read line' });
+  const { datadir } = settings.layout;
+  const program = join(root, 'bin/postgres');
+  const own = spawn(program, [], { cwd: datadir });
+  const other = spawn('unshare', [...IN_CONTAINER, program], { cwd: datadir });
+  t.teardown(() => [own, other].map(({ stdin }) => stdin.end()));
+  await Promise.all([own, other].map(({ stdout }) => once(stdout, 'data')));
+  t.same(serverProcesses(datadir), [own.pid]);
+});
