@@ -76,7 +76,8 @@ const STAGES: Record<string, Stage> = {
       await hosts.until(first, 'wc -l < patched', /^2$/m);
       terminal.type('\x03');
       await terminal.ended;
-      t.match(await hosts.run(primary, 'crm cluster patch --status'), 'has stopped', 'after Ctrl-C');
+      // Ctrl-C also ends nsenter, and so the terminal, while crm still releases its locks.
+      await hosts.until(primary, 'crm cluster patch --status', /has stopped/);
       await assertNoLostRows(t, writer);
 
       await hosts.run(first, 'rm hold');
