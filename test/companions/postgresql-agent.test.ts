@@ -46,7 +46,7 @@ const POSTMASTER = `head -n 1 ${DATA}/postmaster.pid`;
 
 /** Waits until the other nodes stream from the primary, and could be promoted. */
 async function complete(on = 'node1'): Promise<string> {
-  const status = await until(on, 'crm_mon -1A', /vip.*Started(?:.*master-pgsqld\s+: \d{3}){3}/s);
+  const status = await until(on, 'crm_mon -1A', /vip.*Started(?:.*master-\w+\s+: \d{3}){3}/s);
   return /vip.*Started (\w+)/.exec(status)?.[1] as string;
 }
 
@@ -72,6 +72,7 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     await Promise.all(NODES.map((node) => run(node, create)));
     await run('node3', `cd ${DATA}; mv pg_wal ../wal; ln -s $(realpath ../wal) pg_wal`);
     await run('node1', `echo "synchronous_standby_names = ''" | tee -a ${DATA}/postgresql.auto.conf`);
+    await run('node1', "echo 'max_connections = 150' | tee -a /etc/postgresql/*/main/postgresql.conf");
     await run('node1', 'crm configure primitive power stonith:fence_lab; crm configure property fencing-enabled=true');
     await run('node1', 'crm_attribute -n load-threshold -v 10000%');
     const recipe = blocksOf('recipes/postgresql', 'Set it up')[1]?.script ?? '';
@@ -79,6 +80,7 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.equal(await complete(), 'node1');
     await run('node1', psql('CREATE TABLE writes (id int)'));
     t.equal(await run('node1', psql('SHOW synchronous_standby_names')), 'ANY 1 ("node2", "node3")\n');
+    t.equal(await run('node2', psql('SHOW max_connections')), '150\n', "a standby takes the primary's higher limit");
     t.match(await run('node2', `ls ${DATA}.metronome/data-*`), 'PG_VERSION');
     t.match(await run('node3', `readlink ${DATA}/pg_wal`), /\/wal\.\d+T\d+Z$/m, 'the WAL stays on its own disk');
     await assertAllRows(t, 'node1');
@@ -90,6 +92,16 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     await run('node1', `kill -KILL $(grep -o '[0-9]*' /run/resource-agents/PostgreSQL-pgsqld/keeper.json | head -n 1)`);
     await until('node1', 'pgrep -cu postgres metronome', /^1$/m);
     t.equal(await run('node1', POSTMASTER), before);
+  },
+
+  async 'the password becomes a secret, and changes'(t) {
+    const verifier = psql("SELECT md5(rolpassword) FROM pg_authid WHERE rolname = 'metronome_replication'");
+    await run('node1', 'cibsecret stash pgsqld password; crm_resource --wait');
+    const before = (await run(await complete(), verifier)).trim();
+    await run('node1', `cibsecret set pgsqld password "${PASSWORD}2"`);
+    await until('node1', verifier, new RegExp(`^(?!${before})\\w{32}$`, 'm'));
+    for (const node of NODES) await until(node, 'cat /run/resource-agents/PostgreSQL-pgsqld/pgpass', /secret2$/m);
+    t.equal(await run('node1', 'crm resource param pgsqld show password'), 'lrm://\n');
   },
 
   async 'a switchover goes as planned'(t) {
@@ -118,7 +130,7 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     const [behind = '', ahead = ''] = NODES.filter((node) => node !== primary);
     await run(primary, `crm -w node standby ${behind}`);
     await run(primary, psql('INSERT INTO writes VALUES (-1)'));
-    await run(primary, `crm -w node standby ${ahead}; crm -w node standby ${primary}; crm -w node online ${behind}`);
+    await run(primary, `crm -w node standby ${ahead}; crm -w node standby ${primary}; crm node online ${behind}`);
     const reason = await until(behind, 'crm_attribute -l reboot -n pgsqld-reason -Gq', /may have acknowledged writes/);
     const before = await run(behind, POSTMASTER);
     await run(behind, 'crm_attribute -l reboot -n master-pgsqld -v 1000');
@@ -145,6 +157,32 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
       'Permission denied',
       "the database's user cannot reach the keeper's connections",
     );
+  },
+
+  async 'a standby takes over from a primary that has lost its disk'(t) {
+    const primary = await complete();
+    await run(primary, `chmod 0 ${DATA}.metronome; kill -KILL $(${POSTMASTER})`);
+    await until(primary, 'crm_mon -1', new RegExp(`vip.*Started (?!${primary})`));
+    await run(primary, `crm_resource --wait; chmod 700 ${DATA}.metronome; crm resource cleanup pgsql`);
+    await assertAllRows(t, await complete());
+  },
+
+  async 'a server that is stopped in maintenance mode stays stopped until its end'(t) {
+    const primary = await complete();
+    await run(primary, 'crm -w maintenance on');
+    await run(primary, `kill -INT $(${POSTMASTER})`);
+    await until(primary, 'crm_attribute -l reboot -n pgsqld-reason -Gq', /the server has exited/);
+    t.match(await run(primary, 'crm_resource --wait; pg_isready || true'), 'no response');
+    await run(primary, 'crm maintenance off');
+    await assertAllRows(t, await complete());
+  },
+
+  async 'a renamed resource keeps its data and its secret'(t) {
+    const copies = () => Promise.all(NODES.map((node) => run(node, `${LOG} | grep -c 'metronome: copy$' || true`)));
+    const before = await copies();
+    await run('node1', 'crm -w resource stop pgsql; crm configure rename pgsqld db; crm -w resource start pgsql');
+    await assertAllRows(t, await complete());
+    t.same(await copies(), before);
   },
 
   async 'an invalid setting fails the start with its line, and fences nothing'(t) {
