@@ -54,12 +54,14 @@ async function changeElement(job: ResourceJob, name: string, value: string | und
   if (name === 'id') throw new Fault('USAGE', "Cannot change the id of a resource: use 'crm configure rename'");
   const { name: kind, id = '' } = resource.originalXml;
   const path = `/cib/configuration/resources//${kind}[@id=${xpathLiteral(id)}]`;
-  await client.call({ operation: 'query', xpath: path, options: { noChildren: true } });
+  const before = await client.call({ operation: 'query', xpath: path, options: { noChildren: true } });
   // Only the attribute is written, so a simultaneous change of the resource stays.
-  await client.call(
+  const { version } = await client.call(
     value === undefined
       ? { operation: 'delete', xpath: `${path}/@*[name()=${xpathLiteral(name)}]` }
       : { operation: 'modify', section: 'resources', input: new Element(kind, { id, [name]: value }) },
   );
+  // Pacemaker replaces the element, so a file's epoch rises even if the value is the same.
+  if (client.backend !== 'live' && version.epoch === before.version.epoch) await client.call({ operation: 'bump' });
   report.note(value === undefined ? `Deleted attribute: ${name}` : `Set attribute: name=${name} value=${value}`);
 }

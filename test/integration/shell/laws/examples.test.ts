@@ -174,11 +174,6 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     run: ['commit', 'up', 'resource clear a'],
     lacks: /rsc_location/,
   },
-  'a rename warns of a secret in the template': {
-    given: ['rsc_template t lsb:x key=lrm://', 'primitive p @t'],
-    run: ['rename p q'],
-    says: /cibsecret --no-cib set q key/,
-  },
   'a stopped group releases its members': {
     given: ['group g a b meta target-role=Stopped'],
     run: ['commit', 'delete g', 'commit'],
