@@ -125,6 +125,25 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.notMatch((await run('node2', LOG)).split('metronome: rewind\n')[1], 'metronome: copy');
   },
 
+  async "a standby is restarted with its primary's higher limit, unless it is unmanaged"(t) {
+    const primary = await complete();
+    const [raised = '', unmanaged = ''] = NODES.filter((node) => node !== primary);
+    await run(raised, psql('ALTER SYSTEM SET max_connections = 200'));
+    await run(raised, `crm -w node standby ${raised}; crm -w node online ${raised}`);
+    await complete();
+    const before = await run(unmanaged, POSTMASTER);
+    await run(raised, `crm -w node maintenance ${unmanaged}; crm -w resource move pgsql ${raised}`);
+    await until(unmanaged, 'crm_attribute -l reboot -n pgsqld-reason -Gq', /unmanaged, so its halt waits/);
+    t.equal(await run(unmanaged, POSTMASTER), before);
+    await write(raised);
+    // This election needs the position of the paused standby.
+    await run(raised, `crm resource clear pgsql; crm -w node standby ${raised}; crm node ready ${unmanaged}`);
+    await until(raised, 'crm_mon -1', new RegExp(`vip.*Started (?!${raised})`));
+    await run(raised, `crm node online ${raised}`);
+    await assertAllRows(t, await complete());
+    for (const node of NODES) t.equal(await run(node, psql('SHOW max_connections')), '200\n');
+  },
+
   async 'a standby that lacks writes is refused without a restart, until the loss is accepted'(t) {
     const primary = await complete();
     const [behind = '', ahead = ''] = NODES.filter((node) => node !== primary);

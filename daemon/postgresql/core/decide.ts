@@ -33,7 +33,9 @@ export function decide(view: View): Step | undefined {
     return { kind: 'store', ledger: { ...ledger, repair: undefined } };
   const primary = primaryOf(view);
   const step = primary?.database ? follow(view, primary.database, primary.office) : withoutPrimary(view);
-  return step ?? (server.kind === 'stopped' && isWorthStarting(view) ? { kind: 'launch' } : undefined);
+  if (step) return step;
+  if (server.kind === 'standby' && server.needsRestart) return { kind: 'halt' };
+  return server.kind === 'stopped' && isWorthStarting(view) ? { kind: 'launch' } : undefined;
 }
 
 function withoutPrimary(view: View): Step | undefined {

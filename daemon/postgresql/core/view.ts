@@ -72,6 +72,8 @@ export interface Standby {
   readonly replayed: number;
   /** No record follows the replayed one. Not checked while it follows a primary. */
   readonly isReplayed: boolean;
+  /** Its replay has paused at a primary's higher limit, such as max_connections. A launch takes that value. */
+  readonly needsRestart: boolean;
 }
 
 export interface Sender {

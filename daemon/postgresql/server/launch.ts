@@ -8,6 +8,7 @@ import { syncDirectory } from '../../../lib/os/fs/write.js';
 import type { Layout } from '../layout.js';
 import type { ProcessId } from '../run-files.js';
 import { FIXED_SETTINGS } from './configuration.js';
+import { lowLimits, type SettingReader } from './limits.js';
 import type { ServerLog } from './log.js';
 import { SLOT_PREFIX } from './names.js';
 import { identify, stopServer } from './processes.js';
@@ -22,45 +23,19 @@ export function putStandbySignal(layout: Layout): void {
   syncDirectory(layout.datadir);
 }
 
-/** The settings that a standby needs at least as high as its last primary, with their names in pg_controldata. */
-const LIMITS = {
-  max_connections: 'max_connections',
-  max_worker_processes: 'max_worker_processes',
-  max_wal_senders: 'max_wal_senders',
-  max_prepared_transactions: 'max_prepared_xacts',
-  max_locks_per_transaction: 'max_locks_per_xact',
-};
-
-type SettingReader = (name: string) => Promise<string>;
-
-/** The limits with whose configured values the server would refuse to start, and the values that it needs. */
-async function raisedLimits(
-  layout: Layout,
-  configured: SettingReader,
-  log: ServerLog,
-): Promise<Record<string, number>> {
-  const { stdout } = await runProgram(layout, 'pg_controldata', [layout.datadir]);
-  const raised: Record<string, number> = {};
-  for (const [name, label] of Object.entries(LIMITS)) {
-    const needed = Number(new RegExp(`^${label} setting: +(\\d+)`, 'm').exec(stdout)?.[1]);
-    const value = Number(await configured(name));
-    if (!(needed > value)) continue;
-    log.write(`${name} is ${needed}, not ${value}: a standby needs at least the value of its last primary`);
-    raised[name] = needed;
-  }
-  return raised;
-}
-
 /** @throws if the settings are invalid */
 export async function launchServer(layout: Layout, config: string, log: ServerLog): Promise<ProcessId> {
   const { datadir } = layout;
   const args = ['-D', datadir, '-c', `config_file=${config}`, '-c', `data_directory=${datadir}`];
   const configured: SettingReader = async (name) =>
     (await runProgram(layout, 'postgres', ['-C', name, ...args])).stdout.trim();
+  const raised = await lowLimits(layout, configured);
+  for (const { name, value, needed } of raised)
+    log.write(`${name} is ${needed}, not ${value}: a standby needs at least the value of its last primary`);
   const fixed = {
     ...FIXED_SETTINGS,
     synchronous_commit: (await configured('synchronous_commit')) === 'remote_apply' ? 'remote_apply' : 'on',
-    ...(await raisedLimits(layout, configured, log)),
+    ...Object.fromEntries(raised.map(({ name, needed }) => [name, needed])),
   };
   if (!(await stopServer(datadir, 0))) throw new Error('processes of the previous server do not end');
   // After a boot, its process id can belong to the keeper.

@@ -2,6 +2,7 @@
 import { parseLsn } from '../core/terms.js';
 import type { Primary, Standby } from '../core/view.js';
 import type { Layout } from '../layout.js';
+import { lowLimits, type SettingReader } from './limits.js';
 import { ROLE, SLOT_PREFIX, standbyName } from './names.js';
 import type { Postmaster } from './processes.js';
 import type { Session } from './session.js';
@@ -13,9 +14,14 @@ const GENERAL = `SELECT pg_is_in_recovery() AS "isStandby", current_setting('hba
   (SELECT json_object_agg(name, current_setting(name, true)) FROM unnest($1::text[]) name) AS settings`;
 
 /** The startup process stops the WAL receiver before this wait, and loads new settings after it. */
+const IDLE_WAIT = 'RecoveryRetrieveRetryInterval';
+/** Also after an operator's pg_wal_replay_pause(). */
+const PAUSED_WAIT = 'RecoveryPause';
+
+const SETTING = 'SELECT current_setting($1) AS value';
+
 const STANDBY = `SELECT
-  EXISTS (SELECT FROM pg_stat_get_activity(NULL)
-    WHERE backend_type = 'startup' AND wait_event = 'RecoveryRetrieveRetryInterval') AS "isIdle",
+  (SELECT wait_event FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup') AS "startupWait",
   (SELECT status FROM pg_stat_get_wal_receiver()) AS receiver,
   pg_last_wal_receive_lsn()::text AS received, pg_last_wal_replay_lsn()::text AS replayed`;
 
@@ -40,7 +46,7 @@ interface GeneralRow {
 }
 
 interface StandbyRow {
-  readonly isIdle: boolean;
+  readonly startupWait: string | null;
   readonly receiver: string | null;
   readonly received: string | null;
   readonly replayed: string;
@@ -82,12 +88,15 @@ export async function observe(
   if (isStandby) {
     const row = await ask<StandbyRow>(STANDBY);
     const replayed = parseLsn(row.replayed);
+    const inEffect: SettingReader = async (name) => (await ask<{ value: string }>(SETTING, [name])).value;
     const server = {
       kind: 'standby',
       isStreaming: row.receiver === 'streaming',
-      isSealed: isConfigured && wanted['primary_conninfo'] === '' && row.isIdle && row.receiver === null,
+      isSealed:
+        isConfigured && wanted['primary_conninfo'] === '' && row.startupWait === IDLE_WAIT && row.receiver === null,
       received: Math.max(replayed, parseLsn(row.received ?? '0/0')),
       replayed,
+      needsRestart: row.startupWait === PAUSED_WAIT && (await lowLimits(layout, inEffect)).length > 0,
     } as const;
     return { server, isConfigured, accessFile, slots: [], waiting: [] };
   }

@@ -2,7 +2,7 @@ import t from 'tap';
 import { Random } from '../../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
 import { type ModelNode, startsWith, World } from './model.js';
-import { recover, restart, runRound, runWithFaults } from './scenario.js';
+import { promote, recover, restart, runRound, runWithFaults } from './scenario.js';
 
 const EPISODES = 25;
 
@@ -15,6 +15,7 @@ t.test('no acknowledged write is lost, and all nodes replicate once the faults e
   for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(100); seed++) {
     const random = new Random(seed);
     const world = new World(random.pick([2, 3, 3, 3, 4, 5]), random.chance(0.5));
+    world.raisesLimits = seed % 3 === 0;
     try {
       if (random.chance(0.7)) recover(world);
       runWithFaults(world, random, EPISODES);
@@ -29,7 +30,17 @@ t.test('no acknowledged write is lost, and all nodes replicate once the faults e
   }
   t.same(failures.slice(0, 3), [], `${failures.length} seeds fail`);
   if (process.env['SEED'] === undefined)
-    t.same([...taken].sort(), ['claim', 'copy', 'launch', 'promote', 'restart-senders', 'retract', 'rewind', 'store']);
+    t.same([...taken].sort(), [
+      'claim',
+      'copy',
+      'halt',
+      'launch',
+      'promote',
+      'restart-senders',
+      'retract',
+      'rewind',
+      'store',
+    ]);
 });
 
 function threeNodes(): { world: World; first: ModelNode; second: ModelNode; third: ModelNode } {
@@ -75,6 +86,20 @@ t.test('a standby that is alone names the command that accepts a loss, which wor
   restart(second);
   recover(world);
   t.notOk(second.server?.isPrimary);
+});
+
+t.test("a failover ends although the standbys' limits are lower than the lost primary's", async (t) => {
+  const { world, first, second, third } = threeNodes();
+  world.raisesLimits = true;
+  restart(first);
+  while (!first.server) first.turn();
+  world.raisesLimits = false;
+  promote(world, first);
+  const isPaused = ({ server, files }: ModelNode): boolean => !!server && server.limit < (files?.limit ?? 0);
+  for (let round = 0; round < 50 && !isPaused(second); round++) runRound(world);
+  t.same([second, third].map(isPaused), [true, true]);
+  first.crash();
+  t.ok(recover(world), describe(world));
 });
 
 t.test('a leftover initial_primary does not promote a reinstalled node', async (t) => {

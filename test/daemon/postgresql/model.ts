@@ -28,6 +28,8 @@ interface Files {
   readonly wasPrimary?: boolean;
   /** The server accepts no session before it has replayed this much. */
   readonly consistentAt: number;
+  /** The control file's value of a setting such as max_connections. */
+  limit?: number;
 }
 
 interface WalSender {
@@ -40,6 +42,7 @@ interface WalSender {
 interface Process {
   isPrimary: boolean;
   replayed: number;
+  readonly limit: number;
   loaded: Replication;
   readonly slots: Set<string>;
   readonly senders: Map<string, WalSender>;
@@ -59,6 +62,10 @@ export class World {
   acknowledged: readonly number[] = [];
   /** The kinds of steps that were taken. */
   readonly taken = new Set<string>();
+  /** Whether each server starts with a higher limit than any before it. Otherwise it has its control file's. */
+  raisesLimits = false;
+  /** The records that announce a primary's limit. */
+  readonly limits = new Map<number, number>();
   private serial = 0;
 
   /** @param isFenced whether the cluster lets only one node at a time be promoted */
@@ -142,7 +149,16 @@ export class ModelNode {
     const { replayed, loaded } = server;
     const isStreaming = this.upstream(loaded.source) !== undefined;
     const isSealed = isConfigured && !loaded.source;
-    return { kind: 'standby', isStreaming, isSealed, received: replayed, replayed, isReplayed: replayed === lsn };
+    const needsRestart = server.limit < (files.limit ?? 0);
+    return {
+      kind: 'standby',
+      isStreaming,
+      isSealed: isSealed && !needsRestart,
+      received: replayed,
+      replayed,
+      isReplayed: replayed === lsn,
+      needsRestart,
+    };
   }
 
   view(): View {
@@ -209,14 +225,20 @@ export class ModelNode {
       this.server = undefined;
       yield;
       this.ledger = step.ledger;
-    } else if (step.kind === 'launch' && this.wanted)
-      this.server = { isPrimary: false, replayed: 0, loaded: this.wanted, slots: new Set(), senders: new Map() };
-    else if (step.kind === 'promote' && server && files) {
+    } else if (step.kind === 'launch' && this.wanted) {
+      const limit = world.raisesLimits ? world.unique() : (files?.limit ?? 0);
+      this.server = { isPrimary: false, replayed: 0, limit, loaded: this.wanted, slots: new Set(), senders: new Map() };
+    } else if (step.kind === 'promote' && server && files) {
       if (world.isFenced && !startsWith(files.wal, world.acknowledged))
         throw new Error(`${this.name} is promoted without an acknowledged write`);
       server.isPrimary = true;
       server.replayed = Number.POSITIVE_INFINITY;
       files.wal.push(world.unique());
+      if (server.limit === (files.limit ?? 0)) return;
+      const record = world.unique();
+      files.wal.push(record);
+      files.limit = server.limit;
+      world.limits.set(record, server.limit);
     }
   }
 
@@ -253,10 +275,11 @@ export class ModelNode {
       throw new Error(`${this.name} discards an acknowledged write that its source lacks`);
     const wal = step.kind === 'rewind' ? old.slice(0, step.fork) : [...found.wal];
     const consistentAt = found.wal.length;
+    const { limit = 0 } = found;
     yield;
     if (this.files && step.kind === 'copy') this.files.isStamped = false;
     yield;
-    this.files = { database: found.database, wal, isStamped: step.kind === 'rewind', consistentAt };
+    this.files = { database: found.database, wal, isStamped: step.kind === 'rewind', consistentAt, limit };
     yield;
     yield* this.claim(step.ledger);
   }
@@ -267,9 +290,15 @@ export class ModelNode {
     for (const sender of this.server.senders.values()) sender.isFresh = false;
   }
 
+  /** It pauses at a record that announces a higher limit than the server's. */
   replay(records: number): void {
     const { server, files } = this;
-    if (server && files && !server.isPrimary) server.replayed = Math.min(files.wal.length, server.replayed + records);
+    if (!server || !files || server.isPrimary) return;
+    for (const record of files.wal.slice(server.replayed, server.replayed + records)) {
+      files.limit = Math.max(files.limit ?? 0, this.world.limits.get(record) ?? 0);
+      if (server.limit < files.limit) return;
+      server.replayed++;
+    }
   }
 
   write(): void {

@@ -1,0 +1,32 @@
+/** The settings that a standby needs at least as high as its last primary. */
+import type { Layout } from '../layout.js';
+import { runProgram } from './programs.js';
+
+/** With their names in pg_controldata. */
+const LIMITS = {
+  max_connections: 'max_connections',
+  max_worker_processes: 'max_worker_processes',
+  max_wal_senders: 'max_wal_senders',
+  max_prepared_transactions: 'max_prepared_xacts',
+  max_locks_per_transaction: 'max_locks_per_xact',
+};
+
+export type SettingReader = (name: string) => Promise<string>;
+
+interface LowLimit {
+  readonly name: string;
+  readonly value: number;
+  readonly needed: number;
+}
+
+/** The limits that are lower than the control file's. The replay writes a primary's values there before it pauses. */
+export async function lowLimits(layout: Layout, read: SettingReader): Promise<LowLimit[]> {
+  const { stdout } = await runProgram(layout, 'pg_controldata', [layout.datadir]);
+  const low: LowLimit[] = [];
+  for (const [name, label] of Object.entries(LIMITS)) {
+    const needed = Number(new RegExp(`^${label} setting: +(\\d+)`, 'm').exec(stdout)?.[1]);
+    const value = Number(await read(name));
+    if (needed > value) low.push({ name, value, needed });
+  }
+  return low;
+}
