@@ -16,12 +16,6 @@ interface KnownFailure {
 
 const KNOWN_FAILURES: readonly KnownFailure[] = [
   {
-    test: 'integration/lib/hosts/sequences/sequences',
-    seed: 27010741,
-    failure: /quorum was lost by epsilon/,
-    row: 'a node that you add and start counts for its side at the quorum server',
-  },
-  {
     test: 'simulator/stack',
     seed: 1340105420,
     failure: /b is still down, but is not tied to the notify of db/,

@@ -18,6 +18,8 @@ export interface Variation extends Partial<Situation> {
   readonly onN2?: Partial<NodeFacts>;
   /** The status of n2 holds this result of probing web. */
   readonly probe?: number;
+  /** Its `op-status`. */
+  readonly execution?: number;
   readonly trial?: Trial;
   /** Elements of the status section. */
   readonly notices?: string;
@@ -65,12 +67,13 @@ export function cibFor({
   acls,
   alerts,
   stateOfN2,
+  execution = 0,
   ...rest
 }: Variation): string {
   const options = { 'fencing-enabled': 'true', ...rest.options };
   const xml = cibOf({ active: { web: 'n1' }, ...rest, resources: resources + devices, options });
   const probed = `<lrm_resource id="web" class="ocf" provider="pacemaker" type="Dummy"><lrm_rsc_op id="web_last_0"
-    operation="monitor" call-id="1" rc-code="${probe}" op-status="0" interval="0" transition-key="1:1:7:x"/></lrm_resource>`;
+    operation="monitor" call-id="1" rc-code="${probe}" op-status="${execution}" interval="0" transition-key="1:1:7:x"/></lrm_resource>`;
   return xml
     .replace('</status>', `${notices}$&`)
     .replace('</configuration>', acls ? `<acls>${acls}</acls>$&` : '$&')
@@ -335,8 +338,8 @@ export const BROKEN_IN_CIB: Broken = {
 
 export const BROKEN: Broken = {
   ...BROKEN_IN_CIB,
-  'an outdated secret on the only spare node': [
-    { ...PAIR, constraints: ban('n2', 'cibsecret-outdated-web-on-n2') },
+  'a missing secret on the only spare node': [
+    { ...PAIR, probe: 1, execution: 11 },
     'recovery-blocked',
     'secret-missing',
   ],

@@ -1,5 +1,6 @@
 /** `--set-parameter` and `--delete-parameter`. */
 import { topResource } from '../../../cib/cluster/model/relations.js';
+import { ignoreCode } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -53,15 +54,19 @@ async function changeElement(job: ResourceJob, name: string, value: string | und
   const { client, resource, report } = job;
   if (name === 'id') throw new Fault('USAGE', "Cannot change the id of a resource: use 'crm configure rename'");
   const { name: kind, id = '' } = resource.originalXml;
-  const path = `/cib/configuration/resources//${kind}[@id=${xpathLiteral(id)}]`;
-  const before = await client.call({ operation: 'query', xpath: path, options: { noChildren: true } });
+  const below = `/configuration/resources//${kind}[@id=${xpathLiteral(id)}]`;
+  const path = `/cib${below}`;
+  const before = await client.call({ operation: 'query', xpath: path });
   // Only the attribute is written, so a simultaneous change of the resource stays.
-  const { version } = await client.call(
+  await client.call(
     value === undefined
       ? { operation: 'delete', xpath: `${path}/@*[name()=${xpathLiteral(name)}]` }
       : { operation: 'modify', section: 'resources', input: new Element(kind, { id, [name]: value }) },
   );
   // Pacemaker replaces the element, so a file's epoch rises even if the value is the same.
-  if (client.backend !== 'live' && version.epoch === before.version.epoch) await client.call({ operation: 'bump' });
+  const input = before.output as Element;
+  const xpath = `/cib[@epoch=${before.version.epoch}]${below}`;
+  if (client.backend !== 'live' && input.get(name) === value)
+    await client.call({ operation: 'replace', xpath, input }).catch(ignoreCode('ENXIO'));
   report.note(value === undefined ? `Deleted attribute: ${name}` : `Set attribute: name=${name} value=${value}`);
 }

@@ -151,6 +151,10 @@ export const RESOURCE_ROWS: LevelRows = {
         prints: 'INFO: Removed migration constraints for vip\n',
       },
     ],
+    relocate: [
+      { run: 'resource relocate vip', fails: true, prints: /needs a running cluster/ },
+      { run: 'resource relocate vip --dry-run', prints: /^Nothing to change/ },
+    ],
     cleanup: [
       { run: 'resource cleanup', prints: 'Dry run: skipping clean-up of all nodes due to CIB_file\n' },
       { run: 'resource cleanup vip', prints: 'Dry run: skipping clean-up of vip on alpha due to CIB_file\n' },
@@ -217,8 +221,7 @@ export const RESOURCE_ROWS: LevelRows = {
       {
         run: 'resource secret vip set ip x',
         fails: true,
-        prints:
-          /^ERROR: resource.secret: set requires a running cluster: it changes files on the nodes, not this CIB\n$/,
+        prints: /^ERROR: resource.secret: set requires a running cluster: the secrets are not part of this CIB\n$/,
       },
     ],
     failcount: [
