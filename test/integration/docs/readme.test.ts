@@ -22,7 +22,8 @@ t.test('README.md', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {
   await terminal.shows(/crm\(.*# $/);
   const type = async (line: string) => {
     const shown = await terminal.dialogue([`${line}\r`, PROMPT]);
-    return { status: 0, output: shown.replace(PROMPT, '').replace(/^.*\n/, '') };
+    // A line of progress is erased with spaces.
+    return { status: 0, output: shown.replace(PROMPT, '').replace(/^.*\n/, '').replace(/ +$/gm, '') };
   };
   for (const example of examplesOf('README.md')) {
     const { prompt, command } = example;

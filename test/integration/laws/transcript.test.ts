@@ -73,7 +73,7 @@ const CASES: readonly (readonly [route: typeof onCluster, line: string, shows: R
   [onFile, 'resource param vip set prot 1', /prot.*port/],
   [onFile, 'node clearstate n2', /confirmation required/],
   [onFile, 'cib new s; resource stop vip; cib commit s', /Stop +vip/],
-  [onTerminal, 'configure; set vip.params.port 81; commit', /will be interrupted/],
+  [onTerminal, 'configure; set vip.params.port 81; commit', /This interrupts vip/],
 ];
 
 for (const [route, line, shows] of CASES)

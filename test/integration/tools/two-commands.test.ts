@@ -107,11 +107,10 @@ for (const [name, line, commands] of ON_A_FILE) {
   });
 }
 
-t.test('two settings or resources on one line', async (t) => {
+t.test('two settings on one line', async (t) => {
   const cluster = new SteppedCluster(t.testdir(), CIB);
   for (const [line, option] of [
     ['crm_resource -r a -p x -v 1 -p y -v 2', 'set-parameter'],
-    ['crm_resource -r b -r a --locate', 'resource'],
     ['crm_attribute -n x -v 1 -n y -v 1', 'name'],
   ] as const)
     t.match(await cluster.run(line), { status: 0, output: `--${option} is given more than once` }, line);

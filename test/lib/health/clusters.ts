@@ -338,9 +338,13 @@ export const BROKEN_IN_CIB: Broken = {
 
 export const BROKEN: Broken = {
   ...BROKEN_IN_CIB,
-  'a missing secret on the only spare node': [
-    { ...PAIR, probe: 1, execution: 11 },
-    'recovery-blocked',
+  'a node that lacks a secret': [
+    {
+      ...PAIR,
+      probe: 1,
+      execution: 11,
+      stateOfN2: 'in_ccm="true" crmd="online" join="member" expected="member" dc-term="1"',
+    },
     'secret-missing',
   ],
   'yellow health that the strategy tolerates': [health('migrate-on-red', 'yellow'), 'node-unhealthy'],

@@ -18,7 +18,7 @@ t.test('a lab of two nodes', async (t) => {
   };
   const SITE = 'crm configure primitive site ocf:metronome:Dummy op monitor interval=10s';
 
-  await check(SITE, 1, /fence device.*SBD.*stonith-enabled=false/);
+  await check(SITE, 1, /fence device.*SBD.*fencing-enabled=false/);
   await check('crm configure primitive power stonith:fence_lab params plug=3', 0, /WARNING.*power.*pcmk_host_list/);
   await check(SITE, 1, /no fence device has a target/);
   await check('crm configure location power-elsewhere power -inf: node2', 0);
