@@ -46,6 +46,7 @@ const EXCEPTIONS: readonly (readonly [command: RegExp, reason: string])[] = [
   ],
   [/^crm (?:history|lab)\b/, 'needs the logs of a cluster, or a lab'],
   [/^crm resource restart/, 'needs the daemons, and starts only a resource that is named itself'],
+  [/^crm resource relocate/, 'needs the daemons'],
   [/^crm configure rsctest/, 'reaches other hosts'],
   [/^crm resource logs/, 'needs event logs, and names its subject as it was given'],
 ];
