@@ -48,7 +48,8 @@ async function checkJson(t: Test, bench: Bench, line: string): Promise<void> {
   if (!found) return;
   const problems = problemsOf(document, found);
   t.same(problems, [], `${line}: is what its schema says`, { document });
-  if (document.result !== undefined) shown.set(found.path, found.command.output);
+  // The result of a dry run is the plan, whatever the command.
+  if (document.result !== undefined && !line.includes('--dry-run')) shown.set(found.path, found.command.output);
 }
 
 async function checkXml(t: Test, bench: Bench, line: string): Promise<void> {
