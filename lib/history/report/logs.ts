@@ -118,7 +118,8 @@ function chunksAround(path: string, { from, to }: Span, now: Date): string {
       if (size === 0) return Buffer.concat(kept).toString('utf8');
       // The last line may be incomplete, so it begins the next chunk.
       const end = (size === CHUNK_BYTES && chunk.lastIndexOf('\n') + 1) || size;
-      const [first, last] = [timeAt(0), timeAt(chunk.lastIndexOf('\n', Math.max(0, end - 2)) + 1)];
+      const first = timeAt(0);
+      const last = timeAt(chunk.lastIndexOf('\n', Math.max(0, end - 2)) + 1);
       // If the clock was set back, the ends do not bound the times between them.
       const isOutside = first <= last && (last < from || first > to);
       if (!isOutside) kept.push(Buffer.from(chunk.subarray(0, end)));
