@@ -1,21 +1,17 @@
 import { removeExitMarker } from '../../lib/os/processes/exit-marker.js';
 import { PANIC, panicRequest } from '../../lib/os/processes/panic.js';
+import type { ProcessId } from '../../lib/os/processes/process.js';
 import type { ProcessEnd } from '../../lib/os/processes/subdaemon.js';
 import type { LocalSystem } from '../../lib/os/processes/system.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import type { LauncherEvent } from './core.js';
 
 /** The start time guards against the reuse of a process id. */
-interface ProcessIdentity {
-  readonly pid: number;
-  readonly start: string | undefined;
-}
-
 /** The saved process list, from which the next launcher adopts the daemons if this launcher is killed. */
 interface Roster {
   readonly boot: string;
   readonly run: string;
-  readonly daemons: readonly (readonly [name: string, ProcessIdentity])[];
+  readonly daemons: readonly (readonly [name: string, ProcessId])[];
 }
 
 export interface ProcessHost {
@@ -38,10 +34,9 @@ export interface ProcessHost {
 const POLL_INTERVAL_MS = 100;
 const NOT_EXECUTED = 127;
 
-const isAlive = ({ system }: ProcessHost, { pid, start }: ProcessIdentity): boolean =>
+const isAlive = ({ system }: ProcessHost, { pid, start }: ProcessId): boolean =>
   start !== undefined && system.startTimeOf(pid) === start;
-const wantsPanic = ({ system }: ProcessHost, { pid }: ProcessIdentity): boolean =>
-  system.files.exists(panicRequest(pid));
+const wantsPanic = ({ system }: ProcessHost, { pid }: ProcessId): boolean => system.files.exists(panicRequest(pid));
 const rosterPath = ({ runDirectory }: ProcessHost): string => `${runDirectory}/daemons.json`;
 
 /**
@@ -49,7 +44,7 @@ const rosterPath = ({ runDirectory }: ProcessHost): string => `${runDirectory}/d
  * finds them in the roster, and adopts them.
  */
 export class DaemonProcesses {
-  private readonly running: Map<string, ProcessIdentity>;
+  private readonly running: Map<string, ProcessId>;
   /** Identifies this run. The CIB's status stays valid while any of its daemons or their launcher is running. */
   private readonly run: string;
 
@@ -108,7 +103,7 @@ export class DaemonProcesses {
     }
   }
 
-  private watch(name: string, known: ProcessIdentity): void {
+  private watch(name: string, known: ProcessId): void {
     const { host } = this;
     host.clock.after(POLL_INTERVAL_MS, () => {
       if (isAlive(host, known)) return this.watch(name, known);

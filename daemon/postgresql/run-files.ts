@@ -2,12 +2,14 @@
  * The files through which the actions and the keeper talk. They are lost at a boot. Root writes the orders and the
  * password; the keeper writes only below `own`.
  */
+
 import { chmodSync, chownSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { uptime } from 'node:os';
 import { join } from 'node:path';
 import type { Account } from '../../lib/os/accounts.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 import { tryParseJson } from '../../lib/os/json.js';
+import type { ProcessId } from '../../lib/os/processes/process.js';
 import type { Policy } from './core/view.js';
 import type { Layout } from './layout.js';
 
@@ -31,11 +33,6 @@ export interface Orders {
 }
 
 /** A process id with its start time, which tells a reused id. */
-export interface ProcessId {
-  readonly pid: number;
-  readonly start: string | undefined;
-}
-
 /** What the keeper has seen. A keeper that replaces it continues from here. */
 export interface Status {
   readonly run: string;

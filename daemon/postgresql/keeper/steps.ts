@@ -1,7 +1,8 @@
 /** Performs the core's steps. */
+import type { ProcessId } from '../../../lib/os/processes/process.js';
 import type { Repair, Step } from '../core/step.js';
 import type { View } from '../core/view.js';
-import { type ProcessId, sinceBoot } from '../run-files.js';
+import { sinceBoot } from '../run-files.js';
 import { launchServer } from '../server/launch.js';
 import { stopServer } from '../server/processes.js';
 import { RESTART_SENDERS } from '../server/provision.js';

@@ -1,12 +1,13 @@
 /** Starts a server, always as a standby. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import { syncDirectory } from '../../../lib/os/fs/write.js';
+import type { ProcessId } from '../../../lib/os/processes/process.js';
 import type { Layout } from '../layout.js';
-import type { ProcessId } from '../run-files.js';
 import { FIXED_SETTINGS } from './configuration.js';
 import { lowLimits, type SettingReader } from './limits.js';
 import type { ServerLog } from './log.js';

@@ -1,11 +1,13 @@
 /** Finds and stops the processes of a server. */
+
 import { readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { realSleep } from '../../../lib/clients/cib/changes.js';
 import { listDirectory, readIfReadable } from '../../../lib/os/fs/read.js';
 import { unlessGone } from '../../../lib/os/processes/login-sessions.js';
+import type { ProcessId } from '../../../lib/os/processes/process.js';
 import { startTimeOf, statOf } from '../../../lib/os/processes/process.js';
-import { type ProcessId, sinceBoot } from '../run-files.js';
+import { sinceBoot } from '../run-files.js';
 
 const POLL_MS = 25;
 /** For an immediate shutdown, and again after SIGKILL. */

@@ -14,7 +14,6 @@ export const nodeBootId = (env: Readonly<Record<string, string | undefined>>): s
   env[NODE_MARK] === undefined ? bootId() : runId(env);
 
 /** The fields of /proc/PID/stat from the state on (proc(5)); none if the process is gone. */
-/** The fields of /proc/PID/stat, from the state on. */
 export function statOf(pid: number | string): string[] {
   try {
     // The command name is in parentheses and can contain any character.
@@ -23,6 +22,12 @@ export function statOf(pid: number | string): string[] {
   } catch {
     return [];
   }
+}
+
+export interface ProcessId {
+  readonly pid: number;
+  /** By `startTimeOf`. */
+  readonly start: string | undefined;
 }
 
 /** A process's start time in ticks since boot, which detects a reused pid. Undefined if it has exited. */

@@ -1,4 +1,5 @@
 /** The keeper's I/O, on plain files and fakes of PostgreSQL's programs. */
+
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -9,12 +10,13 @@ import { Bulletin } from '../../../daemon/postgresql/keeper/cluster.js';
 import { Disk } from '../../../daemon/postgresql/keeper/disk.js';
 import { Keeper } from '../../../daemon/postgresql/keeper/keeper.js';
 import { runRepair } from '../../../daemon/postgresql/keeper/repair.js';
-import { type ProcessId, RunFiles, type Settings } from '../../../daemon/postgresql/run-files.js';
+import { RunFiles, type Settings } from '../../../daemon/postgresql/run-files.js';
 import { launchServer } from '../../../daemon/postgresql/server/launch.js';
 import { ServerLog } from '../../../daemon/postgresql/server/log.js';
 import { identify, isAlive, serverProcesses, waitUntil } from '../../../daemon/postgresql/server/processes.js';
 import type { Attributes, AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
+import type { ProcessId } from '../../../lib/os/processes/process.js';
 
 function nodeWith(t: Test, files: Readonly<Record<string, string>>): { root: string; settings: Settings; disk: Disk } {
   const root = t.testdir();
