@@ -1,13 +1,16 @@
 /** Prepares the verdict of `cluster start --follow`. A start has no plan, because its probes decide what follows. */
 
+import { findNode } from '../../../cib/cluster/nodes.js';
+import { isReachable } from '../../../cib/cluster/placement/instances.js';
 import { Element } from '../../../cib/xml/element.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
 import { withStatus } from '../../../lib/editing/impact.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { ResultLog } from '../../../lib/outcome/result-log.js';
 import { ClusterAccess } from '../../../lib/patching/cluster.js';
+import { openLog } from '../../change/log.js';
 import type { Session } from '../../session.js';
-import { commandOnHosts, waitForJoin } from './stop-plan.js';
+import { commandOnHosts, localNode, waitForJoin } from './stop-plan.js';
 
 /** @param start returns whether the services have started on all hosts */
 export async function followingStart(
@@ -18,12 +21,14 @@ export async function followingStart(
 ): Promise<void> {
   const access = new ClusterAccess(setup);
   const before = await access.read();
-  if (!(await start())) return;
   const { change } = session;
   const { nodes } = commandOnHosts(session, 'restart', hosts);
-  const client = access.client();
+  // Only a subscription sees a result that the status keeps briefly, such as the start that ends a shutdown lock.
+  if (before && isReachable(findNode(before, localNode(session)))) await openLog(session);
+  if (!(await start())) return;
+  const client = change.log?.client ?? access.client();
   await waitForJoin(session, client, nodes);
-  change.log = await ResultLog.open(client, before?.cib ?? withStatus(await queryCib(client), new Element('status')));
+  change.log ??= await ResultLog.open(client, before?.cib ?? withStatus(await queryCib(client), new Element('status')));
   change.hasCommitted = true;
   change.written = { ...change.written, joining: nodes };
 }

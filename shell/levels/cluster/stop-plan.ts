@@ -19,7 +19,7 @@ import type { Session } from '../../session.js';
 import { waiterOf } from '../../wait.js';
 
 /** corosync.conf may set the node name apart from the host name. It is read instead of a daemon, which may hang. */
-function localNode({ env, host }: Session): string {
+export function localNode({ env, host }: Session): string {
   if (env['METRONOME_NODE'] !== undefined) return host;
   try {
     return ownNameIn(parseLeniently(configurationText(env)), host) ?? host;
