@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { CIB_DIRECTORY } from '../../cib/store/disk.js';
 import type { Environment } from './environment.js';
@@ -7,6 +8,9 @@ import { nodeDirectories } from './fs/directories.js';
 
 /** Whether this process belongs to a lab, where each node has its own directory. */
 export const isLab = ({ METRONOME_DIR: own }: Environment): boolean => Boolean(own);
+
+/** The host's name, or in a lab the node's. */
+export const hostNameOf = (env: Environment): string => env['METRONOME_NODE'] ?? hostname();
 
 /** An environment variable that marks all processes of a lab node, so that they can be killed with it. */
 export const NODE_MARK = 'METRONOME_MACHINE';

@@ -1,6 +1,6 @@
-import { hostname } from 'node:os';
 import { ignoreCode } from '../../../cib/result/error.js';
 import type { Environment } from '../../os/environment.js';
+import { hostNameOf } from '../../os/lab.js';
 import type { Clock } from '../../os/time/clock.js';
 import { type Connection, connectDaemon } from '../connection.js';
 import type { Administration } from './administration.js';
@@ -24,8 +24,7 @@ export async function openAdministration(env: Environment, program: string): Pro
  * @throws CibError `ENOTCONN` if the engine does not run
  */
 export async function openMembership(env: Environment, clock: Clock): Promise<Membership> {
-  if (env['METRONOME_ENGINE'] === 'alone')
-    return aloneMembership({ id: 1, name: env['METRONOME_NODE'] ?? hostname() }, process.pid);
+  if (env['METRONOME_ENGINE'] === 'alone') return aloneMembership({ id: 1, name: hostNameOf(env) }, process.pid);
   const embedded = await viaEmbedded(env, 'membership', (connection) => embeddedMembership(connection, process.pid));
   return embedded ?? (await import('./corosync/corosync.js')).openCorosync(clock);
 }

@@ -1,5 +1,5 @@
-import { hostname } from 'node:os';
 import { ctime } from '../../../cib/time/ctime.js';
+import { hostNameOf } from '../lab.js';
 import { type ClusterEvent, openEvents } from './events.js';
 import { LogFile } from './log-file.js';
 import { LogOutput, STDERR } from './output.js';
@@ -32,7 +32,7 @@ const PROBLEMS: ReadonlySet<LogLevel> = new Set(['crit', 'error', 'warning']);
 export function openLog(name: string, lowest: LogLevel, now: () => number, file?: string, events?: string): Log {
   const depth = LOG_LEVELS.indexOf(lowest);
   const target = file === undefined ? undefined : new LogFile(file);
-  const node = process.env['METRONOME_NODE'] ?? hostname();
+  const node = hostNameOf(process.env);
   const record = events === undefined ? undefined : openEvents(events, node, name, now);
   const lineOf = (level: LogLevel, text: string): string =>
     `${stamp(now())} ${node} ${name.padEnd(20)}[${process.pid}] (main) \t${level}: ${loggable(text, '\n    ')}\n`;

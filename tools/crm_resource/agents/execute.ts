@@ -1,4 +1,3 @@
-import { hostname } from 'node:os';
 import { bundleOf, isAnonymousClone, isClone, isGroup, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
@@ -7,6 +6,7 @@ import { hashOrder } from '../../../cib/order/hash.js';
 import { agentCall } from '../../../lib/agents/call.js';
 import { type AgentCall, runAgent } from '../../../lib/agents/run.js';
 import { controllerNodeName } from '../../../lib/command/daemons.js';
+import { hostNameOf } from '../../../lib/os/lab.js';
 import { withoutDomain } from '../../../lib/os/net/host-name.js';
 import type { Job, ResourceJob } from '../job.js';
 import { activeInstancesOf } from '../locations/locate.js';
@@ -50,7 +50,7 @@ export async function executeResource(job: ResourceJob): Promise<number> {
 }
 
 async function localNodeName({ cluster, client, context }: ResourceJob): Promise<string> {
-  const host = context.env['METRONOME_NODE'] ?? hostname();
+  const host = hostNameOf(context.env);
   const node = findNode(cluster, host) ?? findNode(cluster, withoutDomain(host));
   if (node || client.backend !== 'live') return node?.name ?? host;
   return (await controllerNodeName(context)) ?? host;

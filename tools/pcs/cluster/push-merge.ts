@@ -1,10 +1,10 @@
 /** Keeps `cib-push` from reverting the changes that were made after the file's export. */
 
-import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { configurationOf, isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { mergeThreeWay } from '../../../cib/merge/merge.js';
+import { versionOf } from '../../../cib/patch/patchset.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -12,13 +12,13 @@ import { liveSource } from '../../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../../lib/command/crm-conf.js';
 import { baseOfExport, readJournal, revisionIn } from '../../../lib/editing/journal.js';
 import { conflictText, readCurrent } from '../../../lib/editing/workspace.js';
+import { hostNameOf } from '../../../lib/os/lab.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { pushRemovalPolicy } from '../resource/removal.js';
 
 /** The journal records a push under this name. */
-export const pushedName = ({ env }: PcsContext, file: string): string =>
-  `${env['METRONOME_NODE'] ?? hostname()}:${resolve(file)}`;
+export const pushedName = ({ env }: PcsContext, file: string): string => `${hostNameOf(env)}:${resolve(file)}`;
 
 /** The base with the file's version of the scope. */
 function editedBy(base: Element, file: Element, scope = 'configuration'): Element {
@@ -55,8 +55,8 @@ export async function mergePushed(
   const journal = await readJournal(client, { configuration: true }).catch(ignoreCibError);
   const base = exported ?? (journal && (await baseOfExport(journal, file, name).catch(ignoreCibError)));
   if (!journal || !base || isSameConfiguration(base, editedBy(base, journal.cib, scope))) return false;
-  const [fileAdmin, fileEpoch] = revisionIn(file).split('.').map(Number) as [number, number];
-  const [admin, epoch] = revisionIn(journal.cib).split('.').map(Number) as [number, number];
+  const [fileAdmin, fileEpoch] = versionOf(file, [0, 0, 0]);
+  const [admin, epoch] = versionOf(journal.cib, [0, 0, 0]);
   // Pacemaker's rules refuse an older CIB, and let one with a higher admin_epoch win.
   if (scope === undefined && (fileAdmin !== admin || fileEpoch < epoch)) return false;
   const cib = withoutStaleHolds(editedBy(base, file, scope), journal.cib);

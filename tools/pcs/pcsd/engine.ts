@@ -10,6 +10,7 @@ import { everywhere, ifReachable, nodeError } from '../../../lib/hosts/fanout.js
 import type { HostEngine, Hosts } from '../../../lib/hosts/hosts.js';
 import { Interruption } from '../../../lib/hosts/interruption.js';
 import { isOwnerHost } from '../../../lib/os/cluster-lock.js';
+import { hostNameOf } from '../../../lib/os/lab.js';
 import { HostError } from '../../../lib/os/processes/host-error.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -68,7 +69,7 @@ export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
     request,
     context: {
       env: context.env,
-      host: isDirect ? (context.env['METRONOME_NODE'] ?? hostname()) : own,
+      host: isDirect ? hostNameOf(context.env) : own,
       now: () => context.world.now(),
       sleep,
     },
