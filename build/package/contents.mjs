@@ -131,7 +131,12 @@ function configuration({ settingsDirectory = '/etc/default', pam = { auth: 'logi
   ];
 }
 
-const documentation = (directory) => [...tree(at('docs'), directory), ...licenceEntries(directory)];
+const documentation = (directory) => [
+  ...tree(at('docs'), directory),
+  // It has the upgrade steps, and is installed beside the pages that it links to.
+  { path: `${directory}/CHANGELOG.md`, content: readFileSync(at('CHANGELOG.md'), 'utf8').replaceAll('](docs/', '](') },
+  ...licenceEntries(directory),
+];
 
 /** @param conventions where a distribution differs: see the defaults above */
 export const contents = (build, conventions) => [

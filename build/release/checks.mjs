@@ -4,6 +4,7 @@
  * @typedef {object} Checkout
  * @property {string} version of package.json
  * @property {Record<string, string | undefined>} copies the version in other files, by file
+ * @property {string} lastRelease
  * @property {string} changelog
  * @property {boolean} isClean
  * @property {boolean} isTaggedElsewhere the version's tag names another commit
@@ -22,7 +23,7 @@ export function latestSection(changelog) {
  * @param {Checkout} checkout
  * @returns {string[]} the reasons not to release it
  */
-export function releaseProblems({ version, copies, changelog, isClean, isTaggedElsewhere }) {
+export function releaseProblems({ version, copies, lastRelease, changelog, isClean, isTaggedElsewhere }) {
   const problems = [];
   if (!/^\d+\.\d+\.\d+(?:-dev)?$/.test(version)) {
     problems.push(`package.json: invalid version '${version}': expected X.Y.Z or X.Y.Z-dev`);
@@ -35,10 +36,8 @@ export function releaseProblems({ version, copies, changelog, isClean, isTaggedE
   if (name !== expected) problems.push(`CHANGELOG.md: the first section is '${name}': expected '${expected}'`);
   else if (!/^- /m.test(notes)) problems.push(`CHANGELOG.md: the section '${name}' lists no change`);
   const number = version.replace(/-dev$/, '');
-  const earlier = [...changelog.matchAll(/^## (\S+)/gm)].slice(1).map(([, each = '']) => each);
-  const newer = earlier.find((each) => each.localeCompare(number, 'en', { numeric: true }) >= 0);
-  if (newer !== undefined)
-    problems.push(`CHANGELOG.md: ${newer} is already released: choose a later version than that`);
+  if (lastRelease.localeCompare(number, 'en', { numeric: true }) >= 0)
+    problems.push(`package.json: ${lastRelease} is already released: choose a later version than that`);
   if (!isClean) problems.push('the checkout has uncommitted files: commit or remove them');
   if (isTaggedElsewhere) problems.push(`the tag v${version} names another commit`);
   return problems;

@@ -58,9 +58,10 @@ const copies = {
   'package-lock.json': JSON.parse(read('package-lock.json')).version,
   'cib/document/product.ts': /METRONOME_VERSION = '(.*)'/.exec(read('cib/document/product.ts'))?.[1],
 };
+const lastRelease = /OLDEST_UPGRADABLE = '(.*)'/.exec(read('lib/setup/upgrade/builds.ts'))?.[1] ?? version;
 const isClean = git('status', '--porcelain') === '';
 const isTaggedElsewhere = tagged !== undefined && tagged !== git('rev-parse', 'HEAD');
-exitOnProblems(releaseProblems({ version, copies, changelog, isClean, isTaggedElsewhere }));
+exitOnProblems(releaseProblems({ version, copies, lastRelease, changelog, isClean, isTaggedElsewhere }));
 
 rmSync(OUTPUT, { recursive: true, force: true });
 const env = { ...process.env, METRONOME_BYTECODE: '' };

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { METRONOME_VERSION } from '../../cib/document/product.js';
+import { OLDEST_UPGRADABLE } from '../../lib/setup/upgrade/builds.js';
 import { CHECKOUT, readPage } from '../harness/examples.js';
 
 const { releaseProblems } = await import(join(CHECKOUT, 'build/release/checks.mjs'));
@@ -9,16 +10,27 @@ const { noticeProblems } = await import(join(CHECKOUT, 'build/package/bun-notice
 const { npmLicences } = await import(join(CHECKOUT, 'build/package/licences.mjs'));
 const manifest = JSON.parse(readPage('package.json'));
 
-const log = (first: string, notes = '- A fix.') =>
-  `# Changelog\n\n## ${first}\n\n${notes}\n\n## 0.9.0 (abc)\n\n- Older.\n`;
-const READY = { version: '0.10.0', copies: {}, changelog: log('0.10.0'), isClean: true, isTaggedElsewhere: false };
+const log = (first: string, notes = '- A fix.') => `# Changelog\n\n## ${first}\n\n${notes}\n`;
+const READY = {
+  version: '0.10.0',
+  copies: {},
+  lastRelease: '0.9.0',
+  changelog: log('0.10.0'),
+  isClean: true,
+  isTaggedElsewhere: false,
+};
 
 t.test('a release is refused for each inconsistency', async (t) => {
   for (const [change, expected] of [
     [{}, /^$/],
     [{ version: '0.10.0-dev', changelog: log('Unreleased') }, /^$/],
     [
-      { version: manifest.version, copies: { product: METRONOME_VERSION }, changelog: readPage('CHANGELOG.md') },
+      {
+        version: manifest.version,
+        copies: { product: METRONOME_VERSION },
+        lastRelease: OLDEST_UPGRADABLE,
+        changelog: readPage('CHANGELOG.md'),
+      },
       /^$|lists no change$/,
     ],
     [{ version: '1.0', changelog: log('1.0') }, /invalid version/],
