@@ -4,7 +4,7 @@ import { EXIT_FAILED_CHANGE, type LineChange, reportingOf, safeguardOf } from '.
 import { redirected } from './console.js';
 import { onlyReports } from './effect.js';
 import { looksLikeOption, OptionScanner } from './grammar/take-options.js';
-import { checkWords, hasLostBackslash, LOST_BACKSLASH, typographicQuote, type Word } from './grammar/words.js';
+import { backslashLossOf, checkWords, LOST_BACKSLASH, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
 import { type Line, readLine } from './line.js';
@@ -157,8 +157,10 @@ async function dispatch(session: Session, line: Line): Promise<CommandResult | u
     if (isLevel(entry)) await goDown(session, entry);
   }
   if (!command || !given) return undefined;
-  if ((command.split ? given.words : typed).some((word) => hasLostBackslash(word, text)))
-    session.say('warning', LOST_BACKSLASH);
+  const losses = (command.split ? given.words : typed).flatMap((word) => backslashLossOf(word, text) ?? []);
+  if (losses.includes('error') && !session.options.force && !onlyReports(effectOfLine(session, line)))
+    throw new CibError('EINVAL', LOST_BACKSLASH.error);
+  if (losses.length > 0) session.say('warning', LOST_BACKSLASH.warning);
   return runCommand(session, command, given, typed);
 }
 

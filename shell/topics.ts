@@ -100,8 +100,8 @@ A plain set is sequential. Parentheses mean sequential=false, and square bracket
     name: 'Checks',
     summary: 'Checks before a commit',
     text:
-      '`verify` and `commit` validate the configuration against its schema and check its references. Errors block ' +
-      'a commit; warnings do not.',
+      '`verify` and `commit` validate the configuration against its schema, and check its references and ' +
+      'settings. A new error blocks a commit unless it is forced; existing errors and warnings do not.',
   },
   {
     name: 'TimeoutFormulas',

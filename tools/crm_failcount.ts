@@ -18,7 +18,6 @@ import { parseArgs, UsageError } from '../lib/os/arguments/parse.js';
 interface Value {
   /** The name of the fail count attribute. */
   readonly name?: string;
-  /** Empty if the query failed. */
   readonly count?: string;
   readonly quiet: boolean;
   readonly notes?: readonly string[];
@@ -129,8 +128,9 @@ async function show(target: Target, quiet: boolean, context: Context): Promise<C
   const queryAttribute = async (attribute: string): Promise<string> => {
     const request = { command: 'query', type: 'status', default: '0', node, name: attribute } as const;
     const outcome = await performAttribute(request, context);
+    if (outcome.exit) throw new Failure({ exit: outcome.exit, errors: outcome.errors ?? [] });
     errors.push(...(outcome.errors ?? []));
-    return outcome.value?.attributes[0]?.value ?? '';
+    return outcome.value?.attributes[0]?.value ?? '0';
   };
   try {
     const client = await connect(context, 'crm_failcount');

@@ -209,17 +209,24 @@ function joinParts(parts: readonly Part[]): LogicalLine {
   };
 }
 
-/** Quotes no word, which could be a password. */
-export const LOST_BACKSLASH = 'a backslash was read as an escape and removed: double it to keep it';
+/** Before a letter or digit, no escape can be meant. The messages quote no word, which could be a password. */
+export const LOST_BACKSLASH = {
+  error: 'a backslash before a letter or digit is read as an escape and removed: double it to keep it',
+  warning: 'a backslash was read as an escape and removed: double it to keep it',
+} as const;
+
+export type BackslashLoss = keyof typeof LOST_BACKSLASH;
 
 const QUOTED_OR_ESCAPED = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\[\s"'\\]|(\\.)/gs;
 
 /** Whether a word has lost a backslash before a character that needs no escape, as `a\b` does. */
-export function hasLostBackslash({ text, start, end }: Word, line: string): boolean {
+export function backslashLossOf({ text, start, end }: Word, line: string): BackslashLoss | undefined {
   const typed = line.slice(start, end);
   // Some commands take their arguments verbatim.
-  if (!typed.includes('\\') || scanWords(typed)[0]?.text !== text) return false;
-  return [...typed.matchAll(QUOTED_OR_ESCAPED)].some(([, needless]) => needless !== undefined);
+  if (!typed.includes('\\') || scanWords(typed)[0]?.text !== text) return undefined;
+  const needless = [...typed.matchAll(QUOTED_OR_ESCAPED)].flatMap(([, escaped]) => escaped ?? []);
+  if (needless.length === 0) return undefined;
+  return /[\p{L}\p{N}]/u.test(needless.join('')) ? 'error' : 'warning';
 }
 
 /** The first typographic quote in a text. The parser treats these as ordinary characters. */

@@ -19,7 +19,7 @@ import {
 import { idOf, NODE, PROPERTY } from '../../lib/editing/objects.js';
 import { Transaction } from '../../lib/editing/transaction.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
-import { misjoinsOf } from '../syntax/continuations.js';
+import { lostBackslashesOf, misjoinsOf } from '../syntax/continuations.js';
 import { typographicQuotesOf } from '../syntax/quotes.js';
 import { byPlace, type Diagnostic, diagnosticAt, diagnosticOf } from './diagnostic.js';
 import { type Entries, type Entry, isMonitor, isXml, type Source } from './entries.js';
@@ -226,11 +226,12 @@ async function testErrors({ text, file }: Source, now: Date): Promise<Diagnostic
   }
 }
 
-/** Marks each backslash that joins lines by mistake, and each typographic quote that stands for a real one. */
+/** Marks each backslash that joins lines or is lost by mistake, and each typographic quote that stands for a real one. */
 function punctuationMistakes(source: Source): Diagnostic[] {
   if (isXml(source)) return [];
   return [
     ...misjoinsOf(source).map(({ code, error }) => onCharacter(code, error)),
+    ...lostBackslashesOf(source, 'error').map((error) => onCharacter('backslash-lost', error)),
     ...typographicQuotesOf(source).map((error) => onCharacter('quote-typographic', error)),
   ];
 }

@@ -1,6 +1,13 @@
 /** Backslashes that join lines or escape characters as in crmsh, but probably not as intended. */
 import { CibError, tryOrUndefined } from '../../cib/result/error.js';
-import { hasLostBackslash, type Joint, LOST_BACKSLASH, type LogicalLine, scanWords } from '../grammar/words.js';
+import {
+  type BackslashLoss,
+  backslashLossOf,
+  type Joint,
+  LOST_BACKSLASH,
+  type LogicalLine,
+  scanWords,
+} from '../grammar/words.js';
 import { clausesOf } from './clauses.js';
 import { CLAUSE_START, isStatementStart } from './detached.js';
 import { linesIn, type SourceText } from './read.js';
@@ -15,15 +22,18 @@ export interface Misjoin {
 const linesToCheck = (source: SourceText): readonly LogicalLine[] =>
   (source.text.includes('\\') && tryOrUndefined(() => linesIn(source))) || [];
 
-export const lostBackslashesOf = (source: SourceText): CibError[] =>
+export const lostBackslashesOf = (source: SourceText, loss: BackslashLoss): CibError[] =>
   linesToCheck(source)
     .filter(({ text }) => text.includes('\\') && !/^(?:#|xml\s)/i.test(text))
     .flatMap((line) =>
-      scanWords(line.text).flatMap((word) => (hasLostBackslash(word, line.text) ? line.place(word.start) : [])),
+      scanWords(line.text).flatMap((word) => (backslashLossOf(word, line.text) === loss ? line.place(word.start) : [])),
     )
     .map(
       (place) =>
-        new CibError('EINVAL', LOST_BACKSLASH, { ...place, ...(source.file !== undefined && { file: source.file }) }),
+        new CibError('EINVAL', LOST_BACKSLASH[loss], {
+          ...place,
+          ...(source.file !== undefined && { file: source.file }),
+        }),
     );
 
 export const misjoinsOf = (source: SourceText): Misjoin[] =>

@@ -37,11 +37,12 @@ t.test('queries', async (t) => {
 });
 
 t.test('errors and warnings', async (t) => {
-  t.same(await run('-G -r db -N two'), {
-    code: 0,
-    stdout: 'scope=status  name=fail-count-db value=\n',
-    stderr: 'crm_attribute: Could not map name=two to a UUID\n',
-  });
+  for (const line of ['-G -r db -N two', '-G -r db -N two -n start -q'])
+    t.same(
+      await run(line),
+      { code: 105, stdout: '', stderr: 'crm_attribute: Could not map name=two to a UUID\n' },
+      line,
+    );
   t.match(await run('-G -r db -N one -n start -I soon -l x'), {
     code: 0,
     stderr: "warning: ignoring deprecated option '-l'\nwarning: Unrecognized interval, using 0\n",

@@ -9,6 +9,7 @@ export const CODES = {
   'continuation-missing': ['error', 'A lost backslash or a blank line cuts a statement in two.'],
   'comment-continued': ['error', 'A comment ends in a backslash, and so hides the next statement.'],
   'words-merged': ['error', 'A backslash without a space before it joins two words.'],
+  'backslash-lost': ['error', 'A backslash outside quotes precedes a letter or digit, and is removed.'],
   'quote-typographic': ['error', 'A value begins with a typographic quote, which becomes part of it.'],
   'variable-not-replaced': [
     'note',

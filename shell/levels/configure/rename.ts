@@ -12,7 +12,7 @@ const OPTIONS = {
 export const RENAME = command({
   name: 'rename',
   summary: 'Rename an object',
-  help: 'All references to the object are updated. With --recursive (-r), the name is also replaced in the ids of its members, and of the constraints on it or them; ids without the name stay. The commit restarts a running primitive and its dependants.\n\nThe maintenance mode of a resource does not prevent the stop: the old id stops without waiting for its dependants, and the new one does not start. To avoid a restart, use cluster-wide `maintenance on`, rename and commit, `resource refresh`, and check `maintenance off --dry-run`.',
+  help: 'All references to the object are updated. With --recursive (-r), the name is also replaced in the ids of its members, and of the constraints on it or them; ids without the name stay. The commit restarts a running primitive and its dependants.\n\nRenaming a running resource that is unmanaged or in maintenance mode needs force, since the old id then stops without waiting for its dependants, and the new one does not start. To avoid a restart, use cluster-wide `maintenance on`, rename and commit, `resource refresh`, and check `maintenance off --dry-run`.',
   examples: ['rename vip virtual-ip'],
   effect: 'edits',
   grammar: optionsAnd(

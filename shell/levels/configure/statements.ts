@@ -36,8 +36,8 @@ function checkPunctuation(session: Session, sources: readonly (Source & SourceTe
   const harmful: CibError[] = [];
   const mistakes: CibError[] = [];
   for (const source of sources.filter(({ xml }) => !xml)) {
-    for (const { located } of lostBackslashesOf(source)) session.say('warning', located);
-    for (const error of typographicQuotesOf(source)) mistakes.push(error);
+    for (const { located } of lostBackslashesOf(source, 'warning')) session.say('warning', located);
+    for (const error of [...lostBackslashesOf(source, 'error'), ...typographicQuotesOf(source)]) mistakes.push(error);
     for (const { code, error } of misjoinsOf(source)) {
       if (code === 'words-merged') mistakes.push(error);
       else if (source.replaces) harmful.push(error);

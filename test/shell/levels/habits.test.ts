@@ -115,7 +115,6 @@ t.test('a backslash that escapes nothing is dropped as in crmsh, but with a warn
   const { run, output, saved } = bench(t.testdir());
   await run(D);
   const values = [
-    [String.raw`hun\ter`, 'hunter', true],
     [String.raw`hun\$ter`, 'hun$ter', true],
     [String.raw`hun\\ter`, 'hun\\ter', false],
     [String.raw`hun\ ter`, 'hun ter', false],
@@ -134,8 +133,29 @@ t.test('a backslash that escapes nothing is dropped as in crmsh, but with a warn
       t.notMatch(warning, 'hun');
       t.match(saved(), `value="${/(\w+)['"]?hun/.exec(line)?.[1]}${stored}"`);
     }
-  await run(String.raw`resource secret d set passwd hun\ter`);
-  t.match(output(), /WARNING: .*backslash/);
+});
+
+t.test('a backslash before a letter or digit is not dropped without force', async (t) => {
+  const directory = t.testdir({ file: 'primitive f ocf:pacemaker:Dummy params passwd=f-hun\\ter\n' });
+  const { run, output, saved } = bench(directory);
+  await run(D);
+  for (const [line, forced] of [
+    [String.raw`resource param d set passwd p-hun\ter`, 'p-hunter'],
+    [String.raw`configure set d.passwd s-hun\7er`, 's-hun7er'],
+    [String.raw`configure primitive c ocf:pacemaker:Dummy params passwd=c-hun\éer`, 'c-hunéer'],
+    [`configure load update ${join(directory, 'file')}`, 'f-hunter'],
+  ] as const) {
+    const before = saved();
+    t.notOk(await run(line), line);
+    t.match(output(), /ERROR: .*backslash/);
+    t.notMatch(output(), 'hun');
+    t.equal(saved(), before);
+    t.ok(await run(`${line} --force`));
+    t.match(saved(), `value="${forced}"`);
+  }
+  t.notOk(await run(String.raw`resource secret d set passwd hun\ter`));
+  t.match(output(), /ERROR: .*backslash/);
+  t.ok(await run(String.raw`configure show \d`), 'a query is only warned');
 });
 
 t.test('a file gets that warning too, but not for comments, continuations or XML', async (t) => {
@@ -144,7 +164,7 @@ t.test('a file gets that warning too, but not for comments, continuations or XML
     'primitive a ocf:pacemaker:Dummy \\',
     '  params fake="a\\b"',
     'xml <primitive id="x" class="lsb" type="x"><!-- a\\b --></primitive>',
-    'primitive b ocf:pacemaker:Dummy params fake=a\\b',
+    'primitive b ocf:pacemaker:Dummy params fake=a\\.b',
   ];
   const directory = t.testdir({ file: `${lines.join('\n')}\n` });
   const { run, output } = bench(directory);

@@ -75,6 +75,7 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'comment-continued': file('# off \\\nprimitive a Web'),
   'variable-not-replaced': file(`primitive a Web params state=\${STATE}`),
   'words-merged': file('primitive a Web params state=x\\\n  port=1'),
+  'backslash-lost': file('primitive a Web params state=a\\b'),
   'quote-typographic': file('primitive a Web params state=“x”'),
   'definition-duplicate': file(PAIR + PAIR),
   'statement-invalid': file(`${PAIR}group g a; group h a`),
