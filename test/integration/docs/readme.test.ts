@@ -1,14 +1,14 @@
 /** The README's examples in order: at one prompt, and in a second terminal. */
 import t from 'tap';
 import { CRM } from '../../harness/crm.js';
-import { examplesOf, outputPattern, stable } from '../../harness/examples.js';
+import { examplesOf, outputPattern, readPage, stable } from '../../harness/examples.js';
 import { haveTerminals, NO_TERMINALS, Terminal } from '../../harness/pty.js';
 import { runUntil } from './polling.js';
 import { startTutorialLab } from './tutorials.js';
 
 const PROMPT = /(?<=\n)(?:\[.*\] )?crm\(.*# $/;
-/** These change nothing, so they can be repeated until a failover has finished. */
-const QUERY = /^history why |--dry-run$/;
+/** This changes nothing, so it can be repeated until a failover has finished. */
+const QUERY = /^history why /;
 /** An incident's times and durations differ from run to run, and so does the new node. */
 const masked = (text: string): string =>
   stable(text).replace(/(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d|\d+\.\ds|(?<= to node)\d/g, '#');
@@ -39,4 +39,9 @@ t.test('README.md', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {
     /^ERROR: .* not found in the history\n$/,
     'no similar revision is suggested',
   );
+});
+
+t.test("its PostgreSQL configuration is the recipe's, which the long suite runs", async (t) => {
+  const configurationIn = (page: string) => /^primitive pgsqld .*?\n(?=```|commit)/ms.exec(readPage(page))?.[0];
+  t.equal(configurationIn('README.md') ?? 'none', configurationIn('docs/recipes/postgresql.md'));
 });
