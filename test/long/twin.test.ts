@@ -40,5 +40,5 @@ if (inNamespace(['corosync', 'pacemakerd', 'pgrep', 'apt-get'], debianRemoted)) 
   await Promise.all(Array.from({ length: DAYS_AT_ONCE }, work));
   const days = Object.values(totals).reduce((sum, count) => sum + count);
   t.comment(`${totals.agrees} of ${days} days agree to the end; ${totals.documented} end at a documented difference`);
-  t.ok(totals.agrees + totals.documented > 0, 'days were compared');
+  t.ok(totals.agrees > 0, 'at least one day agrees to the end');
 }

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import t from 'tap';
 import { addDays, addSeconds, compare, epochSeconds, fromEpoch, toUtc } from '../../../cib/time/arithmetic.js';
 import { daysInYear } from '../../../cib/time/calendar.js';
@@ -16,64 +17,49 @@ const date: fc.Arbitrary<DateTime> = fc
   })
   .map((made) => ({ ...made, day: Math.min(made.day, daysInYear(made.year)) }));
 
-const holds = (t: { pass(): unknown }, property: fc.IProperty<[DateTime]>) => {
-  fc.assert(property, { numRuns: 500 });
-  t.pass();
-};
+const holds = (law: (made: DateTime) => void) => fc.assert(fc.property(date, law), { numRuns: 500 });
 
-t.test('formatting and parsing round-trip', async (t) => {
+t.test('formatting and parsing round-trip', async () => {
   for (const form of ['calendar', 'week'] as const) {
-    holds(
-      t,
-      fc.property(date, (made) => {
-        t.same(parseDate(formatDate(made, { form, zone: true }), NOW), made);
-      }),
-    );
+    holds((made) => {
+      assert.deepEqual(parseDate(formatDate(made, { form, zone: true }), NOW), made);
+    });
   }
-  holds(
-    t,
-    fc.property(date, (made) => {
-      // A year below 1000 has no leading zeros here, and reads all the same.
-      t.same(parseDate(formatDate(made, { form: 'ordinal', zone: true }), NOW), made);
-    }),
-  );
+  holds((made) => {
+    // A year below 1000 has no leading zeros here, and reads all the same.
+    assert.deepEqual(parseDate(formatDate(made, { form: 'ordinal', zone: true }), NOW), made);
+  });
 });
 
-t.test('the clock agrees with JavaScript', async (t) => {
-  holds(
-    t,
-    fc.property(date, (made) => {
-      const milliseconds = epochSeconds(made) * 1000;
-      const iso = new Date(milliseconds).toISOString().replace(/T(.*)\.000Z/, ' $1Z');
-      t.equal(formatDate(fromEpoch(milliseconds / 1000)), iso);
-      t.equal(epochSeconds(fromEpoch(milliseconds / 1000, made.offset)) * 1000, milliseconds);
-    }),
-  );
+t.test('the clock agrees with JavaScript', async () => {
+  holds((made) => {
+    const milliseconds = epochSeconds(made) * 1000;
+    const iso = new Date(milliseconds).toISOString().replace(/T(.*)\.000Z/, ' $1Z');
+    assert.equal(formatDate(fromEpoch(milliseconds / 1000)), iso);
+    assert.equal(epochSeconds(fromEpoch(milliseconds / 1000, made.offset)) * 1000, milliseconds);
+  });
 });
 
-t.test('weeks run from Monday to Sunday without a gap', async (t) => {
-  holds(
-    t,
-    fc.property(date, (made) => {
-      const today = weekDate(made);
-      const tomorrow = weekDate(addDays(made, 1));
-      t.equal(tomorrow.day, (today.day % 7) + 1);
-      if (today.day < 7) t.same([tomorrow.year, tomorrow.week], [today.year, today.week]);
-      else t.ok(tomorrow.week === today.week + 1 || (tomorrow.week === 1 && tomorrow.year === today.year + 1));
-      t.equal(new Date(epochSeconds({ ...made, offset: 0 }) * 1000).getUTCDay() || 7, today.day);
-    }),
-  );
+t.test('weeks run from Monday to Sunday without a gap', async () => {
+  holds((made) => {
+    const today = weekDate(made);
+    const tomorrow = weekDate(addDays(made, 1));
+    assert.equal(tomorrow.day, (today.day % 7) + 1);
+    if (today.day < 7) assert.deepEqual([tomorrow.year, tomorrow.week], [today.year, today.week]);
+    else assert.ok(tomorrow.week === today.week + 1 || (tomorrow.week === 1 && tomorrow.year === today.year + 1));
+    assert.equal(new Date(epochSeconds({ ...made, offset: 0 }) * 1000).getUTCDay() || 7, today.day);
+  });
 });
 
-t.test('addition is monotonic and reversible', async (t) => {
+t.test('addition is monotonic and reversible', async () => {
   fc.assert(
     fc.property(date, fc.integer({ min: 1, max: 2_000_000_000 }), (made, seconds) => {
       fc.pre(made.year > 100 && made.year < 9900);
       const later = addSeconds(made, seconds);
-      t.ok(compare(made, later) < 0);
-      t.equal(epochSeconds(later) - epochSeconds(made), seconds);
-      if (isValid(later)) t.equal(epochSeconds(addSeconds(later, -seconds)), epochSeconds(made));
-      t.equal(epochSeconds(toUtc(made)), epochSeconds(made));
+      assert.ok(compare(made, later) < 0);
+      assert.equal(epochSeconds(later) - epochSeconds(made), seconds);
+      if (isValid(later)) assert.equal(epochSeconds(addSeconds(later, -seconds)), epochSeconds(made));
+      assert.equal(epochSeconds(toUtc(made)), epochSeconds(made));
     }),
     { numRuns: 500 },
   );

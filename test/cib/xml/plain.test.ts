@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import t from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -78,7 +79,7 @@ t.test('other documents are left to the full parser', async (t) => {
   t.ok(parsePlain('<a><b><c/></b></a>', 3));
 });
 
-t.test('the fast and the full parser agree', async (t) => {
+t.test('the fast and the full parser agree', async () => {
   const token = fc.constantFrom(
     ...[
       '<a',
@@ -107,7 +108,7 @@ t.test('the fast and the full parser agree', async (t) => {
   fc.assert(
     fc.property(text, (input) => {
       const tree = parsePlain(input, 256);
-      if (tree) t.same(shape(tree), shapeByAny(input), input);
+      if (tree) assert.deepEqual(shape(tree), shapeByAny(input));
     }),
     { numRuns: scaled(5000) },
   );

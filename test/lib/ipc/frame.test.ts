@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import t from 'tap';
 import { encodeFrame, FRAME, FrameError, FrameReader } from '../../../lib/ipc/frame.js';
 import { fc } from '../../harness/property.js';
@@ -14,7 +15,7 @@ function readerOf(limit: number): { reader: FrameReader; seen: Seen[] } {
   return { reader, seen };
 }
 
-t.test('frames arrive whole however the stream is cut', async (t) => {
+t.test('frames arrive whole however the stream is cut', async () => {
   const frames = fc.array(fc.tuple(fc.nat(0xffff_ffff), fc.string({ unit: 'binary', maxLength: 300 })), {
     maxLength: 8,
   });
@@ -29,7 +30,7 @@ t.test('frames arrive whole however the stream is cut', async (t) => {
         at += size;
       }
       const expected = sent.map(([id, text]) => ({ kind: FRAME.request, id, text: Buffer.from(text).toString() }));
-      t.same(seen, expected);
+      assert.deepEqual(seen, expected);
     }),
     { numRuns: 300 },
   );

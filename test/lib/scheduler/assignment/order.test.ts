@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import t from 'tap';
 import { inHashOrder } from '../../../../cib/order/hash.js';
 import { sortAsList } from '../../../../cib/order/sort.js';
@@ -15,7 +16,7 @@ t.test("the iteration order of Pacemaker's hash tables", (t) => {
 t.test('the result is a permutation at every size', (t) => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.string(), { maxLength: 100 }), (keys) => {
-      t.same(orderOf(...keys).sort(), [...keys].sort());
+      assert.deepEqual(orderOf(...keys).sort(), [...keys].sort());
     }),
     { numRuns: 50 },
   );
@@ -26,7 +27,7 @@ t.test('sorting is stable, and matches Array.sort for a total order', (t) => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(5), fc.nat())), (items) => {
       const compare = (a: readonly number[], b: readonly number[]): number => (a[0] as number) - (b[0] as number);
-      t.same(sortAsList([...items], compare), [...items].sort(compare));
+      assert.deepEqual(sortAsList([...items], compare), [...items].sort(compare));
     }),
     { numRuns: 50 },
   );

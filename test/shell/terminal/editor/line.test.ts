@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import t from 'tap';
 import { KeyDecoder } from '../../../../shell/terminal/editor/keys.js';
 import { BLANK, type Editing, edited, type Line } from '../../../../shell/terminal/editor/line.js';
@@ -80,7 +81,7 @@ t.test('keys are the same however their bytes arrive', async (t) => {
       const decoder = new KeyDecoder();
       const places = [0, ...cuts.sort((a, b) => a - b), sent.length];
       const keys = places.flatMap((from, i) => decoder.decode(sent.subarray(from, places[i + 1] ?? sent.length)));
-      t.same(keys, all);
+      assert.deepEqual(keys, all);
     }),
     { numRuns: 100 },
   );

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import xterm from '@xterm/headless';
 import t from 'tap';
 import { View } from '../../../../shell/terminal/editor/view.js';
@@ -24,7 +25,7 @@ const line = fc
   .tuple(fc.array(part, { maxLength: 8 }), fc.array(part, { maxLength: 4 }))
   .map(([before, after]) => ({ text: [...before, ...after].join(''), cursor: before.join('').length }));
 
-t.test('whatever was drawn before, the terminal shows the line, and its cursor', async (t) => {
+t.test('whatever was drawn before, the terminal shows the line, and its cursor', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 12, max: 40 }),
@@ -45,8 +46,8 @@ t.test('whatever was drawn before, the terminal shows the line, and its cursor',
         const [column, row] = seen(plain).cursor;
         const at = [column - 1, row];
         await written(plain, `\u001b[2J\u001b[H${PROMPT}${drawable(text)}`);
-        t.same(seen(drawn).lines, seen(plain).lines);
-        t.same(seen(drawn).cursor, at);
+        assert.deepEqual(seen(drawn).lines, seen(plain).lines);
+        assert.deepEqual(seen(drawn).cursor, at);
       },
     ),
     { numRuns: 300 },
