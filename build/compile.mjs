@@ -76,9 +76,20 @@ const UNSAFE_RUNTIME_OPTIONS = [
   'BUN_TCC_OPTIONS',
   'JSC_PROFILER_PATH',
   // Options of the engine (`BUN_JSC_…`) that name code to load, or a place to write to
-  ...['functionOverrides', 'diskCachePath', 'aotImagePath', 'aotCountsPath', 'aotMapFilePath'],
-  ...['samplingProfilerPath', 'dumpJITMemoryPath', 'dumpWasmSourceFileName', 'jitDumpDirectory', 'irDumpDirectory'],
-  ...['sourceCodeDumpDirectory', 'textMarkersDirectory', 'ionGraphDirectory', 'useAOTPerfMap'],
+  'functionOverrides',
+  'diskCachePath',
+  'aotImagePath',
+  'aotCountsPath',
+  'aotMapFilePath',
+  'samplingProfilerPath',
+  'dumpJITMemoryPath',
+  'dumpWasmSourceFileName',
+  'jitDumpDirectory',
+  'irDumpDirectory',
+  'sourceCodeDumpDirectory',
+  'textMarkersDirectory',
+  'ionGraphDirectory',
+  'useAOTPerfMap',
 ];
 
 function disableUnsafeOptions(file) {

@@ -24,8 +24,14 @@ export const ctsExecHelper = command({
     'api-call': value('CALL', 'API call to make', {
       short: 'c',
       values: [
-        ...['register_rsc', 'unregister_rsc', 'get_rsc_info', 'exec', 'cancel'],
-        ...['metadata', 'list_agents', 'list_ocf_providers'],
+        'register_rsc',
+        'unregister_rsc',
+        'get_rsc_info',
+        'exec',
+        'cancel',
+        'metadata',
+        'list_agents',
+        'list_ocf_providers',
       ],
     }),
     'is-running': flag('Check whether the resource is running locally', { short: 'R' }),

@@ -4,8 +4,18 @@ import type { Element } from '../cib/xml/element.js';
 
 /** All that is inside these is routine. */
 const ROUTINE: ReadonlySet<string | undefined> = new Set([
-  ...['nodes', 'node', 'utilization', 'rsc_location'],
-  ...['status', 'node_state', 'transient_attributes', 'lrm', 'lrm_resource', 'lrm_rsc_op', 'tickets', 'ticket_state'],
+  'nodes',
+  'node',
+  'utilization',
+  'rsc_location',
+  'status',
+  'node_state',
+  'transient_attributes',
+  'lrm',
+  'lrm_resource',
+  'lrm_rsc_op',
+  'tickets',
+  'ticket_state',
 ]);
 
 /** Whether a request writes only node attributes, the status, unknown properties, utilization or locations. */

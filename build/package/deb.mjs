@@ -37,10 +37,21 @@ const CONVENTIONS = {
   pam: { auth: 'common-auth', account: 'common-account' },
   distributionAgents: [
     // In pacemaker-resource-agents
-    ...['ClusterMon', 'Dummy', 'Stateful', 'SysInfo', 'attribute', 'ifspeed', 'ping'],
-    ...['HealthCPU', 'HealthIOWait', 'HealthSMART', '.health'],
+    'ClusterMon',
+    'Dummy',
+    'Stateful',
+    'SysInfo',
+    'attribute',
+    'ifspeed',
+    'ping',
+    'HealthCPU',
+    'HealthIOWait',
+    'HealthSMART',
+    '.health',
     // In pacemaker-common
-    ...['alert_file.sh.sample', 'alert_smtp.sh.sample', 'alert_snmp.sh.sample'],
+    'alert_file.sh.sample',
+    'alert_smtp.sh.sample',
+    'alert_snmp.sh.sample',
   ],
 };
 

@@ -58,7 +58,10 @@ export interface RefusalNotice extends Refusal {
 export const waitValue = ({ phase, nodes }: PeerWait): string => [phase, ...nodes].join(' ');
 
 const actionWords = ({ key, task, resource, timeoutMs, reports }: ActionNotice): string[] => [
-  ...[key, task, resource, String(timeoutMs)],
+  key,
+  task,
+  resource,
+  String(timeoutMs),
   ...(reports ? [reports] : []),
 ];
 

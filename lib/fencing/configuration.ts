@@ -52,8 +52,13 @@ export const FENCING: Interest = {
   ),
   // These affect where devices may be used, watchdog fencing and the race of two nodes.
   options: [
-    ...['fencing-race-delay', 'priority-fencing-delay', 'no-quorum-policy'],
-    ...['fencing-watchdog-timeout', 'stonith-watchdog-timeout', 'symmetric-cluster', 'node-health-strategy'],
+    'fencing-race-delay',
+    'priority-fencing-delay',
+    'no-quorum-policy',
+    'fencing-watchdog-timeout',
+    'stonith-watchdog-timeout',
+    'symmetric-cluster',
+    'node-health-strategy',
     ...['base', 'green', 'yellow', 'red'].map((name) => `node-health-${name}`),
   ],
 };

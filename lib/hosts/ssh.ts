@@ -70,7 +70,10 @@ function remoteShell(
   const options = [
     ...SSH_OPTIONS,
     // A crashed node does not close the connection.
-    ...['-o', 'ServerAliveInterval=10', '-o', 'ServerAliveCountMax=3'],
+    '-o',
+    'ServerAliveInterval=10',
+    '-o',
+    'ServerAliveCountMax=3',
     ...(forwardsAgent ? ['-o', 'ForwardAgent=yes'] : []),
     ...(settings.sharesConnection ? sharingOptions() : []),
     ...(settings.options ?? []),

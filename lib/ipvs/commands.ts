@@ -54,7 +54,8 @@ export function serviceWords({ protocol, family, address, port }: ServiceId): st
 }
 
 const settingWords = ({ scheduler, persistent, netmask, flags, onePacket }: VirtualServer): string[] => [
-  ...['-s', scheduler],
+  '-s',
+  scheduler,
   ...(persistent === undefined ? [] : ['-p', String(persistent)]),
   ...(netmask === undefined ? [] : ['-M', netmask]),
   ...(onePacket ? ['-o'] : []),

@@ -46,8 +46,15 @@ export interface LabSettings extends LabKind {
 const SYSTEM_OCF = '/usr/lib/ocf';
 /** Variables that would select another cluster or a CIB file. */
 const CLUSTER_SELECTORS = [
-  ...['CIB_file', 'CIB_shadow', 'CIB_shadow_dir', 'CIB_user', 'COROSYNC_MAIN_CONFIG_FILE', 'PCMK_cib_socket'],
-  ...['METRONOME_ARGV0', 'METRONOME_DIR', 'METRONOME_ENGINE'],
+  'CIB_file',
+  'CIB_shadow',
+  'CIB_shadow_dir',
+  'CIB_user',
+  'COROSYNC_MAIN_CONFIG_FILE',
+  'PCMK_cib_socket',
+  'METRONOME_ARGV0',
+  'METRONOME_DIR',
+  'METRONOME_ENGINE',
 ];
 const FENCE_AGENT = 'fence_lab';
 

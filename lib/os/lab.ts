@@ -44,8 +44,17 @@ export function nodeFile(env: Environment, path: string): string {
 
 /** Programs that work on the host itself: its services and processes, its certificates, its watchdog. */
 const HOST_PROGRAMS = new Set([
-  ...['corosync-qdevice-net-certutil', 'corosync-qdevice-tool', 'corosync-qnetd-certutil', 'corosync-qnetd-tool'],
-  ...['booth', 'certutil', 'iptables', 'killall', 'sbd', 'service', 'systemctl'],
+  'corosync-qdevice-net-certutil',
+  'corosync-qdevice-tool',
+  'corosync-qnetd-certutil',
+  'corosync-qnetd-tool',
+  'booth',
+  'certutil',
+  'iptables',
+  'killall',
+  'sbd',
+  'service',
+  'systemctl',
 ]);
 
 /** @returns why a program must not run in this lab; undefined if it may */

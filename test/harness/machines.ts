@@ -18,8 +18,16 @@ export interface Ran {
 
 /** Empty at first on each machine, and its own. */
 const OWN = [
-  ...['/dev/shm', '/tmp', '/var/log', '/etc/corosync', '/etc/pacemaker', '/etc/booth', '/etc/init.d'],
-  ...['/var/lib/pcsd', '/var/lib/pacemaker', '/var/lib/corosync'],
+  '/dev/shm',
+  '/tmp',
+  '/var/log',
+  '/etc/corosync',
+  '/etc/pacemaker',
+  '/etc/booth',
+  '/etc/init.d',
+  '/var/lib/pcsd',
+  '/var/lib/pacemaker',
+  '/var/lib/corosync',
 ];
 /**
  * Each machine has its own changes of these. Files that are mounted one by one would be gone as soon as somebody
@@ -79,8 +87,20 @@ export class Machines {
     ];
     // It ends with the test, however that ends.
     const words = [
-      ...['--pdeathsig', 'KILL', 'ip', 'netns', 'exec', name],
-      ...['unshare', '-m', '-u', '-i', '-p', '--fork', '--mount-proc', '--kill-child'],
+      '--pdeathsig',
+      'KILL',
+      'ip',
+      'netns',
+      'exec',
+      name,
+      'unshare',
+      '-m',
+      '-u',
+      '-i',
+      '-p',
+      '--fork',
+      '--mount-proc',
+      '--kill-child',
     ];
     const init = spawn('setpriv', [...words, 'sh', '-ec', steps.join('\n')], { stdio: ['ignore', 'pipe', 'inherit'] });
     this.inits.set(name, init);

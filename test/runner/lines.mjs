@@ -40,10 +40,23 @@ export function lineCoverage(directories) {
   delete process.env.NODE_V8_COVERAGE;
   console.error('Merging the coverage of all processes …');
   run(process.execPath, [
-    ...[at('node_modules', 'c8', 'bin', 'c8.js'), 'report', '--merge-async', '--temp-directory', RAW],
-    ...['--all', '--src', 'dist/js', '--exclude', 'dist/js/test/**'],
+    at('node_modules', 'c8', 'bin', 'c8.js'),
+    'report',
+    '--merge-async',
+    '--temp-directory',
+    RAW,
+    '--all',
+    '--src',
+    'dist/js',
+    '--exclude',
+    'dist/js/test/**',
     ...(directories ?? ['.']).flatMap((directory) => ['--include', join('dist/js', directory, '**')]),
-    ...['--reporter', 'json-summary', '--reporter', 'html', '--reports-dir', REPORT],
+    '--reporter',
+    'json-summary',
+    '--reporter',
+    'html',
+    '--reports-dir',
+    REPORT,
   ]);
   rmSync(RAW, { recursive: true });
   const { total: _, ...files } = JSON.parse(readFileSync(`${REPORT}/coverage-summary.json`, 'utf8'));

@@ -8,7 +8,11 @@ const FACTS = ['status 0', 'status 3', 'killed', 'lost node', 'lost DC', 'slow',
 const VERDICT_SEEDS = 50;
 const VERDICT_FACTS = [
   ...['rule', 'capacity', 'capacity beside a standby'].flatMap((hazard) => [`${hazard}: 1`, `${hazard}: 3`]),
-  ...['overwrite: 3', 'maintenance: 0', 'maintenance: 3', 'maintenance in the soak: 3', 'fenced'],
+  'overwrite: 3',
+  'maintenance: 0',
+  'maintenance: 3',
+  'maintenance in the soak: 3',
+  'fenced',
 ];
 
 t.test('a deploy that succeeds stays, and any other leaves the services running', async (t) => {

@@ -4,11 +4,19 @@ import { playSecret } from './stack/secrets.js';
 
 const SEEDS = 25;
 const FACTS = [
-  ...['primitive', 'group', 'clone', 'cloned group', 'promotable clone'],
+  'primitive',
+  'group',
+  'clone',
+  'cloned group',
+  'promotable clone',
   ...['crash', 'empty disk', 'split', 'shutdown', 'disk fault', 'paused CIB manager'].map(
     (name) => `acknowledged with ${name}`,
   ),
-  ...['power failure', 'not acknowledged', 'no answer in time', 'start with a new value', 'monitor with a new value'],
+  'power failure',
+  'not acknowledged',
+  'no answer in time',
+  'start with a new value',
+  'monitor with a new value',
   'start with a new value on a remote node',
 ];
 

@@ -4,9 +4,20 @@ import { judgeViews } from './stack/views.js';
 
 const SEEDS = 40;
 const FACTS = [
-  ...['running', 'stopped', 'down', 'degraded', 'failed', 'unreachable', 'unknown'],
+  'running',
+  'stopped',
+  'down',
+  'degraded',
+  'failed',
+  'unreachable',
+  'unknown',
   ...['location', 'standby', 'disabled', 'failure', 'ticket', 'capacity', 'node'].map((kind) => `cause: ${kind}`),
-  ...['a further cause', 'failing fencing', 'boot without quorum', 'start works', 'start is deferred', 'start fails'],
+  'a further cause',
+  'failing fencing',
+  'boot without quorum',
+  'start works',
+  'start is deferred',
+  'start fails',
 ];
 
 t.test('all views agree with the agents, and removing the causes that they name starts a service', async (t) => {

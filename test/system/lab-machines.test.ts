@@ -10,8 +10,11 @@ import { runBuiltCrm } from '../harness/crm.js';
 const NEEDED = [
   // The nodes of a lab have their fence agent from the build.
   fileURLToPath(new URL('../../../bin/fence_lab', import.meta.url)),
-  ...['/usr/lib/ocf/resource.d/heartbeat/IPaddr2', '/usr/lib/ocf/resource.d/heartbeat/apache'],
-  ...['/etc/apache2/apache2.conf', '/usr/bin/curl', '/usr/bin/nsenter'],
+  '/usr/lib/ocf/resource.d/heartbeat/IPaddr2',
+  '/usr/lib/ocf/resource.d/heartbeat/apache',
+  '/etc/apache2/apache2.conf',
+  '/usr/bin/curl',
+  '/usr/bin/nsenter',
 ];
 const missing = NEEDED.find((file) => !existsSync(file));
 const skip = process.getuid?.() !== 0 ? 'needs root' : missing !== undefined && `needs ${missing}`;

@@ -11,7 +11,15 @@ export interface Ordered {
 
 /** Operations whose entries carry digests for reloads and secrets. */
 const DIGESTED = new Set([
-  ...['start', 'monitor', 'promote', 'demote', 'reload', 'reload-agent', 'migrate_to', 'migrate_from', 'notify'],
+  'start',
+  'monitor',
+  'promote',
+  'demote',
+  'reload',
+  'reload-agent',
+  'migrate_to',
+  'migrate_from',
+  'notify',
 ]);
 /** Standards whose agents take parameters. */
 const WITH_PARAMETERS = new Set(['ocf', 'stonith']);

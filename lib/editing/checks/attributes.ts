@@ -9,18 +9,41 @@ import { isRefused, replacementOf } from './retired.js';
 
 const OPTIONS = new Set([
   ...CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, alias ?? name]),
-  ...['dc-version', 'cluster-infrastructure', 'last-lrm-refresh', 'cluster-name'],
+  'dc-version',
+  'cluster-infrastructure',
+  'last-lrm-refresh',
+  'cluster-name',
   // The record of `crm cluster migrate` or `upgrade`.
   'migration',
 ]);
 const RESOURCE_META = [
   ...PRIMITIVE_META.options.flatMap(({ name, alias }) => [name, alias ?? name]),
-  ...['description', 'interval-origin', 'provides', 'requires', 'restart-type', 'container-attribute-target'],
-  ...['remote-node', 'remote-port', 'remote-addr', 'remote-connect-timeout', 'remote-allow-migrate'],
+  'description',
+  'interval-origin',
+  'provides',
+  'requires',
+  'restart-type',
+  'container-attribute-target',
+  'remote-node',
+  'remote-port',
+  'remote-addr',
+  'remote-connect-timeout',
+  'remote-allow-migrate',
 ];
 export const CLONE_META = [
-  ...['clone-max', 'clone-node-max', 'clone-min', 'notify', 'globally-unique', 'ordered', 'interleave', 'promotable'],
-  ...['promoted-max', 'promoted-node-max', 'master-max', 'master-node-max', 'clone-state'],
+  'clone-max',
+  'clone-node-max',
+  'clone-min',
+  'notify',
+  'globally-unique',
+  'ordered',
+  'interleave',
+  'promotable',
+  'promoted-max',
+  'promoted-node-max',
+  'master-max',
+  'master-node-max',
+  'clone-state',
 ];
 const META: Readonly<Record<string, ReadonlySet<string>>> = {
   primitive: new Set(RESOURCE_META),

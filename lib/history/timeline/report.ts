@@ -45,8 +45,13 @@ export interface Log {
  * The journal comes last because it lacks the details after `|`, such as transition keys.
  */
 const LOGS = [
-  ...['ha-log.txt', 'messages', 'ha-log', 'pacemaker.log.extract.txt'],
-  ...['pacemaker.log', 'cluster-log.txt', 'journal.log'],
+  'ha-log.txt',
+  'messages',
+  'ha-log',
+  'pacemaker.log.extract.txt',
+  'pacemaker.log',
+  'cluster-log.txt',
+  'journal.log',
 ];
 /** sos runs `crm_report` for one node, and copies the logs itself. */
 const SOS_REPORT = 'sos_commands/pacemaker/crm_report';

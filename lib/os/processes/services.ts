@@ -215,7 +215,10 @@ interface Daemon {
 }
 
 const inBackground = (command: readonly string[]): readonly string[] => [
-  ...['sh', '-c', 'setsid "$@" </dev/null >/dev/null 2>&1 &', 'sh'],
+  'sh',
+  '-c',
+  'setsid "$@" </dev/null >/dev/null 2>&1 &',
+  'sh',
   ...command,
 ];
 

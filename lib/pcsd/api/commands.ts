@@ -90,8 +90,14 @@ function createLine(params: Parameters, noun: 'resource' | 'stonith', more: read
     ...waitOption(params),
   ];
   const words = [
-    ...[noun, 'create', id, agent, ...params.pairs('instance_attributes')],
-    ...[...operations, ...keyword('meta', params.pairs('meta_attributes')), ...more],
+    noun,
+    'create',
+    id,
+    agent,
+    ...params.pairs('instance_attributes'),
+    ...operations,
+    ...keyword('meta', params.pairs('meta_attributes')),
+    ...more,
   ];
   return { words, options };
 }
@@ -135,7 +141,8 @@ const setConstraintLine =
   (kind: string) =>
   (params: Parameters): Line => ({
     words: [
-      ...['constraint', kind],
+      'constraint',
+      kind,
       ...params.objects('resource_set_list').flatMap((set) => ['set', ...set.list('ids'), ...set.pairs('options')]),
       ...keyword('setoptions', params.pairs('constraint_options')),
     ],
@@ -156,8 +163,11 @@ const nodeWords = (params: Parameters): string[] =>
   });
 
 const startOptions = (params: Parameters): string[] => [
-  ...[...option('start', params.flag('start')), ...option('enable', params.flag('enable')), ...waitOption(params)],
-  ...[...option('no-watchdog-validation', params.flag('no_watchdog_validation')), ...forceOptions(params)],
+  ...option('start', params.flag('start')),
+  ...option('enable', params.flag('enable')),
+  ...waitOption(params),
+  ...option('no-watchdog-validation', params.flag('no_watchdog_validation')),
+  ...forceOptions(params),
 ];
 
 export const API_COMMANDS: Readonly<Record<string, PcsLine | NativeCommand>> = {
@@ -175,8 +185,12 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | NativeCommand>> = {
   })),
   'acl.create_role': grant((params) => ({
     words: [
-      ...['acl', 'role', 'create', params.text('role_id')],
-      ...[...optional('description', params.optional('description') || undefined), ...permissions(params)],
+      'acl',
+      'role',
+      'create',
+      params.text('role_id'),
+      ...optional('description', params.optional('description') || undefined),
+      ...permissions(params),
     ],
   })),
   'acl.create_target': grant((params) => ({
@@ -201,14 +215,22 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | NativeCommand>> = {
   })),
   'alert.add_recipient': write((params) => ({
     words: [
-      ...['alert', 'recipient', 'add', params.text('alert_id'), `value=${params.text('recipient_value')}`],
-      ...[...optional('id', params.optional('recipient_id')), ...alertWords(params)],
+      'alert',
+      'recipient',
+      'add',
+      params.text('alert_id'),
+      `value=${params.text('recipient_value')}`,
+      ...optional('id', params.optional('recipient_id')),
+      ...alertWords(params),
     ],
     options: forceIfAny(params, 'allow_same_value'),
   })),
   'alert.create_alert': write((params) => ({
     words: [
-      ...['alert', 'create', `path=${params.text('path')}`, ...optional('id', params.optional('alert_id'))],
+      'alert',
+      'create',
+      `path=${params.text('path')}`,
+      ...optional('id', params.optional('alert_id')),
       ...alertWords(params),
     ],
   })),
@@ -227,8 +249,12 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | NativeCommand>> = {
   })),
   'alert.update_recipient': write((params) => ({
     words: [
-      ...['alert', 'recipient', 'update', params.text('recipient_id')],
-      ...[...optional('value', params.optional('recipient_value')), ...alertWords(params)],
+      'alert',
+      'recipient',
+      'update',
+      params.text('recipient_id'),
+      ...optional('value', params.optional('recipient_value')),
+      ...alertWords(params),
     ],
     options: forceIfAny(params, 'allow_same_value'),
   })),
@@ -325,7 +351,8 @@ export const API_COMMANDS: Readonly<Record<string, PcsLine | NativeCommand>> = {
     return {
       words: ['resource', 'clear', params.text('resource_id'), ...(node === undefined ? [] : [node])],
       options: [
-        ...[...option('promoted', params.flag('master')), ...option('expired', params.flag('expired'))],
+        ...option('promoted', params.flag('master')),
+        ...option('expired', params.flag('expired')),
         ...waitOption(params),
       ],
     };

@@ -6,7 +6,10 @@ import type { DifferenceOf, ElementChange } from './difference.js';
 type Difference = DifferenceOf<'configuration'>;
 
 const PAIR_SETS: ReadonlySet<string> = new Set([
-  ...['instance_attributes', 'meta_attributes', 'utilization', 'cluster_property_set'],
+  'instance_attributes',
+  'meta_attributes',
+  'utilization',
+  'cluster_property_set',
 ]);
 
 /** The key that identifies an element among its siblings. */

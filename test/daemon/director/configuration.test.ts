@@ -72,9 +72,20 @@ t.test('virtual and real servers', async (t) => {
 
 t.test('settings apply globally or to one virtual server', async (t) => {
   const { services, reloads } = await read(
-    ...['checkinterval=3', 'negotiatetimeout=7', 'fallback=127.0.0.1', 'autoreload=yes', 'quiescent=yes'],
-    ...['virtual=10.0.0.1:80', '  real=10.0.0.2:80 gate', '  checktimeout=4', '  request="a#b"', '  quiescent=no'],
-    ...['virtual=10.0.0.1:81', '  real=10.0.0.2:81 gate', '  fallback=127.0.0.2:8081 masq', '  checktype=3'],
+    'checkinterval=3',
+    'negotiatetimeout=7',
+    'fallback=127.0.0.1',
+    'autoreload=yes',
+    'quiescent=yes',
+    'virtual=10.0.0.1:80',
+    '  real=10.0.0.2:80 gate',
+    '  checktimeout=4',
+    '  request="a#b"',
+    '  quiescent=no',
+    'virtual=10.0.0.1:81',
+    '  real=10.0.0.2:81 gate',
+    '  fallback=127.0.0.2:8081 masq',
+    '  checktype=3',
   );
   t.equal(reloads, true);
   const [first, second] = services;

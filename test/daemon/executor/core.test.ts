@@ -100,9 +100,18 @@ t.test('a monitor recurs until the resource stops, and reports only changes', as
   story.execute(action('stop'));
   story.timeline.run(500);
   t.same(story.diary, [
-    ...['0 start', '10 start: done 0', '10 monitor', '20 monitor: done 0', '120 monitor', '230 monitor'],
-    ...['340 monitor', '350 monitor: done 7', '450 monitor'],
-    ...['500 monitor: cancelled 7', '500 stop', '510 stop: done 0'],
+    '0 start',
+    '10 start: done 0',
+    '10 monitor',
+    '20 monitor: done 0',
+    '120 monitor',
+    '230 monitor',
+    '340 monitor',
+    '350 monitor: done 7',
+    '450 monitor',
+    '500 monitor: cancelled 7',
+    '500 stop',
+    '510 stop: done 0',
   ]);
 });
 

@@ -7,8 +7,31 @@ type Choices = Readonly<Record<string, readonly string[]>>;
 export const NODES: readonly string[] = ['n1', 'n2', 'n3'];
 
 export const ODD_TEXTS: readonly string[] = [
-  ...['', ' ', 'two  spaces', ' padded ', 'say "hi"', "it's", 'C:\\', 'a\\"b', 'a\\\\b', 'two\nlines', 'tab\there'],
-  ...['a\rb', '<&>', 'x=y', 'a:b', '#hash', '$id', '@ref', 'meta', 'rule', 'p{q}', 'Größe', 'a\u00a0b', '🙂', 'Master'],
+  '',
+  ' ',
+  'two  spaces',
+  ' padded ',
+  'say "hi"',
+  "it's",
+  'C:\\',
+  'a\\"b',
+  'a\\\\b',
+  'two\nlines',
+  'tab\there',
+  'a\rb',
+  '<&>',
+  'x=y',
+  'a:b',
+  '#hash',
+  '$id',
+  '@ref',
+  'meta',
+  'rule',
+  'p{q}',
+  'Größe',
+  'a\u00a0b',
+  '🙂',
+  'Master',
 ];
 
 export const COMMENTS: readonly string[] = ['#', '#', '# note', ' plain ', 'two\n  lines', '# a\n# b', '# C:\\', '"'];

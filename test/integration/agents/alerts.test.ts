@@ -93,10 +93,19 @@ t.test('the SNMP sample', async (t) => {
   const values = ['s node1', 's web', 's monitor', 's Not running', 'i 0', 'i 7', 'i 0', 's n/a', 's n/a'];
   t.same(traps(EVENTS.failed), [
     [
-      ...['-v', '2c', '-c', 'public', '--', '127.0.0.1', '', '.1.3.6.1.4.1.32723.2.1'],
+      '-v',
+      '2c',
+      '-c',
+      'public',
+      '--',
+      '127.0.0.1',
+      '',
+      '.1.3.6.1.4.1.32723.2.1',
       ...values.flatMap((value, index) => [`.1.3.6.1.4.1.32723.1.${index + 1}`, value[0], value.slice(2)]),
       // 2023-11-14 22:13:20.3
-      ...['.1.3.6.1.2.1.25.1.2', 'x', '07E70B0E160D1403'],
+      '.1.3.6.1.2.1.25.1.2',
+      'x',
+      '07E70B0E160D1403',
     ],
   ]);
   const secure = { trap_version: '3', trap_options: '-u me -A *', trap_add_hires_timestamp_oid: 'false' };

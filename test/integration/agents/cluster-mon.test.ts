@@ -21,8 +21,17 @@ t.test('ClusterMon runs one crm_mon', async (t) => {
 
   t.same(['monitor', 'start', 'monitor'].map(status), [7, 0, 0]);
   t.same(readFileSync(`${pidfile}.arguments`, 'utf8').split('\n'), [
-    ...['-p', pidfile, '--daemonize', '--interval', '30s', '--output-as=html', '--output-to', htmlfile],
-    ...['-r', '--html-title=$(date) & *', ''],
+    '-p',
+    pidfile,
+    '--daemonize',
+    '--interval',
+    '30s',
+    '--output-as=html',
+    '--output-to',
+    htmlfile,
+    '-r',
+    '--html-title=$(date) & *',
+    '',
   ]);
   const pid = readFileSync(pidfile, 'utf8');
   t.same([status('start'), readFileSync(pidfile, 'utf8')], [0, pid], 'a second start changes nothing');

@@ -40,9 +40,21 @@ alert snmp /bin/true attributes trap_community=hunter35 trap_options="-A hunter3
 `;
 
 const COMMANDS = [
-  ...['configure show', 'configure show xml', 'configure blame a', 'cib log 100', 'cib log a', 'cib status s'],
-  ...['-c s cib diff', 'cib commit s', 'history incidents', 'history why a', 'cib diff $FIRST', 'resource why a'],
-  ...['cib show', 'configure apply $T/changed.crm --plan', 'snapshot - configured'],
+  'configure show',
+  'configure show xml',
+  'configure blame a',
+  'cib log 100',
+  'cib log a',
+  'cib status s',
+  '-c s cib diff',
+  'cib commit s',
+  'history incidents',
+  'history why a',
+  'cib diff $FIRST',
+  'resource why a',
+  'cib show',
+  'configure apply $T/changed.crm --plan',
+  'snapshot - configured',
 ];
 
 t.test('no output has a password', async (t) => {

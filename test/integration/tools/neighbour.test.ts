@@ -41,9 +41,23 @@ t.test("commands leave the caller's descriptors blocking", { skip }, async (t) =
   };
   const lines = [
     ...NAMES.flatMap((name) => [`${name} --help`, `${name} --no-such-option`]),
-    ...['crm', 'crm --version', 'crm status', 'crm configure show', 'crm resource start none', 'crm schema'],
-    ...['pcs status', 'pcs config', 'pcs resource enable none', 'crm_mon -1', 'cibadmin -Q', 'crm_verify -L'],
-    ...['metronome', 'metronome complete crm', 'pcsd --version', 'pacemaker-fenced metadata', 'crm_error \ufffd'],
+    'crm',
+    'crm --version',
+    'crm status',
+    'crm configure show',
+    'crm resource start none',
+    'crm schema',
+    'pcs status',
+    'pcs config',
+    'pcs resource enable none',
+    'crm_mon -1',
+    'cibadmin -Q',
+    'crm_verify -L',
+    'metronome',
+    'metronome complete crm',
+    'pcsd --version',
+    'pacemaker-fenced metadata',
+    'crm_error \ufffd',
   ];
   for (const line of lines) {
     const [name = '', ...args] = line.split(' ');

@@ -202,8 +202,16 @@ t.test('changes that are made while the history is read are left out, also if th
 t.test('the history follows a recursive rename, and shows the pattern that it rewrote', async (t) => {
   const { run, output } = await after(
     t.testdir(),
-    ...['configure', 'primitive g-a lsb:a', 'primitive g-b lsb:a', 'group g g-a g-b', 'location l /^g$/ 1: n1'],
-    ...['commit', 'rename -r g h', 'commit', 'up', 'configure primitive other lsb:b'],
+    'configure',
+    'primitive g-a lsb:a',
+    'primitive g-b lsb:a',
+    'group g g-a g-b',
+    'location l /^g$/ 1: n1',
+    'commit',
+    'rename -r g h',
+    'commit',
+    'up',
+    'configure primitive other lsb:b',
   );
   for (const [line, prints] of [
     ['cib diff 0.2.0', /h-a \(renamed from g-a\).*~ location l/s],
@@ -263,8 +271,12 @@ t.test('an undo without a revision skips a finished restart, and warns of a redo
 t.test('the log takes selections, and has the moves and bans of a resource', async (t) => {
   const { run, output } = await after(
     t.testdir(),
-    ...['configure', ...['g-a', 'g-b', 'g-old', 'h', 'gh'].map((id) => `primitive ${id} lsb:a`)],
-    ...['group g g-a', 'tag both g h', 'commit', 'up'],
+    'configure',
+    ...['g-a', 'g-b', 'g-old', 'h', 'gh'].map((id) => `primitive ${id} lsb:a`),
+    'group g g-a',
+    'tag both g h',
+    'commit',
+    'up',
     'configure set g-a.meta.priority 3',
     'configure set h.meta.priority 4',
     'configure delete g-old',

@@ -117,16 +117,20 @@ t.test('a verify that predicts restarts hides no outage from the next plan', asy
 t.test('nodes, quorum and failures follow the events of a scenario', async (t) => {
   const { step, write } = await running(t);
   const lines = [
-    ...[
-      'scenario s',
-      'fail node3',
-      'expect node3 offline',
-      'expect quorum',
-      'standby node2',
-      'expect that node standby',
-    ],
-    ...['fail monitor of site', 'expect no failures of job', 'cleanup site', 'expect no failures'],
-    ...['fail node2', 'expect no quorum', 'fail node1', 'expect all nodes offline'],
+    'scenario s',
+    'fail node3',
+    'expect node3 offline',
+    'expect quorum',
+    'standby node2',
+    'expect that node standby',
+    'fail monitor of site',
+    'expect no failures of job',
+    'cleanup site',
+    'expect no failures',
+    'fail node2',
+    'expect no quorum',
+    'fail node1',
+    'expect all nodes offline',
   ];
   t.match(await step(`test ${write('a.test', lines.join('\n'))}`), { ok: true, said: '1 passed' });
   t.match(await step(`test ${write('b.test', 'scenario s\nfail monitor of site\nexpect no failures')}`), {

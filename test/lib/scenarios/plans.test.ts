@@ -150,9 +150,13 @@ t.test('previews and the commit agree on the renames of equal members', async (t
 
 t.test('a move that depends on timing does not read as a split of the group', async (t) => {
   const site = [
-    ...[POWER, ...['ip', 'fs', 'app', 'site'].map((id) => service(id)), 'group web fs app site'],
-    ...['rsc_defaults resource-stickiness=100', 'order second Optional: ip app'],
-    ...['location home web 150: node1', 'location away web inf: node3'],
+    POWER,
+    ...['ip', 'fs', 'app', 'site'].map((id) => service(id)),
+    'group web fs app site',
+    'rsc_defaults resource-stickiness=100',
+    'order second Optional: ip app',
+    'location home web 150: node1',
+    'location away web inf: node3',
   ];
   const cluster = await clusterOf(t.testdir(), site.join('\n'));
   start(cluster);

@@ -151,8 +151,14 @@ t.test('a command runs in the working directory, with or without script files', 
   t.same(
     calls,
     [
-      ...['alpha: mkdir -m 700 DIR', 'host: one', 'alpha: one', 'host: two'],
-      ...['beta: mkdir -m 700 DIR', 'beta: three', 'alpha: rm -rf DIR', 'beta: rm -rf DIR'],
+      'alpha: mkdir -m 700 DIR',
+      'host: one',
+      'alpha: one',
+      'host: two',
+      'beta: mkdir -m 700 DIR',
+      'beta: three',
+      'alpha: rm -rf DIR',
+      'beta: rm -rf DIR',
     ],
     'on each node in a directory that nobody else can have made',
   );

@@ -61,14 +61,17 @@ t.test('the built-in scripts load and expand', async (t) => {
     ],
     exportfs: ['id=a', 'fsid=1', 'directory=/d', 'options=rw'],
     nfsserver: [
-      ...['id=a', 'nfs_shared_infodir=/n', 'filesystem:id=f', 'filesystem:device=d', 'filesystem:directory=/'],
-      ...[
-        'filesystem:fstype=x',
-        'exportfs:fsid=1',
-        'exportfs:directory=/d',
-        'exportfs:options=rw',
-        'virtual-ip:ip=::1',
-      ],
+      'id=a',
+      'nfs_shared_infodir=/n',
+      'filesystem:id=f',
+      'filesystem:device=d',
+      'filesystem:directory=/',
+
+      'filesystem:fstype=x',
+      'exportfs:fsid=1',
+      'exportfs:directory=/d',
+      'exportfs:options=rw',
+      'virtual-ip:ip=::1',
     ],
     database: ['id=a'],
   };

@@ -229,7 +229,11 @@ async function compareWithCrmMon(t: Test, cib: string): Promise<void> {
     });
   // crm_mon may have no node for an instance whose start or stop is pending.
   const resources = rows.resources.map(({ id, role, failed, managed, agent, node, state }) => [
-    ...[id, role, failed, managed, agent],
+    id,
+    role,
+    failed,
+    managed,
+    agent,
     /ing$/.test(state) && instances.some((each) => each[0] === id && each.at(-1) === '') ? '' : node,
   ]);
   t.same(sorted(resources), sorted(instances), 'resources');

@@ -58,8 +58,21 @@ function withoutMadeIds(object: Element, referred: ReadonlySet<string | undefine
 }
 
 const MADE = new Set([
-  ...['instance_attributes', 'meta_attributes', 'utilization', 'nvpair', 'op', 'operations', 'rule', 'expression'],
-  ...['date_expression', 'duration', 'date_spec', 'resource_set', 'fencing-level', 'acl_permission', 'recipient'],
+  'instance_attributes',
+  'meta_attributes',
+  'utilization',
+  'nvpair',
+  'op',
+  'operations',
+  'rule',
+  'expression',
+  'date_expression',
+  'duration',
+  'date_spec',
+  'resource_set',
+  'fencing-level',
+  'acl_permission',
+  'recipient',
 ]);
 
 t.test(

@@ -11,8 +11,27 @@ const read = (text: string, values?: Record<string, string>): Element[] =>
 const xmlOf = (elements: Element[]): string => elements.map((each) => serialize(each)).join('');
 
 const VALUES = [
-  ...['two words op stop', '"', "'", 'a\\', 'a\nprimitive b Dummy', '\r\t\u2028', '#', 'a=b', '$id=x', '@x', 'abc:'],
-  ...['${X}', '$${X}', '$&', '"/><x y="', '&amp;', '( a b )', 'a{param}', '/a/', '😀 🐀', ' x '],
+  'two words op stop',
+  '"',
+  "'",
+  'a\\',
+  'a\nprimitive b Dummy',
+  '\r\t\u2028',
+  '#',
+  'a=b',
+  '$id=x',
+  '@x',
+  'abc:',
+  '${X}',
+  '$${X}',
+  '$&',
+  '"/><x y="',
+  '&amp;',
+  '( a b )',
+  'a{param}',
+  '/a/',
+  '😀 🐀',
+  ' x ',
 ];
 
 t.test('a value is stored as it is, and changes nothing else', async (t) => {

@@ -8,7 +8,9 @@ export const EXCLUDED_VARIABLES: Readonly<Record<string, readonly string[]>> = {
   'affects only the log': ['PCMK_logfile', 'PCMK_logfacility', 'PCMK_logpriority', 'PCMK_debug', 'PCMK_stderr'],
   'selects how the kernel goes down; to the cluster each is a crash': ['PCMK_panic_action'],
   'concerns the transport to remote nodes, which is not simulated': [
-    ...['PCMK_authkey_location', 'PCMK_remote_address', 'PCMK_remote_port'],
+    'PCMK_authkey_location',
+    'PCMK_remote_address',
+    'PCMK_remote_port',
   ],
 };
 

@@ -35,9 +35,16 @@ t.beforeEach(() => writeFileSync(file, BEFORE));
 /** The expected error, or the resulting link settings. */
 const CASES: Readonly<Record<string, { readonly refused: string } | readonly string[]>> = {
   'add n1=10.0.2.1 n2=10.0.2.2 options link_priority=7': [
-    ...['knet_link_priority: 5', 'linknumber: 1', 'knet_link_priority: 7', 'linknumber: 2'],
-    ...['ring0_addr: 10.0.0.1', 'ring1_addr: 10.0.1.1', 'ring2_addr: 10.0.2.1'],
-    ...['ring0_addr: 10.0.0.2', 'ring1_addr: 10.0.1.2', 'ring2_addr: 10.0.2.2'],
+    'knet_link_priority: 5',
+    'linknumber: 1',
+    'knet_link_priority: 7',
+    'linknumber: 2',
+    'ring0_addr: 10.0.0.1',
+    'ring1_addr: 10.0.1.1',
+    'ring2_addr: 10.0.2.1',
+    'ring0_addr: 10.0.0.2',
+    'ring1_addr: 10.0.1.2',
+    'ring2_addr: 10.0.2.2',
   ],
   'add n1=10.0.2.1': { refused: "1 address must be specified for a node, 0 addresses specified for node 'n2'" },
   'add n1=10.0.2.1 n2=10.0.0.1': {
@@ -56,7 +63,10 @@ const CASES: Readonly<Record<string, { readonly refused: string } | readonly str
     refused: "Node address '10.0.1.1' is already used by existing nodes; please, use other address",
   },
   'update 1 n2=10.0.1.3 options link_priority=': [
-    ...['ring0_addr: 10.0.0.1', 'ring1_addr: 10.0.1.1', 'ring0_addr: 10.0.0.2', 'ring1_addr: 10.0.1.3'],
+    'ring0_addr: 10.0.0.1',
+    'ring1_addr: 10.0.1.1',
+    'ring0_addr: 10.0.0.2',
+    'ring1_addr: 10.0.1.3',
   ],
   'update 0 options ping_interval=300': {
     refused: "If link option 'ping_interval' is specified, link option 'ping_timeout' must be specified as well",

@@ -7,13 +7,32 @@ export interface BoothLine {
 }
 
 const GLOBAL = [
-  ...['transport', 'port', 'name', 'authfile', 'maxtimeskew', 'site', 'arbitrator', 'site-user', 'site-group'],
-  ...['arbitrator-user', 'arbitrator-group', 'debug', 'ticket', 'enable-authfile'],
+  'transport',
+  'port',
+  'name',
+  'authfile',
+  'maxtimeskew',
+  'site',
+  'arbitrator',
+  'site-user',
+  'site-group',
+  'arbitrator-user',
+  'arbitrator-group',
+  'debug',
+  'ticket',
+  'enable-authfile',
 ];
 
 export const TICKET_OPTIONS = [
-  ...['acquire-after', 'attr-prereq', 'before-acquire-handler', 'expire', 'mode', 'renewal-freq', 'retries'],
-  ...['timeout', 'weights'],
+  'acquire-after',
+  'attr-prereq',
+  'before-acquire-handler',
+  'expire',
+  'mode',
+  'renewal-freq',
+  'retries',
+  'timeout',
+  'weights',
 ];
 
 export const isGlobal = (name: string): boolean => GLOBAL.includes(name);

@@ -25,7 +25,10 @@ const promotable: Translation = (rest) => {
 };
 
 const failcountReset: Translation = ([id = '', node, ...others]) => [
-  ...['resource', 'cleanup', id, ...(node === undefined ? [] : [isName(node) ? `node=${node}` : node])],
+  'resource',
+  'cleanup',
+  id,
+  ...(node === undefined ? [] : [isName(node) ? `node=${node}` : node]),
   ...others,
 ];
 

@@ -26,8 +26,17 @@ import { runTool } from '../system/tool.js';
 import { mergePushed, pushedName, refuseConflicts } from './push-merge.js';
 
 const SCOPES = [
-  ...['acls', 'alerts', 'configuration', 'constraints', 'crm_config', 'fencing-topology', 'nodes', 'op_defaults'],
-  ...['resources', 'rsc_defaults', 'tags'],
+  'acls',
+  'alerts',
+  'configuration',
+  'constraints',
+  'crm_config',
+  'fencing-topology',
+  'nodes',
+  'op_defaults',
+  'resources',
+  'rsc_defaults',
+  'tags',
 ];
 
 interface Target {

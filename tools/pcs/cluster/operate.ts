@@ -235,9 +235,18 @@ export async function destroy(context: PcsContext): Promise<void> {
 }
 
 const DAEMONS = [
-  ...['pacemaker-attrd', 'pacemaker-based', 'pacemaker-controld', 'pacemaker-execd', 'pacemaker-fenced'],
-  ...['pacemaker-remoted', 'pacemaker-schedulerd', 'pacemakerd', 'dlm_controld', 'gfs_controld'],
-  ...['corosync-qdevice', 'corosync'],
+  'pacemaker-attrd',
+  'pacemaker-based',
+  'pacemaker-controld',
+  'pacemaker-execd',
+  'pacemaker-fenced',
+  'pacemaker-remoted',
+  'pacemaker-schedulerd',
+  'pacemakerd',
+  'dlm_controld',
+  'gfs_controld',
+  'corosync-qdevice',
+  'corosync',
 ];
 
 /** `pcs cluster kill`. A daemon that is not running is not an error. */

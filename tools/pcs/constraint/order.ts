@@ -89,7 +89,12 @@ function orderText(constraint: Element): string {
   const isAsymmetric = constraint.has('symmetrical') && booleanValue(get('symmetrical')) !== true;
   const more = constraint.attributes().filter(([name]) => !MAIN_ATTRIBUTES.includes(name));
   return [
-    ...[primary.role, primary.id, 'then', dependent.role, dependent.id, strength],
+    primary.role,
+    primary.id,
+    'then',
+    dependent.role,
+    dependent.id,
+    strength,
     isAsymmetric ? '(non-symmetrical)' : '',
     more.length > 0 ? `(Options: ${more.map((pair) => pair.join('=')).join(' ')})` : '',
     `(id:${constraint.id})`,

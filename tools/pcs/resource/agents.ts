@@ -94,7 +94,9 @@ function agentLines(agent: Agent, full: boolean): string[] {
     agent.short === '' ? name : `${name} - ${agent.short.replaceAll('\n', ' ')}`,
     ...(agent.long === '' ? [] : ['', ...agent.long.split('\n')]),
     ...(parameters.length === 0 ? [] : ['', title, ...indented(parameters)]),
-    ...['', 'Default operations:', ...indented(advisedOperations(agent, true).flatMap(operationLines))],
+    '',
+    'Default operations:',
+    ...indented(advisedOperations(agent, true).flatMap(operationLines)),
   ];
 }
 

@@ -175,9 +175,12 @@ t.test('a broken device does not unfence', async (t) => {
 t.test('a fenced node fences no other', async (t) => {
   const on = await running(
     [
-      ...[device('p1', 'node1'), 'location a p1 rule -inf: #uname ne node2'],
-      ...[device('p2', 'node2'), 'location b p2 rule -inf: #uname ne node1'],
-      ...[service('c'), 'clone cs c'],
+      device('p1', 'node1'),
+      'location a p1 rule -inf: #uname ne node2',
+      device('p2', 'node2'),
+      'location b p2 rule -inf: #uname ne node1',
+      service('c'),
+      'clone cs c',
     ],
     5,
   );

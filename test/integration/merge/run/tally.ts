@@ -4,10 +4,33 @@ import type { Flow, Verdict } from './flows.js';
 
 /** Both sides of some case must edit each of these. */
 const KINDS = [
-  ...['primitive', 'op', 'conditional set', 'template', 'group', 'clone', 'bundle', 'port-mapping', 'storage-mapping'],
-  ...['node', 'crm_config', 'rsc_defaults', 'op_defaults', 'tag', 'fencing-level', 'alert', 'recipient'],
-  ...['rsc_location', 'rsc_colocation', 'rsc_order', 'rsc_ticket', 'rule', 'resource_set'],
-  ...['acl_role', 'acl_permission', 'acl_target', 'acl_group'],
+  'primitive',
+  'op',
+  'conditional set',
+  'template',
+  'group',
+  'clone',
+  'bundle',
+  'port-mapping',
+  'storage-mapping',
+  'node',
+  'crm_config',
+  'rsc_defaults',
+  'op_defaults',
+  'tag',
+  'fencing-level',
+  'alert',
+  'recipient',
+  'rsc_location',
+  'rsc_colocation',
+  'rsc_order',
+  'rsc_ticket',
+  'rule',
+  'resource_set',
+  'acl_role',
+  'acl_permission',
+  'acl_target',
+  'acl_group',
 ];
 
 export class Tally {

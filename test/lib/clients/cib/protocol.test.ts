@@ -54,18 +54,19 @@ t.test('a request arrives as it was sent, also after others', async (t) => {
 
 t.test('a malformed request is rejected', async (t) => {
   const bodies = [
-    ...[
-      '',
-      '\n',
-      '{}\n',
-      'null\n',
-      '[]\n',
-      '{"operation":"format-disk"}\n',
-      '{"operation":1}\n',
-      '{"operation":"query"}',
-    ],
-    ...['{"operation":"query","section":1}\n', '{"operation":"query","options":7}\n', '{"operation":"__proto__"}\n'],
-    ...['{"operation":"transaction","requests":{}}\n', '{"operation":"transaction","requests":[null]}\n'],
+    '',
+    '\n',
+    '{}\n',
+    'null\n',
+    '[]\n',
+    '{"operation":"format-disk"}\n',
+    '{"operation":1}\n',
+    '{"operation":"query"}',
+    '{"operation":"query","section":1}\n',
+    '{"operation":"query","options":7}\n',
+    '{"operation":"__proto__"}\n',
+    '{"operation":"transaction","requests":{}}\n',
+    '{"operation":"transaction","requests":[null]}\n',
     '{"operation":"transaction","requests":[{"operation":"transaction","requests":[]}]}\n',
   ];
   for (const body of bodies) t.throws(() => new RequestReader(parse, ORIGIN).read(body), { code: 'EPROTO' }, body);

@@ -83,9 +83,15 @@ t.test('commands change the configuration', async (t) => {
     {
       title: 'the constraints of a deleted group pass to all its members',
       commands: [
-        ...['primitive a Dummy', 'primitive b Dummy', 'location l1 { a b } 5: alpha', 'order o1 ( a b ) web'],
-        ...['colocation c1 inf: web ( a:Started b:Started )', 'group g a b', 'location l2 g rule 7: rack gt 2'],
-        ...['order o2 Serialize: vip:stop g:start', 'delete g'],
+        'primitive a Dummy',
+        'primitive b Dummy',
+        'location l1 { a b } 5: alpha',
+        'order o1 ( a b ) web',
+        'colocation c1 inf: web ( a:Started b:Started )',
+        'group g a b',
+        'location l2 g rule 7: rack gt 2',
+        'order o2 Serialize: vip:stop g:start',
+        'delete g',
       ],
       show: 'l1 l2 o1 o2 c1',
       expected:
@@ -94,8 +100,12 @@ t.test('commands change the configuration', async (t) => {
     {
       title: 'a preference of a deleted group goes to its first member, a ban to all',
       commands: [
-        ...['primitive a Dummy', 'primitive b Dummy', 'group g a b'],
-        ...['location l1 g 5: alpha', 'location l2 g -inf: beta', 'delete g'],
+        'primitive a Dummy',
+        'primitive b Dummy',
+        'group g a b',
+        'location l1 g 5: alpha',
+        'location l2 g -inf: beta',
+        'delete g',
       ],
       show: 'l1 l2',
       expected: 'location l1 a 5: alpha\nlocation l2 { a b } -inf: beta\n',
@@ -120,7 +130,9 @@ t.test('commands change the configuration', async (t) => {
     {
       title: 'sets that have two resources left become a plain constraint',
       commands: [
-        ...['primitive a Dummy', 'primitive b Dummy', 'primitive c Dummy'],
+        'primitive a Dummy',
+        'primitive b Dummy',
+        'primitive c Dummy',
         'order o Serialize: a:start b ( c:promote )',
         'colocation c1 inf: a b c',
         'colocation c2 inf: ( c b ) ( a )',
@@ -134,8 +146,12 @@ t.test('commands change the configuration', async (t) => {
     {
       title: 'a group takes the last place of its members in sets',
       commands: [
-        ...['primitive a Dummy', 'primitive b Dummy', 'primitive c Dummy'],
-        ...['order o ( a b ) c', 'colocation k inf: a b c', 'group g a c'],
+        'primitive a Dummy',
+        'primitive b Dummy',
+        'primitive c Dummy',
+        'order o ( a b ) c',
+        'colocation k inf: a b c',
+        'group g a c',
       ],
       show: 'o k',
       expected: 'colocation k inf: g b\norder o b g\n',
@@ -143,7 +159,10 @@ t.test('commands change the configuration', async (t) => {
     {
       title: 'one edit moves a member between containers',
       commands: [
-        ...['primitive a Dummy', 'primitive b Dummy', 'group g1 a vip', 'group g2 b web'],
+        'primitive a Dummy',
+        'primitive b Dummy',
+        'group g1 a vip',
+        'group g2 b web',
         `filter "sed '/g1/s/ a/ b/;/g2/s/ b/ a/'"`,
       ],
       show: 'type:group',

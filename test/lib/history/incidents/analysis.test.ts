@@ -163,18 +163,27 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
   [
     'an unmonitored service outlasts a partition, and later all nodes lose power',
     [
-      ...[lost(10, 'b', 'a'), member(18, 'b', 'a'), operation(20, 'a', 'start', 'mail')],
-      ...[launcher(60, 'b', 'started'), launcher(61, 'a', 'started')],
-      ...[operation(64, 'a', 'start'), operation(64, 'a', 'start', 'mail')],
+      lost(10, 'b', 'a'),
+      member(18, 'b', 'a'),
+      operation(20, 'a', 'start', 'mail'),
+      launcher(60, 'b', 'started'),
+      launcher(61, 'a', 'started'),
+      operation(64, 'a', 'start'),
+      operation(64, 'a', 'start', 'mail'),
     ],
     'all nodes restarted without a shutdown; web down 4.0s to 44.0s restarted on a; mail down 4.0s to 44.0s restarted on a',
   ],
   [
     'so does a service on a guest node',
     [
-      ...[operation(3, 'guest', 'start', 'mail'), lost(10, 'b', 'a'), member(18, 'b', 'a')],
-      ...[warning(20, 'a', 'pacemaker-controld'), launcher(60, 'b', 'started'), launcher(61, 'a', 'started')],
-      ...[operation(64, 'a', 'start'), operation(66, 'guest', 'start', 'mail')],
+      operation(3, 'guest', 'start', 'mail'),
+      lost(10, 'b', 'a'),
+      member(18, 'b', 'a'),
+      warning(20, 'a', 'pacemaker-controld'),
+      launcher(60, 'b', 'started'),
+      launcher(61, 'a', 'started'),
+      operation(64, 'a', 'start'),
+      operation(66, 'guest', 'start', 'mail'),
     ].map((each) => ({ ...each, node: each.node === 'guest' ? 'a' : each.node })),
     'all nodes restarted without a shutdown; mail down 6.0s to 48.0s restarted on guest; web down 4.0s to 44.0s restarted on a',
     { hosts: new Map([['guest', { resource: 'web', isGuest: true }]]) },
@@ -182,7 +191,9 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
   [
     'a remote node that keeps running does not hide a restart of all nodes',
     [
-      ...[warning(30, 'remote', 'pacemaker-remoted'), launcher(60, 'b', 'started'), launcher(61, 'a', 'started')],
+      warning(30, 'remote', 'pacemaker-remoted'),
+      launcher(60, 'b', 'started'),
+      launcher(61, 'a', 'started'),
       operation(64, 'a', 'start'),
     ],
     'all nodes restarted without a shutdown; web down 4.0s to 63.0s restarted on a',
@@ -190,8 +201,11 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
   [
     'a lost node is a member again before its daemons start',
     [
-      ...[lost(10, 'b', 'a'), member(18, 'b', 'a'), warning(18.5, 'a', 'pcsd')],
-      ...[launcher(19, 'a', 'started'), operation(22, 'a', 'start')],
+      lost(10, 'b', 'a'),
+      member(18, 'b', 'a'),
+      warning(18.5, 'a', 'pcsd'),
+      launcher(19, 'a', 'started'),
+      operation(22, 'a', 'start'),
     ],
     'a was lost; web down 3.0s to 15.0s restarted on a',
   ],
@@ -236,16 +250,25 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
   [
     'all nodes lose power',
     [
-      ...[operation(2, 'b', 'start', 'mail'), launcher(30, 'b', 'started'), launcher(31, 'a', 'started')],
-      ...[probe(32, 'a', 'Not running'), operation(34, 'a', 'start'), operation(35, 'b', 'start', 'mail')],
+      operation(2, 'b', 'start', 'mail'),
+      launcher(30, 'b', 'started'),
+      launcher(31, 'a', 'started'),
+      probe(32, 'a', 'Not running'),
+      operation(34, 'a', 'start'),
+      operation(35, 'b', 'start', 'mail'),
     ],
     'all nodes restarted without a shutdown; mail down 5.0s to 33.0s restarted on b; web down 4.0s to 33.0s restarted on a',
   ],
   [
     'the standbys of a database do not move',
     [
-      ...[...PROMOTED, launcher(30, 'a', 'started'), launcher(31, 'b', 'started'), launcher(31, 'c', 'started')],
-      ...[operation(33, 'c', 'start'), operation(34, 'b', 'start'), operation(36, 'b', 'promote')],
+      ...PROMOTED,
+      launcher(30, 'a', 'started'),
+      launcher(31, 'b', 'started'),
+      launcher(31, 'c', 'started'),
+      operation(33, 'c', 'start'),
+      operation(34, 'b', 'start'),
+      operation(36, 'b', 'promote'),
     ],
     'all nodes restarted without a shutdown; web down 6.0s to 32.0s promoted again on b',
   ],
@@ -253,8 +276,11 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
   [
     'a stale copy on a lost remote node does not serve',
     [
-      ...[operation(2, 'far', 'start', 'mail'), monitor(10, 'a', FAILED_MONITOR), operation(12, 'b', 'start', 'mail')],
-      ...[operation(20, 'b', 'monitor', 'mail', FAILED_MONITOR), operation(22, 'b', 'start', 'mail')],
+      operation(2, 'far', 'start', 'mail'),
+      monitor(10, 'a', FAILED_MONITOR),
+      operation(12, 'b', 'start', 'mail'),
+      operation(20, 'b', 'monitor', 'mail', FAILED_MONITOR),
+      operation(22, 'b', 'start', 'mail'),
     ],
     'monitor of web on a failed: Not running; web still down stopped on a; mail down 2.0s to 12.0s moved from far to b; ' +
       'monitor of mail on b failed: Not running; mail down 2.0s to 14.0s restarted on b',

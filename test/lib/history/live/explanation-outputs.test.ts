@@ -113,8 +113,11 @@ t.test('a failed stop and its trigger outlast the fencing', async (t) => {
     fenced('n3', age - 5),
   ];
   t.same(await quoted('db', BASE, log(60)), [
-    ...['Output of the failed start of db on n3 (2025-12-31T23:58:59Z, Error):', '  | typo'],
-    ...['Output of the failed stop of db on n3 (2025-12-31T23:59:00Z, Error):', '  | busy', MORE],
+    'Output of the failed start of db on n3 (2025-12-31T23:58:59Z, Error):',
+    '  | typo',
+    'Output of the failed stop of db on n3 (2025-12-31T23:59:00Z, Error):',
+    '  | busy',
+    MORE,
   ]);
   t.match(await hints(BASE, log(60)), ['The stop of db on n3 failed at', 'crm resource why db']);
   t.same(await hints(BASE, log(60), 'alice'), []);

@@ -57,8 +57,16 @@ async function restart({ batch = NODES, stopped = [], refusals = 0 }: Conditions
 
 t.test('one node stops after all others, and serves the CIB before any other starts', async (t) => {
   t.same(await restart({ refusals: 3 }), [
-    ...['stop n2', 'stop n3', 'n2 stopped', 'n3 stopped', 'stop n1', 'n1 stopped'],
-    ...['start n1', 'n1 answers', 'start n2', 'start n3'],
+    'stop n2',
+    'stop n3',
+    'n2 stopped',
+    'n3 stopped',
+    'stop n1',
+    'n1 stopped',
+    'start n1',
+    'n1 answers',
+    'start n2',
+    'start n3',
   ]);
 });
 
@@ -70,8 +78,14 @@ t.test('a resumed run starts with the same node', async (t) => {
 
 t.test('a node that was down while others ran does not start first', async (t) => {
   t.same(await restart({ stopped: ['n1'] }), [
-    ...['stop n3', 'n3 stopped', 'stop n2', 'n2 stopped'],
-    ...['start n2', 'n2 answers', 'start n1', 'start n3'],
+    'stop n3',
+    'n3 stopped',
+    'stop n2',
+    'n2 stopped',
+    'start n2',
+    'n2 answers',
+    'start n1',
+    'start n3',
   ]);
 });
 

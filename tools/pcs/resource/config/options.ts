@@ -15,7 +15,13 @@ function options(data: object | null, ...names: readonly string[]): Pairs {
 export const containerOptions = ({ container_options }: BundleData): Pairs =>
   options(
     container_options,
-    ...['image', 'replicas', 'replicas-per-host', 'promoted-max', 'run-command', 'network', 'options'],
+    'image',
+    'replicas',
+    'replicas-per-host',
+    'promoted-max',
+    'run-command',
+    'network',
+    'options',
   );
 
 export const networkOptions = ({ network }: BundleData): Pairs =>
