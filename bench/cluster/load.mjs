@@ -34,16 +34,25 @@ async function cut(stack, figures) {
   figures['cut to full recovery, s'] = first + rest;
 }
 
+/** @throws if nodes share a file, since PSS would count only a part of it for each */
+function recordMemory(stack, figures, state) {
+  const other = stack.mappedFiles('node2');
+  const shared = [...stack.mappedFiles('node1')].filter(([inode]) => other.has(inode));
+  if (shared.length > 0) throw new Error(`The nodes share ${shared.map(([, path]) => path).join(', ')}`);
+  figures[`memory per node, ${state}, MB`] = stack.total('memory') / 3;
+  figures[`  anonymous, ${state}, MB`] = stack.total('anonymous') / 3;
+}
+
 async function measure(stack) {
   const figures = {};
   await pause(SETTLING_MS);
-  figures['memory per node, empty, MB'] = stack.total('memory') / 3;
+  recordMemory(stack, figures, 'empty');
   figures["  daemons' CPU for that, s"] = await cpuOf(stack, async () => {
     figures['probe and start all, s'] = await stack.startAll(COUNT);
   });
   await pause(10_000);
   figures['CPU for 30 s of monitors, s'] = await cpuOf(stack, () => pause(30_000));
-  figures['memory per node, at work, MB'] = stack.total('memory') / 3;
+  recordMemory(stack, figures, 'at work');
   figures['crm_mon -1, ms'] = commandTime(stack, 'crm_mon -1');
   figures['evacuate a node, s'] = await stack.evacuate(COUNT);
   stack.run('crm_attribute -N node2 -n standby -v off');
@@ -52,9 +61,18 @@ async function measure(stack) {
   return figures;
 }
 
+/** A first cluster shows which programs and libraries the daemons load. Each measured node gets its own copies. */
+async function measureStack(bin) {
+  const programs = await withStack(bin, 1, async (stack) => {
+    await stack.startAll(1);
+    return [...stack.mappedFiles('node1').values()];
+  });
+  return withStack(bin, 3, measure, programs);
+}
+
 if (inNamespace(NEEDED)) {
-  const ours = await withStack(OURS, 3, measure);
-  const theirs = await withStack(REFERENCE.bin, 3, measure);
+  const ours = await measureStack(OURS);
+  const theirs = await measureStack(REFERENCE.bin);
   printRow(`${COUNT} resources on Corosync`, ['ours', REFERENCE.title, 'ratio']);
   for (const [name, figure] of Object.entries(ours)) printRow(name, [figure, theirs[name], figure / theirs[name]]);
 }

@@ -40,8 +40,9 @@ class Stack {
   /** Not under /tmp, of which each machine has its own. */
   directory = mkdtempSync('/var/tmp/metronome-bench-');
 
-  constructor(bin, count) {
+  constructor(bin, count, ownFiles) {
     this.bin = bin;
+    this.ownFiles = ownFiles;
     this.nodes = Array.from({ length: count }, (_, index) => `node${index + 1}`);
     const addresses = Object.fromEntries(this.nodes.map((node, index) => [node, `10.8.0.${index + 1}`]));
     this.machines = new Machines(addresses);
@@ -54,6 +55,7 @@ class Stack {
   async start() {
     for (const node of this.nodes) {
       await this.machines.boot(node, { commands: new Map() });
+      this.copyOwnFiles(node);
       this.run(SET_UP.replaceAll('$0', join(this.directory, node)), node);
     }
     // The nodes have their own /tmp. For a build there, they would run the host's Pacemaker instead.
@@ -63,6 +65,14 @@ class Stack {
     this.run(`crm_attribute -n stonith-enabled -v false
       crm_attribute -n load-threshold -v 10000%
       crm_attribute -t rsc_defaults -n resource-stickiness -v 100`);
+  }
+
+  /** A copy has its own pages in memory, as on a host of its own. It is mounted over the original. */
+  copyOwnFiles(node) {
+    const directory = join(this.directory, node, 'copies');
+    mkdirSync(directory, { recursive: true });
+    for (const [index, file] of this.ownFiles.entries())
+      this.run(`cp -p '${file}' ${directory}/${index}; mount --bind ${directory}/${index} '${file}'`, node);
   }
 
   shell = (script) => ['env', '-i', `PATH=${this.bin}:/usr/sbin:/usr/bin`, 'bash', '--norc', '-ec', script];
@@ -121,6 +131,14 @@ class Stack {
     });
   }
 
+  /** The files that a node's daemons have mapped, as paths by device and inode. */
+  mappedFiles(node) {
+    const daemons = this.daemons().filter((daemon) => daemon.node === node);
+    const maps = daemons.map(({ pid }) => readFileSync(`/proc/${pid}/maps`, 'utf8')).join('');
+    const mappings = maps.matchAll(/^\S+ ...p \S+ (\S+ \d+) +(\/.*)(?<!\(deleted\))$/gm);
+    return new Map([...mappings].map(([, inode, path]) => [inode, path]));
+  }
+
   total = (figure) => this.daemons().reduce((sum, daemon) => sum + daemon[figure], 0);
 }
 
@@ -140,6 +158,7 @@ function describeDaemon(node, pid) {
       cpu: (stat[11] + stat[12]) / TICKS_PER_SECOND,
       threads: stat[17],
       memory: Number(/^Pss: +(\d+)/m.exec(read('smaps_rollup'))?.[1]) / 1024,
+      anonymous: Number(/^Pss_Anon: +(\d+)/m.exec(read('smaps_rollup'))?.[1]) / 1024,
       descriptors: readdirSync(`/proc/${pid}/fd`).length,
     };
   } catch (error) {
@@ -148,9 +167,12 @@ function describeDaemon(node, pid) {
   }
 }
 
-/** The files of a cluster that has failed stay, for its logs. */
-export async function withStack(bin, count, work) {
-  const stack = new Stack(bin, count);
+/**
+ * The files of a cluster that has failed stay, for its logs.
+ * @param ownFiles those of which each node gets its own copy
+ */
+export async function withStack(bin, count, work, ownFiles = []) {
+  const stack = new Stack(bin, count, ownFiles);
   console.error(`Starting ${count} nodes of ${bin} in ${stack.directory}`);
   const result = await stack
     .start()
